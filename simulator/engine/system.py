@@ -62,6 +62,7 @@ class System:
     gauges:     name -> (title, unit, function of the cluster): sampled while it runs.
     metrics:    metrics(cluster) -> [(key, title, value, unit)]: what the summary tells beside the usual.
     wrong:      keys of those metrics that count what clients were answered wrongly; they lead where runs are compared.
+    studied:    keys of those metrics that an Experiment estimates over many seeds, the most telling first; (): there are no Experiments.
     quorums:    quorums(config) -> parts.legs.Quorums by which keys are written and read where that alone decides how stale reads
                 are; None elsewhere.
     joins:      role -> Node class, or joins(config) -> Node class, for roles that may be joined while it runs; the class says what
@@ -112,6 +113,7 @@ class System:
     gauges: Mapping[str, tuple] = field(default_factory=dict)
     metrics: Callable | None = None
     wrong: tuple[str, ...] = ()
+    studied: tuple[str, ...] = ()
     quorums: Callable | None = None
     joins: Mapping[str, type | Callable] = field(default_factory=dict)
     renamed: Callable[[Any], Mapping[str, str]] | None = None
