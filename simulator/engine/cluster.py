@@ -262,7 +262,7 @@ class Cluster(Ledger):
     def on_its_way(self, link: Link, m, cause: int, fate: int = IN_FLIGHT) -> int:
         """One more message on its way, or lost on it; its number."""
         kind, handler = link.kinds[m.__class__]
-        arrives = link.arrival_ns(self.now_ns, m.__class__)
+        arrives = link.arrival_ns(self.now_ns, m.__class__, m)
         event = self.row(arrives, link.sender.index, link.node.index, kind, MESSAGE, cause)
         self.bodies[-1] = m
         if fate == IN_FLIGHT:

@@ -143,6 +143,17 @@ def in_flight(cluster, event: int) -> bool:
     return cluster.rows[(event - cluster.base) * SIZE + SIZE - 1] == MESSAGE
 
 
+def cut_between(cluster, one: str, other: str) -> None:
+    """Cut both directions between two nodes, for an Action of a system's own."""
+    _cut_all(cluster, [(one, other), (other, one)])
+
+
+def mend_between(cluster, one: str, other: str) -> None:
+    """Repair both directions between two nodes."""
+    _mended(cluster, (one, other))
+    _mend(cluster, (other, one))
+
+
 def _doing(cluster, spec: ActionSpec):
     """The function (cluster, target, **params) that does it."""
     if spec.kind in _DOING:

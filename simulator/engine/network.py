@@ -5,7 +5,7 @@ own stream, "link/a->b", so that what happens on one link never shifts the draws
 """
 
 from collections.abc import Callable, Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from math import floor
 
 from simulator.engine.chance import LAYERS, dice, exp, exponential, log
@@ -24,6 +24,8 @@ class Network:
     reorder:   share of messages that are held back by up to `reorder_ns` more.
     bandwidth: bytes a second of one link; None is unlimited. A message has `size` bytes.
     legs:      message class -> a law of its own, in place of `delay`.
+    sized:     sized(message) -> its bytes, in place of `size`.
+    between:   (role of the sender, role of the receiver) -> the law of those links, in place of this one.
     """
 
     delay: Callable
@@ -35,6 +37,8 @@ class Network:
     bandwidth: float | None = None
     size: int = 1000
     legs: Mapping[type, Callable] = field(default_factory=dict)
+    sized: Callable | None = None
+    between: Mapping[tuple[str, str], "Network"] = field(default_factory=dict)
 
 
 def constant(ns: int) -> Callable:
@@ -85,6 +89,8 @@ class Link:
                  "node", "random", "sender", "special", "ways")
 
     def __init__(self, sender, node, network: Network, seed: int, cut: bool):
+        if network.between:
+            network = network.between.get((sender.role, node.role), network)
         self.sender, self.node, self.network = sender, node, network
         self.kinds, self.ways = node.kinds, {}
         self.delay = constant(0) if sender is node else network.delay
@@ -103,6 +109,11 @@ class Link:
         self.ways[message] = pack_tail(self.sender.index, self.node.index, kind, IN_FLIGHT, MESSAGE), handler
         return self.ways[message]
 
+    def throttle(self, bandwidth: float) -> None:
+        """What leaves from now on has so many bytes a second."""
+        self.network = replace(self.network, bandwidth=bandwidth)
+        self.judge()
+
     def judge(self) -> None:
         """Note whether a message has to be looked at more closely than by its delay alone."""
         network = self.network
@@ -116,11 +127,12 @@ class Link:
         return self.sender is not self.node and bool(
             self.extra_ns or self.loss != network.loss or self.duplicate != network.duplicate)
 
-    def arrival_ns(self, leaves_ns: int, message: type | None = None) -> int:
-        """When a message of this class that leaves at `leaves_ns` arrives, all options considered."""
+    def arrival_ns(self, leaves_ns: int, message: type | None = None, m=None) -> int:
+        """When message `m` of this class that leaves at `leaves_ns` arrives, all options considered."""
         network = self.network
         if network.bandwidth and self.sender is not self.node:
-            leaves_ns = max(leaves_ns, self.busy_ns) + round(network.size * S / network.bandwidth)
+            size = network.size if network.sized is None else network.sized(m)
+            leaves_ns = max(leaves_ns, self.busy_ns) + round(size * S / network.bandwidth)
             self.busy_ns = leaves_ns
         delay = self.delay
         if network.legs and self.sender is not self.node:
