@@ -1,0 +1,143 @@
+"""What an observer of the whole run writes down, for the judges and the measures. No node decides anything by it."""
+
+from array import array
+from collections import Counter
+from dataclasses import dataclass, field
+from typing import Any
+
+from simulator.systems.edge.messages import Publish
+from simulator.systems.edge.mqtt.spool import Copy
+from simulator.systems.edge.payloads import Message, Reading
+
+
+@dataclass(slots=True, eq=False)
+class Account:
+    """Of one side of a session: messages that it was given to send, that it passed on, that it dropped.
+
+    owed: those with QoS 1 or 2 that the other side has not got, and that were not dropped. handed: packet ids with QoS 2 that it took.
+    """
+
+    taken: int = 0
+    passed: int = 0
+    dropped: int = 0
+    owed: int = 0
+    handed: set[int] = field(default_factory=set)
+
+
+@dataclass(slots=True)
+class Ages:
+    """When the newest reading that the region has of each device was made; 0 where it has none.
+
+    area_ns2: the ages of all devices together, integrated over time up to `since_ns`.
+    """
+
+    newest_ns: list[int]
+    total_ns: int = 0
+    area_ns2: int = 0
+    since_ns: int = 0
+
+    def hear(self, reading: Reading, now_ns: int) -> None:
+        """`reading` has arrived."""
+        gain_ns = reading.made_ns - self.newest_ns[reading.device]
+        if gain_ns > 0:
+            self.area_ns2, self.since_ns = self._area(now_ns), now_ns
+            self.newest_ns[reading.device] = reading.made_ns
+            self.total_ns += gain_ns
+
+    def mean_ns(self, now_ns: int) -> float:
+        """Over the devices, now."""
+        return now_ns - self.total_ns / len(self.newest_ns)
+
+    def lasting_mean_ns(self, now_ns: int) -> float:
+        """Over the devices and over the time so far."""
+        return self._area(now_ns) / (len(self.newest_ns) * now_ns) if now_ns else 0.0
+
+    def _area(self, now_ns: int) -> int:
+        return (now_ns - self.since_ns) * (len(self.newest_ns) * (now_ns + self.since_ns) - 2 * self.total_ns) // 2 + self.area_ns2
+
+
+@dataclass(slots=True)
+class Books:
+    """counts: how often things have happened, by name. times_ns: how long something took, the first or the longest time.
+
+    owed: packet id -> the Account that owes it. local: whether each packet id is that of a reading on its way from its device.
+    reached: for each serial of a reading, how far it has come: 0 nowhere, 1 to a site, 2 to the region. delays_ns: until it was there.
+    silent: node -> client -> session, see mqtt/quiet.py. lost_changes: (writer, change) of the shared value.
+    installed: firmware -> the devices that have ever run it.
+    """
+
+    ages: Ages
+    counts: Counter[str] = field(default_factory=Counter)
+    times_ns: dict[str, int] = field(default_factory=dict)
+    owed: dict[int, Account] = field(default_factory=dict)
+    local: bytearray = field(default_factory=bytearray)
+    reached: bytearray = field(default_factory=bytearray)
+    delays_ns: "array[int]" = field(default_factory=lambda: array("q"))
+    silent: dict[str, dict[str, Any]] = field(default_factory=dict)
+    lost_changes: set[tuple[str, int]] = field(default_factory=set)
+    installed: dict[int, set[int]] = field(default_factory=dict)
+
+    def next_connection(self) -> int:
+        """A number that is higher than that of any connection before."""
+        self.counts["connects"] += 1
+        return self.counts["connects"]
+
+    def next_serial(self) -> int:
+        """The serial of a new reading or mean."""
+        self.reached.append(0)
+        return len(self.reached) - 1
+
+    def queued(self, account: Account, message: Message, qos: int, now_ns: int) -> Copy:
+        """A session is given a message to send."""
+        packet = len(self.local)
+        self.local.append(False)
+        account.taken += 1
+        if qos:
+            account.owed += 1
+            self.owed[packet] = account
+        return tuple.__new__(Copy, (packet, qos, now_ns, message))
+
+    def dropped(self, account: Account, copy: Copy) -> None:
+        """A session gives a message up. It counts as a dropped reading unless the other side has it already."""
+        account.dropped += 1
+        if (self._settled(copy.packet) or not copy.qos) and copy.message.payload.__class__ is Reading:
+            self.counts["dropped"] += copy.message.payload.readings
+            self.counts["alarms_dropped"] += copy.message.urgent
+
+    def handed_on(self, account: Account, m: Publish) -> bool:
+        """The receiver takes a message. Whether it has QoS 2 and this session has taken it before."""
+        self._settled(m.packet)
+        if m.qos < 2:
+            return False
+        again = m.packet in account.handed
+        account.handed.add(m.packet)
+        return again
+
+    def count_publish(self, role: str, copy: Copy, dup: bool) -> None:
+        """A node of this role sends a PUBLISH."""
+        if copy.message.payload.__class__ is not Reading:
+            return
+        if role == "device":
+            self.local[copy.packet] = True
+            self.counts["packets"] += 1
+            self.counts["published"] += not dup
+        elif role == "site":
+            self.counts["uplink_bytes"] += copy.message.size
+
+    def count_answer(self, packet: int) -> None:
+        """Another packet of an exchange is sent."""
+        self.counts["packets"] += self.local[packet]
+
+    def _settled(self, packet: int) -> bool:
+        account = self.owed.pop(packet, None)
+        if account is not None:
+            account.owed -= 1
+        return account is not None
+
+
+def books_of(cluster: Any) -> Books:
+    """The books of a run."""
+    if "books" not in cluster.ghost:
+        cluster.ghost["books"] = Books(Ages([0] * cluster.options.devices.count))
+    books: Books = cluster.ghost["books"]
+    return books

@@ -1,0 +1,235 @@
+"""A device, or a batch of them: it measures, moves, installs updates and has tasks to do."""
+
+from dataclasses import dataclass
+
+from simulator.engine import chance
+from simulator.engine.action import ActionRefused
+from simulator.engine.clock import ns_from_s
+from simulator.engine.words import N_
+from simulator.systems.edge import placement
+from simulator.systems.edge.messages import Disconnect, Result, Task
+from simulator.systems.edge.mqtt import client, delivery
+from simulator.systems.edge.mqtt.session import Session
+from simulator.systems.edge.mqtt.spool import Policy
+from simulator.systems.edge.payloads import Command, Firmware, Message, Reading, Setpoint, Status
+from simulator.systems.edge.rollout import FIRST_FIRMWARE
+from simulator.systems.edge.station import Station
+
+
+@dataclass(slots=True)
+class Unit:
+    """One device. Its firmware is in its flash memory, which no fault takes. coming: what it is installing. free_ns: of its processor."""
+
+    number: int
+    client: str
+    firmware: int = FIRST_FIRMWARE
+    healthy: bool = True
+    coming: Firmware | None = None
+    offered: Firmware | None = None
+    readings: int = 0
+    free_ns: int = 0
+
+
+class Device(Station):
+    """The devices of a batch take their turns evenly, so that one timer serves them all."""
+
+    role = "device"
+    __slots__ = ("line", "tasks", "turns", "units", "whereabouts")
+    units: dict[str, Unit]
+    line: list[Unit]
+    whereabouts: str
+
+    def __init__(self) -> None:
+        super().__init__()
+        self.turns = {"reading": 0, "task": 0}
+        self.tasks: dict[int, tuple[str, int]] = {}
+
+    def begin(self) -> None:
+        """place: where its last task ran. costs: what it has measured of each place. `whereabouts` is its site, which a crash leaves."""
+        super().begin()
+        if not hasattr(self, "units"):
+            number = int(self.id.partition("-")[2])
+            self.line = [Unit(one, f"d{one}") for one in self.options.batch(number)]
+            self.units = {unit.client: unit for unit in self.line}
+            self.whereabouts = f"site-{number % self.options.sites.count}"
+        self.site, self.devices, self.place = self.whereabouts, len(self.line), ""
+        self.connected = self.installing = self.commands = 0
+        self.setpoint: float | None = None
+        self.costs = {place: placement.Cost() for place in placement.PLACES if self.options.tasks.place == "measured"}
+        self._show_firmware()
+
+    def on_start(self) -> None:
+        """Each device connects. An update that it was installing is offered again."""
+        self.recover()
+        self.tasks.clear()
+        policy = Policy("oldest", most_waiting=self.options.devices.queue)
+        for unit in self.line:
+            unit.coming, unit.offered, unit.free_ns = None, None, 0
+            client.connect_soon(self, self.sessions.setdefault(unit.client, Session(unit.client, True, self.site, policy)))
+        for timer, every_s in (("reading", self.options.readings.every_s), ("task", self.options.tasks.every_s)):
+            if every_s:
+                self.set_timer(timer, round(self._gap_ns(every_s) * self.uniform()))
+        self._move_later()
+
+    # As a client
+
+    def wants(self, session: Session) -> tuple[tuple[str, ...], int]:
+        """Commands for itself, and what is for all."""
+        return (f"command/{session.client}", "setpoint/#", "firmware/#"), 1
+
+    def keeps(self, session: Session) -> bool:
+        """As the options say."""
+        return self.options.devices.on_disk
+
+    def will(self, session: Session) -> Message | None:
+        """That it is offline."""
+        return self._status(self.units[session.client], False) if self.options.mqtt.wills else None
+
+    def opened(self, session: Session) -> None:
+        """It says that it is online, which replaces its will; after an update it does so even where there are no wills."""
+        self.connected += 1
+        unit = self.units[session.client]
+        if self.options.mqtt.wills or unit.offered is not None or unit.firmware > FIRST_FIRMWARE:
+            delivery.publish(self, session, self._status(unit, True), 1)
+
+    def closed(self, session: Session) -> None:
+        """One fewer is connected."""
+        self.connected -= 1
+
+    def take(self, message: Message, session: Session) -> None:
+        """A command, the shared value, or an update."""
+        payload, unit = message.payload, self.units[session.client]
+        if isinstance(payload, Command):
+            self.commands += 1
+            self.books.counts["commands"] += 1
+        elif isinstance(payload, Setpoint):
+            self.setpoint = payload.value
+        elif unit.number < payload.reach and payload.version != unit.firmware:
+            unit.offered = payload
+            self.set_timer("install", 0, unit.client)  # once the message is answered
+
+    def _status(self, unit: Unit, online: bool) -> Message:
+        status = Status(unit.number, online, unit.firmware, unit.healthy)
+        return Message(f"status/{unit.client}", status, self.options.network.message_bytes, retain=True)
+
+    # Readings
+
+    def on_reading_timeout(self) -> None:
+        """The next device takes a reading, unless an update keeps it from that."""
+        options, unit = self.options.readings, self._next("reading")
+        if options.at_most is not None and unit.readings >= options.at_most:
+            return
+        self.set_timer("reading", self._gap_ns(options.every_s))
+        unit.readings += 1
+        if unit.coming is not None or not unit.healthy:
+            return
+        draw = self.uniform()
+        alarm = draw < options.alarm_share
+        reading = Reading(unit.number, self.books.next_serial(), self.cluster.now_ns, (300 - int(100 * draw)) / 10)
+        self.books.counts["made"] += 1
+        message = Message("reading/" + unit.client, reading, options.size_bytes, options.qos, False, alarm)
+        delivery.publish(self, self.sessions[unit.client], message, options.qos)
+
+    def _next(self, timer: str) -> Unit:
+        self.turns[timer] += 1
+        return self.line[(self.turns[timer] - 1) % len(self.line)]
+
+    def _gap_ns(self, every_s: float) -> int:
+        return max(1, ns_from_s(every_s / len(self.line)))
+
+    # Moving
+
+    def do_move(self, site: int) -> dict[str, str]:
+        """It goes to the site of this number; to the next one where that is -1."""
+        sites = self.roster["site"]
+        if site >= len(sites):
+            raise ActionRefused("params.site", N_("There is no such node here: {target}."), target=f"site-{site}")
+        wanted = sites[(sites.index(self.site) + 1) % len(sites) if site < 0 else site]
+        if wanted == self.site:
+            raise ActionRefused("params.site", N_("{target} is at {site} already."), target=self.id, site=wanted)
+        self._move(wanted)
+        return {"site": wanted}
+
+    def on_move_timeout(self) -> None:
+        """It goes to any other site."""
+        others = [site for site in self.roster["site"] if site != self.site]
+        self._move(others[self.below(len(others))])
+        self._move_later()
+
+    def _move_later(self) -> None:
+        if self.options.devices.move_every_s and self.options.sites.count > 1:
+            self.set_timer("move", ns_from_s(self.exponential(self.options.devices.move_every_s)))
+
+    def _move(self, site: str) -> None:
+        """Its sessions stay at the old site; it takes only its own side of them along."""
+        self.site = self.whereabouts = site
+        for name, session in self.sessions.items():
+            client.close(self, session, Disconnect if self.options.devices.says_goodbye else None)
+            session.peer = site
+            if self.units[name].coming is None:
+                client.connect_soon(self, session)
+
+    # Updates
+
+    def on_install_timeout(self, name: str) -> None:
+        """It disconnects, and installs what it was offered."""
+        unit = self.units[name]
+        self.installing += unit.coming is None
+        unit.coming = unit.offered
+        client.close(self, self.sessions[name], Disconnect)
+        self.set_timer("installed", ns_from_s(self.options.updates.install_s), name)
+
+    def on_installed_timeout(self, name: str) -> None:
+        """It runs the new firmware. Which devices that breaks depends on the seed and the version alone."""
+        unit = self.units[name]
+        assert unit.coming is not None, "it was installing"
+        draw = chance.uniform(chance.key(self.cluster.seed, f"firmware/{unit.coming.version}"), unit.number)
+        unit.firmware, unit.healthy, unit.coming = unit.coming.version, draw >= unit.coming.breaks, None
+        self.books.counts["ever_broken"] += not unit.healthy
+        self.books.installed.setdefault(unit.firmware, set()).add(unit.number)
+        self.installing -= 1
+        self._show_firmware()
+        client.connect_soon(self, self.sessions[name])
+
+    def _show_firmware(self) -> None:
+        self.firmware = max(unit.firmware for unit in self.line)
+        self.updated = sum(unit.firmware == self.firmware > FIRST_FIRMWARE for unit in self.line)
+        self.broken = sum(not unit.healthy for unit in self.line)
+
+    # Tasks
+
+    def on_task_timeout(self) -> None:
+        """The next device has a task, and does it itself or sends it away."""
+        options, unit, now_ns = self.options, self._next("task"), self.cluster.now_ns
+        self.set_timer("task", self._gap_ns(options.tasks.every_s))
+        self.place = placement.choose(options, self.costs, self.turns["task"])
+        if self.costs:
+            self.costs = self.costs | {self.place: self.costs[self.place]._replace(tried=self.turns["task"])}
+        operation = self.invoke("task", self.place)
+        self.tasks[operation] = self.place, now_ns
+        self.books.counts[f"tasks_{self.place}"] += 1
+        if self.place == "device":
+            unit.free_ns = max(unit.free_ns, now_ns) + placement.work_ns(options, "device")
+            return self.set_timer("done", unit.free_ns - now_ns, operation)
+        self.send(self.site, Task(operation, self.id, self.site, self.place, round(options.tasks.data_kb * 1000)))
+        return self.set_timer("overdue", ns_from_s(options.tasks.give_up_s), operation)
+
+    def on_done_timeout(self, operation: int) -> None:
+        """It has done a task itself."""
+        self._end(operation, "ok")
+
+    def on_result(self, m: Result, src: str) -> None:
+        """A task that it sent away is done."""
+        if m.operation in self.tasks:
+            self.cancel_timer("overdue", m.operation)
+            self._end(m.operation, "ok")
+
+    def on_overdue_timeout(self, operation: int) -> None:
+        """No result has come."""
+        self._end(operation, "fail")
+
+    def _end(self, operation: int, outcome: str) -> None:
+        place, since_ns = self.tasks.pop(operation)
+        if self.costs:
+            self.costs = self.costs | {place: placement.measured(self.costs[place], self.cluster.now_ns - since_ns)}
+        self.complete(operation, outcome)

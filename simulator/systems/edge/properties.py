@@ -1,0 +1,126 @@
+"""What devices, sites, region and cloud promise, and what must come about."""
+
+from collections.abc import Iterator
+from itertools import chain
+from typing import Any
+
+from simulator.engine.properties import Breach, always, sometimes
+from simulator.engine.words import N_
+from simulator.systems.edge import rollout
+from simulator.systems.edge.books import books_of
+from simulator.systems.edge.mqtt.session import Session
+
+
+@always(N_("While a session is kept, it hands a message with QoS 2 on once only."), watch=("twice",))
+def exactly_once(world: Any) -> Breach | None:
+    if world.node.twice is None:
+        return None
+    topic, packet = world.node.twice
+    return Breach(N_("{node} takes packet {packet} on {topic} a second time, although it has QoS 2."), node=world.node.id, packet=packet,
+                  topic=topic)
+
+
+@always(N_("A message with QoS 1 or 2 stays in its queue until the other side has it, or it is counted as dropped."), watch=("_audited",))
+def at_least_once(world: Any) -> Breach | None:
+    owed = books_of(world).owed
+    for session in _audited(world.node, thorough=True):
+        missing = session.account.owed - sum(copy.packet in owed for copy in chain(session.spool, session.flying.values()))
+        if missing:
+            return Breach(N_("{node} no longer has messages that never got to {peer}: {count} of them."), node=world.node.id,
+                          peer=session.peer, count=missing)
+    return None
+
+
+@always(N_("Of each queue: messages in = out + queued + dropped."), watch=("_audited",))
+def queues_balance(world: Any) -> Breach | None:
+    for session in _audited(world.node):
+        account, queued = session.account, len(session.spool) + len(session.flying)
+        if account.taken != account.passed + queued + account.dropped:
+            return Breach(N_("A queue of {node} took {taken} messages, but {passed} are out, {queued} queued and {dropped} dropped."),
+                          node=world.node.id, taken=account.taken, passed=account.passed, queued=queued, dropped=account.dropped)
+    return None
+
+
+def _audited(node: Any, thorough: bool = False) -> Iterator[Session]:
+    return (node.sessions[client] for client, deeply in node._audited[1] if client in node.sessions and deeply >= thorough)
+
+
+@always(N_("A site answers every alarm, with or without its uplink."), watch=("alarms",))
+def control_is_local(world: Any) -> Breach | None:
+    site = world.node
+    if site.commands == site.alarms:
+        return None
+    return Breach(N_("{site} leaves an alarm unanswered."), site=site.id)
+
+
+@always(N_("With version vectors, a change is replaced only by one whose writer knew of it."), watch=("_lost",),
+        when=("value.winner", ("version_vector",)))
+def no_change_is_lost(world: Any) -> Breach | None:
+    for lost in world.node._lost:
+        return Breach(N_("{node} forgets that {writer} set the value to {value}, although nobody has overwritten that."),
+                      node=world.node.id, writer=lost.writer, value=lost.value)
+    return None
+
+
+@always(N_("An update reaches the next wave only after enough devices of the one before have installed it."), watch=("rollout",))
+def waves_wait(world: Any) -> Breach | None:
+    now = world.node.rollout
+    if now is None or now.wave == 1 or world.ghost.get("wave", ()) >= (now.version, now.wave):
+        return None
+    world.ghost["wave"] = now.version, now.wave
+    before = rollout.reaches(world.options)[now.wave - 2]
+    installed = len(books_of(world).installed.get(now.version, ()))
+    if installed >= round(world.options.updates.heard_share * before, 6):
+        return None
+    return Breach(N_("Wave {wave} begins, although only {installed} of {count} devices have installed the update."), wave=now.wave,
+                  installed=installed, count=before)
+
+
+@sometimes(N_("A reading arrives at the region twice."), watch=("again",))
+def a_reading_comes_twice(world: Any) -> bool:
+    return world.node.again > 0
+
+
+@sometimes(N_("A queue drops a message."), watch=("dropped",))
+def a_message_is_dropped(world: Any) -> bool:
+    return world.node.dropped > 0
+
+
+@sometimes(N_("A site has sent all that piled up without its uplink."), watch=("queued",))
+def a_backlog_drains(world: Any) -> bool:
+    return "drained" in books_of(world).times_ns
+
+
+@sometimes(N_("All devices are connected."), watch=("connected",))
+def all_are_connected(world: Any) -> bool:
+    return world.node.connected == world.node.devices and all(one.connected == one.devices for one in world.of("device"))
+
+
+@sometimes(N_("A will is published."), watch=("wills",))
+def a_will_is_published(world: Any) -> bool:
+    return world.node.wills > 0
+
+
+@sometimes(N_("The will of a living device is published."), watch=("wills",))
+def a_will_is_false(world: Any) -> bool:
+    return books_of(world).counts["false_wills"] > 0
+
+
+@sometimes(N_("A change of the shared value is lost."), watch=("_lost",))
+def a_change_is_lost(world: Any) -> bool:
+    return bool(books_of(world).lost_changes)
+
+
+@sometimes(N_("An update has reached all devices."), watch=("rollout",))
+def an_update_is_done(world: Any) -> bool:
+    return world.node.rollout is not None and world.node.rollout.phase == "done"
+
+
+@sometimes(N_("An update is halted."), watch=("rollout",))
+def an_update_is_halted(world: Any) -> bool:
+    return world.node.rollout is not None and world.node.rollout.phase == "halted"
+
+
+PROPERTIES = (exactly_once, at_least_once, queues_balance, control_is_local, no_change_is_lost, waves_wait, all_are_connected,
+              a_reading_comes_twice, a_message_is_dropped, a_backlog_drains, a_will_is_published, a_will_is_false, a_change_is_lost,
+              an_update_is_done, an_update_is_halted)

@@ -1,0 +1,203 @@
+"""An edge site: the broker of its devices, local control, and a bridge that stores and forwards to the region."""
+
+from simulator.engine.clock import ns_from_s
+from simulator.engine.words import N_
+from simulator.systems.edge import placement, register
+from simulator.systems.edge.messages import Result, Task
+from simulator.systems.edge.mqtt import broker, client, delivery
+from simulator.systems.edge.mqtt.session import Session
+from simulator.systems.edge.mqtt.spool import Policy
+from simulator.systems.edge.payloads import Command, Firmware, Message, Reading, Setpoint, Status
+from simulator.systems.edge.station import REGION, Station
+
+
+class Site(Station):
+    """window: the readings of each device that wait to be summarised. busy_ns: until when its processor has tasks.
+
+    backlog_ns: since when it has been sending what piled up without a connection; None if nothing did.
+    """
+
+    role = "site"
+    durable = ("starts", "versions")
+    __slots__ = ("backlog_ns", "busy_ns", "window")
+    bridge: Session
+
+    def __init__(self) -> None:
+        super().__init__()
+        self.window: dict[str, list[Reading]] = {}
+        self.backlog_ns: int | None = None
+
+    def begin(self) -> None:
+        """spool: how full it is, from 0 to 1. knocking: CONNECTs that wait. _lost: changes that the last merge dropped unseen."""
+        super().begin()
+        self.uplink, self.spool = "down", 0.0
+        self.uplink_kb_s: float | None = self.options.network.uplink.rate_kb_s
+        self.clients = self.knocking = self.alarms = self.commands = self.wills = self.computing = 0
+        self.versions: register.Versions = ()
+        self._lost: register.Versions = ()
+
+    def on_start(self) -> None:
+        """It serves its devices at once, with the value that it has stored, and calls the region."""
+        self.recover()
+        self.books.counts["dropped"] += sum(map(len, self.window.values()))
+        self.window, self.backlog_ns, self.busy_ns = {}, None, 0
+        spool = self.options.sites.spool
+        policy = Policy(spool.drop, most_bytes=spool.size_bytes, newest_first=spool.newest_first)
+        self.bridge = self.sessions.setdefault(self.id, Session(self.id, True, REGION, policy))
+        client.connect(self, self.bridge)
+        self.show_spool()
+        self.show_rate()
+        self._apply_value()
+        register.change_later(self)
+        if self.options.sites.summary_s:
+            self.set_timer("summary", ns_from_s(self.options.sites.summary_s))
+
+    def take(self, message: Message, session: Session) -> None:
+        """What devices say goes up; what the region says concerns the site or goes down."""
+        payload = message.payload
+        if isinstance(payload, Reading):
+            self._take_reading(message, session)
+        elif isinstance(payload, Status):
+            self._forward(message)
+        elif isinstance(payload, Firmware):
+            broker.route(self, message)
+        elif register.merge(self, payload):
+            self._apply_value()
+
+    def mourn(self, will: Message, session: Session) -> None:
+        """It publishes the will of a device, which it cannot tell from one that has only moved or is cut off."""
+        device = self.cluster.nodes[session.peer]
+        self.wills += 1
+        self.books.counts["wills"] += 1
+        self.books.counts["false_wills"] += device.state in ("up", "paused")
+        if device.devices == 1:
+            self.note(N_("{site} publishes the will of {device}."), site=self.id, device=device.id)
+        self._forward(will)
+
+    # Readings
+
+    def _take_reading(self, message: Message, session: Session) -> None:
+        reading, books = message.payload, self.books
+        books.counts["delivered"] += 1
+        known, books.reached[reading.serial] = books.reached[reading.serial], books.reached[reading.serial] or 1
+        if message.urgent:
+            self._control(reading, session)
+        if message.urgent or not self.options.sites.summary_s:
+            self._forward(message)
+        elif not known:
+            self.window.setdefault(message.topic, []).append(reading)
+
+    def _control(self, alarm: Reading, session: Session) -> None:
+        self.alarms += 1
+        if not self.bridge.open and self.lacks("control_needs_uplink"):
+            return
+        self.commands += 1
+        broker.route(self, Message(f"command/{session.client}", Command(alarm.serial), self.options.network.message_bytes))
+
+    def on_summary_timeout(self) -> None:
+        """One mean for each device goes up, as large as one reading."""
+        self.set_timer("summary", ns_from_s(self.options.sites.summary_s))
+        window, self.window = self.window, {}
+        for topic, readings in window.items():
+            tenths = sum(round(10 * one.value) for one in readings)
+            mean = Reading(readings[0].device, self.books.next_serial(), max(one.made_ns for one in readings),
+                           round(tenths / len(readings) / 10, 2), len(readings))
+            self._forward(Message(topic, mean, self.options.readings.size_bytes, self.options.readings.qos, urgent=False))
+
+    # The bridge
+
+    def _forward(self, message: Message) -> None:
+        qos = self.options.sites.qos
+        delivery.publish(self, self.bridge, message if message.qos <= qos else message._replace(qos=qos), min(message.qos, qos))
+        self.show_spool()
+
+    def wants(self, session: Session) -> tuple[tuple[str, ...], int]:
+        """The shared value and updates."""
+        return ("value/#", "firmware/#"), self.options.sites.qos
+
+    def keeps(self, session: Session) -> bool:
+        """The bridge has an option of its own."""
+        return self.options.sites.spool.on_disk if session.calls else super().keeps(session)
+
+    def opened(self, session: Session) -> None:
+        """It tells the value again, which a full spool or a new region may have lost."""
+        self.uplink = "up"
+        self.backlog_ns = self.cluster.now_ns if session.spool else None
+        if self.versions:
+            self._forward(register.told(self))
+        self.show_spool()
+
+    def closed(self, session: Session) -> None:
+        """From now on the spool fills."""
+        self.uplink = "down"
+        self.show_spool()
+
+    def overflows(self, session: Session) -> None:
+        """The first time, it is noted how long the spool has lasted."""
+        if session is self.bridge and "full" not in self.books.times_ns:
+            oldest_ns = min(copy.since_ns for copy in (*session.flying.values(), *session.spool))
+            self.books.times_ns["full"] = self.cluster.now_ns - oldest_ns
+
+    def on_writable_timeout(self) -> None:
+        """The uplink takes more."""
+        delivery.pump(self, self.bridge)
+        self.show_spool()
+
+    def show_spool(self) -> None:
+        """Bring `spool` up to date, and what is measured of it."""
+        bridge, books = self.bridge, self.books
+        self.spool = 100 * bridge.held_bytes // self.options.sites.spool.size_bytes / 100
+        held = len(bridge.spool) + len(bridge.flying)
+        if held > books.counts["spool_most"]:
+            books.counts["spool_most"] = held
+        if self.backlog_ns is not None and not bridge.spool:
+            books.times_ns["drained"] = max(self.cluster.now_ns - self.backlog_ns, books.times_ns.get("drained", 0))
+            self.backlog_ns = None
+
+    def show_rate(self) -> None:
+        """Bring `uplink_kb_s` up to date."""
+        bandwidth = self.cluster.link(self, REGION).network.bandwidth
+        self.uplink_kb_s = bandwidth and bandwidth / 1000
+
+    def do_throttle(self, rate_kb_s: float) -> None:
+        """Its uplink carries so much from now on, in each direction."""
+        for link in (self.cluster.link(self, REGION), self.cluster.link(self.cluster.nodes[REGION], self.id)):
+            link.throttle(rate_kb_s * 1000)
+        self.show_rate()
+
+    # The shared value
+
+    def do_set_value(self, value: float) -> None:
+        """Somebody at the site changes the value. It holds there at once, with or without the uplink."""
+        register.change(self, value)
+        self._apply_value()
+        self._forward(register.told(self))
+
+    def on_change_timeout(self) -> None:
+        """The same by chance."""
+        self.do_set_value(register.drawn(self))
+        register.change_later(self)
+
+    def _apply_value(self) -> None:
+        """Of versions that are in conflict, devices get the latest."""
+        if self.versions:
+            broker.route(self, Message("setpoint/site", Setpoint(self.versions[-1].value), self.options.network.message_bytes, retain=True))
+
+    # Tasks
+
+    def on_task(self, m: Task, src: str) -> None:
+        """It does one task after the other, and passes on those for the cloud."""
+        if m.place == "cloud":
+            return self.send(REGION, m)
+        self.computing += 1
+        self.busy_ns = max(self.busy_ns, self.cluster.now_ns) + placement.work_ns(self.options, "edge")
+        return self.set_timer("computed", self.busy_ns - self.cluster.now_ns, (self.cluster.event, Result(*m[:3])))
+
+    def on_computed_timeout(self, about: tuple[int, Result]) -> None:
+        """A task is done."""
+        self.computing -= 1
+        self.send(about[1].device, about[1])
+
+    def on_result(self, m: Result, src: str) -> None:
+        """A result of the cloud goes on to its device."""
+        self.send(m.device, m)
