@@ -54,6 +54,7 @@ def _warm(**_):
     log.info("ready after %.1f s", warm.ready())
     if not compiled.POSSIBLE:
         log.warning("there is no compiler (Numba) for this platform: traffic runs in plain Python, which takes far longer")
+    gc.set_threshold(GARBAGE_AFTER, *gc.get_threshold()[1:])
     gc.freeze()  # what is there now stays: no pool child looks through it for garbage, nor gets a copy of its own by doing so
 
 

@@ -60,7 +60,10 @@ class Node:
         cluster = self.cluster
         link = self.links.get(dst) or cluster.link(self, dst)
         if link.special or self.held_ns:
-            return cluster.send_specially(self, link, m)
+            if self.held_ns or link.cut or link.loss or link.duplicate:
+                return cluster.send_specially(self, link, m)
+            cluster.on_its_way(link, m, cluster.event)
+            return None
         try:  # costs nothing where it goes well, which is nearly always
             tail, handler = link.ways[m.__class__]
         except KeyError:

@@ -16,7 +16,7 @@ from simulator.engine.disk import Disk, persist
 from simulator.engine.ledger import Ledger
 from simulator.engine.network import Link, Network
 from simulator.engine.rows import (
-    ACTION, CUT, DELIVERED, DOWN, ENGINE, FATE, IN_FLIGHT, LOST, MESSAGE, OUTSIDE, ROW, SIZE, START, WAITING)
+    ACTION, CUT, DELIVERED, DOWN, ENGINE, FATE, IN_FLIGHT, LOST, OUTSIDE, ROW, SIZE, START, WAITING, pack_head)
 from simulator.engine.telling import Telling
 from simulator.engine.timers import Timer
 
@@ -261,10 +261,11 @@ class Cluster(Ledger):
 
     def on_its_way(self, link: Link, m, cause: int, fate: int = IN_FLIGHT) -> int:
         """One more message on its way, or lost on it; its number."""
-        kind, handler = link.kinds[m.__class__]
+        tail, handler = link.ways.get(m.__class__) or link.way(m.__class__)
         arrives = link.arrival_ns(self.now_ns, m.__class__, m)
-        event = self.row(arrives, link.sender.index, link.node.index, kind, MESSAGE, cause)
-        self.bodies[-1] = m
+        event, self.next_event = self.next_event, self.next_event + 1
+        self.rows.extend(pack_head(self.now_ns, arrives, cause) + tail)
+        self.bodies.append(m)
         if fate == IN_FLIGHT:
             heappush(self.heap, (arrives, event, link, m, handler))
         else:

@@ -132,7 +132,7 @@ class Link:
         network = self.network
         if network.bandwidth and self.sender is not self.node:
             size = network.size if network.sized is None else network.sized(m)
-            leaves_ns = max(leaves_ns, self.busy_ns) + round(size * S / network.bandwidth)
+            leaves_ns = (leaves_ns if leaves_ns > self.busy_ns else self.busy_ns) + round(size * S / network.bandwidth)
             self.busy_ns = leaves_ns
         delay = self.delay
         if network.legs and self.sender is not self.node:
@@ -141,5 +141,5 @@ class Link:
         if network.reorder and self.random() < network.reorder:
             return arrives + int(network.reorder_ns * self.random())
         if self.fifo:
-            arrives = self.last_ns = max(arrives, self.last_ns)
+            arrives = self.last_ns = arrives if arrives > self.last_ns else self.last_ns
         return arrives

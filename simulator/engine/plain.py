@@ -38,7 +38,7 @@ def _record(value, known: dict | None) -> dict:
             return known[key]
     except TypeError:  # it holds a dict, which has no hash
         known = None
-    told = {name: plain(inner, known) for name, inner in zip(value._fields, value, strict=True)}
+    told = {name: inner if inner.__class__ in ATOMS else plain(inner, known) for name, inner in zip(value._fields, value, strict=True)}
     if known is not None:
         if len(known) >= REMEMBERED:
             known.clear()

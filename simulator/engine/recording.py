@@ -1,11 +1,13 @@
 """What the viewer gets to see of a run of actors: the messages and timers of each window, and samples at even times."""
 
 from array import array
+from itertools import count
+from operator import add
 
 from simulator.engine.clock import NEVER
 from simulator.engine.cluster import BURST
 from simulator.engine.edits import edit, told
-from simulator.engine.plain import plain
+from simulator.engine.plain import ATOMS, plain
 from simulator.engine.rows import CANCELLED, DELIVERED, DOWN, FATE, FATES, IN_FLIGHT, MESSAGE, OUTSIDE, ROW, SIZE, TIMER, WAITING
 from simulator.engine.totals import latency_ms
 
@@ -77,8 +79,8 @@ class Recording:
     def tables(self, rows: dict) -> dict:
         """The tables of the window. rows: what the Trace took, by table."""
         cluster = self._cluster
-        numbers = [*self._carried, *range(self._first, cluster.next_event)]
-        entries = [(number, *ROW.unpack_from(cluster.rows, (number - cluster.base) * SIZE)) for number in numbers]
+        entries = [(number, *ROW.unpack_from(cluster.rows, (number - cluster.base) * SIZE)) for number in self._carried]
+        entries += map(add, zip(count(self._first)), ROW.iter_unpack(cluster.rows[(self._first - cluster.base) * SIZE:]))
         messages, meta = self._messages([entry for entry in entries if entry[8] == MESSAGE])
         timers = self._timers([entry for entry in entries if entry[8] == TIMER])
         disk = self._disks()
@@ -128,10 +130,10 @@ class Recording:
         types = "dddd" + "HHHB"
         columns = {name: array(kind, [entry[place] for entry in entries])
                    for place, (name, kind) in enumerate(zip(names, types, strict=True))}
-        columns["hue"] = array("i", [self.hue(m) for m in bodies])
+        columns["hue"] = array("i", [self.hue(m) for m in bodies] if self._cluster.facts.hue else [-1] * len(bodies))
         columns |= self._moments(entries)
-        return ({"messages": columns, "bodies": [[plain(value, self.known) for value in m] for m in bodies]},
-                {"seen": seen, "kept": len(entries), "stride": stride})
+        values = [[value if value.__class__ in ATOMS else plain(value, self.known) for value in m] for m in bodies]
+        return ({"messages": columns, "bodies": values}, {"seen": seen, "kept": len(entries), "stride": stride})
 
     def _moments(self, entries: list[tuple]) -> dict:
         """Columns that few windows need: when a message came that had to wait or was taken from its way, and when

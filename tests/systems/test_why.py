@@ -9,6 +9,7 @@ from simulator.engine.system import registered
 from simulator.scenarios.document import parse
 from simulator.scenarios.library import builtin
 from simulator.scenarios.play import prepare
+from tests.systems.edge import running as edge
 from tests.systems.map_reduce.running import rough as map_reduce
 from tests.systems.multi_paxos import test_multi_paxos_nemesis as multi_paxos
 from tests.systems.paxos import test_paxos_nemesis as paxos
@@ -42,6 +43,8 @@ def provoked(system: str, twin: str, seed: int) -> tuple[dict, float, list]:
         return usual | multi_paxos.PROVOKED.get(twin, {}), 2, []
     if system == "raft":
         return RAFT[twin], 10, []
+    if system == "edge":
+        return edge.rough(), 12, [(3000, "roll_out", "cloud-0", {})]
     if system == "map_reduce":
         return map_reduce(twin), 20, []
     if system == "two_phase_commit":

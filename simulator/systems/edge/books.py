@@ -1,11 +1,10 @@
 """What an observer of the whole run writes down, for the judges and the measures. No node decides anything by it."""
 
 from array import array
-from collections import Counter
+from collections import defaultdict
 from dataclasses import dataclass, field
 from typing import Any
 
-from simulator.systems.edge.messages import Publish
 from simulator.systems.edge.mqtt.spool import Copy
 from simulator.systems.edge.payloads import Message, Reading
 
@@ -28,19 +27,18 @@ class Account:
 class Ages:
     """When the newest reading that the region has of each device was made; 0 where it has none.
 
-    area_ns2: the ages of all devices together, integrated over time up to `since_ns`.
+    moment_ns2: the sum over all arrivals of the age that each took away, times when it did.
     """
 
     newest_ns: list[int]
     total_ns: int = 0
-    area_ns2: int = 0
-    since_ns: int = 0
+    moment_ns2: int = 0
 
     def hear(self, reading: Reading, now_ns: int) -> None:
         """`reading` has arrived."""
         gain_ns = reading.made_ns - self.newest_ns[reading.device]
         if gain_ns > 0:
-            self.area_ns2, self.since_ns = self._area(now_ns), now_ns
+            self.moment_ns2 += gain_ns * now_ns
             self.newest_ns[reading.device] = reading.made_ns
             self.total_ns += gain_ns
 
@@ -50,10 +48,7 @@ class Ages:
 
     def lasting_mean_ns(self, now_ns: int) -> float:
         """Over the devices and over the time so far."""
-        return self._area(now_ns) / (len(self.newest_ns) * now_ns) if now_ns else 0.0
-
-    def _area(self, now_ns: int) -> int:
-        return (now_ns - self.since_ns) * (len(self.newest_ns) * (now_ns + self.since_ns) - 2 * self.total_ns) // 2 + self.area_ns2
+        return now_ns / 2 - (self.total_ns * now_ns - self.moment_ns2) / (len(self.newest_ns) * now_ns) if now_ns else 0.0
 
 
 @dataclass(slots=True)
@@ -61,16 +56,18 @@ class Books:
     """counts: how often things have happened, by name. times_ns: how long something took, the first or the longest time.
 
     owed: packet id -> the Account that owes it. local: whether each packet id is that of a reading on its way from its device.
+    packets: how many were sent in the exchanges of those.
     reached: for each serial of a reading, how far it has come: 0 nowhere, 1 to a site, 2 to the region. delays_ns: until it was there.
     silent: node -> client -> session, see mqtt/quiet.py. lost_changes: (writer, change) of the shared value.
     installed: firmware -> the devices that have ever run it.
     """
 
     ages: Ages
-    counts: Counter[str] = field(default_factory=Counter)
+    counts: defaultdict[str, int] = field(default_factory=lambda: defaultdict(int))
     times_ns: dict[str, int] = field(default_factory=dict)
     owed: dict[int, Account] = field(default_factory=dict)
     local: bytearray = field(default_factory=bytearray)
+    packets: int = 0
     reached: bytearray = field(default_factory=bytearray)
     delays_ns: "array[int]" = field(default_factory=lambda: array("q"))
     silent: dict[str, dict[str, Any]] = field(default_factory=dict)
@@ -100,35 +97,27 @@ class Books:
     def dropped(self, account: Account, copy: Copy) -> None:
         """A session gives a message up. It counts as a dropped reading unless the other side has it already."""
         account.dropped += 1
-        if (self._settled(copy.packet) or not copy.qos) and copy.message.payload.__class__ is Reading:
+        if (self.settle(copy.packet) or not copy.qos) and copy.message.payload.__class__ is Reading:
             self.counts["dropped"] += copy.message.payload.readings
             self.counts["alarms_dropped"] += copy.message.urgent
 
-    def handed_on(self, account: Account, m: Publish) -> bool:
-        """The receiver takes a message. Whether it has QoS 2 and this session has taken it before."""
-        self._settled(m.packet)
-        if m.qos < 2:
-            return False
-        again = m.packet in account.handed
-        account.handed.add(m.packet)
+    def is_handed_again(self, account: Account, packet: int) -> bool:
+        """A session takes a message with QoS 2: whether it has taken it before."""
+        again = packet in account.handed
+        account.handed.add(packet)
         return again
 
-    def count_publish(self, role: str, copy: Copy, dup: bool) -> None:
-        """A node of this role sends a PUBLISH."""
-        if copy.message.payload.__class__ is not Reading:
-            return
+    def count_reading(self, role: str, copy: Copy, dup: bool) -> None:
+        """A node of this role sends a PUBLISH with a reading."""
         if role == "device":
             self.local[copy.packet] = True
-            self.counts["packets"] += 1
+            self.packets += 1
             self.counts["published"] += not dup
         elif role == "site":
             self.counts["uplink_bytes"] += copy.message.size
 
-    def count_answer(self, packet: int) -> None:
-        """Another packet of an exchange is sent."""
-        self.counts["packets"] += self.local[packet]
-
-    def _settled(self, packet: int) -> bool:
+    def settle(self, packet: int) -> bool:
+        """Nobody owes this message any more; whether somebody did."""
         account = self.owed.pop(packet, None)
         if account is not None:
             account.owed -= 1

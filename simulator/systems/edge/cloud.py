@@ -6,8 +6,7 @@ from simulator.engine.words import N_
 from simulator.systems.edge import placement, register, rollout
 from simulator.systems.edge.messages import Result, Task
 from simulator.systems.edge.mqtt import client, delivery
-from simulator.systems.edge.mqtt.session import Session
-from simulator.systems.edge.mqtt.spool import Policy
+from simulator.systems.edge.mqtt.session import Session, policy_of
 from simulator.systems.edge.payloads import Firmware, Message, Reading, Status
 from simulator.systems.edge.rollout import FIRST_FIRMWARE, Rollout
 from simulator.systems.edge.station import REGION, Station
@@ -34,7 +33,7 @@ class Cloud(Station):
     def on_start(self) -> None:
         """It calls the region, and goes on with an update that it had begun."""
         self.recover()
-        client.connect(self, self.sessions.setdefault(self.id, Session(self.id, True, REGION, Policy("oldest"))))
+        client.connect(self, self.sessions.setdefault(self.id, Session(self.id, True, REGION, policy_of(self, "oldest"))))
         register.change_later(self)
         if self.rollout is not None and self.rollout.phase == "rolling":
             self.rollout = self.rollout._replace(healthy=0, broken=0)

@@ -6,7 +6,7 @@ from typing import Any, Literal
 from pydantic import Field, model_validator
 
 from simulator.engine.clock import ns_from_ms
-from simulator.engine.network import Network
+from simulator.engine.network import Network, constant
 from simulator.engine.words import N_
 from simulator.parts.options import CHOSEN, ActorConfig, ConstantDelay, Delay, NetworkOptions, Option, quantity
 from simulator.systems.edge.messages import size_of
@@ -166,14 +166,13 @@ class Tiers(NetworkOptions, title=N_("Network")):
         """The same as the engine takes it."""
         usual = replace(super().law(), sized=size_of)
         hops = {("device", "site"): self.local, ("site", "region"): self.uplink, ("region", "cloud"): self.backbone}
-        return replace(usual, between={way: _laid_over(usual, hop) for ends, hop in hops.items() for way in (ends, (ends[1], ends[0]))})
+        return replace(usual, between={way: self._of(hop, usual) for ends, hop in hops.items() for way in (ends, (ends[1], ends[0]))})
 
-
-def _laid_over(usual: Network, hop: LocalLink) -> Network:
-    delay_ns, more = ns_from_ms(hop.delay_ms), usual.delay
-    rates = [rate for rate in (usual.bandwidth, hop.rate_kb_s and hop.rate_kb_s * 1000) if rate]
-    return replace(usual, delay=lambda random: delay_ns + more(random), bandwidth=min(rates, default=None),
-                   loss=usual.loss + hop.loss - usual.loss * hop.loss)
+    def _of(self, hop: LocalLink, usual: Network) -> Network:
+        delay_ns, more = ns_from_ms(hop.delay_ms), usual.delay
+        delay = constant(delay_ns + more(None)) if isinstance(self.delay, ConstantDelay) else lambda random: delay_ns + more(random)
+        rates = [rate for rate in (usual.bandwidth, hop.rate_kb_s and hop.rate_kb_s * 1000) if rate]
+        return replace(usual, delay=delay, bandwidth=min(rates, default=None), loss=usual.loss + hop.loss - usual.loss * hop.loss)
 
 
 class Tasks(Option, title=N_("Tasks")):
@@ -211,7 +210,7 @@ class Updates(Option, title=N_("Updates")):
     first_share: float = quantity(0.05, N_("Share of the devices in the first wave"), ge=0.0001, le=1)
     growth: float = quantity(4.0, N_("Each wave reaches so many times as many"), ge=1.1, le=10_000)
     install_s: float = quantity(20.0, N_("Time to download and install"), "s", ge=0, le=DAY_S,
-                                about=N_("The device is disconnected meanwhile."))
+                                about=N_("On average; from half to one and a half times as long. The device is disconnected meanwhile."))
     watch_s: float = quantity(60.0, N_("A wave is watched for"), "s", ge=0.01, le=90 * DAY_S)
     heard_share: float = quantity(0.9, N_("Share of a wave that must have reported"), ge=0, le=1, about=N_("Until then the next one waits."))
     broken_share: float = quantity(0.1, N_("Share of broken devices that is tolerated"), ge=0, le=1,

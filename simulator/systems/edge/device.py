@@ -9,8 +9,7 @@ from simulator.engine.words import N_
 from simulator.systems.edge import placement
 from simulator.systems.edge.messages import Disconnect, Result, Task
 from simulator.systems.edge.mqtt import client, delivery
-from simulator.systems.edge.mqtt.session import Session
-from simulator.systems.edge.mqtt.spool import Policy
+from simulator.systems.edge.mqtt.session import Session, policy_of
 from simulator.systems.edge.payloads import Command, Firmware, Message, Reading, Setpoint, Status
 from simulator.systems.edge.rollout import FIRST_FIRMWARE
 from simulator.systems.edge.station import Station
@@ -34,7 +33,7 @@ class Device(Station):
     """The devices of a batch take their turns evenly, so that one timer serves them all."""
 
     role = "device"
-    __slots__ = ("line", "tasks", "turns", "units", "whereabouts")
+    __slots__ = ("gaps_ns", "line", "tasks", "turns", "units", "whereabouts")
     units: dict[str, Unit]
     line: list[Unit]
     whereabouts: str
@@ -62,13 +61,14 @@ class Device(Station):
         """Each device connects. An update that it was installing is offered again."""
         self.recover()
         self.tasks.clear()
-        policy = Policy("oldest", most_waiting=self.options.devices.queue)
+        policy = policy_of(self, "oldest", most_waiting=self.options.devices.queue)
         for unit in self.line:
             unit.coming, unit.offered, unit.free_ns = None, None, 0
             client.connect_soon(self, self.sessions.setdefault(unit.client, Session(unit.client, True, self.site, policy)))
-        for timer, every_s in (("reading", self.options.readings.every_s), ("task", self.options.tasks.every_s)):
-            if every_s:
-                self.set_timer(timer, round(self._gap_ns(every_s) * self.uniform()))
+        periods_s = {"reading": self.options.readings.every_s, "task": self.options.tasks.every_s}
+        self.gaps_ns = {timer: max(1, ns_from_s(every_s / len(self.line))) for timer, every_s in periods_s.items() if every_s}
+        for timer, gap_ns in self.gaps_ns.items():
+            self.set_timer(timer, round(gap_ns * self.uniform()))
         self._move_later()
 
     # As a client
@@ -119,7 +119,7 @@ class Device(Station):
         options, unit = self.options.readings, self._next("reading")
         if options.at_most is not None and unit.readings >= options.at_most:
             return
-        self.set_timer("reading", self._gap_ns(options.every_s))
+        self.set_timer("reading", self.gaps_ns["reading"])
         unit.readings += 1
         if unit.coming is not None or not unit.healthy:
             return
@@ -133,9 +133,6 @@ class Device(Station):
     def _next(self, timer: str) -> Unit:
         self.turns[timer] += 1
         return self.line[(self.turns[timer] - 1) % len(self.line)]
-
-    def _gap_ns(self, every_s: float) -> int:
-        return max(1, ns_from_s(every_s / len(self.line)))
 
     # Moving
 
@@ -177,7 +174,7 @@ class Device(Station):
         self.installing += unit.coming is None
         unit.coming = unit.offered
         client.close(self, self.sessions[name], Disconnect)
-        self.set_timer("installed", ns_from_s(self.options.updates.install_s), name)
+        self.set_timer("installed", ns_from_s(self.options.updates.install_s * (0.5 + self.uniform())), name)
 
     def on_installed_timeout(self, name: str) -> None:
         """It runs the new firmware. Which devices that breaks depends on the seed and the version alone."""
@@ -201,7 +198,7 @@ class Device(Station):
     def on_task_timeout(self) -> None:
         """The next device has a task, and does it itself or sends it away."""
         options, unit, now_ns = self.options, self._next("task"), self.cluster.now_ns
-        self.set_timer("task", self._gap_ns(options.tasks.every_s))
+        self.set_timer("task", self.gaps_ns["task"])
         self.place = placement.choose(options, self.costs, self.turns["task"])
         if self.costs:
             self.costs = self.costs | {self.place: self.costs[self.place]._replace(tried=self.turns["task"])}

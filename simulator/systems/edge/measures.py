@@ -9,6 +9,7 @@ from simulator.engine.totals import latency_ms
 from simulator.engine.words import N_
 from simulator.systems.edge.books import books_of
 from simulator.systems.edge.payloads import Reading
+from simulator.systems.edge.station import REGION
 
 Row = tuple[str, str, Any, str]
 
@@ -21,6 +22,11 @@ def summed(role: str, name: str) -> Callable[[Any], int]:
 def counted(name: str) -> Callable[[Any], int]:
     """How often something has happened so far."""
     return lambda world: books_of(world).counts[name]
+
+
+def oldest_s(world: Any) -> float:
+    """Of a batch, as the region has last told it: a look at every device would cost more than their readings do."""
+    return (world.now_ns - min(times[0] for times in world.nodes[REGION].heard.values())) / S
 
 
 def metrics(world: Any) -> list[Row]:
@@ -50,7 +56,7 @@ def _of_readings(world: Any) -> list[Row]:
         ("delay_ms", N_("Mean time from device to region"), delays["mean"], "ms"),
         ("delay_p99_ms", N_("Time from device to region, p99"), delays["p99"], "ms"),
         ("deliveries", N_("Deliveries of a reading at its site"), _ratio(counts["delivered"], counts["published"]), ""),
-        ("packets", N_("Packets for a reading between device and site"), _ratio(counts["packets"], counts["published"]), ""),
+        ("packets", N_("Packets for a reading between device and site"), _ratio(books.packets, counts["published"]), ""),
         ("uplink_b_s", N_("Readings on all uplinks"), _ratio(counts["uplink_bytes"] * S, now_ns), "B/s"),
         ("spool_most", N_("Most messages in a spool"), counts["spool_most"], ""),
         ("full_s", N_("Time until a spool was full"), None if full_ns is None else full_ns / S, "s"),
@@ -126,7 +132,7 @@ STUDIED = ("age_s", "arrived_share", "twice", "dropped", "delay_ms", "packets", 
 
 GAUGES = {
     "age": (N_("Age of data"), "s", lambda world: books_of(world).ages.mean_ns(world.now_ns) / S),
-    "oldest": (N_("Age of the oldest data"), "s", lambda world: (world.now_ns - min(books_of(world).ages.newest_ns)) / S),
+    "oldest": (N_("Age of the oldest data"), "s", oldest_s),
     "connected": (N_("Connected devices"), "", summed("device", "connected")),
     "queued": (N_("Messages that wait"), "", lambda world: sum(summed(role, "queued")(world) for role in world.playing)),
     "dropped": (N_("Dropped readings"), "", counted("dropped")),

@@ -34,7 +34,7 @@ def at_least_once(world: Any) -> Breach | None:
 @always(N_("Of each queue: messages in = out + queued + dropped."), watch=("_audited",))
 def queues_balance(world: Any) -> Breach | None:
     for session in _audited(world.node):
-        account, queued = session.account, len(session.spool) + len(session.flying)
+        account, queued = session.account, len(session.spool.usual) + len(session.spool.urgent) + len(session.flying)
         if account.taken != account.passed + queued + account.dropped:
             return Breach(N_("A queue of {node} took {taken} messages, but {passed} are out, {queued} queued and {dropped} dropped."),
                           node=world.node.id, taken=account.taken, passed=account.passed, queued=queued, dropped=account.dropped)

@@ -5,8 +5,7 @@ from simulator.engine.words import N_
 from simulator.systems.edge import placement, register
 from simulator.systems.edge.messages import Result, Task
 from simulator.systems.edge.mqtt import broker, client, delivery
-from simulator.systems.edge.mqtt.session import Session
-from simulator.systems.edge.mqtt.spool import Policy
+from simulator.systems.edge.mqtt.session import Session, policy_of
 from simulator.systems.edge.payloads import Command, Firmware, Message, Reading, Setpoint, Status
 from simulator.systems.edge.station import REGION, Station
 
@@ -42,7 +41,7 @@ class Site(Station):
         self.books.counts["dropped"] += sum(map(len, self.window.values()))
         self.window, self.backlog_ns, self.busy_ns = {}, None, 0
         spool = self.options.sites.spool
-        policy = Policy(spool.drop, most_bytes=spool.size_bytes, newest_first=spool.newest_first)
+        policy = policy_of(self, spool.drop, most_bytes=spool.size_bytes, newest_first=spool.newest_first)
         self.bridge = self.sessions.setdefault(self.id, Session(self.id, True, REGION, policy))
         client.connect(self, self.bridge)
         self.show_spool()
@@ -107,8 +106,9 @@ class Site(Station):
     # The bridge
 
     def _forward(self, message: Message) -> None:
-        qos = self.options.sites.qos
-        delivery.publish(self, self.bridge, message if message.qos <= qos else message._replace(qos=qos), min(message.qos, qos))
+        if message.qos > self.options.sites.qos:
+            message = message._replace(qos=self.options.sites.qos)
+        delivery.publish(self, self.bridge, message, message.qos)
         self.show_spool()
 
     def wants(self, session: Session) -> tuple[tuple[str, ...], int]:
@@ -122,7 +122,7 @@ class Site(Station):
     def opened(self, session: Session) -> None:
         """It tells the value again, which a full spool or a new region may have lost."""
         self.uplink = "up"
-        self.backlog_ns = self.cluster.now_ns if session.spool else None
+        self.backlog_ns = self.cluster.now_ns if session.spool.count else None
         if self.versions:
             self._forward(register.told(self))
         self.show_spool()
@@ -146,11 +146,11 @@ class Site(Station):
     def show_spool(self) -> None:
         """Bring `spool` up to date, and what is measured of it."""
         bridge, books = self.bridge, self.books
-        self.spool = 100 * bridge.held_bytes // self.options.sites.spool.size_bytes / 100
-        held = len(bridge.spool) + len(bridge.flying)
+        self.spool = 100 * bridge.held_bytes // bridge.policy.most_bytes / 100
+        held = bridge.spool.count + len(bridge.flying)
         if held > books.counts["spool_most"]:
             books.counts["spool_most"] = held
-        if self.backlog_ns is not None and not bridge.spool:
+        if self.backlog_ns is not None and not bridge.spool.count:
             books.times_ns["drained"] = max(self.cluster.now_ns - self.backlog_ns, books.times_ns.get("drained", 0))
             self.backlog_ns = None
 

@@ -71,7 +71,7 @@ class Station(Node):
         """At each start: no connection is left, and of sessions and retained messages only what an intact disk holds."""
         intact, self.starts = self.starts > 0, self.starts + 1
         self.persist("starts")
-        self.queued = sum(len(session.spool) for session in self.sessions.values())
+        self.queued = sum(session.spool.count for session in self.sessions.values())
         self.broker.line.clear()
         if not (intact and self.options.mqtt.persistence):
             self.broker.retained.clear()
@@ -84,9 +84,9 @@ class Station(Node):
             elif not self.options.mqtt.kept_sessions:
                 delivery.abandon(self, session)
 
-    def stored(self) -> None:
-        """A session has changed. Where sessions are on a disk that takes time, what is sent next waits for it."""
-        if self.disk.fsync_ns and self.keeps(self.bridge or next(iter(self.sessions.values()))):
+    def stored(self, session: Session) -> None:
+        """A session has changed. Where it is on a disk that takes time, what is sent next waits for it."""
+        if self.disk.fsync_ns and self.keeps(session):
             self.persist("starts")
 
     def audit(self, session: Session, thorough: bool = True) -> None:
@@ -111,7 +111,7 @@ class Station(Node):
             return None
         if not session.open or m.number <= session.heard:
             return None
-        if m.number > session.heard + 1 and not self.options.mqtt.resend_s:
+        if m.number > session.heard + 1 and not session.policy.resend_ns:
             self.break_off(session)
             return None
         session.heard, session.heard_ns, session.pinged = m.number, self.cluster.now_ns, False

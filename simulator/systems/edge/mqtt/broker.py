@@ -7,8 +7,7 @@ from typing import Any
 from simulator.engine.clock import ns_from_s
 from simulator.systems.edge.messages import Connack, Connect, Reset, Suback, Subscribe
 from simulator.systems.edge.mqtt import delivery, quiet
-from simulator.systems.edge.mqtt.session import Session, begin_connection, transmit
-from simulator.systems.edge.mqtt.spool import Policy
+from simulator.systems.edge.mqtt.session import Session, begin_connection, policy_of, transmit
 from simulator.systems.edge.payloads import Message
 
 GRACE = 1.5
@@ -58,14 +57,14 @@ def _accept(node: Any, m: Connect, src: str) -> None:
         close(node, node.sessions[m.client])  # the new connection takes over
     present = m.client in node.sessions
     if not present:
-        node.sessions[m.client] = Session(m.client, False, src, Policy("newest", most_waiting=node.options.mqtt.queue))
+        node.sessions[m.client] = Session(m.client, False, src, policy_of(node, "newest", most_waiting=node.options.mqtt.queue))
     session = node.sessions[m.client]
     session.will = m.will
     begin_connection(node, session, m.connection)
     node.clients += 1
     node.cancel_timer("expiry", m.client)
     node.cancel_timer("will", m.client)
-    node.stored()
+    node.stored(session)
     node.send(src, Connack(m.client, m.connection, present))
     delivery.resume(node, session)
     if node.options.mqtt.keep_alive_s:
@@ -140,7 +139,7 @@ def on_subscribe(node: Any, session: Session, m: Subscribe) -> None:
     """The subscriber gets the retained message of each topic that matches."""
     broker = node.broker
     session.filters = m.filters
-    node.stored()
+    node.stored(session)
     transmit(node, session, Suback)
     for wanted in m.filters:
         broker.subscribers.setdefault(wanted, {})[session.client] = m.qos

@@ -45,9 +45,9 @@ def on_connack(node: Any, session: Session, m: Connack) -> None:
 
 def subscribe(node: Any, session: Session) -> None:
     """Ask for the topics of this client."""
-    transmit(node, session, Subscribe, *node.wants(session))
-    if node.options.mqtt.resend_s:
-        node.set_timer("subscribe", ns_from_s(node.options.mqtt.resend_s), session.client)
+    transmit(node, session, Subscribe, node.wants(session))
+    if session.policy.resend_ns:
+        node.set_timer("subscribe", session.policy.resend_ns, session.client)
 
 
 def keep_alive(node: Any, session: Session) -> None:

@@ -7,11 +7,11 @@ QoS 2  PUBLISH, PUBREC, PUBREL, PUBCOMP        exactly once: the receiver rememb
 
 from typing import Any
 
-from simulator.engine.clock import MS, ns_from_s
+from simulator.engine.clock import MS
 from simulator.systems.edge.messages import Puback, Pubcomp, Publish, Pubrec, Pubrel
 from simulator.systems.edge.mqtt.session import Session, transmit
 from simulator.systems.edge.mqtt.spool import Copy
-from simulator.systems.edge.payloads import Message
+from simulator.systems.edge.payloads import Message, Reading
 
 SOCKET_NS = 100 * MS
 """A bridge gives its uplink no more than that can send in this time. The rest stays in the spool, where it can be dropped or overtaken."""
@@ -24,31 +24,26 @@ def publish(node: Any, session: Session, message: Message, qos: int) -> None:
     """Send `message` with this QoS as soon as it is its turn."""
     copy = node.books.queued(session.account, message, qos, node.cluster.now_ns)
     session.held_bytes += message.size
+    spool, policy = session.spool, session.policy
+    if node.disk.fsync_ns:
+        node.stored(session)
     if not qos and not session.open and not node.options.mqtt.queue_qos_0:
-        return drop(node, session, copy)
-    session.spool.put(copy)
-    node.queued += 1
-    if session.held_bytes > session.policy.most_bytes:
+        drop(node, session, copy)
+    elif not spool.count and session.held_bytes <= policy.most_bytes and _takes_more(node, session):
+        _launch(node, session, copy)
+    else:
+        spool.put(copy)
+        node.queued += 1
         _make_room(node, session)
-    pump(node, session)
-    if len(session.spool) > session.policy.most_waiting:
-        _make_room(node, session)
-    return node.stored()
+        pump(node, session)
 
 
 def pump(node: Any, session: Session) -> None:
     """Send what waits, as far as the connection takes it."""
-    spool, window = session.spool, node.options.mqtt.in_flight
-    while session.open and (spool.usual or spool.urgent) and len(session.flying) < window:
-        if session is node.bridge and _congested(node, session):
-            return
-        copy = spool.newest() if session.policy.newest_first else spool.oldest()
+    spool = session.spool
+    while spool.count and _takes_more(node, session):
         node.queued -= 1
-        if copy.qos and not node.lacks("forgets_when_sent"):
-            session.flying[copy.packet] = copy
-        else:
-            _passed(session, copy)
-        _send(node, session, copy, False)
+        _launch(node, session, spool.newest() if session.policy.newest_first else spool.oldest())
 
 
 def resume(node: Any, session: Session) -> None:
@@ -71,7 +66,7 @@ def on_pubrec(node: Any, session: Session, packet: int) -> None:
     """The receiver has it. From now on only PUBREL is sent again."""
     if packet in session.flying:
         session.released.add(packet)
-        node.stored()
+        node.stored(session)
     _release(node, session, packet)
 
 
@@ -81,10 +76,11 @@ def on_last_answer(node: Any, session: Session, packet: int) -> None:
     if copy is None:
         return
     session.released.discard(packet)
-    if node.options.mqtt.resend_s:
+    if session.policy.resend_ns:
         node.cancel_timer("resend", (session.client, packet))
     _passed(session, copy)
-    pump(node, session)
+    if session.spool.count:
+        pump(node, session)
 
 
 def drop(node: Any, session: Session, copy: Copy) -> None:
@@ -105,27 +101,49 @@ def abandon(node: Any, session: Session) -> None:
 def discard(node: Any, session: Session) -> None:
     """The session is gone with all that it held."""
     abandon(node, session)
-    node.queued -= len(session.spool)
-    while session.spool:
+    node.queued -= session.spool.count
+    while session.spool.count:
         drop(node, session, session.spool.oldest())
 
 
+def _takes_more(node: Any, session: Session) -> bool:
+    """Whether the connection has room for a message. A bridge whose uplink has enough to do is woken when it has not."""
+    if not session.open or len(session.flying) >= session.policy.in_flight:
+        return False
+    if session is not node.bridge:
+        return True
+    wait_ns = node.links[session.peer].busy_ns - node.cluster.now_ns - SOCKET_NS
+    if wait_ns > 0 and ("writable", None) not in node.timers:
+        node.set_timer("writable", wait_ns + SOCKET_NS // 2)
+    return wait_ns <= 0
+
+
+def _launch(node: Any, session: Session, copy: Copy) -> None:
+    if copy.qos and not node.lacks("forgets_when_sent"):
+        session.flying[copy.packet] = copy
+    else:
+        _passed(session, copy)
+    _send(node, session, copy, False)
+
+
 def _send(node: Any, session: Session, copy: Copy, dup: bool) -> None:
-    node.books.count_publish(node.role, copy, dup)
-    transmit(node, session, Publish, copy.packet, copy.qos, dup, copy.message)
-    if copy.qos and node.options.mqtt.resend_s:
-        _await_answer(node, session, copy.packet)
+    packet, qos, _since_ns, message = copy
+    if message.payload.__class__ is Reading:
+        node.books.count_reading(node.role, copy, dup)
+    transmit(node, session, Publish, (packet, qos, dup, message))
+    if qos and session.policy.resend_ns:
+        _await_answer(node, session, packet)
 
 
 def _release(node: Any, session: Session, packet: int) -> None:
-    node.books.count_answer(packet)
-    transmit(node, session, Pubrel, packet)
-    if node.options.mqtt.resend_s:
+    node.books.packets += node.books.local[packet]
+    transmit(node, session, Pubrel, (packet,))
+    if session.policy.resend_ns:
         _await_answer(node, session, packet)
 
 
 def _await_answer(node: Any, session: Session, packet: int) -> None:
-    node.set_timer("resend", ns_from_s(node.options.mqtt.resend_s), (session.client, packet))
+    node.set_timer("resend", session.policy.resend_ns, (session.client, packet))
 
 
 def _passed(session: Session, copy: Copy) -> None:
@@ -133,25 +151,17 @@ def _passed(session: Session, copy: Copy) -> None:
     session.account.passed += 1
 
 
-def _congested(node: Any, session: Session) -> bool:
-    """Whether the uplink has enough to do. Then the bridge is woken when it has not."""
-    wait_ns = node.cluster.link(node, session.peer).busy_ns - node.cluster.now_ns - SOCKET_NS
-    if wait_ns > 0 and ("writable", None) not in node.timers:
-        node.set_timer("writable", wait_ns + SOCKET_NS // 2)
-    return wait_ns > 0
-
-
 def _make_room(node: Any, session: Session) -> None:
     spool, policy = session.spool, session.policy
-    node.overflows(session)
-    while spool and (session.held_bytes > policy.most_bytes or len(spool) > policy.most_waiting):
+    while spool.count and (session.held_bytes > policy.most_bytes or spool.count > policy.most_waiting):
+        node.overflows(session)
         copy = spool.victim(policy.drop)
         node.queued -= 1
         if node.lacks("drops_silently"):
             session.held_bytes -= copy.message.size
         else:
             drop(node, session, copy)
-    node.audit(session, thorough=False)
+        node.audit(session, thorough=False)
 
 
 # The receiver
@@ -159,20 +169,23 @@ def _make_room(node: Any, session: Session) -> None:
 
 def on_publish(node: Any, session: Session, m: Publish) -> None:
     """The message is taken, unless it is known by its packet id, and then answered."""
-    if m.qos < 2 or m.packet not in session.received or node.lacks("forgets_packet_ids"):
-        if node.books.handed_on(session.account, m):
-            node.twice = m.message.topic, m.packet
-        node.take(m.message, session)
-    if m.qos == 2:
-        session.received.add(m.packet)
-        node.stored()
-    if m.qos:
-        node.books.count_answer(m.packet)
-        transmit(node, session, Puback if m.qos == 1 else Pubrec, m.packet)
+    _client, _connection, _number, packet, qos, _dup, message = m
+    books = node.books
+    if qos < 2 or packet not in session.received or node.lacks("forgets_packet_ids"):
+        books.settle(packet)
+        if qos == 2 and books.is_handed_again(session.account, packet):
+            node.twice = message.topic, packet
+        node.take(message, session)
+    if qos == 2:
+        session.received.add(packet)
+        node.stored(session)
+    if qos:
+        books.packets += books.local[packet]
+        transmit(node, session, Puback if qos == 1 else Pubrec, (packet,))
 
 
 def on_pubrel(node: Any, session: Session, packet: int) -> None:
     """The packet id is forgotten. PUBCOMP is sent even if it was not known."""
     session.received.discard(packet)
-    node.books.count_answer(packet)
-    transmit(node, session, Pubcomp, packet)
+    node.books.packets += node.books.local[packet]
+    transmit(node, session, Pubcomp, (packet,))

@@ -5,11 +5,33 @@ packets are sent again by a timer does it go on across the gap.
 """
 
 from dataclasses import dataclass, field
+from math import inf
 from typing import Any
 
+from simulator.engine.clock import ns_from_s
 from simulator.systems.edge.books import Account
-from simulator.systems.edge.mqtt.spool import Copy, Policy, Spool
+from simulator.systems.edge.mqtt.spool import Copy, Spool
 from simulator.systems.edge.payloads import Message
+
+
+@dataclass(frozen=True, slots=True)
+class Policy:
+    """How a session sends. resend_ns: 0 where nothing is sent again on the same connection. drop: see SpoolOptions.
+
+    most_waiting: messages beside those in flight. most_bytes: with those in flight.
+    """
+
+    in_flight: int
+    resend_ns: int
+    drop: str
+    most_waiting: float = inf
+    most_bytes: float = inf
+    newest_first: bool = False
+
+
+def policy_of(node: Any, drop: str, **limits: Any) -> Policy:
+    """That of a queue of `node`."""
+    return Policy(node.options.mqtt.in_flight, ns_from_s(node.options.mqtt.resend_s or 0), drop, **limits)
 
 
 @dataclass(slots=True, eq=False)
@@ -45,11 +67,11 @@ class Session:
     will: Message | None = None
 
 
-def transmit(node: Any, session: Session, kind: type, *fields: Any) -> None:
-    """Send the next packet of the connection."""
+def transmit(node: Any, session: Session, kind: type, fields: tuple[Any, ...] = ()) -> None:
+    """Send the next packet of the connection. fields: those after its number."""
     session.sent += 1
     session.sent_ns = node.cluster.now_ns
-    node.send(session.peer, tuple.__new__(kind, (session.client, session.connection, session.sent, *fields)))
+    node.send(session.peer, tuple.__new__(kind, (session.client, session.connection, session.sent) + fields))
 
 
 def begin_connection(node: Any, session: Session, connection: int) -> None:

@@ -3,7 +3,6 @@
 from collections import deque
 from collections.abc import Iterator
 from dataclasses import dataclass, field
-from math import inf
 from typing import NamedTuple
 
 from simulator.systems.edge.payloads import Message
@@ -18,24 +17,13 @@ class Copy(NamedTuple):
     message: Message
 
 
-class Policy(NamedTuple):
-    """most_waiting: messages beside those in flight. most_bytes: with those in flight. drop: see SpoolOptions."""
-
-    drop: str
-    most_waiting: float = inf
-    most_bytes: float = inf
-    newest_first: bool = False
-
-
 @dataclass(slots=True)
 class Spool:
     """Two lines, each oldest first, so that the oldest message of the lower priority is found at once."""
 
     usual: deque[Copy] = field(default_factory=deque)
     urgent: deque[Copy] = field(default_factory=deque)
-
-    def __len__(self) -> int:
-        return len(self.usual) + len(self.urgent)
+    count: int = 0
 
     def __iter__(self) -> Iterator[Copy]:
         yield from self.usual
@@ -43,20 +31,24 @@ class Spool:
 
     def put(self, copy: Copy) -> None:
         """`copy` is the newest."""
+        self.count += 1
         (self.urgent if copy.message.urgent else self.usual).append(copy)
 
     def oldest(self) -> Copy:
         """Take the oldest out."""
+        self.count -= 1
         usual, urgent = self.usual, self.urgent
         return (usual if not urgent or (usual and usual[0].packet < urgent[0].packet) else urgent).popleft()
 
     def newest(self) -> Copy:
         """Take the newest out."""
+        self.count -= 1
         usual, urgent = self.usual, self.urgent
         return (usual if not urgent or (usual and usual[-1].packet > urgent[-1].packet) else urgent).pop()
 
     def victim(self, drop: str) -> Copy:
         """Take out the one that goes when there is no room."""
         if drop == "lowest_priority" and self.usual:
+            self.count -= 1
             return self.usual.popleft()
         return self.newest() if drop == "newest" else self.oldest()

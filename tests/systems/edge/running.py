@@ -1,0 +1,74 @@
+"""Runs of devices, sites, region and cloud, from a scenario document to its summary, as `manage.py simulate` gives it."""
+
+from simulator.engine.clock import S
+from simulator.scenarios.document import parse
+from simulator.scenarios.play import prepare, simulate
+
+AT_ONCE = {"stagger_ms": 0, "reconnect": {"first_within_s": 0, "pause_s": 0}}
+"""Everybody starts together, and connects without a pause."""
+ONE = {"devices": {"count": 1}, "sites": {"count": 1}}
+
+
+def laid(*configs: dict) -> dict:
+    """One Config over the other, group by group."""
+    found = {}
+    for name, value in (pair for config in configs for pair in config.items()):
+        found[name] = laid(found.get(name, {}), value) if isinstance(value, dict) else value
+    return found
+
+
+def document(config: dict, duration_s: float, actions=(), seed: int = 1):
+    """A Scenario. actions: (at_s, kind, target, params)."""
+    told = [{"at_ns": round(at_s * S), "kind": kind, "target": target, "params": dict(*params)} for at_s, kind, target, *params in actions]
+    return parse({"format": "distviz-scenario/1", "system": "edge", "duration_s": duration_s, "seed": seed, "config": config, "actions": told})
+
+
+def numbers(found: dict) -> dict:
+    """A summary with the system's own numbers by key, and with the seconds at which things came about."""
+    reached = {key: None if at_ns is None else at_ns / S for key, at_ns in found["reached"].items()}
+    return found | {metric["key"]: metric["value"] for metric in found["metrics"]} | reached
+
+
+def summary(config: dict, duration_s: float, actions=(), seed: int = 1) -> dict:
+    """The `numbers` of a run in which no promise is broken."""
+    found = simulate(document(config, duration_s, actions, seed))
+    assert not found["breaches"]
+    return numbers(found)
+
+
+def played(config: dict, duration_s: float, actions=(), seed: int = 1) -> dict:
+    """The nodes at the end of such a run, by id."""
+    playing = prepare(document(config, duration_s, actions, seed), keep=False)
+    playing.rush()
+    assert not playing.breaches and not playing.refused
+    return playing._simulation.cluster.nodes
+
+
+def packets(config: dict, duration_s: float, actions=(), seed: int = 1) -> list[dict]:
+    """Every message of a run in the order of sending: its kind, src, dst, fate, at_s of its sending, and its fields."""
+    asked = document(config, duration_s, actions, seed)
+    fields = {kind.__name__: kind._fields for kind in asked.facts.messages}
+    rows = [dict(zip(columns, row, strict=True)) for columns in prepare(asked).messages() for row in zip(*columns.values(), strict=True)]
+    return [row | {"at_s": row["sent_ns"] / S} | dict(zip(fields[row["kind"]], row["values"], strict=True))
+            for row in sorted(rows, key=lambda row: row["id"])]
+
+
+def outage(from_s: float, until_s: float, site: str = "site-0") -> list[tuple]:
+    """The Actions that take an uplink away for a while."""
+    return [(from_s, "cut_uplink", site), (until_s, "mend_uplink", site)]
+
+
+BUSY = {
+    "devices": {"count": 4, "queue": 3, "move_every_s": 30}, "readings": {"every_s": 1, "qos": 2, "alarm_share": 0.2},
+    "sites": {"count": 2, "spool": {"size_bytes": 2000}}, "cloud": {"readings": True}, "mqtt": {"keep_alive_s": 1, "queue": 5},
+    "reconnect": {"first_within_s": 0.2, "give_up_s": 0.5, "pause_s": 0.2, "longest_pause_s": 0.5},
+    "value": {"winner": "version_vector", "change_every_s": 3}, "tasks": {"every_s": 4, "place": "measured", "give_up_s": 1},
+    "updates": {"first_share": 0.25, "growth": 2, "install_s": 0.5, "watch_s": 1.5},
+    "network": {"local": {"delay_ms": 30}, "uplink": {"delay_ms": 50}}}
+"""All that the system has, in some seconds."""
+UPDATE = [(3, "roll_out", "cloud-0")]
+
+
+def rough(faults=("crash", "pause", "cut", "isolate", "lose")) -> dict:
+    """The same with a nemesis in its first half."""
+    return laid(BUSY, {"nemesis": {"rate_per_s": 2, "mean_duration_ms": 1500, "faults": list(faults), "spare": "nobody", "until_share": 0.5}})

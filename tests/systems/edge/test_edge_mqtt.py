@@ -1,0 +1,194 @@
+"""Sessions, queues, subscriptions, retained messages and wills, as the specification and Mosquitto have them."""
+
+import pytest
+
+from simulator.scenarios.mistake import Mistake
+from tests.systems.edge.running import AT_ONCE, ONE, document, laid, outage, packets, played, summary
+
+QUICK = laid(ONE, AT_ONCE, {"readings": {"every_s": 1}, "mqtt": {"keep_alive_s": 2}, "reconnect": {"give_up_s": 0.5}})
+WATCHED = laid(QUICK, {"cloud": {"readings": True}})
+AWAY = [(5, "crash", "cloud-0"), (25, "restart", "cloud-0")]
+
+
+def readings(found, src):
+    return [one for one in found if one["kind"] == "Publish" and one["src"] == src and one["message"]["topic"].startswith("reading/")]
+
+
+@pytest.mark.parametrize(("qos", "exchange"), [(0, ["Publish"]), (1, ["Publish", "Puback"]), (2, ["Publish", "Pubrec", "Pubrel", "Pubcomp"])])
+def test_each_qos_has_its_exchange_on_every_hop(qos, exchange):
+    found = packets(laid(WATCHED, {"readings": {"qos": qos, "at_most": 3}}), 5)
+    for src in ("device-0", "site-0", "region-0"):
+        packet = readings(found, src)[-1]["packet"]
+        assert [one["kind"] for one in found if one.get("packet") == packet] == exchange
+
+
+@pytest.mark.parametrize("published", [0, 1, 2])
+@pytest.mark.parametrize("subscribed", [0, 1, 2])
+def test_a_subscriber_gets_the_lower_of_two_qos(published, subscribed):
+    found = packets(laid(WATCHED, {"readings": {"qos": published}, "cloud": {"qos": subscribed}}), 4)
+    assert {one["qos"] for one in readings(found, "region-0")} == {min(published, subscribed)}
+
+
+def test_version_5_sends_again_only_on_a_new_connection():
+    found = readings(packets(laid(QUICK, {"network": {"local": {"loss": 0.1}}}), 60), "device-0")
+    sendings = [(one["packet"], one["connection"]) for one in found]
+    assert any(one["dup"] for one in found) and len(set(sendings)) == len(sendings)
+
+
+@pytest.mark.parametrize(("mqtt", "said"), [({"resend_s": 1}, "only on a new connection"), ({"version": "v3_1_1", "will_delay_s": 5}, "cannot delay")])
+def test_what_a_version_does_not_have_is_refused(mqtt, said):
+    with pytest.raises(Mistake, match=said):
+        document({"mqtt": mqtt}, 1)
+
+
+@pytest.mark.parametrize(("mqtt", "kept"), [
+    ({}, True), ({"kept_sessions": False}, False), ({"session_expiry_s": 5}, False), ({"version": "v3_1_1", "session_expiry_s": 5}, True)])
+def test_a_session_collects_messages_for_an_absent_client_until_it_ends(mqtt, kept):
+    config = laid(WATCHED, {"mqtt": mqtt, "readings": {"at_most": 28}})
+    assert [one["session_present"] for one in packets(config, 30, AWAY) if one["kind"] == "Connack" and one["dst"] == "cloud-0"] == [False, kept]
+    assert summary(config, 30, AWAY)["at_cloud"] == (28 if kept else 8)
+
+
+@pytest.mark.parametrize(("queue_qos_0", "at_least", "at_most"), [(False, 8, 8), (True, 25, 27)])
+def test_messages_with_qos_0_are_not_kept_for_an_absent_client(queue_qos_0, at_least, at_most):
+    config = laid(WATCHED, {"readings": {"qos": 0, "at_most": 28}, "mqtt": {"queue_qos_0": queue_qos_0}})
+    assert at_least <= summary(config, 30, AWAY)["at_cloud"] <= at_most
+
+
+def test_a_broker_holds_20_in_flight_and_1000_more_and_drops_the_new_ones():
+    config = laid(WATCHED, {"readings": {"every_s": 0.01}, "mqtt": {"keep_alive_s": 60}})
+    nodes = played(config, 15, [(1, "pause", "cloud-0")])
+    session = nodes["region-0"].sessions["cloud-0"]
+    serials = [copy.message.payload.serial for copy in (*session.flying.values(), *session.spool)]
+    assert (len(session.flying), session.spool.count) == (20, 1000)
+    assert serials == list(range(serials[0], serials[0] + 1020)) and nodes["region-0"].dropped > 300
+
+
+def test_a_new_subscriber_gets_the_last_retained_value_only():
+    actions = [(1, "crash", "device-0"), *((at_s, "set_value", "site-0", {"value": at_s}) for at_s in (6, 7, 8)), (10, "restart", "device-0")]
+    found = packets(laid(QUICK, {"mqtt": {"kept_sessions": False}}), 12, actions)
+    assert [one["message"]["payload"] for one in found if one["kind"] == "Publish" and one["dst"] == "device-0"] == [{"value": 8}]
+
+
+@pytest.mark.parametrize(("persistence", "restart", "kept"), [(False, "restart", False), (True, "restart", True), (True, "restart_wiped", False)])
+def test_a_broker_keeps_sessions_and_retained_messages_over_a_crash_only_on_its_disk(persistence, restart, kept):
+    config, actions = laid(QUICK, {"mqtt": {"persistence": persistence}}), [(5, "crash", "region-0"), (6, restart, "region-0")]
+    assert [one["session_present"] for one in packets(config, 12, actions) if one["kind"] == "Connack" and one["dst"] == "site-0"] == [False, kept]
+    assert ("status" in played(config, 12, actions)["region-0"].broker.retained) == kept
+
+
+def test_an_answer_waits_for_a_disk_that_holds_the_session():
+    slow = laid(QUICK, {"disk": {"fsync_ms": 50}})
+    times = [summary(laid(slow, {"sites": {"spool": {"on_disk": on_disk}}}), 20)["delay_p99_ms"] for on_disk in (False, True)]
+    assert times[1] == pytest.approx(times[0] + 50, abs=1)
+
+
+# The spool of a site
+
+SMALL = laid(QUICK, {"readings": {"at_most": 30}, "mqtt": {"in_flight": 1, "wills": False}, "sites": {"spool": {"size_bytes": 2000}}})
+
+
+def forwarded(config):
+    return [one["message"] for one in readings(packets(laid(SMALL, config), 40, outage(0, 35)), "site-0")]
+
+
+@pytest.mark.parametrize(("spool", "serials"), [
+    ({"drop": "oldest"}, range(20, 30)), ({"drop": "newest"}, range(10)), ({"newest_first": True}, range(29, 19, -1))])
+def test_a_full_spool_keeps_and_sends_what_the_options_say(spool, serials):
+    assert [one["payload"]["serial"] for one in forwarded({"sites": {"spool": spool}})] == list(serials)
+
+
+def test_a_spool_that_drops_the_lowest_priority_keeps_every_alarm():
+    alarms = [sum(one["urgent"] for one in forwarded({"readings": {"alarm_share": 0.2}, "sites": {"spool": spool}}))
+              for spool in ({"size_bytes": 10**6}, {"drop": "lowest_priority"}, {"drop": "oldest"})]
+    assert alarms[0] == alarms[1] > alarms[2]
+
+
+def test_a_message_that_is_larger_than_the_spool_is_dropped():
+    found = summary(laid(SMALL, {"readings": {"size_bytes": 2001}}), 40)
+    assert (found["arrived"], found["dropped"]) == (0, 30)
+
+
+@pytest.mark.parametrize("qos", [0, 1])
+def test_an_uplink_that_is_too_thin_fills_the_spool_and_not_the_wire(qos):
+    found = summary(laid(SMALL, {"readings": {"qos": qos, "at_most": None}, "mqtt": {"keep_alive_s": 60}}), 100, [(0.5, "throttle", "site-0", {"rate_kb_s": 0.1})])
+    assert found["arrived"] == pytest.approx(50, abs=2) and found["dropped"] == pytest.approx(40, abs=2)
+
+
+def test_old_data_delays_fresh_data_unless_the_newest_goes_first():
+    thin = laid(QUICK, {"network": {"uplink": {"rate_kb_s": 0.4}}})
+    in_order, newest = (summary(laid(thin, {"sites": {"spool": {"newest_first": first}}}), 250, outage(10, 110)) for first in (False, True))
+    assert in_order["arrived"] == newest["arrived"] and in_order["age_s"] == pytest.approx(2 * newest["age_s"], rel=0.1)
+
+
+@pytest.mark.parametrize(("on_disk", "restart", "arrived"), [(False, "restart", 10), (True, "restart", 30), (True, "restart_wiped", 10)])
+def test_a_site_that_restarts_loses_a_spool_that_was_in_its_memory(on_disk, restart, arrived):
+    config = laid(QUICK, {"readings": {"at_most": 30}, "sites": {"spool": {"on_disk": on_disk}}})
+    found = summary(config, 50, [*outage(10, 40), (32, "crash", "site-0"), (33, restart, "site-0")])
+    assert (found["arrived"], found["dropped"]) == (arrived, 30 - arrived)
+
+
+def test_what_a_crashed_site_had_in_its_memory_is_dropped_even_if_it_never_restarts():
+    found = summary(laid(QUICK, {"readings": {"at_most": 30}}), 50, [(10, "cut_uplink", "site-0"), (32, "crash", "site-0")])
+    assert (found["arrived"], found["dropped"], found["queued"]) == (10, 20, 0)
+
+
+# Wills
+
+TWO = laid(QUICK, {"sites": {"count": 2}})
+
+
+@pytest.mark.parametrize("says_goodbye", [False, True])
+def test_a_device_that_only_moves_is_taken_for_dead_unless_it_disconnects(says_goodbye):
+    config, actions = laid(TWO, {"devices": {"says_goodbye": says_goodbye}}), [(5, "move", "device-0")]
+    nodes = played(config, 20, actions)
+    assert (nodes["device-0"].site, nodes["device-0"].connected, nodes["site-0"].clients, nodes["site-1"].clients) == ("site-1", 1, 0, 1)
+    assert nodes["cloud-0"].offline == summary(config, 20, actions)["false_wills"] == (0 if says_goodbye else 1)
+
+
+@pytest.mark.parametrize(("delay_s", "wills"), [(0, 1), (2, 1), (10, 0)])
+def test_a_delayed_will_is_not_published_if_the_client_is_back_in_time(delay_s, wills):
+    actions = [(5, "crash", "device-0"), (12, "restart", "device-0")]
+    assert summary(laid(QUICK, {"mqtt": {"will_delay_s": delay_s}}), 30, actions)["wills"] == wills
+
+
+def test_a_will_is_published_when_the_session_ends_before_its_delay():
+    found = summary(laid(QUICK, {"mqtt": {"will_delay_s": 100, "session_expiry_s": 5}}), 30, [(5, "crash", "device-0")])
+    assert 11 <= found["a_will_is_published"] <= 13
+
+
+# Pings that are computed
+
+IDLE = laid(AT_ONCE, {"sites": {"count": 1}, "readings": {"at_most": 0}, "mqtt": {"keep_alive_s": 10}, "reconnect": {"give_up_s": 1}})
+
+
+def connections(count, actions):
+    """When device 0 sent which packets that begin or end a connection, and when the site published a will."""
+    found = packets(laid(IDLE, {"devices": {"count": count, "nodes": 1}}), 150, actions)
+    return [(one["kind"], one["src"], one["at_s"]) for one in found
+            if (one["client"] == "d0" and one["kind"] in ("Connect", "Connack", "Reset"))
+            or (one["kind"] == "Publish" and one["src"] == "site-0" and one["message"]["topic"] == "status/d0")]
+
+
+@pytest.mark.parametrize("fault", [
+    [("crash", "device-0"), ("restart", "device-0")], [("crash", "site-0"), ("restart", "site-0")], [("pause", "device-0"), ("resume", "device-0")],
+    [("pause", "site-0"), ("resume", "site-0")], [("cut", "device-0->site-0"), ("heal", "")], [("cut", "site-0->device-0"), ("heal", "")],
+    [("reset", "site-0")]], ids=lambda fault: "-".join(fault[0]))
+@pytest.mark.parametrize("until_s", [54, 93.5])
+def test_computed_pings_notice_a_fault_when_sent_ones_do(fault, until_s):
+    actions = [(at_s, *action) for at_s, action in zip((53, until_s), fault, strict=False)]
+    sent, computed = connections(1, actions), connections(2, actions)
+    assert [one[:2] for one in computed] == [one[:2] for one in sent]
+    assert [one[2] for one in computed] == pytest.approx([one[2] for one in sent], abs=0.2)
+
+
+def test_a_batch_sends_no_pings_while_nothing_is_wrong():
+    found = packets(laid(IDLE, {"devices": {"count": 4, "nodes": 2}}), 200, [(50, "pause", "device-1"), (51, "resume", "device-1")])
+    assert [one for one in found if one["kind"] == "Pingreq" and one["src"].startswith("device")] == []
+
+
+def test_a_dropped_packet_of_a_batch_is_noticed_within_a_keep_alive():
+    config = laid(IDLE, {"devices": {"count": 2, "nodes": 1}, "readings": {"every_s": 200, "at_most": 1}})
+    lost = readings(packets(config, 200), "device-0")[-1]
+    found = summary(config, 250, [(lost["at_s"] + 0.001, "drop", str(lost["id"]))])
+    assert found["arrived"] == 2 and found["delay_p99_ms"] < 10_100

@@ -1,0 +1,73 @@
+"""Under a nemesis every promise holds and everything recovers, and a Hunt finds each bug."""
+
+from random import Random
+
+import pytest
+
+from simulator.engine.nemesis import PALETTE
+from simulator.scenarios.hunts.search import search
+from simulator.scenarios.play import prepare
+from simulator.systems.edge.config import TWINS
+from tests.proof import seeds
+from tests.systems.edge.running import UPDATE, document, laid, numbers, rough
+
+CAUGHT = {"forgets_packet_ids": "exactly_once", "forgets_when_sent": "at_least_once", "drops_silently": "queues_balance",
+          "control_needs_uplink": "control_is_local", "vectors_are_summed": "no_change_is_lost", "silence_is_health": "waves_wait"}
+
+
+def drawn(seed: int) -> dict:
+    """Every fault, and other options for each seed."""
+    pick = Random(seed).choice
+    version = pick([{"version": "v3_1_1", "resend_s": pick([None, 0.3])}, {"will_delay_s": pick([0, 1]), "session_expiry_s": pick([1, 100])}])
+    return laid(rough(PALETTE), {
+        "devices": {"count": 6, "nodes": pick([2, 6]), "on_disk": pick([False, True]), "says_goodbye": pick([False, True])},
+        "readings": {"qos": pick([0, 1, 2, 2]), "at_most": 15}, "cloud": {"qos": pick([1, 2])},
+        "mqtt": {**version, "kept_sessions": pick([True, True, False]), "persistence": pick([False, True]), "in_flight": pick([1, 20]),
+                 "connects_per_s": pick([None, 50]), "queue": 20},
+        "sites": {"summary_s": pick([None, None, 2]), "spool": {"drop": pick(["oldest", "newest", "lowest_priority"]),
+                                                              "newest_first": pick([False, True]), "on_disk": pick([False, True])}},
+        "value": {"winner": pick(["later_time", "version_vector", "cloud"])}, "network": {"duplicate": pick([0, 0.05])}})
+
+
+@pytest.mark.parametrize("numbers_of_seeds", seeds(20, 1000))
+def test_no_promise_is_broken_whatever_breaks_and_afterwards_all_are_connected_and_all_queues_are_empty(numbers_of_seeds):
+    for seed in numbers_of_seeds:
+        config = laid(drawn(seed), {"devices": {"move_every_s": None}} if seed % 2 else {})
+        playing = prepare(document(config, 30, UPDATE, seed), keep=False)
+        playing.rush()
+        found = numbers(playing.summary())
+        assert not found["breaches"], seed
+        if seed % 2:
+            nodes = playing._simulation.cluster.of("device")
+            assert found["connected"] + sum(node.installing for node in nodes) == 6 or found["an_update_is_done"] is None, seed
+
+
+@pytest.mark.parametrize("numbers_of_seeds", seeds(10, 300))
+def test_with_qos_2_and_everything_on_disk_each_reading_gets_to_the_cloud_exactly_once(numbers_of_seeds):
+    config = laid(rough([fault for fault in PALETTE if fault != "restart_wiped"]), {
+        "devices": {"on_disk": True, "queue": 100, "move_every_s": None}, "readings": {"at_most": 10}, "tasks": {"every_s": None},
+        "mqtt": {"persistence": True, "queue": 1000}, "sites": {"spool": {"on_disk": True, "size_bytes": 10**6}}, "value": {"change_every_s": None}})
+    for seed in numbers_of_seeds:
+        playing = prepare(document(config, 40, (), seed), keep=False)
+        playing.rush()
+        found = numbers(playing.summary())
+        assert (found["made"], found["arrived"], found["twice"], found["queued"], found["connected"]) == (40, 40, 0, 0, 4), seed
+        assert found["at_cloud"] <= 40 and not found["breaches"], seed
+
+
+@pytest.mark.parametrize("winner", ["later_time", "version_vector", "cloud"])
+@pytest.mark.parametrize("numbers_of_seeds", seeds(5, 100))
+def test_all_come_to_keep_the_same_value(winner, numbers_of_seeds):
+    config = laid(rough(("crash", "pause", "cut", "isolate", "lose", "skew")), {
+        "value": {"winner": winner, "change_every_s": None}, "tasks": {"every_s": None}, "readings": {"at_most": 5}})
+    writes = [(1 + nth, "set_value", ("site-0", "site-1", "cloud-0")[nth % 3], {"value": nth}) for nth in range(12)]
+    for seed in numbers_of_seeds:
+        playing = prepare(document(config, 30, writes, seed), keep=False)
+        playing.rush()
+        assert numbers(playing.summary())["views"] == 1, seed
+
+
+@pytest.mark.parametrize("twin", TWINS)
+def test_a_hunt_finds_each_bug_by_its_promise(twin):
+    asked = document(rough() | {"faulty": twin}, 12, UPDATE)
+    assert any(CAUGHT[twin] in search(asked, [seed])["properties"] for seed in range(1, 31))
