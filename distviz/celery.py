@@ -50,11 +50,12 @@ def _warm(**_):
     django.setup()
     from simulator.engine import compiled
     from simulator.runs import warm
+    from simulator.scenarios.play import GARBAGE_AFTER
 
     log.info("ready after %.1f s", warm.ready())
     if not compiled.POSSIBLE:
         log.warning("there is no compiler (Numba) for this platform: traffic runs in plain Python, which takes far longer")
-    gc.set_threshold(GARBAGE_AFTER, *gc.get_threshold()[1:])
+    gc.set_threshold(GARBAGE_AFTER, *gc.get_threshold()[1:])  # as in `simulate`: the search takes a sixth of a large run
     gc.freeze()  # what is there now stays: no pool child looks through it for garbage, nor gets a copy of its own by doing so
 
 

@@ -4,11 +4,12 @@ CPU-seconds from the Config to the summary, and to the last Segment where everyt
 pattern, by which the limit is scaled to this machine.
 """
 
+import gc
 import resource
 import time
 
 from simulator.scenarios.document import parse
-from simulator.scenarios.play import prepare, simulate
+from simulator.scenarios.play import GARBAGE_AFTER, prepare, simulate
 from tests.bench._peers import simpy_pattern
 
 AT_MOST_S, SIMPY_PER_S = 30.0, 30_000
@@ -35,7 +36,10 @@ def main() -> None:
 
 
 def _viewed(document) -> dict:
-    playing = prepare(document)
+    """As a worker does it, but for storing."""
+    playing, often = prepare(document), gc.get_threshold()
+    gc.set_threshold(GARBAGE_AFTER, *often[1:])
     for _segment in playing.segments():
         pass
+    gc.set_threshold(*often)
     return playing.summary()

@@ -14,13 +14,13 @@ Versions = tuple[Version, ...]
 
 
 def change(node: Any, value: float) -> None:
-    """`node` writes a version that follows all that it keeps."""
+    """`node` writes a version that follows all that it keeps. Where the later time wins, it may lose at once to a clock that is ahead."""
     books, seen = node.books, dict[str, int]()
     for writer, count in (pair for version in node.versions for pair in version.seen):
         seen[writer] = max(count, seen.get(writer, 0))
     books.counts[node.id] += 1  # not from the disk, which may be new: no two changes have the same name
     number = seen[node.id] = books.counts[node.id]
-    _keep(node, (Version(value, node.id, number, node.clock(), tuple(sorted(seen.items()))),))
+    merge(node, (Version(value, node.id, number, node.clock(), tuple(sorted(seen.items()))),))
 
 
 def merge(node: Any, others: Versions) -> bool:
@@ -37,7 +37,8 @@ def merge(node: Any, others: Versions) -> bool:
     node.books.lost_changes.update((one.writer, one.change) for one in node._lost)
     if kept == node.versions:
         return False
-    _keep(node, kept)
+    node.versions = kept
+    node.persist("versions")
     return True
 
 
@@ -60,11 +61,6 @@ def change_later(node: Any) -> None:
 def drawn(node: Any) -> float:
     """A temperature for a room."""
     return float(16 + node.below(10))
-
-
-def _keep(node: Any, versions: Versions) -> None:
-    node.versions = versions
-    node.persist("versions")
 
 
 def _by_time(version: Version) -> tuple[int, str, int]:

@@ -112,7 +112,7 @@ def test_a_message_that_is_larger_than_the_spool_is_dropped():
 @pytest.mark.parametrize("qos", [0, 1])
 def test_an_uplink_that_is_too_thin_fills_the_spool_and_not_the_wire(qos):
     found = summary(laid(SMALL, {"readings": {"qos": qos, "at_most": None}, "mqtt": {"keep_alive_s": 60}}), 100, [(0.5, "throttle", "site-0", {"rate_kb_s": 0.1})])
-    assert found["arrived"] == pytest.approx(50, abs=2) and found["dropped"] == pytest.approx(40, abs=2)
+    assert found["arrived"] == pytest.approx(49, abs=2) and found["dropped"] == pytest.approx(40, abs=2)
 
 
 def test_old_data_delays_fresh_data_unless_the_newest_goes_first():

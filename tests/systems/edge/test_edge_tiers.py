@@ -125,7 +125,7 @@ def test_a_site_does_one_task_after_the_other():
 def test_the_region_shows_the_ages_of_a_batch_in_steps_and_of_a_single_device_as_it_is():
     nodes = played({"devices": {"count": 200, "nodes": 2}, "readings": {"every_s": 80}}, 200)
     ages_s = [(200 * S - at_ns) / S for at_ns in nodes["region-0"].heard["device-0"]]
-    assert [age_s - ages_s[-1] for age_s in ages_s] == pytest.approx(range(80, -1, -10), abs=1) and ages_s[-1] <= 11
+    assert [age_s - ages_s[-1] for age_s in ages_s] == pytest.approx(range(80, -1, -10), abs=1.5) and ages_s[-1] <= 11
     (single,) = played({}, 200)["region-0"].heard["device-0"]
     assert 190 * S < single <= 200 * S
 

@@ -51,7 +51,8 @@ def resume(node: Any, session: Session) -> None:
     for packet in session.flying:
         send_again(node, session, packet)
     pump(node, session)
-    node.audit(session)
+    if session.account.taken:
+        node.audit(session)
 
 
 def send_again(node: Any, session: Session, packet: int) -> None:
