@@ -13,11 +13,18 @@ FOLDER = Path(__file__).parent
 
 @cache
 def builtin() -> dict[str, ScenarioDocument]:
-    """Every built-in Scenario by key (its file's name), in the order of the gallery: architectures, made of all the others, come last."""
+    """Every built-in Scenario by key (its file's name), in the order of the gallery.
+
+    Load balancers come first, and architectures, made of all the others, last.
+    """
     places = [FOLDER / key for key in registered()] + [place / "scenarios" for place in folders()]
     files = [file for place in places for file in sorted(place.glob("*.json"))]
     documents = {file.stem: _parsed(file) for file in files}
-    return dict(sorted(documents.items(), key=lambda item: (registered()[item[1].system].compiled, item[1].system, item[1].order, item[0])))
+    return dict(sorted(documents.items(), key=lambda item: (_rank(item[1]), item[1].system, item[1].order, item[0])))
+
+
+def _rank(document: ScenarioDocument) -> tuple[bool, bool]:
+    return document.facts.compiled, document.facts.kernel == "actors"
 
 
 def _parsed(file: Path) -> ScenarioDocument:

@@ -2,6 +2,7 @@
 
 from array import array
 from collections import defaultdict
+from collections.abc import Iterable
 from dataclasses import dataclass, field
 from typing import Any
 
@@ -106,6 +107,10 @@ class Books:
         again = packet in account.handed
         account.handed.add(packet)
         return again
+
+    def missing(self, account: Account, held: Iterable[Copy]) -> int:
+        """How many messages a session owes and does not hold. Asked when a connection begins, for then none is on its way."""
+        return account.owed and account.owed - sum(copy.packet in self.owed for copy in held)
 
     def count_reading(self, role: str, copy: Copy, dup: bool) -> None:
         """A node of this role sends a PUBLISH with a reading."""

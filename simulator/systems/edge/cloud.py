@@ -11,13 +11,16 @@ from simulator.systems.edge.payloads import Firmware, Message, Reading, Status
 from simulator.systems.edge.rollout import FIRST_FIRMWARE, Rollout
 from simulator.systems.edge.station import REGION, Station
 
+KEPT = ("statuses",)
+"""What it has beside its fields."""
+
 
 class Cloud(Station):
     """statuses: what it has last heard of each device. After a crash the region's retained messages tell it again."""
 
     role = "cloud"
     durable = ("starts", "versions", "rollout")
-    __slots__ = ("statuses",)
+    __slots__ = KEPT
     statuses: dict[int, Status]
 
     def begin(self) -> None:

@@ -38,6 +38,8 @@ class Devices(Option, title=N_("Devices")):
     count: int = quantity(12, N_("Devices"), ge=1, le=100_000)
     nodes: int = quantity(60, N_("Nodes that stand for them"), ge=1, le=200, about=N_(
         "If there are more devices than this, a node is a batch of them: they share one link, and fail and move together."))
+    switched_on_within_s: float = quantity(0.0, N_("They are switched on within"), "s", ge=0, le=DAY_S,
+                                           about=N_("When the run begins, each at a random time."))
     queue: int = quantity(100, N_("Messages that a device holds back"), ge=0, le=1_000_000, about=N_("Beyond that it drops the oldest."))
     on_disk: bool = quantity(False, N_("Its session survives a crash"))
     move_every_s: float | None = quantity(None, N_("A node moves to another site every"), "s", ge=0.01, le=90 * DAY_S,
@@ -154,8 +156,8 @@ class Backbone(LocalLink, title=N_("From the region to the cloud")):
 class Tiers(NetworkOptions, title=N_("Network")):
     __doc__ = N_("The links between the tiers, and what happens on all of them besides.")
 
-    delay: Delay = Field(ConstantDelay(delay_ms=0.0), title=N_("Delay of a message"), description=N_("On top of the delay of its link."),
-                         json_schema_extra={"unit": "", "source": CHOSEN})
+    delay: Delay = Field(default=ConstantDelay(delay_ms=0.0), title=N_("Delay of a message"),
+                         description=N_("On top of the delay of its link."), json_schema_extra={"unit": "", "source": CHOSEN})
     fifo: bool = quantity(True, N_("In order"), about=N_("Whether messages between two nodes keep their order, as with TCP."))
     message_bytes: int = quantity(100, N_("Size of a message"), "B", ge=1, le=1_000_000_000, about=N_("Of one that is no reading."))
     local: LocalLink = group(LocalLink(), N_("From a device to its site"))

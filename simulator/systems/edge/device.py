@@ -4,7 +4,7 @@ from dataclasses import dataclass
 
 from simulator.engine import chance
 from simulator.engine.action import ActionRefused
-from simulator.engine.clock import ns_from_s
+from simulator.engine.clock import S, ns_from_s
 from simulator.engine.words import N_
 from simulator.systems.edge import placement
 from simulator.systems.edge.messages import Disconnect, Result, Task
@@ -13,6 +13,9 @@ from simulator.systems.edge.mqtt.session import Session, policy_of
 from simulator.systems.edge.payloads import Command, Firmware, Message, Reading, Setpoint, Status
 from simulator.systems.edge.rollout import FIRST_FIRMWARE
 from simulator.systems.edge.station import Station
+
+KEPT = ("gaps_ns", "line", "tasks", "turns", "units", "whereabouts")
+"""What it has beside its fields."""
 
 
 @dataclass(slots=True)
@@ -33,7 +36,7 @@ class Device(Station):
     """The devices of a batch take their turns evenly, so that one timer serves them all."""
 
     role = "device"
-    __slots__ = ("gaps_ns", "line", "tasks", "turns", "units", "whereabouts")
+    __slots__ = KEPT
     units: dict[str, Unit]
     line: list[Unit]
     whereabouts: str
@@ -64,7 +67,8 @@ class Device(Station):
         policy = policy_of(self, "oldest", most_waiting=self.options.devices.queue)
         for unit in self.line:
             unit.coming, unit.offered, unit.free_ns = None, None, 0
-            client.connect_soon(self, self.sessions.setdefault(unit.client, Session(unit.client, True, self.site, policy)))
+            session = self.sessions.setdefault(unit.client, Session(unit.client, True, self.site, policy))
+            client.connect_soon(self, session, max(0.0, self.options.devices.switched_on_within_s * self.uniform() - self.cluster.now_ns / S))
         periods_s = {"reading": self.options.readings.every_s, "task": self.options.tasks.every_s}
         self.gaps_ns = {timer: max(1, ns_from_s(every_s / len(self.line))) for timer, every_s in periods_s.items() if every_s}
         for timer, gap_ns in self.gaps_ns.items():

@@ -1,14 +1,11 @@
 """What devices, sites, region and cloud promise, and what must come about."""
 
-from collections.abc import Iterator
-from itertools import chain
 from typing import Any
 
 from simulator.engine.properties import Breach, always, sometimes
 from simulator.engine.words import N_
 from simulator.systems.edge import rollout
 from simulator.systems.edge.books import books_of
-from simulator.systems.edge.mqtt.session import Session
 
 
 @always(N_("While a session is kept, it hands a message with QoS 2 on once only."), watch=("twice",))
@@ -20,29 +17,23 @@ def exactly_once(world: Any) -> Breach | None:
                   topic=topic)
 
 
-@always(N_("A message with QoS 1 or 2 stays in its queue until the other side has it, or it is counted as dropped."), watch=("_audited",))
+@always(N_("A message with QoS 1 or 2 stays in its queue until the other side has it, or it is counted as dropped."), watch=("_missing",))
 def at_least_once(world: Any) -> Breach | None:
-    owed = books_of(world).owed
-    for session in _audited(world.node, thorough=True):
-        missing = session.account.owed - sum(copy.packet in owed for copy in chain(session.spool, session.flying.values()))
-        if missing:
-            return Breach(N_("{node} no longer has messages that never got to {peer}: {count} of them."), node=world.node.id,
-                          peer=session.peer, count=missing)
-    return None
+    if world.node._missing is None:
+        return None
+    peer, count = world.node._missing
+    return Breach(N_("{node} no longer has messages that never got to {peer}: {count} of them."), node=world.node.id, peer=peer, count=count)
 
 
 @always(N_("Of each queue: messages in = out + queued + dropped."), watch=("_audited",))
 def queues_balance(world: Any) -> Breach | None:
-    for session in _audited(world.node):
+    sessions = world.node.sessions
+    for session in (sessions[client] for client in world.node._audited[1] if client in sessions):
         account, queued = session.account, len(session.spool.usual) + len(session.spool.urgent) + len(session.flying)
         if account.taken != account.passed + queued + account.dropped:
             return Breach(N_("A queue of {node} took {taken} messages, but {passed} are out, {queued} queued and {dropped} dropped."),
                           node=world.node.id, taken=account.taken, passed=account.passed, queued=queued, dropped=account.dropped)
     return None
-
-
-def _audited(node: Any, thorough: bool = False) -> Iterator[Session]:
-    return (node.sessions[client] for client, deeply in node._audited[1] if client in node.sessions and deeply >= thorough)
 
 
 @always(N_("A site answers every alarm, with or without its uplink."), watch=("alarms",))

@@ -11,12 +11,15 @@ from simulator.systems.edge.station import CLOUD, Station
 STEPS = 8
 """Of a batch, `heard` tells the ages at so many even steps, and anew each time that such a part of it has been heard."""
 
+KEPT = ("untold",)
+"""What it has beside its fields."""
+
 
 class Region(Station):
     """Its store of readings survives everything. untold: readings of each batch that `heard` does not show yet."""
 
     role = "region"
-    __slots__ = ("untold",)
+    __slots__ = KEPT
     untold: list[int]
 
     def begin(self) -> None:

@@ -9,6 +9,9 @@ from simulator.systems.edge.mqtt.session import Session, policy_of
 from simulator.systems.edge.payloads import Command, Firmware, Message, Reading, Setpoint, Status
 from simulator.systems.edge.station import REGION, Station
 
+KEPT = ("backlog_ns", "busy_ns", "window")
+"""What it has beside its fields."""
+
 
 class Site(Station):
     """window: the readings of each device that wait to be summarised. busy_ns: until when its processor has tasks.
@@ -18,7 +21,7 @@ class Site(Station):
 
     role = "site"
     durable = ("starts", "versions")
-    __slots__ = ("backlog_ns", "busy_ns", "window")
+    __slots__ = KEPT
     bridge: Session
 
     def __init__(self) -> None:

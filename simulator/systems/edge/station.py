@@ -13,6 +13,9 @@ from simulator.systems.edge.payloads import Message
 
 REGION, CLOUD = "region-0", "cloud-0"
 
+KEPT = ("books", "bridge", "broker", "sessions")
+"""What it has beside its fields."""
+
 
 class Station(Node):
     """A node that speaks MQTT: as a client, as a broker, or as both.
@@ -22,7 +25,7 @@ class Station(Node):
     """
 
     durable: tuple[str, ...] = ("starts",)
-    __slots__ = ("books", "bridge", "broker", "sessions")
+    __slots__ = KEPT
     books: Books
     bridge: Session | None
 
@@ -32,11 +35,16 @@ class Station(Node):
         self.bridge = None
 
     def begin(self) -> None:
-        """twice: (topic, packet id) of a message with QoS 2 that a session took again. _audited: see `audit`."""
+        """The last three are for the judges.
+
+        twice: (topic, packet id) of a message with QoS 2 that a session took again. _missing: (peer, how many) of messages that a
+        session has lost without a word. _audited: (event, the sessions whose counts are to be looked at after it).
+        """
         self.books = books_of(self.cluster)
         self.starts = self.queued = self.dropped = 0
         self.twice: tuple[str, int] | None = None
-        self._audited: tuple[int, tuple[tuple[str, bool], ...]] = (-1, ())
+        self._missing: tuple[str, int] | None = None
+        self._audited: tuple[int, tuple[str, ...]] = (-1, ())
 
     # What each role decides
 
@@ -89,10 +97,10 @@ class Station(Node):
         if self.disk.fsync_ns and self.keeps(session):
             self.persist("starts")
 
-    def audit(self, session: Session, thorough: bool = True) -> None:
-        """Have the judges look at this session after the event; `thorough`: at each message in it."""
+    def audit(self, session: Session) -> None:
+        """Have the judges count the messages of this session after the event."""
         event, before = self._audited
-        self._audited = self.cluster.event, (*(before if event == self.cluster.event else ()), (session.client, thorough))
+        self._audited = self.cluster.event, (*(before if event == self.cluster.event else ()), session.client)
 
     def break_off(self, session: Session, tell: bool = True) -> None:
         """The connection is broken. A client tries again."""

@@ -10,10 +10,10 @@ from simulator.systems.edge.mqtt.session import Session, begin_connection, trans
 DOUBLINGS_AT_MOST = 30
 
 
-def connect_soon(node: Any, session: Session) -> None:
+def connect_soon(node: Any, session: Session, after_s: float = 0.0) -> None:
     """The first try comes at a random time, so that not all come at once."""
     session.tries = 0
-    node.set_timer("connect", ns_from_s(node.options.reconnect.first_within_s * node.uniform()), session.client)
+    node.set_timer("connect", ns_from_s(after_s + node.options.reconnect.first_within_s * node.uniform()), session.client)
 
 
 def connect(node: Any, session: Session) -> None:

@@ -5,6 +5,7 @@ QoS 1  PUBLISH, PUBACK                         at least once: it is kept until t
 QoS 2  PUBLISH, PUBREC, PUBREL, PUBCOMP        exactly once: the receiver remembers the packet id until PUBREL
 """
 
+from itertools import chain
 from typing import Any
 
 from simulator.engine.clock import MS
@@ -48,6 +49,8 @@ def pump(node: Any, session: Session) -> None:
 
 def resume(node: Any, session: Session) -> None:
     """On a new connection: what was unanswered is sent again in its order, and then what waits."""
+    if missing := node.books.missing(session.account, chain(session.spool, session.flying.values())):
+        node._missing = session.peer, missing
     for packet in session.flying:
         send_again(node, session, packet)
     pump(node, session)
@@ -162,7 +165,7 @@ def _make_room(node: Any, session: Session) -> None:
             session.held_bytes -= copy.message.size
         else:
             drop(node, session, copy)
-        node.audit(session, thorough=False)
+        node.audit(session)
 
 
 # The receiver
