@@ -36,7 +36,8 @@ def estimate(config: Config, duration_ns: int, _inputs: dict[str, Any]) -> float
     rates = ((config.mqtt.keep_alive_s, 4 * pinging), (config.tasks.every_s, 6 * devices), (config.devices.move_every_s, 20 * devices),
              (config.value.change_every_s, 2 * (sites + 1) * (sites + devices)), (config.sites.summary_s, sites))
     hops = 2 + config.cloud.readings
-    return 14 * devices + readings * (1 + hops * 2 ** config.readings.qos) + sum(span_s / every_s * one for every_s, one in rates if every_s)
+    return 14 * devices + readings * (1 + hops * 2 ** config.readings.qos) + sum(span_s / every_s * one for every_s,
+                                                                                 one in rates if every_s)
 
 
 @actors(
@@ -83,7 +84,8 @@ def estimate(config: Config, duration_ns: int, _inputs: dict[str, Any]) -> float
     times=("heard",),
     status=("uplink",),
     committed=(),
-    cards={"cloud": ("offline", "rollout", "versions"), "region": ("clients", "queued", "dropped"), "site": ("clients", "queued", "dropped"),
+    cards={"cloud": ("offline", "rollout", "versions"), "region": ("clients", "queued", "dropped"),
+           "site": ("clients", "queued", "dropped"),
            "device": ("site", "connected", "queued")},
     gauges=GAUGES,
     metrics=metrics,

@@ -121,7 +121,7 @@ class Cloud(Station):
             self.note(N_("Firmware {version} has broken {broken} devices: it is taken back."), version=now.version, broken=now.broken)
             self._go_on(now._replace(phase="halted"))
         elif not rollout.is_heard(options, now) and not self.lacks("silence_is_health"):
-            self._watch_wave()
+            self._go_on(now)  # the offer or the reports may have been lost
         else:
             self._go_on(now._replace(phase="done") if now.wave == now.waves else rollout.in_wave(options, now, now.wave + 1))
 

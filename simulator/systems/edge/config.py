@@ -180,7 +180,8 @@ class Tiers(NetworkOptions, title=N_("Network")):
 class Tasks(Option, title=N_("Tasks")):
     __doc__ = N_("Work that a device does itself or sends away, such as recognising what is in a picture.")
 
-    every_s: float | None = quantity(None, N_("A device has a task every"), "s", ge=0.001, le=90 * DAY_S, about=N_("Empty: there are none."))
+    every_s: float | None = quantity(None, N_("A device has a task every"), "s", ge=0.001, le=90 * DAY_S,
+                                     about=N_("Empty: there are none."))
     mcycles: float = quantity(500.0, N_("Work of a task"), "Mcycles", ge=0, le=1e9)
     data_kb: float = quantity(100.0, N_("Data of a task"), "kB", ge=0, le=1e7)
     place: Literal["device", "edge", "cloud", "rule", "measured"] = quantity("rule", N_("A task runs"), labels={
@@ -214,7 +215,8 @@ class Updates(Option, title=N_("Updates")):
     install_s: float = quantity(20.0, N_("Time to download and install"), "s", ge=0, le=DAY_S,
                                 about=N_("On average; from half to one and a half times as long. The device is disconnected meanwhile."))
     watch_s: float = quantity(60.0, N_("A wave is watched for"), "s", ge=0.01, le=90 * DAY_S)
-    heard_share: float = quantity(0.9, N_("Share of a wave that must have reported"), ge=0, le=1, about=N_("Until then the next one waits."))
+    heard_share: float = quantity(0.9, N_("Share of a wave that must have reported"), ge=0, le=1,
+                                  about=N_("Until then the next one waits."))
     broken_share: float = quantity(0.1, N_("Share of broken devices that is tolerated"), ge=0, le=1,
                                    about=N_("Beyond that the update is halted and taken back."))
 

@@ -68,7 +68,8 @@ class Device(Station):
         for unit in self.line:
             unit.coming, unit.offered, unit.free_ns = None, None, 0
             session = self.sessions.setdefault(unit.client, Session(unit.client, True, self.site, policy))
-            client.connect_soon(self, session, max(0.0, self.options.devices.switched_on_within_s * self.uniform() - self.cluster.now_ns / S))
+            client.connect_soon(self, session, max(0.0,
+                                                   self.options.devices.switched_on_within_s * self.uniform() - self.cluster.now_ns / S))
         periods_s = {"reading": self.options.readings.every_s, "task": self.options.tasks.every_s}
         self.gaps_ns = {timer: max(1, ns_from_s(every_s / len(self.line))) for timer, every_s in periods_s.items() if every_s}
         for timer, gap_ns in self.gaps_ns.items():
@@ -90,18 +91,17 @@ class Device(Station):
         return self._status(self.units[session.client], False) if self.options.mqtt.wills else None
 
     def opened(self, session: Session) -> None:
-        """It says that it is online, which replaces its will; after an update it does so even where there are no wills."""
+        """It says that it is online, which replaces its will."""
         self.connected += 1
-        unit = self.units[session.client]
-        if self.options.mqtt.wills or unit.offered is not None or unit.firmware > FIRST_FIRMWARE:
-            delivery.publish(self, session, self._status(unit, True), 1)
+        if self.options.mqtt.wills:
+            delivery.publish(self, session, self._status(self.units[session.client], True), 1)
 
     def closed(self, session: Session) -> None:
         """One fewer is connected."""
         self.connected -= 1
 
     def take(self, message: Message, session: Session) -> None:
-        """A command, the shared value, or an update."""
+        """A command, the shared value, or an update. If it runs that firmware already, it reports how it is."""
         payload, unit = message.payload, self.units[session.client]
         if isinstance(payload, Command):
             self.commands += 1
@@ -111,6 +111,8 @@ class Device(Station):
         elif unit.number < payload.reach and payload.version != unit.firmware:
             unit.offered = payload
             self.set_timer("install", 0, unit.client)  # once the message is answered
+        elif unit.number < payload.reach:
+            delivery.publish(self, session, self._status(unit, True), 1)
 
     def _status(self, unit: Unit, online: bool) -> Message:
         status = Status(unit.number, online, unit.firmware, unit.healthy)
@@ -129,7 +131,7 @@ class Device(Station):
             return
         draw = self.uniform()
         alarm = draw < options.alarm_share
-        reading = Reading(unit.number, self.books.next_serial(), self.cluster.now_ns, (300 - int(100 * draw)) / 10)
+        reading = Reading(unit.number, self.books.next_serial(), self.cluster.now_ns, (300 - int(100 * draw)) / 10)  # 20 to 30 degrees
         self.books.counts["made"] += 1
         message = Message("reading/" + unit.client, reading, options.size_bytes, options.qos, False, alarm)
         delivery.publish(self, self.sessions[unit.client], message, options.qos)

@@ -22,7 +22,8 @@ def at_least_once(world: Any) -> Breach | None:
     if world.node._missing is None:
         return None
     peer, count = world.node._missing
-    return Breach(N_("{node} no longer has messages that never got to {peer}: {count} of them."), node=world.node.id, peer=peer, count=count)
+    return Breach(N_("{node} no longer has messages that never got to {peer}: {count} of them."), node=world.node.id, peer=peer,
+                  count=count)
 
 
 @always(N_("Of each queue: messages in = out + queued + dropped."), watch=("_audited",))

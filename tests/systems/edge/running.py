@@ -20,7 +20,8 @@ def laid(*configs: dict) -> dict:
 def document(config: dict, duration_s: float, actions=(), seed: int = 1):
     """A Scenario. actions: (at_s, kind, target, params)."""
     told = [{"at_ns": round(at_s * S), "kind": kind, "target": target, "params": dict(*params)} for at_s, kind, target, *params in actions]
-    return parse({"format": "distviz-scenario/1", "system": "edge", "duration_s": duration_s, "seed": seed, "config": config, "actions": told})
+    return parse({"format": "distviz-scenario/1", "system": "edge", "duration_s": duration_s, "seed": seed, "config": config,
+                  "actions": told})
 
 
 def numbers(found: dict) -> dict:
@@ -71,4 +72,5 @@ UPDATE = [(3, "roll_out", "cloud-0")]
 
 def rough(faults=("crash", "pause", "cut", "isolate", "lose")) -> dict:
     """The same with a nemesis in its first half."""
-    return laid(BUSY, {"nemesis": {"rate_per_s": 2, "mean_duration_ms": 1500, "faults": list(faults), "spare": "nobody", "until_share": 0.5}})
+    return laid(BUSY, {"nemesis": {"rate_per_s": 2, "mean_duration_ms": 1500, "faults": list(faults), "spare": "nobody",
+                                   "until_share": 0.5}})

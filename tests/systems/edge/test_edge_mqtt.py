@@ -14,7 +14,8 @@ def readings(found, src):
     return [one for one in found if one["kind"] == "Publish" and one["src"] == src and one["message"]["topic"].startswith("reading/")]
 
 
-@pytest.mark.parametrize(("qos", "exchange"), [(0, ["Publish"]), (1, ["Publish", "Puback"]), (2, ["Publish", "Pubrec", "Pubrel", "Pubcomp"])])
+@pytest.mark.parametrize(("qos", "exchange"), [(0, ["Publish"]), (1, ["Publish", "Puback"]),
+                                               (2, ["Publish", "Pubrec", "Pubrel", "Pubcomp"])])
 def test_each_qos_has_its_exchange_on_every_hop(qos, exchange):
     found = packets(laid(WATCHED, {"readings": {"qos": qos, "at_most": 3}}), 5)
     for src in ("device-0", "site-0", "region-0"):
@@ -35,7 +36,8 @@ def test_version_5_sends_again_only_on_a_new_connection():
     assert any(one["dup"] for one in found) and len(set(sendings)) == len(sendings)
 
 
-@pytest.mark.parametrize(("mqtt", "said"), [({"resend_s": 1}, "only on a new connection"), ({"version": "v3_1_1", "will_delay_s": 5}, "cannot delay")])
+@pytest.mark.parametrize(("mqtt", "said"), [({"resend_s": 1}, "only on a new connection"),
+                                            ({"version": "v3_1_1", "will_delay_s": 5}, "cannot delay")])
 def test_what_a_version_does_not_have_is_refused(mqtt, said):
     with pytest.raises(Mistake, match=said):
         document({"mqtt": mqtt}, 1)
@@ -45,7 +47,8 @@ def test_what_a_version_does_not_have_is_refused(mqtt, said):
     ({}, True), ({"kept_sessions": False}, False), ({"session_expiry_s": 5}, False), ({"version": "v3_1_1", "session_expiry_s": 5}, True)])
 def test_a_session_collects_messages_for_an_absent_client_until_it_ends(mqtt, kept):
     config = laid(WATCHED, {"mqtt": mqtt, "readings": {"at_most": 28}})
-    assert [one["session_present"] for one in packets(config, 30, AWAY) if one["kind"] == "Connack" and one["dst"] == "cloud-0"] == [False, kept]
+    assert [one["session_present"] for one in packets(config, 30, AWAY) if one["kind"] == "Connack" and one["dst"] == "cloud-0"] == [False,
+                                                                                                                                     kept]
     assert summary(config, 30, AWAY)["at_cloud"] == (28 if kept else 8)
 
 
@@ -65,15 +68,18 @@ def test_a_broker_holds_20_in_flight_and_1000_more_and_drops_the_new_ones():
 
 
 def test_a_new_subscriber_gets_the_last_retained_value_only():
-    actions = [(1, "crash", "device-0"), *((at_s, "set_value", "site-0", {"value": at_s}) for at_s in (6, 7, 8)), (10, "restart", "device-0")]
+    actions = [(1, "crash", "device-0"), *((at_s, "set_value", "site-0", {"value": at_s}) for at_s in (6, 7, 8)),
+               (10, "restart", "device-0")]
     found = packets(laid(QUICK, {"mqtt": {"kept_sessions": False}}), 12, actions)
     assert [one["message"]["payload"] for one in found if one["kind"] == "Publish" and one["dst"] == "device-0"] == [{"value": 8}]
 
 
-@pytest.mark.parametrize(("persistence", "restart", "kept"), [(False, "restart", False), (True, "restart", True), (True, "restart_wiped", False)])
+@pytest.mark.parametrize(("persistence", "restart", "kept"),
+                         [(False, "restart", False), (True, "restart", True), (True, "restart_wiped", False)])
 def test_a_broker_keeps_sessions_and_retained_messages_over_a_crash_only_on_its_disk(persistence, restart, kept):
     config, actions = laid(QUICK, {"mqtt": {"persistence": persistence}}), [(5, "crash", "region-0"), (6, restart, "region-0")]
-    assert [one["session_present"] for one in packets(config, 12, actions) if one["kind"] == "Connack" and one["dst"] == "site-0"] == [False, kept]
+    assert [one["session_present"] for one in packets(config, 12,
+                                                      actions) if one["kind"] == "Connack" and one["dst"] == "site-0"] == [False, kept]
     assert ("status" in played(config, 12, actions)["region-0"].broker.retained) == kept
 
 
@@ -111,7 +117,8 @@ def test_a_message_that_is_larger_than_the_spool_is_dropped():
 
 @pytest.mark.parametrize("qos", [0, 1])
 def test_an_uplink_that_is_too_thin_fills_the_spool_and_not_the_wire(qos):
-    found = summary(laid(SMALL, {"readings": {"qos": qos, "at_most": None}, "mqtt": {"keep_alive_s": 60}}), 100, [(0.5, "throttle", "site-0", {"rate_kb_s": 0.1})])
+    found = summary(laid(SMALL, {"readings": {"qos": qos, "at_most": None}, "mqtt": {"keep_alive_s": 60}}), 100,
+                    [(0.5, "throttle", "site-0", {"rate_kb_s": 0.1})])
     assert found["arrived"] == pytest.approx(49, abs=2) and found["dropped"] == pytest.approx(40, abs=2)
 
 
@@ -171,7 +178,8 @@ def connections(count, actions):
 
 
 @pytest.mark.parametrize("fault", [
-    [("crash", "device-0"), ("restart", "device-0")], [("crash", "site-0"), ("restart", "site-0")], [("pause", "device-0"), ("resume", "device-0")],
+    [("crash", "device-0"), ("restart", "device-0")], [("crash", "site-0"), ("restart", "site-0")],
+    [("pause", "device-0"), ("resume", "device-0")],
     [("pause", "site-0"), ("resume", "site-0")], [("cut", "device-0->site-0"), ("heal", "")], [("cut", "site-0->device-0"), ("heal", "")],
     [("reset", "site-0")]], ids=lambda fault: "-".join(fault[0]))
 @pytest.mark.parametrize("until_s", [54, 93.5])

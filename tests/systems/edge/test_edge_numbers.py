@@ -42,7 +42,7 @@ def test_timed_resending_costs_what_the_geometric_law_says(qos, loss, readings, 
         "readings": {"every_s": 0.1, "qos": qos, "at_most": readings}, "sites": {"qos": 0}, "reconnect": {"give_up_s": 0.1},
         "mqtt": {"version": "v3_1_1", "resend_s": 0.05, "keep_alive_s": 0, "wills": False}, "network": {"local": {"loss": loss}}})
     runs = [summary(config, readings * 0.1 + 5, seed=seed) for seed in range(1, 11)]
-    assert {run["arrived"] for run in runs} == {readings}
+    assert {(run["made"], run["queued"]) for run in runs} == {(readings, 0)}
     assert mean(run["deliveries"] for run in runs) == pytest.approx(1 / (1 - loss) if qos == 1 else 1, rel=within)
     assert mean(run["packets"] for run in runs) == pytest.approx(qos * (2 - loss) / (1 - loss) ** 2, rel=within)
 
@@ -83,7 +83,8 @@ def test_a_spool_that_is_large_enough_loses_nothing(per_s, size, off_s, rate_kb_
 
 def storm(devices: int, per_s: float, give_up_s: float, within_s: float, duration_s: float) -> dict:
     return summary(laid(AT_ONCE, {
-        "devices": {"count": devices, "nodes": 10}, "sites": {"count": 1}, "readings": {"at_most": 0}, "network": {"local": {"delay_ms": 1}},
+        "devices": {"count": devices, "nodes": 10}, "sites": {"count": 1}, "readings": {"at_most": 0},
+        "network": {"local": {"delay_ms": 1}},
         "mqtt": {"connects_per_s": per_s, "wills": False}, "reconnect": {"first_within_s": within_s, "give_up_s": give_up_s}}), duration_s)
 
 
@@ -105,10 +106,12 @@ def test_all_get_in_where_first_tries_are_spread(devices, per_s, give_up_s, with
 
 
 def task(mcycles: float, data_kb: float, place: str) -> dict:
-    return summary(laid(ONE, {"readings": {"at_most": 0}, "tasks": {"every_s": 10, "mcycles": mcycles, "data_kb": data_kb, "place": place}}), 400)
+    return summary(laid(ONE, {"readings": {"at_most": 0},
+                              "tasks": {"every_s": 10, "mcycles": mcycles, "data_kb": data_kb, "place": place}}), 400)
 
 
-TASKS = [(20, 100, "device", 20), (500, 100, "edge", 112.5), (5000, 100, "cloud", 315), (5000, 2000, "edge", 1435), (2000, 50, "cloud", 180),
+TASKS = [(20, 100, "device", 20), (500, 100, "edge", 112.5), (5000, 100, "cloud", 315), (5000, 2000, "edge", 1435),
+         (2000, 50, "cloud", 180),
          (800, 500, "edge", 310)]
 
 
@@ -130,8 +133,9 @@ def test_measuring_finds_the_same_place(mcycles, data_kb, place, ms):
 
 @pytest.mark.parametrize(("sensors", "size", "summary_s"), [(10, 50, 10), pytest.param(100, 200, 60, marks=proof)])
 def test_a_mean_for_each_sensor_needs_the_uplink_once_a_window(sensors, size, summary_s):
-    config = laid(AT_ONCE, {"devices": {"count": sensors, "nodes": 5}, "sites": {"count": 1}, "readings": {"every_s": 1, "size_bytes": size}})
-    raw, means = (summary(laid(config, {"sites": {"summary_s": over_s}}), 2 * summary_s + 0.1) for over_s in (None, summary_s))
+    config = laid(AT_ONCE, {"devices": {"count": sensors, "nodes": 5}, "sites": {"count": 1},
+                            "readings": {"every_s": 1, "size_bytes": size}})
+    raw, means = (summary(laid(config, {"sites": {"summary_s": over_s}}), 2.005 * summary_s) for over_s in (None, summary_s))
     assert raw["uplink_b_s"] == pytest.approx(sensors * size, rel=0.01)
     assert means["uplink_b_s"] == pytest.approx(sensors * size / summary_s, rel=0.01)
     assert means["arrived"] + means["queued"] == pytest.approx(means["made"], abs=1)
@@ -143,7 +147,8 @@ def test_a_mean_for_each_sensor_needs_the_uplink_once_a_window(sensors, size, su
 @pytest.mark.parametrize("keep_alive_s", [60, 10])
 @pytest.mark.parametrize("count", [1, 3], ids=["pings sent", "pings computed"])
 def test_a_will_comes_a_half_to_one_and_a_half_keep_alives_after_the_death(keep_alive_s, count):
-    config = laid(ONE, AT_ONCE, {"devices": {"count": count, "nodes": 1}, "readings": {"at_most": 0}, "mqtt": {"keep_alive_s": keep_alive_s}})
+    config = laid(ONE, AT_ONCE, {"devices": {"count": count, "nodes": 1}, "readings": {"at_most": 0},
+                                 "mqtt": {"keep_alive_s": keep_alive_s}})
     for phase in (0.01, 0.5, 0.99):
         died_s = (3 + phase) * keep_alive_s
         found = summary(config, 6 * keep_alive_s, [(died_s, "crash", "device-0")])

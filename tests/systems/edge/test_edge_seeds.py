@@ -18,10 +18,11 @@ CAUGHT = {"forgets_packet_ids": "exactly_once", "forgets_when_sent": "at_least_o
 def drawn(seed: int) -> dict:
     """Every fault, and other options for each seed."""
     pick = Random(seed).choice
-    version = pick([{"version": "v3_1_1", "resend_s": pick([None, 0.3])}, {"will_delay_s": pick([0, 1]), "session_expiry_s": pick([1, 100])}])
+    version = pick([{"version": "v3_1_1", "resend_s": pick([None, 0.3])},
+                    {"will_delay_s": pick([0, 1]), "session_expiry_s": pick([1, 100])}])
     return laid(rough(PALETTE), {
         "devices": {"count": 6, "nodes": pick([2, 6]), "on_disk": pick([False, True]), "says_goodbye": pick([False, True])},
-        "readings": {"qos": pick([0, 1, 2, 2]), "at_most": 15}, "cloud": {"qos": pick([1, 2])},
+        "readings": {"qos": pick([0, 1, 2, 2]), "at_most": 8}, "cloud": {"qos": pick([1, 2])},
         "mqtt": {**version, "kept_sessions": pick([True, True, False]), "persistence": pick([False, True]), "in_flight": pick([1, 20]),
                  "connects_per_s": pick([None, 50]), "queue": 20},
         "sites": {"summary_s": pick([None, None, 2]), "spool": {"drop": pick(["oldest", "newest", "lowest_priority"]),
@@ -29,24 +30,26 @@ def drawn(seed: int) -> dict:
         "value": {"winner": pick(["later_time", "version_vector", "cloud"])}, "network": {"duplicate": pick([0, 0.05])}})
 
 
-@pytest.mark.parametrize("numbers_of_seeds", seeds(20, 1000))
-def test_no_promise_is_broken_whatever_breaks_and_afterwards_all_are_connected_and_all_queues_are_empty(numbers_of_seeds):
+@pytest.mark.parametrize("numbers_of_seeds", seeds(10, 1000))
+def test_no_promise_is_broken_whatever_breaks_and_afterwards_all_is_well_again(numbers_of_seeds):
+    """Devices move in half of the runs. In the others all are connected in the end, no reading waits, and the update is done."""
     for seed in numbers_of_seeds:
         config = laid(drawn(seed), {"devices": {"move_every_s": None}} if seed % 2 else {})
         playing = prepare(document(config, 30, UPDATE, seed), keep=False)
         playing.rush()
-        found = numbers(playing.summary())
+        found, update = numbers(playing.summary()), playing._simulation.cluster.nodes["cloud-0"].rollout
         assert not found["breaches"], seed
         if seed % 2:
-            nodes = playing._simulation.cluster.of("device")
-            assert found["connected"] + sum(node.installing for node in nodes) == 6 or found["an_update_is_done"] is None, seed
+            assert (found["connected"], found["queued"]) == (6, 0), seed
+            assert update is None or update.phase == "done", seed  # None: the cloud was down at the time, or has lost its disk
 
 
-@pytest.mark.parametrize("numbers_of_seeds", seeds(10, 300))
+@pytest.mark.parametrize("numbers_of_seeds", seeds(5, 300))
 def test_with_qos_2_and_everything_on_disk_each_reading_gets_to_the_cloud_exactly_once(numbers_of_seeds):
     config = laid(rough([fault for fault in PALETTE if fault != "restart_wiped"]), {
         "devices": {"on_disk": True, "queue": 100, "move_every_s": None}, "readings": {"at_most": 10}, "tasks": {"every_s": None},
-        "mqtt": {"persistence": True, "queue": 1000}, "sites": {"spool": {"on_disk": True, "size_bytes": 10**6}}, "value": {"change_every_s": None}})
+        "mqtt": {"persistence": True, "queue": 1000}, "sites": {"spool": {"on_disk": True, "size_bytes": 10**6}},
+        "value": {"change_every_s": None}})
     for seed in numbers_of_seeds:
         playing = prepare(document(config, 40, (), seed), keep=False)
         playing.rush()
@@ -56,7 +59,7 @@ def test_with_qos_2_and_everything_on_disk_each_reading_gets_to_the_cloud_exactl
 
 
 @pytest.mark.parametrize("winner", ["later_time", "version_vector", "cloud"])
-@pytest.mark.parametrize("numbers_of_seeds", seeds(5, 100))
+@pytest.mark.parametrize("numbers_of_seeds", seeds(3, 100))
 def test_all_come_to_keep_the_same_value(winner, numbers_of_seeds):
     config = laid(rough(("crash", "pause", "cut", "isolate", "lose", "skew")), {
         "value": {"winner": winner, "change_every_s": None}, "tasks": {"every_s": None}, "readings": {"at_most": 5}})

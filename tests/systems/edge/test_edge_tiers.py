@@ -26,7 +26,8 @@ def test_alarms_do_not_wait_for_the_mean():
 
 def apart(winner, first="site-0", second="site-1", more=()):
     """The first sets 18, and later the second 24, while neither can reach the region."""
-    actions = [(2, "isolate", "region-0"), *more, (10, "set_value", first, {"value": 18}), (20, "set_value", second, {"value": 24}), (30, "heal", "")]
+    actions = [(2, "isolate", "region-0"), *more, (10, "set_value", first, {"value": 18}), (20, "set_value", second, {"value": 24}),
+               (30, "heal", "")]
     return laid(QUICK, {"value": {"winner": winner}}), 50, actions
 
 
@@ -51,7 +52,8 @@ def test_a_clock_that_is_minutes_ahead_makes_the_earlier_change_win():
 
 
 def test_a_clock_that_is_ahead_also_undoes_a_change_that_knew_of_its_own():
-    actions = [(1, "skew", "site-0", {"ms": 300_000}), (5, "set_value", "site-0", {"value": 18}), (10, "set_value", "site-1", {"value": 24})]
+    actions = [(1, "skew", "site-0", {"ms": 300_000}), (5, "set_value", "site-0", {"value": 18}),
+               (10, "set_value", "site-1", {"value": 24})]
     found = summary(QUICK, 20, actions)
     assert values(played(QUICK, 20, actions)) == {(18,)} and found["changes_lost"] == 1
 
@@ -109,7 +111,8 @@ WORKING = laid(QUICK, {"readings": {"at_most": 0}, "tasks": {"every_s": 6, "mcyc
 
 
 def test_measuring_brings_tasks_home_when_the_uplink_fails_and_the_rule_does_not():
-    by_rule, measured = (summary(laid(WORKING, {"tasks": {"place": place}}), 600, [(100, "crash", "region-0")]) for place in ("rule", "measured"))
+    by_rule, measured = (summary(laid(WORKING, {"tasks": {"place": place}}), 600, [(100, "crash", "region-0")]) for place in ("rule",
+                                                                                                                              "measured"))
     assert by_rule["operations"]["fail"] > 160
     assert measured["operations"]["fail"] < 20 and measured["tasks_edge"] > 140
 
@@ -131,8 +134,10 @@ def test_the_region_shows_the_ages_of_a_batch_in_steps_and_of_a_single_device_as
 
 
 @pytest.mark.parametrize(("before", "kind", "target", "params", "said"), [
-    ([], "move", "device-0", {"site": 0}, "already"), ([], "move", "device-0", {"site": 2}, "site-2"), ([], "mend_uplink", "site-0", {}, "whole"),
-    ([(1, "cut_uplink", "site-0")], "cut_uplink", "site-0", {}, "already cut"), ([(1, "roll_out", "cloud-0")], "roll_out", "cloud-0", {}, "still")])
+    ([], "move", "device-0", {"site": 0}, "already"), ([], "move", "device-0", {"site": 2}, "site-2"),
+    ([], "mend_uplink", "site-0", {}, "whole"),
+    ([(1, "cut_uplink", "site-0")], "cut_uplink", "site-0", {}, "already cut"),
+    ([(1, "roll_out", "cloud-0")], "roll_out", "cloud-0", {}, "still")])
 def test_what_would_change_nothing_is_refused(before, kind, target, params, said):
     playing = prepare(document(QUICK, 10, before))
     playing.live(2 * S)

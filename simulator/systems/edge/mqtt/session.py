@@ -71,7 +71,7 @@ def transmit(node: Any, session: Session, kind: type, fields: tuple[Any, ...] = 
     """Send the next packet of the connection. fields: those after its number."""
     session.sent += 1
     session.sent_ns = node.cluster.now_ns
-    node.send(session.peer, tuple.__new__(kind, (session.client, session.connection, session.sent) + fields))
+    node.send(session.peer, tuple.__new__(kind, (session.client, session.connection, session.sent, *fields)))
 
 
 def begin_connection(node: Any, session: Session, connection: int) -> None:
