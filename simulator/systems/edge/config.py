@@ -221,7 +221,7 @@ class Updates(Option, title=N_("Updates")):
                                    about=N_("Beyond that the update is halted and taken back."))
 
 
-class Config(ActorConfig):
+class Config(ActorConfig, title=N_("Edge and IoT")):
     __doc__ = N_("Devices, edge sites, a region and the cloud.")
 
     devices: Devices = group(Devices(), N_("Devices"))

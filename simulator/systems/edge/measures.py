@@ -30,11 +30,9 @@ def oldest_s(world: Any) -> float:
 
 
 def metrics(world: Any) -> list[Row]:
-    """What the summary tells beside the usual; of tasks, the shared value and updates only where there are any."""
-    counts = books_of(world).counts
+    """What the summary tells beside the usual; most of it only where the run has such things."""
     return [*_of_readings(world), *_of_connections(world), *(_of_tasks(world) if world.options.tasks.every_s else ()),
-            *(_of_value(world) if any(counts[node.id] for node in world.ordered) else ()),
-            *(_of_updates(world) if counts["firmwares"] else ())]
+            *_of_value(world), *_of_updates(world)]
 
 
 def _of_readings(world: Any) -> list[Row]:
@@ -101,15 +99,16 @@ def _of_value(world: Any) -> list[Row]:
     kept = [node.versions for node in (*world.of("site"), *world.of("cloud")) if node.state != "removed"]
     return [
         ("changes_lost", N_("Lost changes of the shared value"), len(books_of(world).lost_changes), ""),
-        ("views", N_("Different views of the shared value"), len(dict.fromkeys(kept)), ""),
-        ("versions", N_("Most versions of it at one node"), max(map(len, kept), default=0), ""),
+        *([("views", N_("Different views of the shared value"), len(dict.fromkeys(kept)), ""),
+           ("versions", N_("Most versions of it at one node"), max(map(len, kept)), "")] if any(kept) else ()),
     ]
 
 
 def _of_updates(world: Any) -> list[Row]:
+    counts = books_of(world).counts
     return [
-        ("updated", N_("Updated devices"), summed("device", "updated")(world), ""),
-        ("ever_broken", N_("Devices that an update broke"), books_of(world).counts["ever_broken"], ""),
+        ("ever_broken", N_("Devices that an update broke"), counts["ever_broken"], ""),
+        *([("updated", N_("Updated devices"), summed("device", "updated")(world), "")] if counts["firmwares"] else ()),
     ]
 
 
@@ -124,7 +123,7 @@ MEASURES = (
     Measure("metrics.delay_p99_ms", better=-1), Measure("metrics.packets", better=-1), Measure("metrics.uplink_b_s", better=-1),
     Measure("metrics.connected", better=1), Measure("metrics.connects", better=-1, grows=True),
     Measure("metrics.false_wills", better=-1, grows=True), Measure("metrics.changes_lost", better=-1, grows=True),
-    Measure("metrics.task_ms", better=-1), Measure("metrics.updated", better=1), Measure("metrics.ever_broken", better=-1, grows=True),
+    Measure("metrics.task_ms", better=-1), Measure("metrics.ever_broken", better=-1, grows=True),
 )
 
 STUDIED = ("age_s", "arrived_share", "twice", "dropped", "delay_ms", "packets", "uplink_b_s", "connected", "false_wills", "task_ms",
