@@ -1,0 +1,243 @@
+"""A client: it trains on digits that never leave it, one request after the other, and sends back weights."""
+
+from dataclasses import dataclass
+from typing import Any, NamedTuple
+
+import numpy as np
+
+from simulator.engine import chance
+from simulator.engine.actor import Node
+from simulator.engine.clock import ns_from_s
+from simulator.engine.words import N_
+from simulator.systems.federated_learning import local, masking
+from simulator.systems.federated_learning.aggregation import clipped
+from simulator.systems.federated_learning.digits import LABELS, examples, held_out_rows
+from simulator.systems.federated_learning.messages import (
+    KeyList,
+    MaskedUpdate,
+    Parcel,
+    PublicKeys,
+    Reveal,
+    Shares,
+    SharesOfOthers,
+    Survivors,
+    Train,
+    Update,
+    number,
+    numbers,
+    size,
+    vector,
+)
+from simulator.systems.federated_learning.model import Snapshot, snapshot, untrained
+from simulator.systems.federated_learning.splits import dealt
+
+SERVER = "server-0"
+KEPT = ("meter",)
+"""What a client has beside its fields."""
+
+
+@dataclass(slots=True)
+class Meter:
+    """What a client has used. It is measured from outside, so no crash resets it."""
+
+    energy_j: float = 0.0
+    sent_bytes: int = 0
+
+
+class Session(NamedTuple):
+    """A client's side of one secure aggregation. awaits: the message of the server that it takes next."""
+
+    began_ns: int
+    awaits: str
+    secrets: masking.Secrets
+    keys: dict[int, masking.Keys]
+    inbox: dict[int, masking.Pair]
+
+
+class Client(Node):
+    """labels: how many examples it has of each digit. doing: "idle", "keys", "training", "sending" or "dropped", in `round`.
+
+    from_ns, until_ns: of training or sending. attack, scale: how it lies. lied_from: the first round in which it did, and
+    before_attack: the model that it was sent for that round.
+    """
+
+    role = "client"
+    durable = ("pace", "attack", "scale", "lied_from", "before_attack", "_turned", "_latest_ns", "_control", "_proposed")
+    __slots__ = KEPT
+    meter: Meter
+
+    def begin(self) -> None:
+        """It has its digits, and nothing to do."""
+        if not hasattr(self, "meter"):
+            self.meter = Meter()
+        options, devices, place = self.options, self.options.devices, number(self.id) - 1
+        rows = dealt(self.cluster.seed, options.data, options.clients, devices.stragglers)[place]
+        self.doing, self.round, self.from_ns, self.until_ns = "idle", 0, 0, 0
+        self._hold(tuple(rows.tolist()))
+        self.pace = devices.straggler_factor if place >= options.clients - devices.stragglers else 1.0
+        self.attack, self.scale, self.lied_from = "none", options.attack.scale, 0
+        self.before_attack: Snapshot | None = None
+        self._book()
+        self._turned = place >= options.attack.attackers  # whether the Config has no more say in its honesty
+        self._latest_ns = 0
+        self._asked: Train | None = None
+        self._waiting: Train | None = None
+        self._update: Update | None = None
+        self._session: Session | None = None
+        self._control = vector(untrained())
+        self._proposed: tuple[int, Parcel] | None = None
+
+    def on_start(self) -> None:
+        """It waits to be picked."""
+        if self.lacks("test_data_in_training"):
+            self._hold((*self._rows, *held_out_rows(self.cluster.seed)[number(self.id) - 1::self.options.clients].tolist()))
+
+    # A round
+
+    def on_train(self, m: Train, src: str) -> None:
+        """It cannot know that what it is working on is too late: it finishes that, and then takes the newest request."""
+        if m.began_ns <= self._latest_ns:
+            return
+        self._latest_ns = m.began_ns
+        if self.doing in ("training", "sending"):
+            self._waiting = m
+        else:
+            self._take(m)
+
+    def _take(self, m: Train) -> None:
+        self._asked, self._waiting, self.round = m, None, m.round
+        if self._proposed is not None and self._proposed[0] == m.counted_ns:
+            self._control = self._proposed[1]  # only now: the server's variate must stay the mean of the clients'
+        if not self._turned and m.round >= self.options.attack.from_round:
+            self.do_attack(self.options.attack.how, self.options.attack.scale)
+        if not self.options.secure.enabled:
+            return self._train(m)
+        self.doing = "keys"
+        secrets = masking.Secrets(self._draw(), self._draw(), self._draw())
+        self._session = Session(m.began_ns, "KeyList", secrets, {}, {})
+        self._tell(PublicKeys(m.round, m.began_ns, numbers(masking.public(secrets), 2)))
+
+    def _train(self, m: Train) -> None:
+        devices = self.options.devices
+        if self.uniform() < devices.dropout:
+            self.doing = "dropped"
+            return
+        compute_s = self.examples * local.epochs(self.options) * devices.example_ms / 1000
+        compute_s *= self.pace * (1 + devices.spread * self.uniform())
+        self._work("training", "trained", self._receive(m) + compute_s, compute_s)
+
+    def on_trained_timeout(self, compute_s: float) -> None:
+        """It has new weights, and begins to send them."""
+        m, seed = self._asked, self.cluster.seed
+        assert m is not None
+        self._book(compute_s * self.options.devices.compute_w)
+        data, start = examples(np.array(self._rows)), m.weights.content
+        made = local.trained(self.options, m, local.mislabelled(data) if self.attack == "labels" else data, self._control.content,
+                             chance.key(seed, f"batches/{self.id}/{m.round}"))
+        weights = local.forged(start, made.weights, self.attack, self.scale, chance.stream(seed, f"lies/{self.id}/{m.round}"))
+        if self.options.secure.enabled and self.options.privacy.protection != "none" and self.attack == "none":
+            weights = start + clipped(weights - start, self.options.privacy.clip)  # the server cannot clip what it does not see
+        if self.attack != "none" and not self.lied_from:
+            self.lied_from, self.before_attack = m.round, snapshot(m.round - 1, start)
+            self.persist("lied_from", "before_attack")
+            self.note(N_("{client} lies from round {round} on."), client=self.id, round=m.round)
+        change = None
+        if made.control is not None:
+            self._proposed, change = (m.began_ns, vector(made.control)), vector(made.control - self._control.content)
+            self.persist("_latest_ns", "_control", "_proposed")
+        self._update = Update(m.round, m.began_ns, vector(weights), self.examples, change)
+        self._work("sending", "sent", self._upload_s(self._update))
+
+    def on_sent_timeout(self) -> None:
+        """The last byte has left."""
+        assert self._update is not None
+        self._tell(self._masked(self._update) if self.options.secure.enabled else self._update)
+        self.doing = "idle"
+        if self._waiting is not None:
+            self._take(self._waiting)
+
+    # Secure aggregation
+
+    def on_key_list(self, m: KeyList, src: str) -> None:
+        """It shares its secrets among all on the list, unless the list has keys of its own that it lost in a crash."""
+        session, me = self._expecting(m), number(self.id)
+        if session is None or m.keys.content.get(me) != masking.public(session.secrets):
+            return
+        self._session = session._replace(awaits="SharesOfOthers", keys=m.keys.content)
+        letters = masking.letters(me, session.secrets, m.keys.content, self.options.threshold, self._draw)
+        self._tell(Shares(m.round, m.began_ns, numbers(letters, 2 * len(letters))))
+
+    def on_shares_of_others(self, m: SharesOfOthers, src: str) -> None:
+        """Now it knows with whom it shares masks, and trains."""
+        session = self._expecting(m)
+        if session is not None and self._asked is not None:
+            self._session = session._replace(awaits="Survivors", inbox=m.letters.content)
+            self._train(self._asked)
+
+    def on_survivors(self, m: Survivors, src: str) -> None:
+        """It answers once: both shares of one client would give that client's update away."""
+        session = self._expecting(m)
+        if session is not None:
+            self._session = None
+            shares = masking.revealed(session.secrets, session.keys, session.inbox, m.clients.content)
+            self._tell(Reveal(m.round, m.began_ns, numbers(shares, len(shares))))
+
+    def _expecting(self, m: KeyList | SharesOfOthers | Survivors) -> Session | None:
+        session = self._session
+        if session is None or (session.began_ns, session.awaits) != (m.began_ns, type(m).__name__):
+            return None
+        self._receive(m)
+        return session
+
+    def _masked(self, update: Update) -> MaskedUpdate:
+        session = self._session
+        assert session is not None and self._asked is not None
+        change = update.weights.content - self._asked.weights.content
+        weight = 1 if self.options.noisy or self.lacks("unweighted_mean") else update.examples
+        peers = {other: session.keys[other] for other in session.inbox}
+        words = masking.masked(number(self.id), np.append(change * weight, weight), session.secrets, peers)
+        return MaskedUpdate(update.round, update.began_ns, vector(words))
+
+    def _draw(self) -> int:
+        return (self.below(1 << 31) << 30 | self.below(1 << 30)) % masking.PRIME
+
+    # Actions
+
+    def do_attack(self, how: str, scale: float) -> None:
+        """An Action: from its next update on it lies, or is honest again."""
+        self.attack, self.scale, self._turned = how, scale, True
+        self.persist("attack", "scale", "_turned")
+
+    def do_pace(self, factor: float) -> None:
+        """An Action: from its next round on it needs so many times as long."""
+        self.pace = factor
+        self.persist("pace")
+
+    # Time, bytes and energy
+
+    def _hold(self, rows: tuple[int, ...]) -> None:
+        self._rows, self.examples = rows, len(rows)
+        self.labels = tuple(np.bincount(examples(np.array(rows)).labels, minlength=LABELS).tolist())
+
+    def _work(self, doing: str, timer: str, seconds: float, about: float | None = None) -> None:
+        self.doing, self.from_ns = doing, self.clock()
+        self.until_ns = self.from_ns + ns_from_s(seconds)
+        self.set_timer(timer, ns_from_s(seconds), about)
+
+    def _receive(self, m: tuple[Any, ...]) -> float:
+        """Book the energy of a download; its seconds."""
+        seconds = size(m) / (1000 * self.options.devices.download_kb_s)
+        self._book(seconds * self.options.devices.radio_w)
+        return seconds
+
+    def _upload_s(self, m: tuple[Any, ...]) -> float:
+        return size(m) / (1000 * self.options.devices.upload_kb_s)
+
+    def _tell(self, m: tuple[Any, ...]) -> None:
+        self._book(self._upload_s(m) * self.options.devices.radio_w, size(m))
+        self.send(SERVER, m)
+
+    def _book(self, energy_j: float = 0.0, sent_bytes: int = 0) -> None:
+        self.meter.energy_j += energy_j
+        self.meter.sent_bytes += sent_bytes
+        self.energy_j, self.sent_bytes = round(self.meter.energy_j, 2), self.meter.sent_bytes

@@ -1,0 +1,79 @@
+"""What is measured: how good the model is, how long that took, and what it cost in bytes, energy and privacy."""
+
+from math import fsum
+from typing import Any
+
+from simulator.engine.clock import S
+from simulator.engine.measure import Measure
+from simulator.engine.words import N_
+from simulator.systems.federated_learning.model import MODEL_BYTES
+
+MILESTONES = {1: N_("Accuracy after 1 round"), 5: N_("Accuracy after 5 rounds"), 10: N_("Accuracy after 10 rounds"),
+              20: N_("Accuracy after 20 rounds"), 50: N_("Accuracy after 50 rounds")}
+
+
+def server_of(world: Any) -> Any:
+    """There is one."""
+    return world.ordered[0]
+
+
+def traffic(world: Any) -> int:
+    """Bytes of models, keys and shares that were sent, whether they arrived or not."""
+    return server_of(world).tally.sent_bytes + sum(client.meter.sent_bytes for client in world.of("client"))
+
+
+def energy_j(world: Any) -> float:
+    """What all clients have used."""
+    return fsum(client.meter.energy_j for client in world.of("client"))
+
+
+def metrics(world: Any) -> list[tuple[str, str, Any, str]]:
+    """What the summary tells beside the usual."""
+    server, options = server_of(world), world.options
+    curve, last = server.curve, server.curve[-1]
+    finished = [operation for operation in world.operations if operation.outcome == "ok"]
+    reached = next((operation for operation in finished if operation.result >= options.target), None)
+    spent_ns = sum(operation.completed_ns - operation.invoked_ns for operation in finished)
+    return [
+        ("accuracy", N_("Accuracy"), last.accuracy, "share"),
+        ("worst_label", N_("Accuracy on the worst digit"), min(last.by_label), "share"),
+        ("digit", N_("Accuracy on the digit to follow"), last.by_label[options.data.digit], "share"),
+        ("loss", N_("Cross-entropy in the test"), last.loss, ""),
+        *((f"accuracy_{number}", title, curve[number].accuracy, "share") for number, title in MILESTONES.items() if number < len(curve)),
+        ("rounds", N_("Finished rounds"), server.round, ""),
+        ("target_round", N_("Rounds to the wanted accuracy"), reached.value if reached else None, ""),
+        ("target_s", N_("Time to the wanted accuracy"), reached.completed_ns / S if reached else None, "s"),
+        ("round_s", N_("Mean time of a round"), spent_ns / len(finished) / S if finished else None, "s"),
+        ("counted", N_("Answers that counted"), sum(score.answers for score in curve), ""),
+        ("missed", N_("Missed deadlines"), server.tally.missed, ""),
+        ("stale", N_("Late answers that were dropped"), server.tally.stale, ""),
+        ("repeats", N_("Repeated rounds"), server.tally.repeats, ""),
+        ("model_bytes", N_("Size of the model"), MODEL_BYTES, "B"),
+        ("bytes", N_("Sent in both directions"), traffic(world), "B"),
+        ("energy_j", N_("Energy of all clients"), round(energy_j(world), 3), "J"),
+        ("epsilon", N_("Privacy spent, epsilon"), server.epsilon if options.noisy else None, ""),
+    ]
+
+
+STUDIED = ("accuracy", "worst_label", "digit", "loss", "round_s", "bytes", "energy_j", "epsilon")
+
+MEASURES = (
+    Measure("metrics.accuracy", better=1), Measure("metrics.worst_label", better=1), Measure("metrics.digit", better=1),
+    Measure("metrics.loss", better=-1), *(Measure(f"metrics.accuracy_{number}", better=1) for number in MILESTONES),
+    Measure("metrics.rounds", grows=True), Measure("metrics.target_round", better=-1), Measure("metrics.target_s", better=-1),
+    Measure("metrics.round_s", better=-1), Measure("metrics.counted", grows=True), Measure("metrics.missed", better=-1, grows=True),
+    Measure("metrics.stale", better=-1, grows=True), Measure("metrics.repeats", better=-1, grows=True),
+    Measure("metrics.bytes", better=-1, grows=True), Measure("metrics.energy_j", better=-1, grows=True),
+    Measure("metrics.epsilon", better=-1),
+)
+
+GAUGES = {
+    "accuracy": (N_("Accuracy"), "share", lambda world: server_of(world).accuracy),
+    "worst_label": (N_("Accuracy on the worst digit"), "share", lambda world: min(server_of(world).curve[-1].by_label)),
+    "loss": (N_("Cross-entropy in the test"), "", lambda world: server_of(world).curve[-1].loss),
+    "round": (N_("Finished rounds"), "", lambda world: server_of(world).round),
+    "answers": (N_("Answers in this round"), "", lambda world: len(server_of(world).answered)),
+    "epsilon": (N_("Privacy spent, epsilon"), "", lambda world: server_of(world).epsilon),
+    "traffic": (N_("Sent in both directions"), "kB", lambda world: traffic(world) / 1000),
+    "energy": (N_("Energy of all clients"), "J", energy_j),
+}

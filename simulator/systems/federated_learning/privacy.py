@@ -1,0 +1,44 @@
+"""What noise buys: the epsilon of differential privacy after some rounds, by Rényi accounting.
+
+Each round takes every client with some probability, and publishes the sum of their clipped updates with Gaussian noise. The Rényi
+divergence of that, between a world with one client's data and one without, adds up over rounds (I. Mironov, K. Talwar, L. Zhang, Rényi
+differential privacy of the sampled Gaussian mechanism, 2019, section 3.3). Every order gives a bound on epsilon (B. Balle et al.,
+Hypothesis testing interpretations and Rényi differential privacy, AISTATS 2020, theorem 21), and the least of them holds.
+"""
+
+from functools import lru_cache
+from math import ceil, fsum
+
+from simulator.engine.chance import exp, log
+
+WHOLE_ORDERS = (*range(2, 64), 128, 256)
+ORDERS = (*(1 + tenths / 10 for tenths in range(1, 100) if tenths % 10), *WHOLE_ORDERS)
+
+
+def epsilon(rounds: int, noise: float, sampled: float, delta: float) -> float:
+    """The privacy that so many rounds cost. noise: its deviation over the bound of an update. sampled: the chance to be taken."""
+    if not rounds:
+        return 0.0
+    return max(0.0, min(rounds * divergence + offset for divergence, offset in _bounds(noise, sampled, delta)))
+
+
+@lru_cache(maxsize=64)
+def _bounds(noise: float, sampled: float, delta: float) -> list[tuple[float, float]]:
+    """For each order, the divergence of one round and what turns a divergence into an epsilon.
+
+    Between whole orders the next higher one is a bound, and so is the divergence without sampling, which is exact where all take part.
+    """
+    whole = {order: _sampled_divergence(order, noise, sampled) for order in WHOLE_ORDERS}
+    return [(min(whole[ceil(order)], order / (2 * noise * noise)), log(1 - 1 / order) - log(delta * order) / (order - 1))
+            for order in ORDERS]
+
+
+def _sampled_divergence(order: int, noise: float, sampled: float) -> float:
+    if sampled == 1:
+        return order / (2 * noise * noise)
+    terms, binomial = [], 0.0
+    for k in range(order + 1):
+        terms.append(binomial + k * log(sampled) + (order - k) * log(1 - sampled) + (k * k - k) / (2 * noise * noise))
+        binomial += log((order - k) / (k + 1)) if k < order else 0.0
+    largest = max(terms)
+    return (largest + log(fsum(exp(term - largest) for term in terms))) / (order - 1)

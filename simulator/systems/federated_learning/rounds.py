@@ -1,0 +1,71 @@
+"""What the server decides in a round, a function for each rule: whom it picks, which step it takes, what that costs in privacy."""
+
+from collections.abc import Sequence
+from typing import NamedTuple
+
+import numpy as np
+
+from simulator.engine import chance, draws
+from simulator.systems.federated_learning import aggregation, privacy
+from simulator.systems.federated_learning.arithmetic import Floats, normals, shuffled, total
+from simulator.systems.federated_learning.config import Config
+from simulator.systems.federated_learning.digits import examples, held_out_rows
+from simulator.systems.federated_learning.model import WEIGHTS, evaluate
+
+
+class Score(NamedTuple):
+    """How the model did in the test after a round, in which so many answers counted, and the privacy spent by then."""
+
+    round: int
+    accuracy: float
+    loss: float
+    by_label: tuple[float, ...]
+    answers: int
+    epsilon: float
+
+
+def picked(config: Config, clients: Sequence[str], stream: int) -> tuple[str, ...]:
+    """The clients of a round, in their order."""
+    if config.tosses_coins:
+        places = np.flatnonzero(draws.uniforms(stream, len(clients)) <= config.picks / len(clients))
+    else:
+        places = np.sort(shuffled(stream, len(clients))[0, :config.picks])
+    return tuple(clients[place] for place in places.tolist())
+
+
+def aggregated(config: Config, updates: Floats, counts: Sequence[int]) -> aggregation.Aggregate:
+    """The step for updates that the server can see. counts: by what each counts in a mean."""
+    if config.privacy.protection != "none":
+        updates = np.array([aggregation.clipped(update, config.privacy.clip) for update in updates])
+    if config.noisy:
+        return aggregation.Aggregate(total(updates) / config.picks, np.full(len(updates), 1 / len(updates)))
+    if config.aggregator == "median":
+        return aggregation.median(updates)
+    if config.aggregator == "trimmed_mean":
+        return aggregation.trimmed_mean(updates, config.trimmed_share)
+    if config.aggregator == "krum":
+        return aggregation.krum(updates, config.malicious)
+    return aggregation.mean(updates, counts)
+
+
+def of_sum(config: Config, summed: Floats) -> Floats:
+    """The step for the sum that secure aggregation gives: of weighted updates, and at its end of their weights."""
+    return summed[:-1] / (config.picks if config.noisy else max(summed[-1], 1.0))
+
+
+def noise(config: Config, stream: chance.Stream) -> Floats:
+    """What is added to a step. Like the sum, it is divided by the clients to expect: how many came must not show (McMahan et al. 2018)."""
+    return normals(stream, WEIGHTS) * (config.privacy.noise * config.privacy.clip / config.picks)
+
+
+def spent(config: Config, rounds: int) -> float:
+    """The epsilon of so many rounds; 0 where there is no noise, and so nothing to count."""
+    sampled = config.picks / config.clients if config.tosses_coins else 1.0
+    return privacy.epsilon(rounds, config.privacy.noise, sampled, config.privacy.delta) if config.noisy else 0.0
+
+
+def scored(seed: int, number: int, weights: Floats, answers: int, epsilon: float) -> Score:
+    """Test the model after round `number`."""
+    found = evaluate(weights, examples(held_out_rows(seed)))
+    by_label = tuple(round(share, 3) for share in found.by_label)
+    return Score(number, round(found.accuracy, 4), round(found.loss, 4), by_label, answers, round(epsilon, 4))

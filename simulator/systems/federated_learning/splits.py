@@ -1,0 +1,71 @@
+"""How the training digits are dealt to the clients: alike, or so that each knows only a part of the world."""
+
+from functools import lru_cache
+from math import sqrt
+
+import numpy as np
+
+from simulator.engine import chance
+from simulator.systems.federated_learning.arithmetic import Floats, Ints, decay, normal, shuffled
+from simulator.systems.federated_learning.config import Data
+from simulator.systems.federated_learning.digits import LABELS, examples, training_rows
+
+
+@lru_cache(maxsize=16)
+def dealt(seed: int, data: Data, clients: int, stragglers: int) -> list[Ints]:
+    """The lines of the file that each client holds. Every training digit is with one client, and every client has one at least."""
+    rows = training_rows(seed)
+    if data.split == "shards":
+        return _shards(rows, clients, data.shards, chance.key(seed, "shards"))
+    if data.split == "dirichlet":
+        return _dirichlet(rows, clients, data.alpha, chance.stream(seed, "dirichlet"))
+    if data.split == "late_label":
+        return _late_label(rows, clients, stragglers, data.digit)
+    return np.array_split(rows, clients)
+
+
+def _shards(rows: Ints, clients: int, each: int, stream: int) -> list[Ints]:
+    """Sorted by label, cut into shards, and so many of these for each (McMahan et al. 2017, section 3)."""
+    shards = np.array_split(rows[np.argsort(examples(rows).labels, kind="stable")], clients * each)
+    hands = shuffled(stream, len(shards)).reshape(clients, each)
+    return [np.concatenate([shards[number] for number in hand]) for hand in hands]
+
+
+def _late_label(rows: Ints, clients: int, stragglers: int, digit: int) -> list[Ints]:
+    """One digit is with the last clients alone; the others are dealt alike to all."""
+    rare = examples(rows).labels == digit
+    hands = np.array_split(rows[~rare], clients)
+    for place, more in enumerate(np.array_split(rows[rare], stragglers), clients - stragglers):
+        hands[place] = np.concatenate([hands[place], more])
+    return hands
+
+
+def _dirichlet(rows: Ints, clients: int, alpha: float, stream: chance.Stream) -> list[Ints]:
+    """Each label is shared out in proportions drawn from a Dirichlet law (Yurochkin et al., ICML 2019)."""
+    labels, parts = examples(rows).labels, []
+    for label in range(LABELS):
+        alike, bounds = rows[labels == label], np.add.accumulate(_proportions(clients, alpha, stream))
+        parts.append(np.split(alike, np.rint(bounds[:-1] / bounds[-1] * len(alike)).astype(np.int64)))
+    hands = [np.concatenate(hand) for hand in zip(*parts, strict=True)]
+    for place in range(clients):
+        if not len(hands[place]):
+            richest = max(range(clients), key=lambda other: len(hands[other]))
+            hands[place], hands[richest] = hands[richest][-1:], hands[richest][:-1]
+    return hands
+
+
+def _proportions(count: int, alpha: float, stream: chance.Stream) -> Floats:
+    """Draws of the gamma law over the largest of them. By their logarithms, for with a small alpha most are too small for a float."""
+    logs = np.array([_log_gamma_draw(alpha + 1, stream) + chance.log(stream.uniform()) / alpha for _ in range(count)])
+    return decay(logs.max() - logs)
+
+
+def _log_gamma_draw(shape: float, stream: chance.Stream) -> float:
+    """Marsaglia and Tsang, A simple method for generating gamma variables, ACM TOMS 26(3), 2000; for a shape of 1 or more."""
+    d = shape - 1 / 3
+    while True:
+        x = normal(stream)
+        root = 1 + x / sqrt(9 * d)
+        v = root * root * root
+        if v > 0 and chance.log(stream.uniform()) < x * x / 2 + d - d * v + d * chance.log(v):
+            return chance.log(d * v)

@@ -1,0 +1,51 @@
+"""Runs of federated learning, from a scenario document to its summary, as `manage.py simulate` gives it."""
+
+from simulator.scenarios.document import parse
+from simulator.scenarios.play import prepare, simulate
+
+S = 10**9
+SMALL = {"clients": 5, "algorithm": "fedsgd", "training": {"learning_rate": 1.0}, "deadline_s": 1.0, "rounds": 6}
+"""Rounds of 0.9 s that cost next to nothing."""
+NEEDS = {"stale_answers_count": {"deadline_s": 0.7}, "budget_is_not_stored": {"privacy": {"protection": "noise"}},
+         "masks_of_dropouts_stay": {"secure": {"enabled": True}}}
+"""What a bug needs to show."""
+
+
+def document(config: dict, duration_s: float = 100, actions: tuple = (), seed: int = 1):
+    """A Scenario. actions: (at_s, kind, target, params)."""
+    told = [{"at_ns": round(at_s * S), "kind": kind, "target": target, "params": params[0] if params else {}}
+            for at_s, kind, target, *params in actions]
+    return parse({"format": "distviz-scenario/1", "system": "federated_learning", "duration_s": duration_s, "seed": seed, "config": config,
+                  "actions": told})
+
+
+def numbers(asked) -> dict:
+    """The summary of a Scenario, with the system's own numbers by key."""
+    found = simulate(asked)
+    return found | {metric["key"]: metric["value"] for metric in found["metrics"]}
+
+
+def summary(config: dict, duration_s: float = 100, actions: tuple = (), seed: int = 1) -> dict:
+    return numbers(document(config, duration_s, actions, seed))
+
+
+def ended(asked):
+    """The cluster at the end of a Scenario in which no promise is broken."""
+    playing = prepare(asked, keep=False)
+    playing.rush()
+    assert not playing.breaches
+    return playing._simulation.cluster
+
+
+def played(config: dict, duration_s: float = 100, actions: tuple = (), seed: int = 1):
+    return ended(document(config, duration_s, actions, seed))
+
+
+def server(config: dict, duration_s: float = 100, actions: tuple = (), seed: int = 1):
+    return played(config, duration_s, actions, seed).nodes["server-0"]
+
+
+def rough(twin: str = "none") -> dict:
+    """A small training for 6 s with a nemesis."""
+    nemesis = {"rate_per_s": 2, "mean_duration_ms": 300, "faults": ["crash", "pause", "cut"], "spare": "nobody"}
+    return SMALL | NEEDS.get(twin, {}) | {"nemesis": nemesis, "faulty": twin}
