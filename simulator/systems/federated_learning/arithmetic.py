@@ -22,11 +22,13 @@ from simulator.engine import chance, draws
 Floats = NDArray[np.float64]
 Ints = NDArray[np.int64]
 
-_STEPS = 2048
+_STEPS = 4096
 """The table of e^-x has so many entries for each unit of x."""
 _FAR = 31.0
 """e^-x is taken to fall no further from here on: it is 3e-14."""
 _TABLE = np.multiply.outer([chance.exp(-whole) for whole in range(32)], [chance.exp(-step / _STEPS) for step in range(_STEPS)]).ravel()
+_FACTORS = tuple(np.array(float(factor)) for factor in (_FAR, _STEPS, 1, 1 / _STEPS, 1 / (2 * _STEPS * _STEPS)))
+"""As arrays, which numpy need not convert at every step of training."""
 
 
 def total(values: Floats, axis: int = 0) -> Floats:
@@ -50,11 +52,12 @@ def fixed_point(largest: float, bits: int) -> float:
 
 
 def decay(x: Floats) -> Floats:
-    """e^-x for x >= 0, from a table and four terms of the series for what lies between its entries. The error is below 1e-13."""
-    steps = np.minimum(x, _FAR) * _STEPS
-    whole = steps.astype(np.int64)
-    rest = steps - whole
-    return _TABLE.take(whole) * (1.0 - rest * (1 / _STEPS - rest * (1 / (2 * _STEPS * _STEPS) - rest / (6 * _STEPS * _STEPS * _STEPS))))
+    """e^-x for x >= 0, from a table and three terms of the series for what lies between its entries. The error is below 3e-12."""
+    far, steps, constant, linear, square = _FACTORS
+    place = np.minimum(x, far) * steps
+    entry = np.floor(place)
+    rest = place - entry
+    return _TABLE.take(entry.astype(np.int64)) * (constant - rest * (linear - rest * square))
 
 
 def shuffled(stream: int, count: int, times: int = 1) -> Ints:

@@ -1,4 +1,8 @@
-"""The data: 1,797 handwritten digits of 8 x 8 pixels, and which of them are kept back for the test. digits.md has credit and licence."""
+"""The data: 1,797 handwritten digits of 8 x 8 pixels, and which of them are kept back for the test. digits.md has credit and licence.
+
+The digits are in the order of `rng.permutation(1797)` with numpy 2's `rng = default_rng(seed)`, and shards in that of its next
+permutation. So a notebook can train and test on the very same data as a run.
+"""
 
 import gzip
 from collections.abc import Iterator
@@ -43,6 +47,13 @@ def held_out_rows(seed: int) -> Ints:
     return _order(seed)[TRAINING:]
 
 
+def shard_order(seed: int, shards: int) -> Ints:
+    """The order in which so many shards are dealt."""
+    words = _words(seed)
+    _permutation(words, DIGITS)
+    return _permutation(words, shards)
+
+
 @cache
 def _table() -> Examples:
     lines = gzip.decompress((files(__package__) / "digits.csv.gz").read_bytes()).split()
@@ -54,12 +65,13 @@ def _table() -> Examples:
 
 @lru_cache(maxsize=16)
 def _order(seed: int) -> Ints:
-    """What `default_rng(seed).permutation(1797)` gives in numpy 2, so that a notebook can train and test on the very same digits.
+    return _permutation(_words(seed), DIGITS)
 
-    numpy promises the bits of PCG64 for all versions, but not how a Generator shuffles with them: that is written out here.
-    """
-    order, words = list(range(DIGITS)), _words(seed)
-    for last in range(DIGITS - 1, 0, -1):
+
+def _permutation(words: Iterator[int], count: int) -> Ints:
+    """numpy promises the bits of PCG64 for all versions, but not how a Generator shuffles with them: that is written out here."""
+    order = list(range(count))
+    for last in range(count - 1, 0, -1):
         mask = (1 << last.bit_length()) - 1
         other = next(word & mask for word in words if word & mask <= last)
         order[last], order[other] = order[other], order[last]

@@ -51,7 +51,8 @@ def descend(start: Floats, data: Examples, steps: Sequence[Ints], rate: float, m
 
     mu: FedProx, a pull back to `start`; rate * mu is at most 2. correction: SCAFFOLD, added to every gradient.
     """
-    origin = weights = start.reshape(FEATURES, LABELS)
+    origin = weights = _by_label(start)
+    drift = None if correction is None else rate * _by_label(correction)
     steepest = 1.0 + (0.0 if correction is None else float(np.abs(correction).max()))
     unit = fixed_point(float(np.abs(start).max()) + len(steps) * rate * steepest, _WEIGHT_BITS)
     wanted = np.eye(LABELS)[data.labels]
@@ -59,18 +60,18 @@ def descend(start: Floats, data: Examples, steps: Sequence[Ints], rate: float, m
         pixels = data.pixels.take(batch, 0)
         odds = decay(_behind(weights, pixels, unit))
         errors = odds / np.add.accumulate(odds, 1)[:, -1:] - wanted.take(batch, 0)
-        change = np.einsum("ef,el->fl", pixels, (errors * _ERROR_UNIT).astype(np.int64)) * (rate / (_ERROR_UNIT * INK * len(batch)))
+        change = np.einsum("el,ef->lf", (errors * _ERROR_UNIT).astype(np.int64), pixels) * (rate / (_ERROR_UNIT * INK * len(batch)))
         if mu:
             change += rate * mu * (weights - origin)
-        if correction is not None:
-            change += rate * correction.reshape(FEATURES, LABELS)
+        if drift is not None:
+            change += drift
         weights = weights - change
-    return weights.ravel()
+    return weights.T.ravel()
 
 
 def evaluate(weights: Floats, data: Examples) -> Evaluation:
     """How good the model is on these examples. Of labels with equal scores it says the lowest."""
-    behind = _behind(weights.reshape(FEATURES, LABELS), data.pixels, fixed_point(float(np.abs(weights).max()), _WEIGHT_BITS))
+    behind = _behind(_by_label(weights), data.pixels, fixed_point(float(np.abs(weights).max()), _WEIGHT_BITS))
     right = behind.argmin(axis=1) == data.labels
     losses = [*behind[np.arange(len(right)), data.labels].tolist(), *map(chance.log, total(decay(behind), 1).tolist())]
     shares = np.bincount(data.labels[right], minlength=LABELS) / np.maximum(np.bincount(data.labels, minlength=LABELS), 1)
@@ -83,7 +84,12 @@ def snapshot(number: int, weights: Floats) -> Snapshot:
     return Snapshot(number, scale, b64encode(np.rint(weights / (scale or 1.0)).astype(np.int8).tobytes()).decode())
 
 
+def _by_label(weights: Floats) -> Floats:
+    """A row for each label: numpy is quickest along long rows."""
+    return weights.reshape(FEATURES, LABELS).T.copy()
+
+
 def _behind(weights: Floats, pixels: Ints, unit: float) -> Floats:
     """For each example, how far the score of each label is below the highest."""
-    scores = (pixels @ (weights * unit).astype(np.int64)) * (1 / (unit * INK))
+    scores = (pixels @ (weights * unit).astype(np.int64).T) * (1 / (unit * INK))
     return np.maximum.reduce(scores, 1, keepdims=True) - scores

@@ -6,9 +6,9 @@ from math import sqrt
 import numpy as np
 
 from simulator.engine import chance
-from simulator.systems.federated_learning.arithmetic import Floats, Ints, decay, normal, shuffled
+from simulator.systems.federated_learning.arithmetic import Floats, Ints, decay, normal
 from simulator.systems.federated_learning.config import Data
-from simulator.systems.federated_learning.digits import LABELS, examples, training_rows
+from simulator.systems.federated_learning.digits import LABELS, examples, shard_order, training_rows
 
 
 @lru_cache(maxsize=16)
@@ -16,7 +16,7 @@ def dealt(seed: int, data: Data, clients: int, stragglers: int) -> list[Ints]:
     """The lines of the file that each client holds. Every training digit is with one client, and every client has one at least."""
     rows = training_rows(seed)
     if data.split == "shards":
-        return _shards(rows, clients, data.shards, chance.key(seed, "shards"))
+        return _shards(rows, clients, data.shards, seed)
     if data.split == "dirichlet":
         return _dirichlet(rows, clients, data.alpha, chance.stream(seed, "dirichlet"))
     if data.split == "late_label":
@@ -24,10 +24,10 @@ def dealt(seed: int, data: Data, clients: int, stragglers: int) -> list[Ints]:
     return np.array_split(rows, clients)
 
 
-def _shards(rows: Ints, clients: int, each: int, stream: int) -> list[Ints]:
+def _shards(rows: Ints, clients: int, each: int, seed: int) -> list[Ints]:
     """Sorted by label, cut into shards, and so many of these for each (McMahan et al. 2017, section 3)."""
     shards = np.array_split(rows[np.argsort(examples(rows).labels, kind="stable")], clients * each)
-    hands = shuffled(stream, len(shards)).reshape(clients, each)
+    hands = shard_order(seed, len(shards)).reshape(clients, each)
     return [np.concatenate([shards[number] for number in hand]) for hand in hands]
 
 
