@@ -9,6 +9,7 @@ from simulator.engine.system import registered
 from simulator.scenarios.document import parse
 from simulator.scenarios.library import builtin
 from simulator.scenarios.play import prepare
+from tests.systems.federated_learning.learning import rough as federated_learning
 from tests.systems.map_reduce.running import rough as map_reduce
 from tests.systems.multi_paxos import test_multi_paxos_nemesis as multi_paxos
 from tests.systems.paxos import test_paxos_nemesis as paxos
@@ -40,6 +41,8 @@ def provoked(system: str, twin: str, seed: int) -> tuple[dict, float, list]:
     if system == "multi_paxos":
         usual = {"network": multi_paxos.NEAR, "nemesis": multi_paxos.NEMESIS, **multi_paxos.QUICK}
         return usual | multi_paxos.PROVOKED.get(twin, {}), 2, []
+    if system == "federated_learning":
+        return federated_learning(twin), 6, []
     if system == "raft":
         return RAFT[twin], 10, []
     if system == "map_reduce":

@@ -1,5 +1,7 @@
 """Runs of federated learning, from a scenario document to its summary, as `manage.py simulate` gives it."""
 
+from hashlib import sha256
+
 from simulator.scenarios.document import parse
 from simulator.scenarios.play import prepare, simulate
 
@@ -49,3 +51,13 @@ def rough(twin: str = "none") -> dict:
     """A small training for 6 s with a nemesis."""
     nemesis = {"rate_per_s": 2, "mean_duration_ms": 300, "faults": ["crash", "pause", "cut"], "spare": "nobody"}
     return SMALL | NEEDS.get(twin, {}) | {"nemesis": nemesis, "faulty": twin}
+
+
+def fingerprints() -> list[str]:
+    """Of short runs that use all arithmetic there is: a hash of the exact weights, and of all else that the server shows."""
+    short = {"clients": 7, "rounds": 2, "training": {"epochs": 1, "mu": 0.5}, "deadline_s": 5}
+    lying = {"attack": {"attackers": 1, "how": "noise"}, "data": {"split": "dirichlet"}}
+    configs = [lying | {"algorithm": "scaffold", "aggregator": "krum"}, lying | {"algorithm": "fedprox", "aggregator": "trimmed_mean"},
+               {"fraction": 0.5, "privacy": {"protection": "noise"}}, {"secure": {"enabled": True}, "data": {"split": "shards"}}]
+    servers = [server(short | config) for config in configs]
+    return [sha256(repr((one.weights, one.curve, one.directions, one.model)).encode()).hexdigest() for one in servers]

@@ -1,0 +1,167 @@
+"""The rules of a round: who is picked, what counts, what a crash does, and what it all costs."""
+
+from base64 import b64decode
+
+import numpy as np
+import pytest
+
+from simulator.scenarios.mistake import Mistake
+from simulator.systems.federated_learning import aggregation
+from simulator.systems.federated_learning.directions import projected
+from tests.systems.federated_learning import textbook
+from tests.systems.federated_learning.learning import SMALL, document, played, server, summary
+
+SPLITS = [{"split": "equal"}, {"split": "shards"}, {"split": "dirichlet", "alpha": 0.05}, {"split": "late_label"}]
+ONE_STEP = [{"algorithm": "fedsgd", "training": {"learning_rate": 1.0}},
+            {"algorithm": "fedavg", "training": {"learning_rate": 1.0, "batch": None, "epochs": 1}}]
+UPDATES = np.array([[1.0, 10.0], [2.0, 30.0], [3.0, 20.0], [5.0, 25.0], [100.0, -90.0]])
+
+
+@pytest.mark.parametrize("step", ONE_STEP, ids=lambda step: step["algorithm"])
+@pytest.mark.parametrize("data", SPLITS, ids=lambda data: data["split"])
+def test_one_full_batch_step_of_all_clients_is_centralised_gradient_descent(data, step):
+    found = server(step | {"clients": 7, "rounds": 20, "data": data, "devices": {"stragglers": 2, "straggler_factor": 1}}, seed=4)
+    assert found.round == 20 and np.abs(found.weights.content - textbook.descended(textbook.training(4), 20, 1.0)).max() < 1e-9
+
+
+def test_the_weights_depend_on_the_seed_and_not_on_who_answers_first():
+    config = {"clients": 6, "fraction": 0.5, "training": {"epochs": 1}}
+    shaken = config | {"network": {"duplicate": 0.5, "reorder": 0.5, "reorder_ms": 900}, "devices": {"spread": 5}}
+    assert server(config).weights == server(shaken).weights != server(config, seed=2).weights
+
+
+@pytest.mark.parametrize(("fraction", "minimum", "picks"),
+                         [(1.0, 2, 20), (0.25, 2, 5), (0.29, 2, 5), (0.05, 2, 2), (0.1, 7, 7), (0.5, 50, 20)])
+def test_a_round_moves_two_models_for_each_client_that_is_picked(fraction, minimum, picks):
+    found = summary(SMALL | {"clients": 20, "rounds": 2, "fraction": fraction, "minimum": minimum}, 3)
+    assert (found["counted"], found["model_bytes"], found["bytes"]) == (2 * picks, 650 * 8, 2 * 2 * 650 * 8 * picks)
+
+
+def test_time_and_energy_are_those_of_training_and_of_the_radio():
+    devices = {"example_ms": 2, "spread": 0, "download_kb_s": 52, "upload_kb_s": 13, "compute_w": 3, "radio_w": 0.5}
+    found = summary({"clients": 3, "rounds": 1, "training": {"epochs": 2}, "devices": devices, "stagger_ms": 0,
+                     "network": {"delay": {"law": "constant", "delay_ms": 0}}}, 5)
+    assert found["round_s"] == pytest.approx(0.1 + 449 * 2 * 0.002 + 0.4)
+    assert found["energy_j"] == pytest.approx(1347 * 2 * 0.002 * 3 + 3 * (0.1 + 0.4) * 0.5)
+
+
+def test_who_misses_the_deadline_is_left_out_and_its_answers_are_dropped():
+    world = played(SMALL | {"devices": {"stragglers": 1, "straggler_factor": 3}})
+    found, rows = world.nodes["server-0"], [row for client in world.of("client")[:4] for row in client._rows]
+    assert np.abs(found.weights.content - textbook.descended(rows, 6, 1.0)).max() < 1e-9
+    assert found.tally.missed == 6 and found.stale >= 4
+
+
+def test_a_client_that_drops_out_is_back_in_later_rounds():
+    found = server(SMALL | {"clients": 20, "rounds": 10, "devices": {"dropout": 0.3}})
+    assert np.mean([score.answers for score in found.curve[1:]]) == pytest.approx(14, abs=1.5) and not found.stale
+
+
+def test_a_round_with_too_few_answers_is_repeated():
+    found = server(SMALL | {"needed": 5}, actions=[(0.1, "crash", "client-2"), (2, "restart", "client-2")])
+    assert (found.repeats, found.weights) == (2, server(SMALL).weights)
+
+
+@pytest.mark.parametrize("fault", [(1.55, "crash", "server-0"), (1.2, "crash_at", "server-0", {"point": "collecting"}),
+                                   (1.2, "crash_at", "server-0", {"point": "aggregated"})], ids=["timed", "collecting", "aggregated"])
+@pytest.mark.parametrize("more", [{}, {"algorithm": "scaffold", "fraction": 0.6}, {"secure": {"enabled": True}},
+                                  {"privacy": {"protection": "noise"}}], ids=["fedsgd", "scaffold", "masks", "noise"])
+def test_a_server_that_dies_in_a_round_repeats_it_and_ends_with_the_same_weights(more, fault):
+    config = SMALL | {"rounds": 3, "training": {"epochs": 1, "batch": 100}, "pause_s": 0.4} | more
+    found, undisturbed = server(config, actions=[fault, (3, "restart", "server-0")]), server(config)
+    assert (found.repeats, found.weights, found.curve) == (1, undisturbed.weights, undisturbed.curve)
+
+
+def test_answers_that_were_on_their_way_during_a_crash_do_not_count_in_the_repeated_round():
+    found = server(SMALL | {"deadline_s": 5}, actions=[(0.2, "crash", "server-0"), (0.3, "restart", "server-0")])
+    assert (found.stale, found.curve) == (5, server(SMALL).curve)
+
+
+def test_scaffold_is_that_of_its_paper():
+    world = played({"clients": 4, "rounds": 4, "algorithm": "scaffold", "data": {"split": "shards"}, "devices": {"stragglers": 1},
+                    "deadline_s": 3, "training": {"batch": None, "epochs": 3, "learning_rate": 0.5}})
+    hands = [list(client._rows) for client in world.of("client")[:3]]  # the last one is always late
+    weights, control, own = np.zeros(650), np.zeros(650), np.zeros((3, 650))
+    for _ in range(4):
+        local = np.tile(weights, (3, 1))
+        for _step in range(3):
+            local -= 0.5 * (np.array([textbook.gradient(*pair) for pair in zip(local, hands, strict=True)]) - own + control)
+        new = own - control + (weights - local) / (3 * 0.5)
+        weights, control, own = np.average(local, 0, [*map(len, hands)]), control + (new - own).mean(axis=0) * 3 / 4, new
+    assert np.abs(world.nodes["server-0"].weights.content - weights).max() < 1e-9
+    assert not world.nodes["client-3"]._control.content.any(), "what did not count has not moved its control variate"
+
+
+def test_fedprox_without_a_proximal_term_is_fedavg():
+    config = {"clients": 4, "rounds": 1, "training": {"epochs": 1}}
+    assert server(config | {"algorithm": "fedprox"}).weights == server(config).weights
+
+
+def test_aggregators_on_a_small_example():
+    assert aggregation.mean(UPDATES, [4, 3, 2, 1, 0]).step == pytest.approx([2.1, 19.5])
+    assert [aggregation.median(rows).step.tolist() for rows in (UPDATES, UPDATES[:4])] == [[3, 20], [2.5, 22.5]]
+    trimmed = aggregation.trimmed_mean(UPDATES, 0.39)
+    assert trimmed.step == pytest.approx([10 / 3, 55 / 3]) and trimmed.parts * 6 == pytest.approx([1, 1, 2, 2, 0])
+    assert aggregation.clipped(np.array([3.0, 4.0]), 1) == pytest.approx([0.6, 0.8])
+    assert aggregation.clipped(np.array([3.0, 4.0]), 6).tolist() == [3, 4]
+
+
+@pytest.mark.parametrize("malicious", range(5))
+def test_krum_takes_the_update_nearest_to_its_neighbours(malicious):
+    for updates in np.random.default_rng(1).normal(size=(20, 11, 3)):
+        distances = [sorted(((one - other) ** 2).sum() for other in updates if (one != other).any()) for one in updates]
+        scores = [sum(row[:11 - malicious - 2]) for row in distances]
+        assert aggregation.krum(updates, malicious).step.tolist() == updates[np.argmin(scores)].tolist()
+
+
+@pytest.mark.parametrize(("attackers", "stands"), [(2, True), (3, False)])
+def test_a_trimmed_mean_stands_as_many_liars_as_it_cuts_off(attackers, stands):
+    found = server(SMALL | {"clients": 10, "aggregator": "trimmed_mean", "attack": {"attackers": attackers, "scale": 100}})
+    assert found.accuracy > 0.7 if stands else found.accuracy < 0.2
+
+
+def test_arrows_of_updates_in_a_plane_keep_lengths_and_angles():
+    plane = np.linalg.qr(np.random.default_rng(1).normal(size=(650, 2)))[0].T
+    arrows, step = projected("abcde", UPDATES @ plane, aggregation.mean(UPDATES @ plane, [1] * 5), chooses=False)
+    flat = np.array([[arrow.x, arrow.y] for arrow in arrows])
+    assert flat @ flat.T == pytest.approx(UPDATES @ UPDATES.T, abs=0.05) and [step.x, step.y] == pytest.approx(flat.mean(axis=0), abs=1e-3)
+
+
+def test_a_liar_points_the_other_way_and_the_median_ignores_it():
+    found = server(SMALL | {"clients": 10, "rounds": 1, "aggregator": "median", "attack": {"attackers": 1}})
+    assert [(arrow.x > 0, arrow.kept) for arrow in found.directions] == [(False, False), *[(True, True)] * 9]
+
+
+@pytest.mark.parametrize("how", ["reverse", "noise", "labels"])
+def test_a_client_can_be_made_to_lie_and_remembers_the_model_before(how):
+    lies = [(2, "attack", f"client-{number}", {"how": how, "scale": 50}) for number in range(3)]
+    world, honest = played(SMALL, actions=[*lies, (20, "crash", "client-0"), (21, "restart", "client-0")]), server(SMALL)
+    liar, found = world.nodes["client-0"], world.nodes["server-0"]
+    assert (liar.attack, liar.lied_from, liar.before_attack) == (how, 3, server(SMALL | {"rounds": 2}).model)
+    assert found.curve[:3] == honest.curve[:3] and found.accuracy < honest.accuracy - 0.2
+
+
+def test_a_liar_can_be_made_honest_before_its_first_lie():
+    config = SMALL | {"attack": {"attackers": 1, "from_round": 3}}
+    assert server(config, actions=[(1, "attack", "client-0", {"how": "none"})]).weights == server(SMALL).weights != server(config).weights
+
+
+def test_the_model_in_the_trace_recognises_what_the_real_one_does():
+    found, rows = server(SMALL), textbook.held_out(1)
+    weights = np.frombuffer(b64decode(found.model.weights), np.int8) * found.model.scale
+    assert (textbook.probabilities(weights, rows).argmax(axis=1) == textbook.Y[rows]).mean() == pytest.approx(found.accuracy, abs=0.01)
+
+
+def test_a_finished_training_can_go_on():
+    assert server(SMALL | {"rounds": 2}, actions=[(10, "train", "server-0", {"rounds": 4})]).curve == server(SMALL).curve
+
+
+@pytest.mark.parametrize(("config", "said"), [
+    ({"attack": {"attackers": 21}}, "more stragglers or liars"), ({"data": {"split": "late_label"}}, "must be a straggler"),
+    ({"aggregator": "krum", "malicious": 9}, r"2f \+ 3"), ({"secure": {"enabled": True}, "clients": 101}, "2 to 100"),
+    ({"needed": 6, "fraction": 0.25}, "more answers"), ({"secure": {"enabled": True}, "aggregator": "median"}, "weighted mean"),
+    ({"privacy": {"protection": "noise"}, "algorithm": "scaffold"}, "control variates"),
+    ({"algorithm": "fedprox", "training": {"mu": 21}}, "without bound")])
+def test_options_that_do_not_go_together_are_refused(config, said):
+    with pytest.raises(Mistake, match=said):
+        document(config)
