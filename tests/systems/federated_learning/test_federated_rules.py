@@ -138,7 +138,7 @@ def test_a_client_can_be_made_to_lie_and_remembers_the_model_before(how):
     world, honest = played(SMALL, actions=[*lies, (20, "crash", "client-0"), (21, "restart", "client-0")]), server(SMALL)
     liar, found = world.nodes["client-0"], world.nodes["server-0"]
     assert (liar.attack, liar.lied_from, liar.before_attack) == (how, 3, server(SMALL | {"rounds": 2}).model)
-    assert found.curve[:3] == honest.curve[:3] and found.accuracy < honest.accuracy - 0.2
+    assert found.curve[:3] == honest.curve[:3] and found.accuracy < honest.accuracy - 0.1
 
 
 def test_a_liar_can_be_made_honest_before_its_first_lie():

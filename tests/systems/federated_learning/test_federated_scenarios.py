@@ -10,8 +10,6 @@ from simulator.scenarios.library import builtin
 from simulator.scenarios.play import prepare
 from tests.systems.federated_learning.learning import server
 
-pytestmark = pytest.mark.proof(every=1)
-
 
 class Played:
     """A Scenario as it is at its end, or at one of its beats."""
@@ -51,14 +49,14 @@ def lanes(key: str) -> list[Played]:
     return [Played(with_config(scenario(key), lane["config"])) if lane["config"] else played(key) for lane in compared]
 
 
-def test_first_rounds():
+def first_rounds():
     federated, central = lanes("first-rounds")
     assert rounds_at_beats("first-rounds") == [0, 1, 5] and [federated.curve[number] for number in (1, 5, 8)] == [84, 90, 91]
     assert {client.examples for client in federated.clients} == {67, 68} and federated.metrics["bytes"] == 8 * 20 * 2 * 5200
     assert central.curve[-1] > federated.curve[-1]
 
 
-def test_two_digits():
+def two_digits():
     fedavg, fedprox, scaffold, alike = found = lanes("two-digits")
     assert rounds_at_beats("two-digits") == [1, 12, 20] and [fedavg.curve[number] for number in (1, 11, 12, 20)] == [9, 69, 57, 91]
     assert sum(sum(map(bool, client.labels)) == 2 for client in fedavg.clients) > 10
@@ -66,28 +64,28 @@ def test_two_digits():
     assert scaffold.metrics["bytes"] == 2 * fedavg.metrics["bytes"]
 
 
-def test_late_nine():
+def late_nine():
     hasty, patient = found = lanes("late-nine")
     assert rounds_at_beats("late-nine") == [1, 1, 10] and at_beat("late-nine", 1).server.stale > 0
     assert hasty.curve[-1] == 84 and {(score.by_label[9], score.answers) for score in hasty.server.curve[1:]} == {(0, 16)}
     assert [round(run.world.operations[9].completed_ns / 1e9) for run in found] == [13, 23] and round(patient.metrics["digit"], 2) == 0.64
 
 
-def test_two_liars():
+def two_liars():
     found = lanes("two-liars")
     assert rounds_at_beats("two-liars") == [1, 5, 10] and found[0].curve[4:6] == [90, 86]
     assert [client.lied_from for client in found[0].clients] == [5, 5, *[0] * 18]
     assert [run.curve[10] for run in found] == [50, 91, 91, 89]
 
 
-def test_price_of_distrust():
+def price_of_distrust():
     krum, *_others = found = lanes("price-of-distrust")
     assert rounds_at_beats("price-of-distrust") == [1, 8] and [run.curve[8] for run in found] == [9, 88, 64, 41]
     assert [arrow.client for arrow in krum.server.directions if arrow.kept] == ["client-14"]
     assert [bool(count) for count in krum.clients[14].labels] == [*krum.server.curve[8].by_label] == [label == 3 for label in range(10)]
 
 
-def test_thin_uplink():
+def thin_uplink():
     found = lanes("thin-uplink")
     assert rounds_at_beats("thin-uplink") == [0, 5, 14] and found[0].curve[5] == 87
     assert {client.doing for client in at_beat("thin-uplink", 0).clients} == {"sending"}
@@ -96,27 +94,38 @@ def test_thin_uplink():
     assert costs == [(14, 23, 2.9, 435), (5, 11, 1.0, 255)]
 
 
-def test_server_dies():
+def server_dies():
     lost, kept = lanes("server-dies")
     assert rounds_at_beats("server-dies") == [2, 2, 3] and len(at_beat("server-dies", 0).server.answered) == 7
     assert (lost.world.counts.down, lost.server.curve[3].answers, lost.metrics["bytes"]) == (13, 20, 7 * 20 * 2 * 5200)
     assert lost.server.weights == server({"rounds": 6}).weights and not lost.breaches and "nobody_counts_twice" in kept.breaches
 
 
-def test_masked_sum():
+def masked_sum():
     masked, plain, spoilt = lanes("masked-sum")
     assert rounds_at_beats("masked-sum") == [0, 1, 2] and (masked.world.options.threshold, masked.server.curve[2].answers) == (7, 9)
     assert masked.server.curve == plain.server.curve and round(masked.metrics["bytes"] / plain.metrics["bytes"], 2) == 1.06
     assert spoilt.breaches == {"average_is_weighted"} and spoilt.curve[-1] < 20 and not masked.breaches
 
 
-def test_privacy_budget():
+def privacy_budget():
     usual, *_others = found = lanes("privacy-budget")
     assert rounds_at_beats("privacy-budget") == [1, 10, 19] and usual.curve[9:11] == [86, 83] and usual.server.phase == "spent"
     assert [round(usual.server.curve[number].epsilon, 1) for number in (1, 19)] == [2.5, 7.9]
     assert [(run.server.round, run.curve[-1]) for run in found[:3]] == [(19, 90), (2, 64), (30, 84)]
 
 
-def test_old_answer():
+def old_answer():
     assert rounds_at_beats("old-answer") == [1, 8] and (played("old-answer").curve[8], played("old-answer").breaches) == (91, set())
     assert "no_stale_answer" in search(hunted(scenario("old-answer")), range(1, 6))["properties"]
+
+
+CHECKS = {check.__name__.replace("_", "-"): check for check in (
+    first_rounds, two_digits, late_nine, two_liars, price_of_distrust, thin_uplink, server_dies, masked_sum,
+    privacy_budget, old_answer)}
+
+
+@pytest.mark.proof
+@pytest.mark.parametrize("key", [key.removeprefix("federated-") for key, one in builtin().items() if one.system == "federated_learning"])
+def test_what_a_scenario_says_is_so(key):
+    CHECKS[key]()
