@@ -34,13 +34,14 @@ class System:
     estimate: estimate(config, duration_ns, inputs) -> requests or events to expect, for budgets.
     left_out: what the model leaves out, a sentence each.
     presets:  options of the Config under a name, such as a product's defaults.
-    replicate: replicate(config, seed, order) -> Replication (engine/replication.py), for Experiments; None: there are none.
+    replicate: replicate(config, seed, order) -> Replication (engine/replication.py), for Experiments of latencies under load.
     losing:   losing(config, path, count) -> Actions as documents that take `count` of the servers counted at `path` from the very
               beginning; None where `path` is no number of servers.
     settles:  settles(config) -> whether the system comes to a steady state if nothing is done to it; None: it always does.
     loads:    dotted paths of the Config's options that say how much load there is, the more the larger; * stands for any place of a list.
     measures: what of the summary tells two runs apart, the most telling first (engine/measure.py).
-    usual:    an option with many choices -> the names of those that are tried first, where to try all takes long.
+    usual:    an option with many choices -> the names of those that are tried first, where to try all takes long. Where metrics
+              are `studied`: an option's path -> the values that the form of an Experiment begins with.
 
     The rest belongs to systems of the actor kernel ("actors"; the other kernel is "traffic"):
     cast:       cast(config) -> {node's id: its Node class}, in order.
@@ -62,7 +63,7 @@ class System:
     gauges:     name -> (title, unit, function of the cluster): sampled while it runs.
     metrics:    metrics(cluster) -> [(key, title, value, unit)]: what the summary tells beside the usual.
     wrong:      keys of those metrics that count what clients were answered wrongly; they lead where runs are compared.
-    studied:    keys of those metrics that an Experiment estimates over many seeds, the most telling first; (): there are no Experiments.
+    studied:    keys of those metrics that an Experiment estimates over many seeds, the most telling first; (): it has no such Experiments.
     quorums:    quorums(config) -> parts.legs.Quorums by which keys are written and read where that alone decides how stale reads
                 are; None elsewhere.
     joins:      role -> Node class, or joins(config) -> Node class, for roles that may be joined while it runs; the class says what
@@ -96,7 +97,7 @@ class System:
     settles: Callable | None = None
     loads: tuple[str, ...] = ()
     measures: tuple[Measure, ...] = ()
-    usual: Mapping[str, tuple[str, ...]] = field(default_factory=dict)
+    usual: Mapping[str, tuple[Any, ...]] = field(default_factory=dict)
     cast: Callable | None = None
     messages: tuple[type, ...] = ()
     timers: tuple[str, ...] = ()
@@ -126,6 +127,11 @@ class System:
 
     def __repr__(self) -> str:
         return f"System({self.key!r})"
+
+    @property
+    def has_experiments(self) -> bool:
+        """Whether Experiments can be made of it: of latencies under load, or of the metrics that are `studied`."""
+        return self.replicate is not None or bool(self.studied)
 
     def is_load(self, path: str) -> bool:
         """Whether the option at `path` says how much load there is."""

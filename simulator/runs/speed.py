@@ -62,7 +62,8 @@ def expected() -> Pace | None:
     if not told:
         return None
     pace = Pace(**json.loads(told))
-    rows = Experiment.objects.filter(state=State.DONE, started__isnull=False, finished__isnull=False).order_by("-created")[:LAST]
+    under_load = Experiment.objects.filter(requests__gt=0)  # those of studied metrics count none, and say nothing of this pace
+    rows = under_load.filter(state=State.DONE, started__isnull=False, finished__isnull=False).order_by("-created")[:LAST]
     took = sum(max(0.0, (row.finished - row.started).total_seconds() - START_S) for row in rows)
     alone = sum(pace.seconds(row.done, row.requests) for row in rows)
     factor = took / alone if took and alone else 1.0

@@ -21,7 +21,8 @@ def systems() -> tuple[dict, ...]:
         "schema": _schema(system), "actions": [asdict(spec) for spec in system.actions],
         "roles": dict(system.roles), "sources": list(system.sources),
         "modelled": list(system.modelled), "left_out": list(system.left_out),
-        "presets": [_preset(preset) for preset in system.presets], "experiments": system.replicate is not None,
+        "presets": [_preset(preset) for preset in system.presets], "experiments": system.has_experiments,
+        "objective": system.replicate is not None,
         **_protocol(system),
     } for system in registered().values())
 
@@ -45,6 +46,7 @@ def _protocol(system: System) -> dict:
         "twins": [{"key": key, "sentence": sentence} for key, sentence in system.twins.items()],
         "points": [{"key": key, "title": title} for key, title in system.points.items()],
         "gauges": [{"name": name, "title": title, "unit": unit} for name, (title, unit, _measure) in system.gauges.items()],
+        "studied": list(system.studied),
         "wrong": list(system.wrong), "unjudged": system.unjudged, "refuses": dict(system.refuses), "nodes": None,
     }
 

@@ -6,6 +6,7 @@ import pytest
 from django.db import connection
 from django.test.utils import CaptureQueriesContext
 
+from simulator.engine.system import registered
 from simulator.runs import service, task_queue
 from simulator.runs.shelf import load_builtin
 from simulator.scenarios.library import builtin
@@ -14,7 +15,7 @@ from tests.web.conftest import DOCUMENT, who_of
 
 pytestmark = pytest.mark.django_db
 ABLE = {"/compare/new/": lambda system: True, "/hunts/new/": lambda system: system != "load_balancer",
-        "/experiments/new/": lambda system: system in ("load_balancer", "architecture")}
+        "/experiments/new/": lambda system: system in ("load_balancer", "architecture") or bool(registered()[system].studied)}
 GRID = {"axes": [{"path": "strategy", "values": [{"name": "random"}]}], "seeds": 2}
 
 

@@ -24,6 +24,7 @@ from simulator.runs.runs.renewal import came_from
 from simulator.scenarios.document import ScenarioDocument, bare, parse, with_config
 from simulator.scenarios.experiments import plan as experiments
 from simulator.scenarios.experiments.axes import CELLS_AT_MOST, options, value_at
+from simulator.scenarios.experiments.proposal import proposed_axes
 from simulator.scenarios.replayed import resampled
 
 WHOLE = ("config", "duration_s", "objective")
@@ -101,13 +102,17 @@ def proposed_experiment(document: dict, who: Who) -> dict:
     "first_seed", "duration_s", "warm_up_s", "sizing", "paths": the options that can be axes, "budget", "pace": how fast
     it may go, or None}."""
     whole = parse(document)
-    if whole.facts.replicate is None:
+    if not whole.facts.has_experiments:
         experiments.planned(whole, {})  # says why not
-    found, pace = options(whole), speed.expected()
-    axes = _usual_axes(found)
-    few = _few(whole, axes)
+    found = options(whole)
+    if whole.facts.studied:
+        axes, few, pace = proposed_axes(whole, found), [], None
+    else:
+        usual, pace = _usual_axes(found), speed.expected()
+        few = _few(whole, usual)
+        axes = usual if whole.facts.kernel == "traffic" else few
     return {
-        "kind": "grid", "axes": axes if whole.facts.kernel == "traffic" else few, "sizing_axes": few, "seeds": experiments.SEEDS["grid"], "first_seed": 1,
+        "kind": "grid", "axes": axes, "sizing_axes": few, "seeds": experiments.SEEDS["grid"], "first_seed": 1,
         "duration_s": whole.duration_s, "warm_up_s": None, "sizing": _usual_sizing(whole, found), "paths": found,
         "pace": pace and asdict(pace),
         "budget": {"cells": CELLS_AT_MOST, "replications": who.budget.experiment_replications, "requests": who.budget.experiment_requests},

@@ -1,12 +1,14 @@
 """Takes an Experiment out of the database as tables for other tools: a row a Cell, or a row a replication."""
 
 import json
+from functools import partial
 
 from django.utils.translation import gettext
 
 from simulator.engine.clock import S
 from simulator.judges.objective import Objective
 from simulator.runs.access import Who
+from simulator.runs.experiments import metrics
 from simulator.runs.experiments.parquet import parquet
 from simulator.runs.experiments.presentation import RATES, REPLICATION, experiment_json, replication_json
 from simulator.runs.models import Experiment, ExperimentCell
@@ -23,6 +25,9 @@ def export_cells(row: Experiment) -> list[dict]:
     """A dict a Cell, all with the same keys: its place on each axis, then every number with half its interval."""
     document = parse(row.document)
     cells = list(row.cells.order_by("number").defer("records", "tail"))
+    if document.facts.studied:
+        keys = metrics.keys(row, document)
+        return [_place(document, row.plan, cell) | metrics.cell_row(cell, keys) for cell in cells]
     extras = sorted({name for cell in cells if cell.facts for name in cell.facts["extras"]})
     outcomes = sorted({name for cell in cells if cell.facts for name in cell.facts["outcomes"]})
     objective = verdicts.objective_of(document, row.plan)
@@ -32,13 +37,18 @@ def export_cells(row: Experiment) -> list[dict]:
 def export_replications(row: Experiment) -> list[dict]:
     """A dict a replication, by Cell and seed, all with the same keys."""
     document = parse(row.document)
-    return [_place(document, row.plan, cell) | replication_json(record)
+    written = partial(metrics.replication_row, columns=metrics.keys(row, document)) if document.facts.studied else replication_json
+    return [_place(document, row.plan, cell) | written(record)
             for cell in row.cells.order_by("number").defer("tail") for record in cell.records]
 
 
 def like_replications(row: Experiment) -> dict:
     """A replication that never was, to tell the columns while there is none."""
-    return _place(parse(row.document), row.plan, row.cells.first()) | {"seed": 0, "stable": True} | dict.fromkeys(REPLICATION, 0.5)
+    document = parse(row.document)
+    place = _place(document, row.plan, row.cells.first())
+    if document.facts.studied:
+        return place | metrics.like_replication(metrics.keys(row, document))
+    return place | {"seed": 0, "stable": True} | dict.fromkeys(REPLICATION, 0.5)
 
 
 def export_parquet(rows: list[dict], like: dict | None = None) -> bytes:

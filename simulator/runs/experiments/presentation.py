@@ -11,15 +11,16 @@ from simulator.judges.objective import Objective
 from simulator.judges.tail import unpacked
 from simulator.runs import compiler
 from simulator.runs.access import Who, can_change
+from simulator.runs.experiments import metrics
 from simulator.runs.experiments.stages import phase, probes
 from simulator.runs.models import Experiment, ExperimentCell
 from simulator.runs.recordings.storage import traffic_of
 from simulator.runs.told import in_language, told, told_reading
 from simulator.runs.workers import unattended
 from simulator.scenarios.document import ScenarioDocument, parse
-from simulator.scenarios.experiments import findings, sizing, verdicts
+from simulator.scenarios.experiments import findings, ranking, sizing, verdicts
 from simulator.scenarios.experiments.assumptions import assumptions
-from simulator.scenarios.experiments.axes import label_of, title_of, unit_of
+from simulator.scenarios.experiments.axes import label_of, setting_of, title_of, unit_of
 from simulator.scenarios.experiments.cell import LATENCIES, estimate
 from simulator.scenarios.experiments.headlines import MEASURES
 from simulator.scenarios.experiments.plan import cell_document, load_axis, needs_pilot
@@ -58,24 +59,26 @@ def _compiled(row: Experiment) -> float | None:
 def experiment_json(row: Experiment, who: Who, since: int = -1) -> dict:
     """An Experiment whole; of its Cells those that changed after the stamp `since`."""
     document = parse(row.document)
-    cells, objective = row.cells.filter(stamp__gt=since).order_by("number").defer("records", "tail"), verdicts.objective_of(document, row.plan)
+    cells = row.cells.filter(stamp__gt=since).order_by("number").defer("records", "tail")
     return experiment_entry(row, who) | {
-        "remaining_s": _remaining(row),
-        "cells": [_cell(cell, row, objective) for cell in cells], "answer": answer_json(row, document),
+        "remaining_s": _remaining(row), **(metrics.heading(row, document) if document.facts.studied else {}),
+        "cells": [_cell(cell, row, document) for cell in cells], "answer": answer_json(row, document),
         "assumptions": [sentence.say(gettext) for sentence in assumptions(document, row.plan)],
         "recording": told_reading(traffic_of(row.document, row)),
     }
 
 
 def cell_json(cell: ExperimentCell) -> dict:
-    """A Cell with its whole Config, its latencies' tail and its replications."""
+    """A Cell with its whole Config, its replications, and the tail of its latencies where it has such."""
     row = cell.experiment
     whole = parse(row.document)
     document = cell_document(whole, row.plan, tuple(cell.at), cell.servers)
+    found = _cell(cell, row, whole) | {"config": document.config, "actions": [action.model_dump() for action in document.actions]}
+    if document.facts.studied:
+        return found | {"replications": [metrics.replication_json(record) for record in cell.records]}
     stable = cell.facts is not None and cell.facts["stable"]
     slower = unpacked(bytes(cell.tail)).beyond() if stable else ([], [])
-    return _cell(cell, row, verdicts.objective_of(whole, row.plan)) | {
-        "config": document.config, "actions": [action.model_dump() for action in document.actions],
+    return found | {
         "tail": {"ms": [ns / MS for ns in slower[0]], "share": slower[1]}, "replications": [replication_json(record) for record in cell.records],
     }
 
@@ -89,9 +92,20 @@ def axes_json(document: ScenarioDocument, plan: dict) -> list[dict]:
     """The axes with what they and their values are called."""
     load = load_axis(document, plan)
     return [{
-        "path": axis["path"], "title": title_of(document, axis["path"]).say(gettext), "unit": unit_of(document, axis["path"]), "load": number == load,
-        "values": [{"value": value, "label": label_of(document, axis["path"], value).say(gettext)} for value in axis["values"]],
+        "path": axis["path"], "title": title_of(document, axis["path"]).say(gettext), "unit": _unit(document, axis["path"]), "load": number == load,
+        "values": [_value(document, axis["path"], value) for value in axis["values"]],
     } for number, axis in enumerate(plan["axes"])]
+
+
+def _value(document: ScenarioDocument, path: str, value) -> dict:
+    found = {"value": value, "label": label_of(document, path, value).say(gettext)}
+    return found | {"setting": setting_of(document, path, value).say(gettext)} if document.facts.studied else found
+
+
+def _unit(document: ScenarioDocument, path: str) -> str:
+    """Pages take "1/s" for requests a second, which a system of studied metrics does not count."""
+    unit = unit_of(document, path)
+    return "/s" if unit == "1/s" and document.facts.studied else unit
 
 
 def answer_json(row: Experiment, document: ScenarioDocument) -> dict | None:
@@ -105,7 +119,7 @@ def answer_json(row: Experiment, document: ScenarioDocument) -> dict | None:
     if found is None:
         return None
     sentences = {measure: sentence.say(gettext) for measure, sentence in found[1].items()}
-    return {**found[0], "sentence": next(iter(sentences.values())), "sentences": sentences}
+    return {**found[0], "sentence": next(iter(sentences.values()), ""), "sentences": sentences}
 
 
 @lru_cache(maxsize=16)
@@ -116,6 +130,8 @@ def _answer(key: UUID, _stamp: int) -> tuple | None:
     if any(cell["facts"] is None or cell["facts"]["done"] < 2 for cell in cells):
         return None
     document = parse(row.document)
+    if document.facts.studied:
+        return ranking.answer(document, row.plan, cells)
     found = findings.answer(document, row.plan, cells)
     return found, {measure: findings.sentence(document, row.plan, found, cells, measure) for measure in MEASURES}
 
@@ -138,11 +154,16 @@ def _probe(probe: dict, known: dict, row: Experiment) -> dict:
             "percentile_ms": None if limit is None else limit / MS}
 
 
-def _cell(cell: ExperimentCell, row: Experiment, objective: Objective | None) -> dict:
-    facts = cell.facts or {"done": 0, "unstable": 0}
+def _cell(cell: ExperimentCell, row: Experiment, document: ScenarioDocument) -> dict:
+    found = {"number": cell.number, "at": cell.at, "stamp": cell.stamp, "done": cell.facts["done"] if cell.facts else 0, "seeds": row.plan["seeds"]}
+    return found | (metrics.cell_numbers(cell, document) if document.facts.studied else _under_load(cell, verdicts.objective_of(document, row.plan)))
+
+
+def _under_load(cell: ExperimentCell, objective: Objective | None) -> dict:
+    facts = cell.facts or {"unstable": 0}
     service, held = verdicts.served(cell.facts, objective), verdicts.held(cell.facts, objective)
     return {
-        "number": cell.number, "at": cell.at, "servers": cell.servers, "stamp": cell.stamp, "done": facts["done"], "seeds": row.plan["seeds"],
+        "servers": cell.servers,
         "stable": facts.get("stable"), "unstable": facts["unstable"], "stability": told(facts["stability"]) if facts.get("stability") else None,
         "served": service and service.served, "service": service and gettext(service.template).format(**service.params),
         "objective": held and {"met": held.met, "sentence": gettext(held.template).format(**held.params), "late_budget": held.late_budget,

@@ -15,7 +15,7 @@ from django.utils import timezone
 
 from simulator.engine.compiled import NotCompiled
 from simulator.engine.words import N_
-from simulator.judges.tail import Tail, together, unpacked
+from simulator.judges.tail import NOTHING, Tail, together, unpacked
 from simulator.runs import Phrase, leased_work, task_queue
 from simulator.runs.announce import announce
 from simulator.runs.experiments import stages
@@ -24,7 +24,7 @@ from simulator.runs.models import UNFINISHED, Experiment, ExperimentCell, Experi
 from simulator.runs.recordings.storage import inputs_of
 from simulator.runs.task_queue import CHAINS, EXPERIMENT
 from simulator.scenarios.document import ScenarioDocument, parse
-from simulator.scenarios.experiments import cell as cells, replication
+from simulator.scenarios.experiments import cell as cells, replication, studied
 from simulator.scenarios.experiments.plan import cell_document
 from simulator.scenarios.experiments.sizing import PILOT
 
@@ -94,6 +94,7 @@ class Played:
 
     def __init__(self):
         self.count = 0
+        self.documents: dict[int, ScenarioDocument] = {}
         self.pilots: dict[int, int] = {}
         self.records: dict[int, list[dict]] = {}
         self.tails: dict[int, list[Tail]] = {}
@@ -109,8 +110,8 @@ def play(experiment: Experiment, chunk: ExperimentChunk, beat) -> Played:
     work_until, until = time.thread_time() + OVERRUN * leased_work.STEP_S, time.monotonic() + LONGEST_S
     slots = [stages.slot(experiment, chunk.number + place) for place in range(chunk.count)]
     rows = {row.number: row for row in experiment.cells.filter(number__in={number for number, _seed in slots}).defer("records", "tail", "facts")}
-    made = _documents_of(experiment, rows)
     played = Played()
+    made = played.documents = _documents_of(experiment, rows)
     for number, seed in slots:
         _play_slot(experiment, made[number], rows[number], seed, played, beat)
         played.count += 1
@@ -141,6 +142,9 @@ def _play_slot(experiment: Experiment, document: ScenarioDocument, row: Experime
     if seed == PILOT:
         played.pilots[row.number] = replication.pilot(document, plan["first_seed"] + plan["seeds"], inputs, beat)
         return
+    if document.facts.studied:
+        played.take(row.number, studied.record(document, plan["first_seed"] + seed, beat), Tail(NOTHING))
+        return
     limit_ms = plan["sizing"]["below_ms"] if plan["sizing"] else None
     played.take(row.number, *replication.record(document, plan["first_seed"] + seed, row.warm_ns, inputs, limit_ms, beat))
 
@@ -159,7 +163,7 @@ def add(experiment: Experiment, chunk: ExperimentChunk, played: Played, seconds:
         _leave_rest(chunk, played.count)
         row.stamp, row.done, row.stage_done = row.stamp + 1, row.done + played.count, row.stage_done + played.count
         for record in (record for records in played.records.values() for record in records):
-            row.events, row.requests = row.events + record["events"], row.requests + record["sent"]
+            row.events, row.requests = row.events + record["events"], row.requests + record.get("sent", 0)
         _add_to_cells(row, played, experiment.plan["seeds"])
         row.state, row.started, row.lease_until = State.RUNNING, row.started or timezone.now(), lease()
         row.slot_s = seconds / played.count
@@ -188,7 +192,8 @@ def _add_to_cells(experiment: Experiment, played: Played, seeds: int) -> None:
             tail = together([unpacked(bytes(row.tail)), *played.tails[row.number]])
             row.records = cells.added(row.records, played.records[row.number])
             row.tail = tail.pack(compress=len(row.records) == seeds)
-            row.facts = cells.facts(row.records, tail)
+            document = played.documents[row.number]
+            row.facts = studied.facts(document, row.records) if document.facts.studied else cells.facts(row.records, tail)
     stages.store(rows, ["stamp", "pilot_ns", *(["records", "tail", "facts"] if played.records else [])])
 
 

@@ -39,10 +39,17 @@ LOADS_LOOKED = N_("A load is looked at after every {look} seeds, at most {most} 
                   "which makes 95 % together; undecided after all seeds counts as too much.")
 ONE_LOST = N_("One of these servers is down all the time: it crashes at the very beginning, and at least {share} % of each run is left out.")
 LOST = N_("{lost} of these servers are down all the time: they crash at the very beginning, and at least {share} % of each run is left out.")
+SEEDS_SAME = N_("All cells are run with the same seeds. Each replication is a whole run, and its numbers are those at its end.")
+NO_VALUE = N_("A mean is of the seeds that have a value. A choice that lacks one in some seed is not ranked in that metric.")
+PROMISES = N_("Every promise of the system is watched in every replication. Those that break one are counted, and stay in the means.")
+AMONG_BEST = N_("A choice is among the best where no other one is significantly better.")
 
 
 def assumptions(document: ScenarioDocument, plan: dict) -> list[Phrase]:
     """The sentences that hold for this Experiment."""
+    if document.facts.studied:
+        ranked = () if compared_axis(document, plan) is None else (PAIRED, AMONG_BEST)
+        return [Phrase(sentence) for sentence in (SEEDS_SAME, INTERVALS, NO_VALUE, PROMISES, *ranked)]
     said = [Phrase(SEEDS_ALIKE), *_intervals(document), Phrase(LATENCY), Phrase(PERCENTILES), Phrase(UNSTABLE), _served(document, plan),
             *_warm_up(document, plan)]
     if plan["kind"] == "sizing":

@@ -152,6 +152,26 @@ def name_of(document: ScenarioDocument, path: str, value) -> Phrase:
     return amount(document, path, value) if counts else label_of(document, path, value)
 
 
+def setting_of(document: ScenarioDocument, path: str, value) -> Phrase:
+    """How a value is called beside those of other options: by its own name where it has one, else as "Attackers = 2"."""
+    label, unit = label_of(document, path, value), unit_of(document, path)
+    if isinstance(value, dict) or _alternatives_of(document, path) or _title_of_choice(document, path, value):
+        return label
+    unit = f" {unit}" if unit and value is not None else ""
+    return Phrase("{title} = {label}{unit}", title=title_of(document, path), label=label, unit=unit)
+
+
+def is_choice(document: ScenarioDocument, path: str) -> bool:
+    """Whether the option at `path` takes one of some values that are listed, and not any number."""
+    return _input(_schema_at(document, path)[0]) not in ("number", "whole")
+
+
+def _title_of_choice(document: ScenarioDocument, path: str, value) -> str:
+    """What a value of an enumeration is called; "" where it has no name."""
+    labels = _schema_at(document, path)[0].get("labels", {})
+    return next((title for choice, title in labels.items() if str(choice) == str(value)), "")
+
+
 def label_of(document: ScenarioDocument, path: str, value) -> Phrase:
     """How a value of the option at `path` is called: an alternative by its title, with what differs from its defaults."""
     if isinstance(value, bool) or value is None:
@@ -159,6 +179,8 @@ def label_of(document: ScenarioDocument, path: str, value) -> Phrase:
     alternatives = _alternatives_of(document, path)
     if alternatives:
         return label_of(document, alternatives, {path.rpartition(".")[2]: value})
+    if title := _title_of_choice(document, path, value):
+        return Phrase(title)
     if not isinstance(value, dict):
         text = f"{value:,.12g}" if isinstance(value, (int, float)) else str(value)
         return Phrase("{text}", text=text[:LABEL_AT_MOST])

@@ -3,20 +3,19 @@
 ANSWER, JSON values: {"compared": axis whose values are compared | None, "measures", "points": [POINT], "loads": [LOAD]}
 POINT: {"at": a Cell's indices, None on the compared axis, "cells": their numbers, "served": indices of the values that serve the load,
 "bests": {a measure of latency: index of that value among them which is significantly below all others | None}, "best": the same of
-the mean, "pairs": [{"a", "b", one DIFF | None a measure, "stable"}]}
-DIFF: {"difference" (b minus a), "half" (95 %), "count", "p", "significant" (Holm over the pairs of this point and measure, 5 %), "lower": "a" | "b" | None}
+the mean, "pairs": [{"a", "b", one DIFF (pairs.py) | None a measure, "stable"}]}
 LOAD: {"at": indices, None on the load axis, "axis", "largest_stable": value | None, "open", "largest_served", "served_open", the same of
 the objective where there is one: "largest_met", "met_open", "knee": value | None, "knee_open", "power": [...]}
 """
 
-from collections.abc import Iterable, Sequence
-from itertools import combinations, product
+from collections.abc import Sequence
+from itertools import combinations
 
 from simulator.judges.knee import load
-from simulator.judges.paired import differences, holm
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.experiments import headlines, verdicts
 from simulator.scenarios.experiments.cell import measure
+from simulator.scenarios.experiments.pairs import diffs, lines
 from simulator.scenarios.experiments.plan import compared_axis, load_axis
 from simulator.scenarios.experiments.tomorrow import widening_of_differences
 from simulator.scenarios.mistake import Phrase
@@ -33,8 +32,8 @@ def answer(document: ScenarioDocument, plan: dict, cells: Sequence[dict]) -> dic
     met = [verdicts.meets(cell["facts"], objective) for cell in cells] if objective else None
     return {
         "compared": compared, "measures": list(MEASURES),
-        "points": [] if compared is None else [_point(at, numbers, cells, able) for at, numbers in _lines(plan, compared)],
-        "loads": [] if loads is None else [_load(plan, loads, at, numbers, cells, able, met) for at, numbers in _lines(plan, loads)],
+        "points": [] if compared is None else [_point(at, numbers, cells, able) for at, numbers in lines(plan, compared)],
+        "loads": [] if loads is None else [_load(plan, loads, at, numbers, cells, able, met) for at, numbers in lines(plan, loads)],
         "served": sum(able),
     }
 
@@ -42,19 +41,6 @@ def answer(document: ScenarioDocument, plan: dict, cells: Sequence[dict]) -> dic
 def sentence(document: ScenarioDocument, plan: dict, found: dict, cells: Sequence[dict], by: str = "p99_ms") -> Phrase:
     """One or two sentences that sum an ANSWER up, latencies being told apart by the measure `by`."""
     return headlines.headline(document, plan, found, cells, by)
-
-
-def _lines(plan: dict, along: int) -> Iterable[tuple[list, list[int]]]:
-    """(indices with None at axis `along`, the numbers of the Cells along it) of every line of Cells."""
-    sizes = [len(axis["values"]) for axis in plan["axes"]]
-    for at in product(*(range(size) if number != along else (None,) for number, size in enumerate(sizes))):
-        numbers = []
-        for index in range(sizes[along]):
-            number = 0
-            for size, place in zip(sizes, at, strict=True):
-                number = number * size + (index if place is None else place)
-            numbers.append(number)
-        yield list(at), numbers
 
 
 def _point(at: list, numbers: list[int], cells: Sequence[dict], able: Sequence[bool]) -> dict:
@@ -70,11 +56,7 @@ def _point(at: list, numbers: list[int], cells: Sequence[dict], able: Sequence[b
 
 def _differences(here: Sequence[dict], pairs: list[tuple], name: str) -> list[dict | None]:
     """The DIFF of every pair in one measure, None where one of the two has no such number."""
-    columns = [_column(cell, name) for cell in here]
-    known = [pair for pair in pairs if len(_common(columns, pair)) >= 2]
-    found = dict(zip(known, _paired(columns, known, widening_of_differences(here[0]["records"])), strict=True))
-    meant = dict(zip(known, holm([found[pair].p for pair in known]), strict=True))
-    return [_diff(found[pair], meant[pair]) if pair in found else None for pair in pairs]
+    return diffs([_column(cell, name) for cell in here], pairs, widening_of_differences(here[0]["records"]))
 
 
 def _column(cell: dict, name: str) -> dict[int, float]:
@@ -83,27 +65,6 @@ def _column(cell: dict, name: str) -> dict[int, float]:
         return {}
     values = ((record["seed"], measure(record, name)) for record in cell["records"])
     return {seed: value for seed, value in values if value is not None}
-
-
-def _common(columns: list[dict], pair: tuple[int, int]) -> list[int]:
-    """The seeds that both have."""
-    other = columns[pair[1]]
-    return [seed for seed in columns[pair[0]] if seed in other]
-
-
-def _paired(columns: list[dict], pairs: list[tuple], wide: float) -> list:
-    """The Difference of every pair; at once where all have the same seeds, as is usual."""
-    seeds = [_common(columns, pair) for pair in pairs]
-    if pairs and all(one == seeds[0] for one in seeds):
-        table = [[column.get(seed, 0.0) for seed in seeds[0]] for column in columns]
-        return differences([table[a] for a, _b in pairs], [table[b] for _a, b in pairs], widening=wide)
-    return [differences([[columns[a][seed] for seed in common]], [[columns[b][seed] for seed in common]], widening=wide)[0]
-            for (a, b), common in zip(pairs, seeds, strict=True)]
-
-
-def _diff(found, significant: bool) -> dict:
-    lower = None if not significant else "b" if found.mean < 0 else "a"
-    return {"difference": found.mean, "half": found.half, "count": found.count, "p": found.p, "significant": significant, "lower": lower}
 
 
 def _best(served: Sequence[int], here: Sequence[dict], rows: list[dict], name: str) -> int | None:

@@ -15,7 +15,7 @@ from simulator.engine.words import N_
 from simulator.judges.objective import Objective
 from simulator.scenarios.checked import checked, loaded
 from simulator.scenarios.document import MAX_SEED, Line, Part, ScenarioDocument
-from simulator.scenarios.experiments.axes import cells, check_axes, with_cell
+from simulator.scenarios.experiments.axes import cells, check_axes, is_choice, with_cell
 from simulator.scenarios.experiments.replication import LEAST_SHARE_OF_LOSS, least_warm_up
 from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.scenarios.size import expected_work
@@ -62,10 +62,12 @@ class Wanted(Part):
 
 def planned(document: ScenarioDocument, raw: dict) -> dict:
     """The plan of what `raw` asks for; Mistake names the first field that is wrong."""
-    if document.facts.replicate is None:
-        sentence = N_("system must be one that can be replicated under load: {system} cannot.")
+    if not document.facts.has_experiments:
+        sentence = N_("system must be one that serves a load or names metrics to be studied: {system} does neither.")
         raise Mistake("system", Phrase(sentence, system=document.system))
     wanted = checked(Wanted, loaded(raw))
+    if document.facts.studied:
+        wanted = _of_whole_runs(document, wanted)
     plan = wanted.model_dump() | {"seeds": wanted.seeds or SEEDS[wanted.kind]}
     if wanted.kind == "sizing":
         plan["sizing"] = _promised(document, wanted.sizing)
@@ -156,7 +158,9 @@ def warm_ups(document: ScenarioDocument, plan: dict, pilots: dict[tuple[int, ...
 
 
 def load_axis(document: ScenarioDocument, plan: dict) -> int | None:
-    """The first axis whose values are loads, rising; None where there is none."""
+    """The first axis whose values are loads, rising; None where there is none, or where metrics are studied and no load is judged."""
+    if document.facts.studied:
+        return None
     for number, axis in enumerate(plan["axes"]):
         if document.facts.is_load(axis["path"]) and len(axis["values"]) > 1 and sorted(axis["values"]) == axis["values"]:
             return number
@@ -164,9 +168,26 @@ def load_axis(document: ScenarioDocument, plan: dict) -> int | None:
 
 
 def compared_axis(document: ScenarioDocument, plan: dict) -> int | None:
-    """The first axis that is not the load and has values to be compared; None where there is none."""
+    """The first axis that is not the load and has values to be compared; None where there is none.
+
+    Where metrics are studied, choices come before numbers, which a chart can have along its side.
+    """
     load = load_axis(document, plan)
-    return next((number for number, axis in enumerate(plan["axes"]) if number != load and len(axis["values"]) > 1), None)
+    several = [number for number, axis in enumerate(plan["axes"]) if number != load and len(axis["values"]) > 1]
+    if document.facts.studied:
+        several.sort(key=lambda number: not is_choice(document, plan["axes"][number]["path"]))
+    return next(iter(several), None)
+
+
+def _of_whole_runs(document: ScenarioDocument, wanted: Wanted) -> Wanted:
+    """Metrics are those of whole runs: nothing is left out of them, and they say of no number of servers that it is enough."""
+    if wanted.kind == "sizing":
+        sentence = N_('kind must be "grid": {system} serves no load for which a number of servers could be found.')
+        raise Mistake("kind", Phrase(sentence, system=document.system))
+    if wanted.warm_up_s:
+        sentence = N_("warm_up_s must be left out: the metrics of {system} are those of whole runs.")
+        raise Mistake("warm_up_s", Phrase(sentence, system=document.system))
+    return wanted.model_copy(update={"warm_up_s": 0.0})
 
 
 def _promised(document: ScenarioDocument, sizing: SizingWanted | None) -> dict | None:

@@ -341,7 +341,9 @@ class SystemShape(s.Serializer):
     points = s.ListField(child=Free(), help_text=N_("Named points at which a node can be crashed."))
     gauges = s.ListField(child=Free())
     wrong = s.ListField(child=s.CharField(), help_text=N_("Keys of the summary's metrics that count wrong answers to clients."))
-    experiments = s.BooleanField(help_text=N_("Whether it serves a load that experiments can measure, and an objective can be held against."))
+    experiments = s.BooleanField(help_text=N_("Whether experiments can be made of it."))
+    objective = s.BooleanField(help_text=N_("Whether it serves a load that experiments can measure, and an objective can be held against."))
+    studied = s.ListField(child=s.CharField(), help_text=N_("Keys of the summary's metrics that its experiments estimate instead."))
     unjudged = s.CharField(allow_blank=True, help_text=N_("Why consistency models are not checked for what its clients saw; empty if they "
                                                           "are."))
     refuses = Free(help_text=N_("Faults that make no sense here, each with the reason."))

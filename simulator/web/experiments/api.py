@@ -87,7 +87,7 @@ class Cancel(Api):
 class OneCell(Api):
     """One cell."""
 
-    @operation(N_("One cell with its Config, the tail of its latencies and its replications."), experiment_shapes.WholeCell)
+    @operation(N_("One cell with its Config, its replications, and the tail of its latencies if it has any."), experiment_shapes.ANY_WHOLE_CELL)
     def get(self, request, id, number):
         return Response(experiment_presentation.cell(cell_of(id, number, self.who)))
 

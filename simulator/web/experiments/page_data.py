@@ -1,7 +1,8 @@
 """An EXPERIMENT as a page writes it before its script comes: rows and sentences. All texts in the language in force.
 
-FACTS: {"lead" ("4 × 8 cells, 10 seeds each"), "axes": [{"title", "values": "a, b, c"}], "share" (0..1 done), "going": bool,
+FACTS: {"lead" ("4 × 8 cells, 10 seeds each"), "axes": [{"title", "values": "a, b, c"}], "share" (0..1 done), "going", "of_metrics": bools,
  "sentence", "rows": [{"title", "stable", "served", "done", "mean", "p99", "failed", "answers"}], "sizes": [{"title", "said"}]}
+Where the system's own metrics are estimated, a row is {"title", "done", "seeds", "numbers": one for each metric, "broken"}.
 """
 
 from django.utils.formats import number_format
@@ -23,7 +24,8 @@ def facts_of(experiment: dict) -> dict:
     return {
         "lead": lead, "axes": [{"title": axis["title"], "values": _values(axis)} for axis in axes],
         "share": experiment["done"] / max(1, experiment["total"]), "going": experiment["state"] in UNFINISHED,
-        "sentence": answer.get("sentence", ""), "rows": [_row(cell, axes) for cell in experiment["cells"][:ROWS_AT_MOST]],
+        "sentence": answer.get("sentence", ""), "of_metrics": "metrics" in experiment,
+        "rows": [_metric_row(cell, experiment) if "metrics" in experiment else _row(cell, axes) for cell in experiment["cells"][:ROWS_AT_MOST]],
         "sizes": [{"title": _title(size["at"], axes), "said": size["said"]} for size in answer.get("sizes", [])],
     }
 
@@ -39,6 +41,8 @@ def _title(at: list[int], axes: list[dict]) -> str:
 
 
 def _label(axis: dict, value: dict) -> str:
+    if "setting" in value:
+        return value["setting"]
     unit = unit_of(axis) if isinstance(value["value"], (int, float)) and not isinstance(value["value"], bool) else ""
     return amount(value["label"], unit)
 
@@ -65,6 +69,17 @@ def _row(cell: dict, axes: list[dict]) -> dict:
     }
 
 
+def _metric_row(cell: dict, experiment: dict) -> dict:
+    numbers = [_estimate(cell["metrics"].get(metric["key"]), *shown_in(metric)) for metric in experiment["metrics"]]
+    return {"title": _title(cell["at"], experiment["axes"]), "done": cell["done"], "seeds": cell["seeds"], "numbers": numbers,
+            "broken": cell["broken"]}
+
+
+def shown_in(metric: dict) -> tuple[str, float]:
+    """(the unit in which a metric is written, by what its numbers are multiplied for that)."""
+    return {"share": ("%", 100), "yes": ("%", 100), "1/s": ("/s", 1)}.get(metric["unit"], (metric["unit"], 1))
+
+
 def _estimate(est: dict | None, unit: str, times: float = 1) -> str:
     if not est or est["mean"] is None:
         return "–"
@@ -75,7 +90,7 @@ def _estimate(est: dict | None, unit: str, times: float = 1) -> str:
 def _three(value: float) -> str:
     size = abs(value)
     digits = 0 if size >= 100 or size == 0 else 1 if size >= 10 else 2 if size >= 1 else 3
-    return number_format(value, decimal_pos=digits, use_l10n=True, force_grouping=True)
+    return number_format(round(value, digits), decimal_pos=digits, use_l10n=True, force_grouping=True)
 
 
 def _number(value: int) -> str:

@@ -7,7 +7,7 @@ experiments.html        GET /experiments/?page=N&q=words     one's own, newest f
 experiment_new.html     GET /experiments/new/?scenario=<key> or ?recording=<key> [&kind=sizing] [&draft=1] or ?experiment=<uuid> (the same again, to be changed)
                                                      or ?run=<uuid> (as it ran)
     scenario    CARD | null
-    choices     where nothing is named: the scenarios of systems that serve requests; see catalogue.py
+    choices     where nothing is named: the scenarios of systems that have experiments; see catalogue.py
     page_data   {..., "scenario": CARD + "document" | null, "document", "system", "recordings", "proposal": what a form begins with}
     The script posts to /api/experiments/.
 

@@ -4,6 +4,7 @@ Self-contained: styles and plots are in it, nothing is loaded, nothing runs.
 """
 
 import json
+from functools import partial
 
 from django.utils.html import format_html, format_html_join
 from django.utils.safestring import SafeString, mark_safe
@@ -12,7 +13,7 @@ from django.utils.translation import get_language, gettext as _
 from simulator.runs import service
 from simulator.runs.models import Experiment
 from simulator.web import shown
-from simulator.web.experiments.page_data import amount, unit_of
+from simulator.web.experiments.page_data import amount, shown_in, unit_of
 from simulator.web.experiments.report_plots import COLOURS, plot
 from simulator.web.experiments.report_traffic import traffic
 from simulator.web.promise import promise
@@ -31,6 +32,9 @@ svg text{font:11px system-ui,sans-serif;fill:#444}.grid{stroke:#e4e4e4}.end{text
 """
 TAILS_AT_MOST = len(COLOURS)
 PAIRS_AT_MOST = 100
+NOISE = 1e-9
+"""An interval that is so small beside its number is arithmetic, not chance."""
+
 AT_ONCE = 1e-4
 """Times below this share of the longest are left out of a plot: nearly all requests took longer, and it would be empty there."""
 
@@ -39,7 +43,9 @@ def html(row: Experiment, who) -> str:
     """The report, in the language in force."""
     facts = service.experiment_json(row, who)
     system = shown.system(facts["system"])
-    parts = [_head(facts), _setting(facts), traffic(facts["recording"]), _sizes(facts), _plots(facts), _tails(row, facts), _cells(facts), _pairs(facts), _loads(facts),
+    results = _of_metrics(facts) if "metrics" in facts else [
+        traffic(facts["recording"]), _sizes(facts), _plots(facts), _tails(row, facts), _cells(facts), _pairs(facts), _loads(facts)]
+    parts = [_head(facts), _setting(facts), *results,
              _list(_("Assumptions"), facts["assumptions"]), _list(_("What is modelled"), system["modelled"]),
              _list(_("What is left out"), system["left_out"]), _again(row)]
     body = format_html_join("\n", "{}", ((part,) for part in parts))
@@ -55,8 +61,9 @@ def _head(facts: dict) -> SafeString:
 
 
 def _setting(facts: dict) -> SafeString:
+    counted = (_("Events"), f"{facts['events']:,}") if "metrics" in facts else (_("Requests"), f"{facts['requests']:,}")
     rows = [
-        (_("Replications"), f"{facts['done']:,}"), (_("Requests"), f"{facts['requests']:,}"), (_("Seeds"), _seeds(facts)),
+        (_("Replications"), f"{facts['done']:,}"), counted, (_("Seeds"), _seeds(facts)),
         (_("Length of each replication"), f"{facts['duration_ns'] / 1e9:,g} s"),
         *((axis["title"], amount(_(", ").join(value["label"] for value in axis["values"]), unit_of(axis))) for axis in facts["axes"]),
         *([(_("Objective"), promise(facts["sizing"] or facts["objective"]))] if facts["sizing"] or facts["objective"] else []),
@@ -80,24 +87,31 @@ def _sizes(facts: dict) -> SafeString:
 
 
 def _place(facts: dict, at: list) -> str:
-    return ", ".join(axis["values"][index]["label"] for axis, index in zip(facts["axes"], at, strict=True) if index is not None)
+    values = (axis["values"][index] for axis, index in zip(facts["axes"], at, strict=True) if index is not None)
+    return ", ".join(value.get("setting", value["label"]) for value in values)
 
 
 def _plots(facts: dict) -> SafeString:
-    """Along the load, or the first axis of numbers: latency and goodput of every line of cells."""
+    """Latency and goodput."""
+    return _plotted(facts, [
+        (_("Mean latency (ms)"), lambda cell: cell["latency_ms"] and cell["latency_ms"]["mean"]),
+        (_("99th percentile (ms)"), lambda cell: cell["latency_ms"] and cell["latency_ms"]["p99"]),
+        (_("Goodput (requests/s)"), lambda cell: cell["goodput_per_s"])])
+
+
+def _plotted(facts: dict, picks: list[tuple]) -> SafeString:
+    """Along the load, or an axis of numbers: of every line of cells, each of `picks`, (title, function of a cell -> its estimate)."""
     axes = facts["axes"]
     along = next((number for number, axis in enumerate(axes) if axis["load"]), None)
     if along is None:
-        along = next((number for number, axis in enumerate(axes) if len(axis["values"]) > 1 and all(
-            type(value["value"]) in (int, float) for value in axis["values"])), None)
+        numeric = [number for number, axis in enumerate(axes) if len(axis["values"]) > 1 and all(
+            type(value["value"]) in (int, float) for value in axis["values"])]
+        along = min(numeric, key=lambda number: number == facts.get("compared"), default=None)
     if along is None or facts["sizing"]:
         return mark_safe("")
     unit = _("requests/s") if axes[along]["unit"] == "1/s" else axes[along]["unit"]
     title = f"{axes[along]['title']} ({unit})" if unit else axes[along]["title"]
-    drawn = [(name, plot(_lines(facts, along, pick), title, name)) for name, pick in (
-        (_("Mean latency (ms)"), lambda cell: cell["latency_ms"] and cell["latency_ms"]["mean"]),
-        (_("99th percentile (ms)"), lambda cell: cell["latency_ms"] and cell["latency_ms"]["p99"]),
-        (_("Goodput (requests/s)"), lambda cell: cell["goodput_per_s"]))]
+    drawn = [(name, plot(_lines(facts, along, pick), title, name)) for name, pick in picks]
     return format_html_join("\n", "<h2>{}</h2>{}", [one for one in drawn if one[1]])
 
 
@@ -179,8 +193,13 @@ def _said(estimate: dict | None) -> SafeString | str:
     if estimate is None:
         return "–"
     if not estimate["half"]:
-        return f"{estimate['mean']:,.4g}"
-    return format_html("{} <small>± {}</small>", f"{estimate['mean']:,.4g}", _half(estimate["half"]))
+        return _four(estimate["mean"])
+    return format_html("{} <small>± {}</small>", _four(estimate["mean"]), _half(estimate["half"]))
+
+
+def _four(value: float, sign: str = "") -> str:
+    """Four digits, or all before the point: 12,345 and not 1.234e+04."""
+    return format(value, f"{sign},.0f" if abs(value) >= 1000 else f"{sign},.4g")
 
 
 def _half(value: float) -> str:
@@ -189,17 +208,23 @@ def _half(value: float) -> str:
 
 
 def _pairs(facts: dict) -> SafeString:
+    return _differences(facts, [(_("Mean: second minus first (ms)"), lambda pair: pair["mean_ms"]),
+                                (_("p99: second minus first (ms)"), lambda pair: pair["p99_ms"])])
+
+
+def _differences(facts: dict, picks: list[tuple]) -> SafeString:
+    """picks: (title, function of a pair -> its difference) of each column."""
     answer = facts["answer"]
     if not answer or not answer.get("points"):
         return mark_safe("")
     labels = [value["label"] for value in facts["axes"][answer["compared"]]["values"]]
-    rows = [(_place(facts, point["at"]), labels[pair["a"]], labels[pair["b"]], *(_differs(pair[name]) for name in ("mean_ms", "p99_ms")))
-            for point in answer["points"] for pair in point["pairs"] if pair["mean_ms"] or pair["p99_ms"]][:PAIRS_AT_MOST]
+    rows = [(_place(facts, point["at"]), labels[pair["a"]], labels[pair["b"]], *(_differs(pick(pair)) for _title, pick in picks))
+            for point in answer["points"] for pair in point["pairs"] if any(pick(pair) for _title, pick in picks)][:PAIRS_AT_MOST]
     if not rows:
         return mark_safe("")
     head = format_html_join("", '<th class="{}">{}</th>', (("", _("At")), ("text", _("First")), ("text", _("Second")),
-                                                          ("", _("Mean: second minus first (ms)")), ("", _("p99: second minus first (ms)"))))
-    body = format_html_join("\n", '<tr><td>{}</td><td class="text">{}</td><td class="text">{}</td><td>{}</td><td>{}</td></tr>', rows)
+                                                          *(("", title) for title, _pick in picks)))
+    body = format_html_join("\n", '<tr><td>{}</td><td class="text">{}</td><td class="text">{}</td>' + "<td>{}</td>" * len(picks) + "</tr>", rows)
     return format_html('<h2>{}</h2><p>{}</p><div class="wide"><table><tr>{}</tr>{}</table></div>', _("Differences on the same seeds"),
                        _("A star marks significant differences."), head, body)
 
@@ -207,7 +232,9 @@ def _pairs(facts: dict) -> SafeString:
 def _differs(diff: dict | None) -> SafeString | str:
     if diff is None:
         return "–"
-    return format_html("{} <small>± {}</small>{}", f"{diff['difference']:+,.4g}".replace("-", "−"), _half(diff["half"]), " *" if diff["significant"] else "")
+    if diff["half"] <= NOISE * abs(diff["difference"]):
+        return _four(diff["difference"], "+").replace("-", "−") + " *" * diff["significant"] if diff["difference"] else "0"
+    return format_html("{} <small>± {}</small>{}", _four(diff["difference"], "+").replace("-", "−"), _half(diff["half"]), " *" if diff["significant"] else "")
 
 
 def _loads(facts: dict) -> SafeString:
@@ -230,6 +257,41 @@ def _bound(value: float | None, is_open: bool, unit: str, lowest: str) -> str:
     if value is None:
         return _("below {load}").format(load=lowest) if lowest else "–"
     return f"≥ {amount(f'{value:,.6g}', unit)}" if is_open else amount(f"{value:,.6g}", unit)
+
+
+def _of_metrics(facts: dict) -> list[SafeString]:
+    """The results where the system's own metrics are estimated: what else the answer says, plots, all cells, differences."""
+    picks = [(_titled(metric), partial(_scaled, metric)) for metric in facts["metrics"]]
+    others = list(facts["answer"]["sentences"].values())[1:] if facts["answer"] else []
+    gaps = [(_("{metric}: second minus first").format(metric=title), pick) for title, pick in picks]
+    return [*([_list(_("The other metrics"), others)] if others else []), _plotted(facts, picks), _metric_cells(facts, picks), _differences(facts, gaps)]
+
+
+def _titled(metric: dict) -> str:
+    unit, _times = shown_in(metric)
+    return f"{metric['title']} ({unit})" if unit else metric["title"]
+
+
+def _scaled(metric: dict, holder: dict) -> dict | None:
+    """A cell's estimate of a metric, or a pair's difference in it, in the unit in which it is written."""
+    found, (_unit, times) = holder["metrics"].get(metric["key"]), shown_in(metric)
+    return found and found | {name: found[name] * times for name in ("mean", "difference", "half") if found.get(name)}
+
+
+def _metric_cells(facts: dict, picks: list[tuple]) -> SafeString:
+    titles = (_("Seeds"), *(title for title, _pick in picks), _("Seeds that broke a promise"))
+    head = format_html_join("", '<th class="{}">{}</th>', (*(("text", axis["title"]) for axis in facts["axes"]), *(("", title) for title in titles)))
+    rows = ((*(axis["values"][index]["label"] for axis, index in zip(facts["axes"], cell["at"], strict=True)), cell["done"],
+             *(_of_some(pick(cell), cell["done"]) for _title, pick in picks), cell["broken"]) for cell in facts["cells"])
+    body = format_html_join("\n", "<tr>" + '<td class="text">{}</td>' * len(facts["axes"]) + "<td>{}</td>" * len(titles) + "</tr>", rows)
+    return format_html('<h2>{}</h2><div class="wide"><table><tr>{}</tr>{}</table></div>', _("All cells"), head, body)
+
+
+def _of_some(estimate: dict | None, done: int) -> SafeString | str:
+    """An estimate, with how many seeds it is of where some have no value."""
+    if estimate is None or estimate["count"] == done:
+        return _said(estimate)
+    return format_html("{} <small>({})</small>", _said(estimate), _("{done} of {seeds} seeds").format(done=estimate["count"], seeds=done))
 
 
 def _list(title: str, sentences) -> SafeString:

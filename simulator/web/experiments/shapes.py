@@ -4,6 +4,7 @@ from django.utils.translation import gettext_noop as N_
 from rest_framework import serializers as s
 
 from simulator.web.api import shapes
+from simulator.web.experiments.metric_shapes import DiffShape, Estimate, MetricCell, MetricPoint, MetricShape, WholeMetricCell, either
 
 
 class AxisWanted(s.Serializer):
@@ -64,6 +65,7 @@ class Choice(s.Serializer):
 
     value = s.JSONField(allow_null=True)
     label = s.CharField()
+    setting = s.CharField(required=False, help_text=N_("In a grid of metrics: the label, with the name of its option where it needs that."))
 
 
 class PathShape(s.Serializer):
@@ -129,14 +131,6 @@ class ProposalShape(s.Serializer):
     sizing = SizingWanted(allow_null=True)
     paths = PathShape(many=True)
     budget = ExperimentBudget()
-
-
-class Estimate(s.Serializer):
-    """A number with its 95 % interval: mean - half to mean + half; `half` is null for fewer than two seeds."""
-
-    mean = s.FloatField()
-    half = s.FloatField(allow_null=True)
-    count = s.IntegerField(help_text=N_("Seeds used for it."))
 
 
 class Latency(s.Serializer):
@@ -226,15 +220,7 @@ class WholeCell(CellShape):
     replications = ReplicationShape(many=True)
 
 
-class DiffShape(s.Serializer):
-    """The difference of two values on the same seeds: b minus a."""
-
-    difference = s.FloatField()
-    half = s.FloatField()
-    count = s.IntegerField()
-    p = s.FloatField(help_text=N_("Of Student's paired t test, two-sided."))
-    significant = s.BooleanField(help_text=N_("At 5 % for all pairs of the point together (Holm)."))
-    lower = s.ChoiceField(choices=("a", "b"), allow_null=True)
+ANY_WHOLE_CELL = either("AnyWholeCell", WholeCell, WholeMetricCell)
 
 
 class PairShape(s.Serializer):
@@ -302,11 +288,12 @@ class AnswerShape(s.Serializer):
     """What it says as a whole: of a grid points and loads, of a sizing sizes."""
 
     sentence = s.CharField()
-    sentences = s.DictField(child=s.CharField(), required=False, help_text=N_("The same by the measure of latency that it is about."))
+    sentences = s.DictField(child=s.CharField(), required=False, help_text=N_("The same by the measure of latency, or the metric, that it is about."))
     served = s.IntegerField(required=False, help_text=N_("How many cells are served."))
+    broken = s.IntegerField(required=False, help_text=N_("Replications that broke a promise."))
     compared = s.IntegerField(allow_null=True, required=False, help_text=N_("The axis whose values are compared."))
     measures = s.ListField(child=s.CharField(), required=False)
-    points = PointShape(many=True, required=False)
+    points = either("AnyPoint", PointShape, MetricPoint, many=True, required=False)
     loads = LoadShape(many=True, required=False)
     sizes = SizeShape(many=True, required=False)
 
@@ -359,6 +346,8 @@ class EntryShape(s.Serializer):
 class ExperimentShape(EntryShape):
     """A grid of Configs times many seeds, or the smallest number of servers that is enough."""
 
-    cells = CellShape(many=True)
+    metrics = MetricShape(many=True, required=False, help_text=N_("Only where the system's own metrics are estimated: those measured so far."))
+    compared = s.IntegerField(allow_null=True, required=False, help_text=N_("The axis whose values are compared."))
+    cells = either("AnyCell", CellShape, MetricCell, many=True)
     answer = AnswerShape(allow_null=True)
     assumptions = s.ListField(child=s.CharField())

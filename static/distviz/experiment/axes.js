@@ -8,6 +8,7 @@ import { offered } from "../setup/offered_load.js";
 export const AXES_AT_MOST = 4;
 const VALUES_AT_MOST = 200;
 const STEPS = 8;
+const SHARES = [0, 0.1, 0.2, 0.3]; // of what does not happen so far, such as a loss
 const LOADS = [0.5, 1.05]; // of what the servers can do: from half to a little too much
 const LOAD_PATHS = ["arrivals.rate_per_s", "arrivals.growth", "arrivals.speed_up", "arrivals.high_rate_per_s", "arrivals.clients"];
 const PART = /^parts\.\d+\./; // of a drawing: each population of clients has a load of its own
@@ -61,7 +62,8 @@ export function newAxis(field, root, config, recordings, proposed = null) {
   if (field.kind === "choice") return { path: field.path, options: optionsOf(field, root, value, proposed) };
   const words = field.kind === "words" ? wordsOf(field.node) : [];
   if (field.kind === "words") return { path: field.path, some: words.map((word) => (proposed ? proposed.includes(word) : word === value || words.length <= 4)) };
-  if (proposed) return { path: field.path, how: "list", from: proposed[0], to: proposed.at(-1), steps: proposed.length, list: proposed.join(", ") };
+  const first = proposed ?? (value === 0 && limits(field.node).high <= 1 && field.node.type === "number" ? SHARES : null);
+  if (first) return { path: field.path, how: "list", from: first[0], to: first.at(-1), steps: first.length, list: first.join(", ") };
   const [from, to] = isLoad(field.path) ? loadsOf(field, config, recordings) : [0.5, 2].map((share) => (value || 1) * share);
   return { path: field.path, how: "range", list: "", ...evenly(field.node, from, to) };
 }

@@ -9,38 +9,49 @@ import { icon } from "../lib/icons.js";
 import { MEASURES, interval } from "./measures.js";
 import { countWords } from "./sizing.js";
 
-export function CellView({ model, chosen, url, close }) {
-  const cell = model.byNumber.get(chosen);
+const COLUMNS = () => [t("mean"), "p50", "p99", "p99.9", t("answered"), t("failed"), t("utilisation")];
+
+/** The panel of a cell, with its title and the way to close it; it scrolls into view. */
+export function CellPanel({ model, cell, close, children }) {
   const place = useRef(null);
-  const whole = useCell(url, cell);
-  useEffect(() => place.current?.scrollIntoView({ block: "nearest" }), [chosen]);
-  if (!cell) return null;
+  useEffect(() => place.current?.scrollIntoView({ block: "nearest" }), [cell.number]);
   const title = titleOf(model, cell);
   return html`<section class="panel experiment-cell" aria-labelledby="cell-title" ref=${place}>
     <div class="experiment-caption">
       <h2 id="cell-title">${title} <${Tag} cell=${cell} /></h2>
       <button type="button" class="button quiet icon" onClick=${close} aria-label=${t("Close: {title}", { title })}>${icon("close")}</button>
     </div>
+    ${children}
+  </section>`;
+}
+
+export function CellView({ model, chosen, url, close }) {
+  const cell = model.byNumber.get(chosen);
+  const whole = useCell(url, cell);
+  if (!cell) return null;
+  return html`<${CellPanel} model=${model} cell=${cell} close=${close}>
     ${cell.service && html`<p class=${cell.served ? "quiet-text small" : "note warning"}>${[cell.service, cell.stability].filter(Boolean).join(" ")}</p>`}
     ${cell.objective && html`<p class=${cell.objective.met ? "quiet-text small" : "note warning"}>${cell.objective.sentence}</p>`}
-    <${OpenRun} cell=${cell} url=${url} />
+    ${cell.worst && html`<${OpenRun} cell=${cell} url=${url} label=${t("Open the worst moment on the stage")}
+      about=${t("seed {seed} at {time}: {count} requests in the system", { seed: cell.worst.seed, time: span(cell.worst.at_ns), count: number(cell.worst.in_system) })} />`}
     ${cell.done > 0 && html`<dl class="figures">${MEASURES.filter((measure) => !(measure.latency && cell.stable === false)).map((measure) => html`<div class="figure" key=${measure.key}>
       <dt>${measure.title()}</dt><dd>${interval(measure, measure.of(cell))}</dd></div>`)}
       ${Object.entries(cell.extras ?? {}).map(([name, est]) => html`<div class="figure" key=${name}><dt>${extraTitle(name)}</dt><dd>${extraWords(name, est)}</dd></div>`)}</dl>`}
     <p class="quiet-text small">${facts(cell)}</p>
-    ${whole && html`<${Seeds} cell=${cell} rows=${whole.replications} url=${url} />`}
-  </section>`;
+    ${whole && html`<${Seeds} cell=${cell} rows=${whole.replications} url=${url} columns=${COLUMNS()} Cells=${SeedCells} />`}
+  <//>`;
 }
 
-/** What is wrong with a cell's load, in a word; nothing where it is served. */
+/** What is wrong with a cell, in a word; nothing where its load is served, or its promises kept. */
 export function Tag({ cell }) {
+  if (cell.broken) return html`<span class="tag failed">${t("promise broken")}</span>`;
   if (cell.stable === false) return html`<span class="tag failed">${t("unstable")}</span>`;
   return cell.served === false && html`<span class="tag failed">${t("not served")}</span>`;
 }
 
 /** The places of a cell on the axes, in words. */
 export function titleOf(model, cell) {
-  const words = cell.at.map((index, axis) => model.title(axis, index));
+  const words = cell.at.map((index, axis) => model.setting(axis, index));
   const servers = cell.servers === null || cell.servers === undefined ? [] : [countWords(model.sizing, cell.servers)];
   return [...words, ...servers].join(" · ") || t("the scenario");
 }
@@ -69,13 +80,12 @@ function facts(cell) {
 }
 
 /** Makes a Run of the worst seed and shows it at its worst moment. */
-function OpenRun({ cell, url }) {
+export function OpenRun({ cell, url, label, about }) {
   const [wrong, setWrong] = useState("");
   const [busy, setBusy] = useState(false);
-  if (!cell.worst) return null;
   const open = () => openRun(`${url}cells/${cell.number}/run/`, {}, setBusy, setWrong);
-  return html`<div class="row"><button type="button" class="button primary" disabled=${busy} onClick=${open}>${icon("play")}${t("Open the worst moment on the stage")}</button>
-    <span class="quiet-text small">${t("seed {seed} at {time}: {count} requests in the system", { seed: cell.worst.seed, time: span(cell.worst.at_ns), count: number(cell.worst.in_system) })}</span>
+  return html`<div class="row"><button type="button" class="button primary" disabled=${busy} onClick=${open}>${icon("play")}${label}</button>
+    <span class="quiet-text small">${about}</span>
     ${wrong && html`<p class="note error" role="alert">${wrong}</p>`}</div>`;
 }
 
@@ -91,20 +101,24 @@ async function openRun(url, body, setBusy, setWrong) {
   }
 }
 
-/** Each seed of the cell by itself, and a way to its Run. */
-function Seeds({ cell, rows, url }) {
+/** Each seed of the cell by itself, and a way to its Run. `columns`: the titles of what `Cells` writes of a row. */
+export function Seeds({ cell, rows, url, columns, Cells }) {
   const [wrong, setWrong] = useState("");
   if (!rows?.length) return null;
-  const time = (ms) => (ms === null || ms === undefined ? "–" : span(ms * 1e6));
   return html`<details class="experiment-seeds"><summary>${t("Seed by seed")}</summary>
     ${wrong && html`<p class="note error" role="alert">${wrong}</p>`}
     <div class="table-wrap" tabindex="0" role="region" aria-label=${t("Seed by seed")}><table class="table">
-      <thead><tr><th scope="col">${t("Seed")}</th><th scope="col" class="number">${t("mean")}</th><th scope="col" class="number">p50</th><th scope="col" class="number">p99</th><th scope="col" class="number">p99.9</th>
-        <th scope="col" class="number">${t("answered")}</th><th scope="col" class="number">${t("failed")}</th><th scope="col" class="number">${t("utilisation")}</th><th scope="col"><span class="visually-hidden">${t("What can be done")}</span></th></tr></thead>
+      <thead><tr><th scope="col">${t("Seed")}</th>${columns.map((title) => html`<th scope="col" class="number" key=${title}>${title}</th>`)}
+        <th scope="col"><span class="visually-hidden">${t("What can be done")}</span></th></tr></thead>
       <tbody>${rows.map((row) => html`<tr key=${row.seed}><th scope="row" class="mono">${row.seed}</th>
-        ${row.stable ? html`<td class="number">${time(row.mean_ms)}</td><td class="number">${time(row.p50_ms)}</td><td class="number">${time(row.p99_ms)}</td><td class="number">${time(row.p99_9_ms)}</td>`
-          : html`<td colspan="4"><span class="tag failed">${t("unstable")}</span></td>`}
-        <td class="number">${number(row.ok)}</td><td class="number">${number(row.failed)}</td><td class="number">${percent(row.utilisation, 1)}</td>
+        <${Cells} row=${row} />
         <td><button type="button" class="button quiet small" aria-label=${t("Run seed {seed}", { seed: row.seed })} onClick=${() => openRun(`${url}cells/${cell.number}/run/`, { seed: row.seed }, () => {}, setWrong)}>${t("Run")}</button></td></tr>`)}</tbody>
     </table></div></details>`;
+}
+
+function SeedCells({ row }) {
+  const time = (ms) => (ms === null || ms === undefined ? "–" : span(ms * 1e6));
+  return html`${row.stable ? html`<td class="number">${time(row.mean_ms)}</td><td class="number">${time(row.p50_ms)}</td><td class="number">${time(row.p99_ms)}</td><td class="number">${time(row.p99_9_ms)}</td>`
+      : html`<td colspan="4"><span class="tag failed">${t("unstable")}</span></td>`}
+    <td class="number">${number(row.ok)}</td><td class="number">${number(row.failed)}</td><td class="number">${percent(row.utilisation, 1)}</td>`;
 }

@@ -8,7 +8,8 @@ import { CellView } from "./cell.js";
 import { Grid } from "./grid.js";
 import { Head } from "./header.js";
 import { Lines } from "./load_curves.js";
-import { measureOf } from "./measures.js";
+import { MetricLines } from "./metric_chart.js";
+import { MetricCell, MetricTables } from "./metric_tables.js";
 import { firstPlace, merged, modelOf } from "./model.js";
 import { Sizes } from "./sizing_results.js";
 import { Tables } from "./table.js";
@@ -23,23 +24,24 @@ const GOING = ["queued", "running"];
 function Result({ state, urls }) {
   const experiment = state.value;
   const model = useMemo(() => modelOf(experiment), [experiment]);
-  const [measure, setMeasure] = useState("p99");
+  const [key, setMeasure] = useState(model.studied ? null : "p99");
+  const measure = model.measures.find((one) => one.key === key) ?? model.measures[0]; // of metrics there is none before the first seed
   const [chosen, setChosen] = useState(null);
   const [placed, setPlace] = useState(null);
   const place = placed ?? firstPlace(model);
   const url = `${urls.experiments}${experiment.id}/`;
-  const given = { experiment, model, measure: measureOf(measure), setMeasure, chosen, choose: setChosen, place, setPlace, url };
+  const given = { experiment, model, measure, setMeasure, chosen, choose: setChosen, place, setPlace, url };
   const view = (View, title, more = {}) => html`<${Guard} View=${View} given=${{ ...given, ...more }} title=${title} />`;
-  const cells = experiment.cells.length > 0;
-  const numbers = experiment.cells.some(({ done }) => done > 0);
+  const cells = Boolean(measure) && experiment.cells.length > 0;
+  const numbers = cells && experiment.cells.some(({ done }) => done > 0);
   return html`<div class="experiment stack">
-    <${Head} experiment=${experiment} url=${url} measure=${measureOf(measure)} put=${(news) => (state.value = merged(state.value, news))} />
+    <${Head} experiment=${experiment} url=${url} measure=${measure} put=${(news) => (state.value = merged(state.value, news))} />
     ${experiment.kind === "sizing" && view(Sizes, t("Number of servers"))}
-    ${experiment.kind === "grid" && numbers && model.load !== null && view(Lines, t("Latency against load"))}
+    ${experiment.kind === "grid" && numbers && model.load !== null && (model.studied ? view(MetricLines, measure.title()) : view(Lines, t("Latency against load")))}
     ${experiment.kind === "grid" && cells && view(Grid, t("All cells"))}
-    ${chosen !== null && view(CellView, t("One cell"), { close: () => setChosen(null) })}
-    ${experiment.kind === "grid" && numbers && view(Tables, t("Numbers"))}
-    ${numbers && view(Tails, t("Tail of the latencies"))}
+    ${chosen !== null && view(model.studied ? MetricCell : CellView, t("One cell"), { close: () => setChosen(null) })}
+    ${experiment.kind === "grid" && numbers && view(model.studied ? MetricTables : Tables, t("Numbers"))}
+    ${numbers && !model.studied && view(Tails, t("Tail of the latencies"))}
     <${ReadingNote} reading=${experiment.recording} />
     <${Assumptions} sentences=${experiment.assumptions} />
     <${Files} experiment=${experiment} url=${url} />

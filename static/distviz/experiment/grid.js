@@ -2,8 +2,9 @@
 
 import { html, useState } from "../lib/html.js";
 import { t } from "../lib/text.js";
-import { number, percent, span, three, unitName } from "../lib/format.js";
-import { interval } from "./measures.js";
+import { number, percent, short, span, three, unitName } from "../lib/format.js";
+import { cellInterval } from "./measures.js";
+import { isFlawed, isScale } from "./model.js";
 import { MeasurePick } from "./selectors.js";
 
 export function Grid({ experiment, model, measure, setMeasure, chosen, choose }) {
@@ -15,10 +16,10 @@ export function Grid({ experiment, model, measure, setMeasure, chosen, choose })
   const cellOf = (row, column) => model.cellAt(row.map((index, axis) => (axis === across ? column : index)));
   const move = (event) => walk(event, focus, rows.length, axes[across].values.length, setFocus);
   return html`<section class="panel" aria-labelledby="grid-title">
-    <div class="experiment-caption"><h2 id="grid-title">${t("All cells")}</h2><div class="row"><${MeasurePick} measure=${measure} setMeasure=${setMeasure} label=${t("Colour")} /></div></div>
-    <div class="experiment-grid-wrap"><table class="experiment-grid" role="grid" aria-labelledby="grid-title" onKeyDown=${move}>
+    <div class="experiment-caption"><h2 id="grid-title">${t("All cells")}</h2><div class="row"><${MeasurePick} model=${model} measure=${measure} setMeasure=${setMeasure} label=${t("Colour")} /></div></div>
+    <div class="experiment-grid-wrap"><table class=${`experiment-grid ${model.studied ? "studied" : ""}`} role="grid" aria-labelledby="grid-title" onKeyDown=${move}>
       <thead><tr>${axes.length > 1 && html`<th scope="col" class="corner">${axes.filter((axis, index) => index !== across).map(({ title }) => title).join(" · ")}</th>`}
-        ${axes[across].values.map((value, column) => html`<th scope="col" key=${column}>${typeof value.value === "number" ? number(value.value, 6) : value.label}</th>`)}</tr></thead>
+        ${axes[across].values.map((value, column) => html`<th scope="col" key=${column}>${isScale(axes[across]) ? number(value.value, 6) : value.label}</th>`)}</tr></thead>
       <tbody>${rows.map((row, y) => html`<tr key=${y}>
         ${axes.length > 1 && html`<th scope="row">${row.map((index, axis) => (axis === across ? null : model.title(axis, index))).filter((label) => label !== null).join(" · ")}</th>`}
         ${axes[across].values.map((value, x) => html`<${Cell} key=${x} ...${{ cell: cellOf(row, x), measure, scale, chosen, choose, spoken: spokenOf(model, row, across, x) }}
@@ -27,8 +28,9 @@ export function Grid({ experiment, model, measure, setMeasure, chosen, choose })
     </table></div>
     <p class="experiment-key"><span class="experiment-key-title">${axes[across].title}${axes[across].unit ? ` (${unitName(axes[across].unit)})` : ""} →</span>
       ${scale.known && html`<span class="experiment-ramp" aria-hidden="true"></span><span>${measure.say(scale.low)} – ${measure.say(scale.high)}</span>`}
-      <span><span class="experiment-sign unstable" aria-hidden="true"></span>${t("unstable: the queues grow, so there is no latency")}</span>
-      <span><span class="experiment-sign unserved" aria-hidden="true"></span>${t("not served: too many requests went unanswered")}</span>
+      ${!model.studied && html`<span><span class="experiment-sign unstable" aria-hidden="true"></span>${t("unstable: the queues grow, so there is no latency")}</span>`}
+      <span><span class="experiment-sign unserved" aria-hidden="true"></span>${model.studied ? t("a seed broke a promise") : t("not served: too many requests went unanswered")}</span>
+      ${model.studied && html`<span>${t("* some seeds have no value")}</span>`}
       <span><span class="experiment-sign part" aria-hidden="true"></span>${t("some seeds are still running")}</span></p>
   </section>`;
 }
@@ -55,13 +57,13 @@ function Cell({ cell, measure, scale, chosen, choose, spoken, current, place }) 
   const est = measure.of(cell);
   const unstable = cell.stable === false && measure.latency;
   const tint = est && est.mean !== null && !unstable ? `color-mix(in srgb, var(--accent) calc(${scale.share(est.mean).toFixed(3)} * var(--tint-most)), var(--surface))` : null;
-  const unserved = cell.stable === true && cell.served === false;
-  const value = cell.done === 0 ? t("no seed yet") : unstable ? t("unstable") : interval(measure, est);
-  const words = unserved ? t("{value}, not served", { value }) : value;
+  const unserved = isFlawed(cell);
+  const value = cell.done === 0 ? t("no seed yet") : unstable ? t("unstable") : cellInterval(measure, cell);
+  const words = cell.broken ? t("{value}, a promise broken", { value }) : unserved ? t("{value}, not served", { value }) : value;
   const part = cell.done < cell.seeds;
   return html`<td class=${unstable ? "unstable" : unserved ? "unserved" : ""} style=${{ background: tint ?? "" }}>
     <button type="button" id=${`cell-${place}`} tabindex=${current ? "0" : "-1"} aria-pressed=${cell.number === chosen} aria-label=${`${spoken}: ${words}`} title=${`${spoken}: ${words}`} onClick=${() => choose(cell.number)}>
-      ${unstable ? html`<span aria-hidden="true">✕</span>` : compact(measure, est) || html`<span class="quiet-text" aria-hidden="true">·</span>`}
+      ${unstable ? html`<span aria-hidden="true">✕</span>` : (measure.metric ? metricWords(measure, cell) : compact(measure, est)) || html`<span class="quiet-text" aria-hidden="true">·</span>`}
       ${part && html`<span class="experiment-part" aria-hidden="true"><span style=${{ width: `${(100 * cell.done) / cell.seeds}%` }}></span></span>`}
     </button></td>`;
 }
@@ -71,6 +73,13 @@ function compact(measure, est) {
   if (!est || est.mean === null) return "";
   if (measure.latency) return span(est.mean * 1e6);
   return measure.units[0][1] === "%" ? percent(est.mean, est.mean < 0.1 ? 2 : 1) : three(est.mean);
+}
+
+/** The same of a metric, with a star where some seeds have no value. */
+function metricWords(measure, cell) {
+  const est = measure.of(cell);
+  if (!est) return cell.done ? "–" : "";
+  return `${est.mean >= 1e5 ? short(est.mean) : measure.say(est.mean)}${est.count < cell.done ? "*" : ""}`;
 }
 
 /** The arrow keys go from cell to cell. */

@@ -43,7 +43,7 @@ export function Head({ experiment, url, put, measure }) {
 }
 
 function sentence({ answer, state }, going, measure) {
-  const said = answer?.sentences?.[`${measure.key}_ms`] ?? answer?.sentence;
+  const said = answer?.sentences?.[measure?.latency ? `${measure.key}_ms` : measure?.key] ?? answer?.sentence;
   if (said) return said.replace(/(\d) (%|ns|µs|ms|s|min|h)(?![a-z])/g, "$1\u00a0$2");
   if (going) return t("The answer appears as soon as every cell has been run with two seeds.");
   return state === "done" ? "" : t("It ended before every cell had been run with two seeds; the results so far are below.");

@@ -14,8 +14,9 @@ const APART = 9; // pixels between the crosses of two lines at the same load, at
 const ABREAST = 48; // pixels that all crosses of a load may take
 
 /** lines: [{key, title, mark, points: [{x, y, low, high, unstable, cell}], knee (a point or null), last (the last one that is served, or null)}];
- *  xTitle, xTick(value), yTick(value), say(point), lowest (the lowest load tried): texts; pick(cell). */
-export function Chart({ lines, log, title, xTitle, xTick, yTick, say, lowest, pick, chosen }) {
+ *  xTitle, xTick(value), yTick(value), say(point), lowest (the lowest load tried): texts; pick(cell);
+ *  loaded: whether cells can be unstable, and y begins at zero; names(room): xTick for choices, each at most `room` pixels wide. */
+export function Chart({ lines, log, title, xTitle, xTick, yTick, say, lowest, pick, chosen, loaded = true, names = null }) {
   const [box, width] = useWidth(260, 640);
   const [at, setAt] = useState(null);
   const [hidden, setHidden] = useState(new Set());
@@ -23,7 +24,7 @@ export function Chart({ lines, log, title, xTitle, xTick, yTick, say, lowest, pi
   const height = Math.min(HIGHEST, Math.max(LOWEST, A_LINE * (lines.length + 2)));
   const shown = lines.filter(({ key }) => !hidden.has(key));
   const points = lines.flatMap((line) => line.points);
-  const scale = scaleOf(points, { ...BOX, width, height }, { log });
+  const scale = scaleOf(points, { ...BOX, width, height }, { log, zero: loaded, choices: Boolean(names) });
   const turn = (key) => setHidden((now) => new Set(now.has(key) ? [...now].filter((other) => other !== key) : [...now, key]));
   const place = at === null ? null : Math.min(at, scale.stops.length - 1);
   const spoken = place === null ? t("Point at the chart, or use the arrow keys, to read it.") : spokenAt(shown, scale.stops[place], xTick, say);
@@ -32,7 +33,7 @@ export function Chart({ lines, log, title, xTitle, xTick, yTick, say, lowest, pi
         onKeyDown=${(event) => step(event, place, scale.stops.length, setAt)}>
       <svg width=${width} height=${height} aria-hidden="true" onPointerMove=${(event) => setAt(nearest(event, scale))} onPointerLeave=${() => setAt(null)}
           onClick=${(event) => pick(cellAt(event, scale, shown))}>
-        <${Axes} scale=${scale} width=${width} height=${height} xTitle=${xTitle} xTick=${xTick} yTick=${yTick} />
+        <${Axes} scale=${scale} width=${width} height=${height} xTitle=${xTitle} xTick=${names ? names((scale.right - scale.left) / scale.stops.length) : xTick} yTick=${yTick} loaded=${loaded} />
         ${place !== null && html`<line class="experiment-at" x1=${scale.x(scale.stops[place])} x2=${scale.x(scale.stops[place])} y1=${scale.top} y2=${scale.bottom} />`}
         ${shown.map((line) => html`<${Band} key=${line.key} line=${line} scale=${scale} dim=${lit !== null && lit !== line.key} />`)}
         ${shown.map((line, index) => html`<${Line} key=${line.key} line=${line} scale=${scale} shift=${Math.min(APART, ABREAST / shown.length) * (index - (shown.length - 1) / 2)} chosen=${chosen} dim=${lit !== null && lit !== line.key} />`)}
@@ -42,15 +43,15 @@ export function Chart({ lines, log, title, xTitle, xTick, yTick, say, lowest, pi
   </div>`;
 }
 
-function Axes({ scale, width, height, xTitle, xTick, yTick }) {
+function Axes({ scale, width, height, xTitle, xTick, yTick, loaded }) {
   return html`<g class="histogram-axes">
     ${scale.yTicks.map((value) => html`<g key=${`y${value}`}><line x1=${BOX.left} x2=${width - BOX.right} y1=${scale.y(value)} y2=${scale.y(value)} />
       <text x=${BOX.left - 7} y=${scale.y(value) + 4} text-anchor="end">${yTick(value)}</text></g>`)}
     ${scale.xTicks.map((value) => html`<g key=${`x${value}`}><line x1=${scale.x(value)} x2=${scale.x(value)} y1=${scale.bottom} y2=${scale.bottom + 4} />
       <text x=${scale.x(value)} y=${scale.bottom + 17} text-anchor="middle">${xTick(value)}</text></g>`)}
     <text class="experiment-x-title" x=${(BOX.left + width - BOX.right) / 2} y=${height - 6} text-anchor="middle">${xTitle}</text>
-    <text x=${BOX.left - 7} y=${15} text-anchor="end">${t("unstable")}</text>
-    <line class="experiment-ceiling" x1=${BOX.left} x2=${width - BOX.right} y1=${22} y2=${22} />
+    ${loaded && html`<text x=${BOX.left - 7} y=${15} text-anchor="end">${t("unstable")}</text>
+      <line class="experiment-ceiling" x1=${BOX.left} x2=${width - BOX.right} y1=${22} y2=${22} />`}
   </g>`;
 }
 

@@ -20,7 +20,7 @@ export function Lines({ experiment, model, measure, setMeasure, chosen, choose, 
       <h2 id="lines-title">${title}</h2>
       <div class="row">
         <${PlacePick} model=${model} place=${place} setPlace=${setPlace} which=${model.rest} />
-        <${MeasurePick} measure=${measure} setMeasure=${setMeasure} />
+        <${MeasurePick} model=${model} measure=${measure} setMeasure=${setMeasure} />
         <label class="chart-switch"><input type="checkbox" checked=${log} onChange=${() => setLogs({ ...logs, [measure.key]: !log })} /> ${t("log scale")}</label>
       </div>
     </div>

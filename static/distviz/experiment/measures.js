@@ -1,10 +1,10 @@
 // What can be read off a cell of an Experiment: each measure with its name, its estimate and how it is said.
 
-import { fixed, percent, quantity, span, three } from "../lib/format.js";
+import { fixed, number, percent, quantity, span, three } from "../lib/format.js";
 import { t } from "../lib/text.js";
 
 const MS = 1e6;
-const NOISE = 1e-9; // a half that small is arithmetic, not chance
+export const NOISE = 1e-9; // a half that small is arithmetic, not chance
 
 const time = { say: (ms) => span(ms * MS), units: [[1e6, "ns"], [1e3, "µs"], [1, "ms"], [1e-3, "s"]], log: true, latency: true };
 const share = { say: (value) => percent(value, value >= 0.1 || value === 0 ? 1 : value >= 0.001 ? 2 : 4), units: [[100, "%"]], log: false };
@@ -29,6 +29,23 @@ export const SHORT = { mean: () => t("mean"), p50: () => "p50", p90: () => "p90"
 /** The measure called `key`; the first one where there is none. */
 export function measureOf(key) {
   return MEASURES.find((measure) => measure.key === key) ?? MEASURES[0];
+}
+
+/** A metric of the system's own, {key, title, unit, better}, as a measure. The mean of yes and no is a share. */
+export function metricMeasure({ key, title, unit, better }) {
+  const plain = { say: (value) => quantity(Math.abs(value) < 1 ? number(Number(value.toPrecision(3)), 12) : three(value), unit), units: [[1, unit]] };
+  const kind = { share, yes: share }[unit] ?? plain;
+  return { ...kind, key, better, title: () => title, log: false, metric: true, of: (cell) => cell.metrics[key] ?? null };
+}
+
+/** The interval of a cell, with how many seeds it is of where some have no value. */
+export function cellInterval(measure, cell) {
+  const est = measure.of(cell);
+  return measure.metric && est ? ofSeeds(interval(measure, est), est.count, cell.done) : interval(measure, est);
+}
+
+export function ofSeeds(value, count, seeds) {
+  return count === seeds ? value : t("{value} (in {count} of {seeds} seeds)", { value, count: number(count), seeds: number(seeds) });
 }
 
 /** "12.3 ± 0.4 ms": both in the unit of the value, with two digits of the half that mean something. */

@@ -1,19 +1,23 @@
 // An Experiment as its views need it: which axis is the load, which is compared, and the cell at a place of the grid.
 
 import { quantity } from "../lib/format.js";
+import { MEASURES, metricMeasure } from "./measures.js";
 
-/** {axes, compared, load, across, rest, cellAt(at), title(axis, index), cells}.
+/** {axes, compared, load, across, rest, cellAt(at), title(axis, index), setting(axis, index), cells, measures, studied}.
+ *  studied: whether the measures are the system's own metrics, and not those of requests under load.
  *  compared: index of the axis whose values are told apart by lines; load: of the axis along x; rest: those between. null where there is none. */
 export function modelOf(experiment) {
   const { axes, cells } = experiment;
   const byPlace = new Map(cells.map((cell) => [cell.at.join(), cell]));
-  const load = xAxis(axes);
-  const compared = comparedAxis(axes, experiment.answer?.compared, load);
+  const studied = Boolean(experiment.metrics);
+  const load = studied ? besideAxis(axes, experiment.compared) : xAxis(axes);
+  const compared = studied ? experiment.compared : comparedAxis(axes, experiment.answer?.compared, load);
   return {
-    axes, cells, load, compared, sizing: experiment.sizing,
+    axes, cells, load, compared, sizing: experiment.sizing, studied, measures: studied ? experiment.metrics.map(metricMeasure) : MEASURES,
     rest: axes.map((axis, index) => index).filter((index) => index !== load && index !== compared),
     cellAt: (at) => byPlace.get(at.join()) ?? null,
     title: (axis, index) => labelOf(axes[axis], axes[axis].values[index]),
+    setting: (axis, index) => axes[axis].values[index].setting ?? labelOf(axes[axis], axes[axis].values[index]),
     byNumber: new Map(cells.map((cell) => [cell.number, cell])),
   };
 }
@@ -30,6 +34,17 @@ function xAxis(axes) {
   return numeric.find((index) => axes[index].load) ?? numeric.sort((a, b) => axes[b].values.length - axes[a].values.length)[0];
 }
 
+/** The axis along x where metrics are studied: one of numbers before one of choices, and the compared one where there is no other. */
+function besideAxis(axes, compared) {
+  const others = axes.map((axis, index) => index).filter((index) => index !== compared && axes[index].values.length > 1);
+  return others.find((index) => isScale(axes[index])) ?? others[0] ?? compared;
+}
+
+/** Whether the values of an axis are numbers that stand for themselves, so that they can lie on a scale. */
+export function isScale({ values }) {
+  return values.every(({ value, label }) => typeof value === "number" && /^[-+\d.,e]+$/.test(label));
+}
+
 function comparedAxis(axes, said, load) {
   if (said !== null && said !== undefined && said !== load) return said;
   const other = axes.findIndex((axis, index) => index !== load);
@@ -39,13 +54,15 @@ function comparedAxis(axes, said, load) {
 /** The lines of a chart at `fixed` (a place for each axis; those of load and compared are ignored). */
 export function linesOf(model, fixed, measure, answer, markOf) {
   const { axes, compared, load } = model;
-  const places = compared === null ? [null] : axes[compared].values.map((value, index) => index);
+  const scaled = !model.studied || isScale(axes[load]);
+  const places = compared === null || (compared === load && scaled) ? [null] : axes[compared].values.map((value, index) => index);
   return places.map((place) => {
     const at = fixed.map((index, axis) => (axis === compared ? place : index));
-    const points = axes[load].values.map(({ value }, index) => pointOf(model.cellAt(with_(at, load, index)), value, measure)).filter(Boolean).sort((a, b) => a.x - b.x);
+    const own = (index) => compared !== load || place === null || place === index; // choices that stand side by side are a point each
+    const points = axes[load].values.map(({ value }, index) => own(index) && pointOf(model.cellAt(with_(at, load, index)), scaled ? value : index, measure)).filter(Boolean).sort((a, b) => a.x - b.x);
     const said = answer?.loads?.find((one) => one.axis === load && one.at.every((index, axis) => axis === load || index === at[axis]));
     return {
-      key: place ?? 0, title: place === null ? "" : model.title(compared, place), mark: markOf(place ?? 0), points, said: said ?? null,
+      key: place ?? 0, title: place === null ? "" : model.setting(compared, place), mark: markOf(place ?? 0), points, said: said ?? null,
       knee: points.find(({ x, y }) => y !== null && x === said?.knee) ?? null, last: points.find(({ x, y }) => y !== null && x === (said?.largest_met === undefined ? said?.largest_served : said.largest_met)) ?? null,
     };
   });
@@ -61,7 +78,12 @@ function pointOf(cell, x, measure) {
   const unstable = cell.stable === false;
   const y = est && !(unstable && measure.latency) ? est.mean : null;
   const half = y === null ? null : est.half;
-  return { x, y, low: half === null ? null : y - half, high: half === null ? null : y + half, est, unstable: unstable && y === null, unserved: cell.stable === true && cell.served === false, cell: cell.number };
+  return { x, y, low: half === null ? null : y - half, high: half === null ? null : y + half, est, unstable: unstable && y === null, unserved: isFlawed(cell), cell: cell.number };
+}
+
+/** Whether a cell's numbers come with a flaw: its load is not served, or a seed broke a promise. */
+export function isFlawed(cell) {
+  return (cell.stable === true && cell.served === false) || cell.broken > 0;
 }
 
 /** Where the tables begin: the largest load that most of what is compared serves. */

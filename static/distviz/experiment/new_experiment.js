@@ -24,6 +24,7 @@ const SEEDS = {
   seeds: { type: "integer", title: t("Seeds"), unit: "", minimum: 2, maximum: 1000, default: 10, description: t("How many times each cell is run, each time with different arrivals and demands. More seeds give narrower intervals: four times as many make them half as wide.") },
   first_seed: { type: "integer", title: t("First seed"), unit: "", minimum: 0, maximum: 2 ** 53 - 1, default: 1, description: t("Every cell is run with the same seeds, so a difference between two cells comes from the choice, not from luck.") },
 };
+const RUN_SEEDS = { ...SEEDS.seeds, description: t("How many times each cell is run, each time with other luck. More seeds give narrower intervals: four times as many make them half as wide.") };
 const PROBE_SEEDS = { ...SEEDS.seeds, title: t("Largest number of seeds"), default: 30, description: t("Each number of servers is tried with more and more seeds until it is clear whether it is enough. After this many seeds it is undecided, which counts as not enough.") };
 const { duration_s: LENGTH } = FRAME;
 const WARM_UP = { ...FRAME.warm_up_s, default: undefined, empty: t("automatic"), description: t("The statistics leave out requests sent before this time. If it is empty, the time is determined for each cell on a separate run (MSER-5).") };
@@ -34,6 +35,7 @@ function NewExperiment({ data, form }) {
   const { system, who, urls } = data;
   const { task, refusal, attempt } = useAttempt(form);
   const { kind } = form.document.value;
+  const loaded = !isStudied(system);
   const submit = (event) => {
     event.preventDefault();
     attempt(t("Starting the experiment"), async ({ signal }) => {
@@ -43,17 +45,17 @@ function NewExperiment({ data, form }) {
     });
   };
   return html`<form class="experiment-form" noValidate onSubmit=${submit}>
-    <${Kinds} form=${form} kind=${kind} />
-    <div class="stack" role="tabpanel" id="kind-panel" aria-labelledby=${`kind-${kind}`}>
+    ${loaded && html`<${Kinds} form=${form} kind=${kind} />`}
+    <div class="stack" ...${loaded ? { role: "tabpanel", id: "kind-panel", "aria-labelledby": `kind-${kind}` } : {}}>
       <${Axes} form=${form} schema=${system.schema} sizing=${kind === "sizing"} />
       ${kind === "sizing" && html`<${Sizing} form=${form} schema=${system.schema} />`}
-      ${kind !== "sizing" && html`<section class="panel"><${ObjectiveFields} form=${form} /></section>`}
+      ${loaded && kind !== "sizing" && html`<section class="panel"><${ObjectiveFields} form=${form} /></section>`}
       <${SetUp} form=${form} system=${system} />
       <section class="panel" aria-labelledby="seeds-title"><h2 id="seeds-title">${t("Seeds and length")}</h2>
         <div class="fields">
-          ${Object.entries(seedsOf(kind)).map(([key, node]) => html`<${Field} key=${key} form=${form} node=${node} path=${key} value=${form.get(key)} />`)}
+          ${Object.entries(seedsOf(kind, system)).map(([key, node]) => html`<${Field} key=${key} form=${form} node=${node} path=${key} value=${form.get(key)} />`)}
           <${Field} form=${form} node=${LENGTH} path="duration_s" value=${form.get("duration_s")} />
-          <${Field} form=${form} node=${WARM_UP} path="warm_up" value=${form.get("warm_up")} nullable />
+          ${loaded && html`<${Field} form=${form} node=${WARM_UP} path="warm_up" value=${form.get("warm_up")} nullable />`}
         </div>
       </section>
     </div>
@@ -69,7 +71,13 @@ function NewExperiment({ data, form }) {
   </form>`;
 }
 
-function seedsOf(kind) {
+/** Whether its own metrics are estimated: then there is no load to size for, no objective and no warm-up. */
+function isStudied(system) {
+  return system.studied?.length > 0;
+}
+
+function seedsOf(kind, system) {
+  if (isStudied(system)) return { ...SEEDS, seeds: RUN_SEEDS };
   return kind === "sizing" ? { probe_seeds: PROBE_SEEDS, first_seed: SEEDS.first_seed } : SEEDS;
 }
 
@@ -164,7 +172,7 @@ function check(now, data) {
   return [
     ...used.flatMap((axis, place) => [...axisProblems(axis, fields.find(({ path }) => path === axis.path), place), ...twinProblems(axis, place)]),
     ...(kind === "sizing" ? sizingProblems(sizing) : []),
-    ...Object.entries(seedsOf(kind)).flatMap(([key, node]) => problems(node, {}, now[key], key)),
+    ...Object.entries(seedsOf(kind, data.system)).flatMap(([key, node]) => problems(node, {}, now[key], key)),
     ...(warm_up === null ? [] : problems(WARM_UP, {}, warm_up, "warm_up")),
     ...(kind === "sizing" ? [] : promiseProblems(document.objective, "objective")),
     ...frameProblems(document).filter(({ path }) => path === "duration_s"),
@@ -185,7 +193,7 @@ function offered(document, data) {
   const { before, proposal } = data;
   const fields = fieldsOf(schema, schema, document.config);
   const asked = new URLSearchParams(window.location.search).get("kind");
-  const kind = (asked ?? before?.kind) === "sizing" ? "sizing" : "grid";
+  const kind = (asked ?? before?.kind) === "sizing" && !isStudied(data.system) ? "sizing" : "grid";
   const other = kind === "sizing" ? "grid" : "sizing";
   return {
     ...document, duration_s: before ? before.duration_ns / 1e9 : proposal?.duration_s ?? document.duration_s,

@@ -2,12 +2,11 @@
 
 import { html } from "../lib/html.js";
 import { t } from "../lib/text.js";
-import { MEASURES } from "./measures.js";
 
-export function MeasurePick({ measure, setMeasure, label = t("Measure") }) {
+export function MeasurePick({ model, measure, setMeasure, label = t("Measure") }) {
   return html`<label class="experiment-pick"><span>${label}</span>
     <select class="chart-choice" value=${measure.key} onChange=${(event) => setMeasure(event.target.value)}>
-      ${MEASURES.map((one) => html`<option key=${one.key} value=${one.key} selected=${one.key === measure.key}>${one.title()}</option>`)}
+      ${model.measures.map((one) => html`<option key=${one.key} value=${one.key} selected=${one.key === measure.key}>${one.title()}</option>`)}
     </select></label>`;
 }
 

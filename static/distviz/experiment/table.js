@@ -11,12 +11,19 @@ import { PlacePick } from "./selectors.js";
 const COLUMNS = ["mean", "p50", "p90", "p99", "p99_9", "goodput_per_s", "failure_share", "utilisation", "server_hours"].map(measureOf);
 const PAIRED = { mean_ms: "mean", p99_ms: "p99", failure_share: "failure_share" };
 
-export function Tables({ experiment, model, place, setPlace, choose, chosen }) {
+/** {others: the axes that are not compared, rows: [{index, cell, title}] along the one that is, point: the answer there} at `place`. */
+export function rowsAt(experiment, model, place) {
   const { axes, compared } = model;
   const others = axes.map((axis, index) => index).filter((index) => index !== compared);
   const rows = (compared === null ? [null] : axes[compared].values.map((value, index) => index))
     .map((index) => ({ index, cell: model.cellAt(place.map((one, axis) => (axis === compared ? index : one))), title: index === null ? t("all") : model.title(compared, index) }));
   const point = experiment.answer?.points?.find((one) => one.at.every((index, axis) => axis === compared || index === place[axis]));
+  return { others, rows, point };
+}
+
+export function Tables({ experiment, model, place, setPlace, choose, chosen }) {
+  const { axes, compared } = model;
+  const { others, rows, point } = rowsAt(experiment, model, place);
   return html`<section class="panel">
     <div class="experiment-caption"><h2 id="numbers-title">${t("Numbers")}</h2><div class="row"><${PlacePick} model=${model} place=${place} setPlace=${setPlace} which=${others} /></div></div>
     <div class="table-wrap" tabindex="0" role="region" aria-labelledby="numbers-title"><table class="table experiment-table">
@@ -25,7 +32,8 @@ export function Tables({ experiment, model, place, setPlace, choose, chosen }) {
       <tbody>${rows.map((row) => html`<${Row} key=${row.index} ...${{ row, point, choose, chosen }} duration_s=${experiment.duration_ns / 1e9} />`)}</tbody>
     </table></div>
     <p class="comparison-note">${t("± is half of the 95 % interval over the seeds. ★ significantly the lowest of all that serve the load (mean and p99). h per million: server-hours for a million answers in time.")}</p>
-    ${point && rows.length > 1 && html`<${Pairs} rows=${rows} point=${point} />`}
+    ${point && rows.length > 1 && html`<${Pairs} rows=${rows} point=${point} measures=${Object.values(PAIRED).map(measureOf)} Cells=${Differences}
+      first=${point.bests?.p99_ms ?? point.best ?? rows.find(({ cell }) => cell?.served)?.index ?? 0} />`}
   </section>`;
 }
 
@@ -43,19 +51,19 @@ function Row({ row, point, choose, chosen, duration_s }) {
   </tr>`;
 }
 
-/** What each differs from one of them by, on the same seeds. */
-function Pairs({ rows, point }) {
+/** What each differs from one of them by, on the same seeds. `first`: that one, until another is chosen; `Cells` fills a row. */
+export function Pairs({ rows, point, measures, first, Cells }) {
   const [chosen, setBase] = useState(null);
-  const base = chosen ?? (point.bests?.p99_ms ?? point.best ?? rows.find(({ cell }) => cell?.served)?.index ?? 0);
+  const base = chosen ?? first;
   const title = (index) => rows.find((row) => row.index === index).title;
   return html`<div class="experiment-pairs">
     <div class="experiment-caption"><h3 id="pairs-title">${t("Paired differences on the same seeds")}</h3>
       <label class="experiment-pick"><span>${t("compared with")}</span><select class="chart-choice" value=${base} onChange=${(event) => setBase(Number(event.target.value))}>
         ${rows.map((row) => html`<option key=${row.index} value=${row.index} selected=${row.index === base}>${row.title}</option>`)}</select></label></div>
     <div class="table-wrap" tabindex="0" role="region" aria-labelledby="pairs-title"><table class="table experiment-table">
-      <thead><tr><th scope="col">${t("against {title}", { title: title(base) })}</th>${Object.values(PAIRED).map((key) => html`<th scope="col" key=${key}>${measureOf(key).title()}</th>`)}</tr></thead>
+      <thead><tr><th scope="col">${t("against {title}", { title: title(base) })}</th>${measures.map((measure) => html`<th scope="col" key=${measure.key}>${measure.title()}</th>`)}</tr></thead>
       <tbody>${rows.filter(({ index }) => index !== base).map(({ index }) => html`<tr key=${index}><th scope="row">${title(index)}</th>
-        <${Differences} ...${pairOf(point, base, index)} rows=${rows} base=${base} other=${index} /></tr>`)}</tbody>
+        <${Cells} ...${pairOf(point, base, index)} measures=${measures} rows=${rows} base=${base} other=${index} /></tr>`)}</tbody>
     </table></div>
     <p class="comparison-note">${t("A difference is called significant if chance alone would produce it in fewer than 5 of 100 experiments, with all pairs in this row tested together (Holm).")}</p>
   </div>`;

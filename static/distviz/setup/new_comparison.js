@@ -59,7 +59,7 @@ function NewComparison({ data, form }) {
   return html`<form class="stack" noValidate onSubmit=${submit}>
     <section class="panel" aria-labelledby="shared-title"><h2 id="shared-title">${t("The same for every lane")}</h2>
       <div class="fields">${Object.entries(FRAME).map(([key, node]) => html`<${Field} key=${key} form=${form} node=${node} path=${key} value=${form.get(key)} />`)}</div>
-      ${system.experiments && html`<${ObjectiveFields} form=${form} />`}
+      ${system.objective && html`<${ObjectiveFields} form=${form} />`}
     </section>
     <div class="lanes">
       ${lanes.map((lane, index) => html`<${Lane} key=${index} ...${{ form, system, lane, index }}

@@ -16,7 +16,7 @@ import { PresetChoice } from "./preset_choice.js";
 export function Sheet({ form, system, scenario }) {
   return html`<section class="group" aria-label=${t("Time and randomness")}><div class="fields">
       ${Object.entries(FRAME).map(([key, node]) => html`<${Field} key=${key} form=${form} node=${node} path=${key} value=${form.get(key)} />`)}
-    </div>${system.experiments && html`<${ObjectiveFields} form=${form} />`}</section>
+    </div>${system.objective && html`<${ObjectiveFields} form=${form} />`}</section>
     <${ReadingNote} reading=${scenario.recording} />
     ${wholeSets(system).length > 0 && html`<${PresetChoice} form=${form} system=${system} presets=${wholeSets(system)} />`}
     ${formOf(system).sections(system.schema, form.baseAt("config")).map((section) => html`<${Section} key=${section.title} form=${form} system=${system} ...${section} />`)}

@@ -1,0 +1,56 @@
+"""The axes that an Experiment of `studied` metrics begins with: what the Scenario's lanes differ in, then what its system usually tries."""
+
+from collections.abc import Iterator, Mapping, Sequence
+from typing import Any
+
+from simulator.scenarios.document import ScenarioDocument, with_config
+from simulator.scenarios.experiments.axes import cells, value_at, with_cell
+from simulator.scenarios.mistake import Mistake
+
+AXES = 2
+
+Option = Mapping[str, Any]
+Axis = dict[str, Any]
+
+
+def proposed_axes(document: ScenarioDocument, options: Sequence[Option]) -> list[Axis]:
+    """At most AXES of `options` (axes.py) with their values, so that every Cell between them can be run."""
+    axes: list[Axis] = []
+    for axis in (*_of_lanes(document, options), *_usual(document, options)):
+        if len(axes) < AXES and not any(_overlap(axis["path"], one["path"]) for one in axes) and _possible(document, [*axes, axis]):
+            axes.append(axis)
+    choices = ({"path": option["path"], "values": [choice["value"] for choice in option["choices"]]}
+               for option in options if option["choices"])
+    return axes or next(([axis] for axis in choices if len(axis["values"]) > 1 and _possible(document, [axis])), [])
+
+
+def _of_lanes(document: ScenarioDocument, options: Sequence[Option]) -> Iterator[Axis]:
+    lanes = [with_config(document, lane.config) for lane in document.compare or ()]
+    for option in options:
+        values = [value for value in (value_at(lane, option["path"]) for lane in lanes) if value is not None]
+        different = [value for place, value in enumerate(values) if value not in values[:place]]
+        if len(different) > 1:
+            yield {"path": option["path"], "values": sorted(different) if option["input"] in ("number", "whole") else different}
+
+
+def _usual(document: ScenarioDocument, options: Sequence[Option]) -> Iterator[Axis]:
+    """Alternatives go by their names."""
+    by_path = {option["path"]: option for option in options}
+    for path, values in document.facts.usual.items():
+        if path in by_path and by_path[path]["input"] == "options":
+            offered = [choice["value"] for choice in by_path[path]["choices"]]
+            yield {"path": path, "values": [value for value in offered if any(name in values for name in value.values())]}
+        elif path in by_path:
+            yield {"path": path, "values": list(values)}
+
+
+def _overlap(one: str, other: str) -> bool:
+    """Whether they are the same option, or one is part of the other."""
+    return f"{one}.".startswith(f"{other}.") or f"{other}.".startswith(f"{one}.")
+
+
+def _possible(document: ScenarioDocument, axes: Sequence[Axis]) -> bool:
+    try:
+        return bool([with_cell(document, axes, at) for at in cells(axes)])
+    except Mistake:
+        return False

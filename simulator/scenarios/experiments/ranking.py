@@ -1,0 +1,144 @@
+"""What a grid of `studied` metrics says as a whole: at every point, which values are best on the same seeds; and the same in words.
+
+ANSWER, JSON values: {"compared": axis whose values are compared | None, "measures": keys of the metrics, "points": [POINT],
+"broken": replications that broke a promise}
+POINT: {"at": a Cell's indices, None on the compared axis, "cells": their numbers, "ranks": {key: RANK}, "pairs": [{"a", "b", "metrics":
+{key: DIFF (pairs.py) | None}}]}
+RANK: indices of the compared values, the best mean first: {"best": those than which no other is significantly better, "behind": the
+others, "lacking": those out of the race, for a seed of theirs has no value}. Of a metric that is better neither way, higher is ahead.
+"""
+
+from collections.abc import Mapping, Sequence
+from itertools import combinations
+from typing import Any
+
+from simulator.engine.words import N_
+from simulator.scenarios.document import ScenarioDocument
+from simulator.scenarios.experiments import studied
+from simulator.scenarios.experiments.axes import setting_of
+from simulator.scenarios.experiments.headlines import NAMED_AT_MOST, joined, listed
+from simulator.scenarios.experiments.pairs import diffs, lines
+from simulator.scenarios.experiments.plan import compared_axis
+from simulator.scenarios.mistake import Phrase
+
+Json = Mapping[str, Any]
+
+BEST = N_("{subject}: best with {best}; significantly worse with {behind}.")
+HIGHEST = N_("{subject}: highest with {best}; significantly lower with {behind}.")
+LEVEL = N_("{subject}: nothing tells the {count} choices apart; no difference is significant.")
+ONLY = N_("{subject}: only {best} has a value in every seed.")
+NOBODY = N_("{subject}: every choice has seeds without a value.")
+LACKING = N_("Not ranked, because of seeds without a value: {names}.")
+MEAN = N_("{subject}: {mean} on average.")
+NO_VALUE = N_("{subject}: no seed has a value.")
+AT = N_("{metric} at {places}")
+EVERYWHERE = N_("{metric} at all {count} points")
+ELSEWHERE = N_("Points with yet another ranking: {count}.")
+BROKEN = N_("A promise was broken in {broken} of {count} replications.")
+BROKEN_WITH = N_("A promise was broken in {broken} of {count} replications, with {names}.")
+
+
+def answer(document: ScenarioDocument, plan: dict[str, Any], cells: Sequence[Json]) -> tuple[dict[str, Any], dict[str, Phrase]]:
+    """(the ANSWER, its sentences by the metric that they are about) of all Cells in order, each {"facts", "records"}."""
+    compared, metrics = compared_axis(document, plan), studied.metrics(document, (cell["facts"] for cell in cells))
+    points = [] if compared is None else [_point(at, numbers, cells, metrics) for at, numbers in lines(plan, compared)]
+    found = {"compared": compared, "measures": [metric["key"] for metric in metrics], "points": points,
+             "broken": sum(cell["facts"]["broken"] for cell in cells)}
+    if compared is None:
+        names, said = [], {metric["key"]: [_alone(metric, cells[0])] for metric in metrics}
+    else:
+        axis = plan["axes"][compared]
+        names = [setting_of(document, axis["path"], value) for value in axis["values"]]
+        places = [_place(document, plan, point["at"]) for point in points]
+        said = {metric["key"]: _ranked(metric, points, places, names, cells) for metric in metrics}
+    return found, {key: joined([*sentences, *_promises(found, names, cells)]) for key, sentences in said.items()}
+
+
+def _point(at: list[int | None], numbers: list[int], cells: Sequence[Json], metrics: Sequence[Json]) -> dict[str, Any]:
+    here = [cells[number] for number in numbers]
+    pairs = list(combinations(range(len(here)), 2))
+    found = {metric["key"]: diffs([studied.column(cell["records"], metric["key"]) for cell in here], pairs) for metric in metrics}
+    rows = [{"a": a, "b": b, "metrics": {key: found[key][place] for key in found}} for place, (a, b) in enumerate(pairs)]
+    return {"at": at, "cells": numbers, "ranks": {metric["key"]: _rank(metric, here, rows) for metric in metrics}, "pairs": rows}
+
+
+def _rank(metric: Json, here: Sequence[Json], rows: Sequence[Json]) -> dict[str, list[int]]:
+    """The mean of the jobs that ended says nothing of those that did not: who lacks a value is out of the race."""
+    key, sign = metric["key"], metric["better"] or 1
+    estimates = [_estimate(cell, key) for cell in here]
+    means = {place: one["mean"] for place, one in enumerate(estimates) if one and one["count"] == here[place]["facts"]["done"]}
+    decided = [(row, row["metrics"][key]) for row in rows if row["a"] in means and row["b"] in means]
+    beaten = {row["a" if sign * diff["difference"] > 0 else "b"] for row, diff in decided if diff and diff["significant"]}
+    order = sorted(means, key=lambda place: -sign * means[place])
+    return {"best": [place for place in order if place not in beaten], "behind": [place for place in order if place in beaten],
+            "lacking": [place for place in range(len(here)) if place not in means]}
+
+
+def _estimate(cell: Json, key: str) -> Any:
+    return studied.by_key(cell["facts"], "estimate").get(key)
+
+
+# In words
+
+
+def _alone(metric: Json, cell: Json) -> Phrase:
+    """Where nothing is compared."""
+    subject, estimate = Phrase(metric["title"]), _estimate(cell, metric["key"])
+    return Phrase(MEAN, subject=subject, mean=_written(estimate["mean"], metric["unit"])) if estimate else Phrase(NO_VALUE, subject=subject)
+
+
+def _ranked(metric: Json, points: Sequence[Json], places: Sequence[Phrase], names: Sequence[Phrase], cells: Sequence[Json]) -> list[Phrase]:
+    """Of one point with the means; of several, those together that have the same ranking."""
+    key, title = metric["key"], Phrase(metric["title"])
+    if len(points) == 1:
+        rank = points[0]["ranks"][key]
+        means = {place: _estimate(cells[points[0]["cells"][place]], key)["mean"] for place in (*rank["best"], *rank["behind"])}
+        return _verdict(metric, title, rank, [
+            Phrase(N_("{name} ({mean})"), name=name, mean=_written(means[place], metric["unit"])) if place in means else name
+            for place, name in enumerate(names)])
+    alike: dict[tuple[frozenset[int], ...], list[int]] = {}
+    for number, point in enumerate(points):
+        alike.setdefault(tuple(map(frozenset, point["ranks"][key].values())), []).append(number)
+    groups, said = list(alike.values()), []
+    for group in groups[:NAMED_AT_MOST]:
+        subject = (Phrase(EVERYWHERE, metric=title, count=len(points)) if len(groups) == 1
+                   else Phrase(AT, metric=title, places=listed([places[number] for number in group])))
+        said += _verdict(metric, subject, points[group[0]]["ranks"][key], names)
+    untold = sum(map(len, groups[NAMED_AT_MOST:]))
+    return [*said, Phrase(ELSEWHERE, count=untold)] if untold else said
+
+
+def _verdict(metric: Json, subject: Phrase, rank: Json, names: Sequence[Phrase]) -> list[Phrase]:
+    best, behind, lacking = ([names[place] for place in rank[part]] for part in ("best", "behind", "lacking"))
+    if not best:
+        return [Phrase(NOBODY, subject=subject)]
+    if behind:
+        said = Phrase(BEST if metric["better"] else HIGHEST, subject=subject, best=listed(best), behind=listed(behind))
+    elif len(best) > 1:
+        said = Phrase(LEVEL, subject=subject, count=len(best))
+    else:
+        return [Phrase(ONLY, subject=subject, best=best[0])]
+    return [said, Phrase(LACKING, names=listed(lacking))] if lacking else [said]
+
+
+def _promises(found: Json, names: Sequence[Phrase], cells: Sequence[Json]) -> list[Phrase]:
+    """Nothing where all were kept."""
+    if not found["broken"]:
+        return []
+    counts = {"broken": found["broken"], "count": sum(cell["facts"]["done"] for cell in cells)}
+    guilty = [name for place, name in enumerate(names) if any(cells[point["cells"][place]]["facts"]["broken"] for point in found["points"])]
+    return [Phrase(BROKEN_WITH, names=listed(guilty), **counts) if guilty else Phrase(BROKEN, **counts)]
+
+
+def _place(document: ScenarioDocument, plan: Json, at: Sequence[int | None]) -> Phrase:
+    """A point by its values on the other axes that have several."""
+    settings = [setting_of(document, axis["path"], axis["values"][place])
+                for axis, place in zip(plan["axes"], at, strict=True) if place is not None and len(axis["values"]) > 1]
+    return joined(settings, "{this} · {that}") if settings else Phrase("")
+
+
+def _written(mean: float, unit: str) -> str:
+    """Three digits, or all before the point: "0.123 s", "93.1 %", "12,345"."""
+    number, unit = (100 * mean, "%") if unit in ("share", "yes") else (mean, unit)
+    digits = f"{number:,.0f}" if abs(number) >= 100 else f"{float(f'{number:.3g}'):.10g}"
+    return f"{digits} {unit}".strip()

@@ -1,0 +1,112 @@
+"""The shapes of estimates and their differences, and those that an Experiment of a system's own metrics is made of."""
+
+from django.utils.translation import gettext_noop as N_
+from drf_spectacular.utils import PolymorphicProxySerializer
+from rest_framework import serializers as s
+
+from simulator.web.api import shapes
+
+
+def either(name: str, of_latencies: type[s.Serializer], of_metrics: type[s.Serializer], **more: bool) -> s.Serializer:
+    """One shape or the other, by what the Experiment measures."""
+    return PolymorphicProxySerializer(component_name=name, serializers=[of_latencies, of_metrics], resource_type_field_name=None, **more)
+
+
+class Estimate(s.Serializer):
+    """A number with its 95 % interval: mean - half to mean + half; `half` is null for fewer than two seeds."""
+
+    mean = s.FloatField()
+    half = s.FloatField(allow_null=True)
+    count = s.IntegerField(help_text=N_("Seeds used for it."))
+
+
+class DiffShape(s.Serializer):
+    """The difference of two values on the same seeds: b minus a."""
+
+    difference = s.FloatField()
+    half = s.FloatField()
+    count = s.IntegerField()
+    p = s.FloatField(help_text=N_("Of Student's paired t test, two-sided."))
+    significant = s.BooleanField(help_text=N_("At 5 % for all pairs of the point together (Holm)."))
+    lower = s.ChoiceField(choices=("a", "b"), allow_null=True)
+
+
+class MetricShape(s.Serializer):
+    """A number of the system's own that is estimated."""
+
+    key = s.CharField()
+    title = s.CharField()
+    unit = s.CharField(allow_blank=True)
+    better = s.IntegerField(help_text=N_("1: more is better; -1: less is; 0: neither."))
+
+
+class WorstSeed(s.Serializer):
+    """The seed that breaks a promise soonest, and when; where none does, that with the worst metrics."""
+
+    seed = s.IntegerField()
+    at_ns = s.IntegerField(allow_null=True)
+
+
+class BrokenPromise(s.Serializer):
+    """A promise, and how many seeds broke it."""
+
+    property = s.CharField()
+    sentence = s.CharField()
+    seeds = s.IntegerField()
+
+
+class MetricCell(s.Serializer):
+    """One Config of a grid of metrics."""
+
+    number = s.IntegerField()
+    at = s.ListField(child=s.IntegerField(), help_text=N_("The index of its value on each axis."))
+    stamp = s.IntegerField(help_text=N_("The experiment's stamp when it last changed."))
+    done = s.IntegerField(help_text=N_("Seeds measured."))
+    seeds = s.IntegerField(help_text=N_("Seeds wanted."))
+    metrics = s.DictField(child=Estimate(allow_null=True), help_text=N_("By the key of each metric; null where there is no value."))
+    broken = s.IntegerField(help_text=N_("Seeds that broke a promise."))
+    breaches = BrokenPromise(many=True)
+    worst = WorstSeed(allow_null=True)
+
+
+class MetricReplication(s.Serializer):
+    """One seed of a cell: the promises that it broke, and when it broke the first."""
+
+    seed = s.IntegerField()
+    events = s.IntegerField()
+    metrics = s.DictField(child=s.FloatField(allow_null=True), help_text=N_("By the key of each metric; null where there is no value."))
+    breaches = s.ListField(child=s.CharField())
+    worst_ns = s.IntegerField(allow_null=True)
+
+
+class WholeMetricCell(MetricCell):
+    """A cell with its Config and its replications."""
+
+    config = shapes.Free()
+    actions = shapes.JournalAction(many=True)
+    replications = MetricReplication(many=True)
+
+
+class MetricPair(s.Serializer):
+    """Two values of the compared axis."""
+
+    a = s.IntegerField()
+    b = s.IntegerField()
+    metrics = s.DictField(child=DiffShape(allow_null=True), help_text=N_("By the key of each metric; null where there is no value."))
+
+
+class RankShape(s.Serializer):
+    """The compared values in one metric, the best mean first; the highest first where neither way is better."""
+
+    best = s.ListField(child=s.IntegerField(), help_text=N_("A choice is among the best where no other one is significantly better."))
+    behind = s.ListField(child=s.IntegerField())
+    lacking = s.ListField(child=s.IntegerField(), help_text=N_("Not ranked, because of seeds without a value."))
+
+
+class MetricPoint(s.Serializer):
+    """The compared values at one point of the other axes."""
+
+    at = s.ListField(child=s.IntegerField(allow_null=True), help_text=N_("Null on the compared axis."))
+    cells = s.ListField(child=s.IntegerField())
+    ranks = s.DictField(child=RankShape())
+    pairs = MetricPair(many=True)

@@ -1,0 +1,43 @@
+// A metric of the system's own along one axis of the grid, a line for each of the values that are compared.
+
+import { html } from "../lib/html.js";
+import { t } from "../lib/text.js";
+import { number, percent, quantity, short } from "../lib/format.js";
+import { Chart } from "./line_chart.js";
+import { markOf } from "./line_styles.js";
+import { cellInterval } from "./measures.js";
+import { isScale, linesOf } from "./model.js";
+import { MeasurePick, PlacePick } from "./selectors.js";
+
+const A_LETTER = 6.5; // pixels; a Chinese character takes two
+
+export function MetricLines({ model, measure, setMeasure, chosen, choose, place, setPlace }) {
+  const axis = model.axes[model.load];
+  const scaled = isScale(axis);
+  const [[times, unit]] = measure.units;
+  const title = t("{measure} against {axis}", { measure: withUnit(measure.title(), unit), axis: axis.title });
+  const xTick = (x) => (scaled ? quantity(number(x, 6), axis.unit) : axis.values[x].label);
+  const yTick = (y) => (unit === "%" ? percent((y * times) / 100, 3) : y >= 1e5 ? short(y) : number(y, 6));
+  return html`<section class="panel" aria-labelledby="lines-title">
+    <div class="experiment-caption">
+      <h2 id="lines-title">${title}</h2>
+      <div class="row">
+        <${PlacePick} model=${model} place=${place} setPlace=${setPlace} which=${model.rest} />
+        <${MeasurePick} model=${model} measure=${measure} setMeasure=${setMeasure} />
+      </div>
+    </div>
+    <${Chart} lines=${linesOf(model, place, measure, null, markOf)} log=${false} loaded=${false} title=${title} xTitle=${withUnit(axis.title, axis.unit)} chosen=${chosen} pick=${choose}
+      xTick=${xTick} yTick=${yTick} names=${scaled ? null : (room) => (x) => clipped(xTick(x), room)} say=${({ cell }) => cellInterval(measure, model.byNumber.get(cell))} />
+    <p class="field-help">${t("Bands and bars: 95 % intervals over the seeds. A struck-through point is a cell in which a seed broke a promise. Click a point to open its cell.")}</p>
+  </section>`;
+}
+
+function withUnit(title, unit) {
+  return unit ? `${title} (${unit})` : title;
+}
+
+/** As much of a name as fits into `room` pixels. */
+function clipped(name, room) {
+  const fitting = Math.floor(room / (A_LETTER * (/\p{Script=Han}/u.test(name) ? 2 : 1)));
+  return name.length <= fitting ? name : `${name.slice(0, Math.max(1, fitting - 1))}…`;
+}

@@ -1,0 +1,35 @@
+"""An experiment of a system's own metrics as a person makes it: from the form to the stage."""
+
+import re
+
+import pytest
+from playwright.sync_api import expect
+
+from tests.browser.test_experiments import result
+
+pytestmark = pytest.mark.proof
+OF_LOAD = re.compile(r"latenc|warm.up|stab(le|ility)|sizing|goodput|served|objective|requests", re.IGNORECASE)
+
+
+def test_backup_copies_are_compared_under_many_seeds_and_the_worst_seed_is_opened(page):
+    page.goto("/experiments/new/?scenario=mapreduce-slow-disk&kind=sizing")
+    page.get_by_label("Seeds", exact=True).fill("4")
+    expect(page.get_by_text("2 × 3 × 4 seeds = 24 replications in 6 cells.")).to_be_visible()
+    assert not OF_LOAD.search(page.get_by_role("main").inner_text())
+    page.get_by_role("button", name="Start the experiment").click()
+    said = result(page)
+    sentence = page.locator(".experiment-sentence")
+    expect(sentence).to_contain_text("Time of the job at Slow workers = 0: best with Start backup copies = yes")
+    expect(page.locator(".experiment-line")).to_have_count(2)
+    expect(page.get_by_role("region", name="Numbers").get_by_role("row").filter(has_text="yes")).to_contain_text("★")
+    expect(page.get_by_role("region", name="Paired differences").get_by_role("cell").first).to_contain_text("worse, significant")
+    page.get_by_label("Measure").select_option(label="Copied by reducers")
+    expect(sentence).to_have_text(said["answer"]["sentences"]["copied_mb"])
+    page.get_by_role("grid").get_by_role("button").last.click()
+    page.get_by_text("Seed by seed").click()
+    expect(page.get_by_role("region", name="Seed by seed").get_by_role("row")).to_have_count(5)
+    assert not OF_LOAD.search(page.get_by_role("main").inner_text())
+    page.get_by_role("button", name="Open the worst seed on the stage").click()
+    page.wait_for_url(re.compile("/runs/[0-9a-f-]{36}/"))
+    run = page.request.get(f"/api{page.url.removeprefix(page.stack.url).partition('?')[0]}").json()
+    assert run["seed"] == said["cells"][-1]["worst"]["seed"]

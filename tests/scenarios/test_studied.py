@@ -1,0 +1,176 @@
+"""Experiments of a system's own metrics, without a database: what a seed records, who is called best, and what a form begins with."""
+
+from dataclasses import replace
+
+import pytest
+
+from simulator.engine import system
+from simulator.engine.system import registered
+from simulator.scenarios.document import parse
+from simulator.scenarios.experiments import ranking, studied
+from simulator.scenarios.experiments.axes import options
+from simulator.scenarios.experiments.plan import compared_axis, planned
+from simulator.scenarios.experiments.proposal import proposed_axes
+from simulator.scenarios.library import builtin
+from simulator.scenarios.mistake import Mistake
+from simulator.scenarios.play import simulate
+
+JOB = {"format": "distviz-scenario/1", "system": "map_reduce", "title": "A job", "duration_s": 60}
+JOBS = {"path": "job", "values": ["word_count", "sort", "grep"]}
+SLOW = {"path": "slow_workers", "values": [0, 1, 2]}
+LUCK = [0.0, 30.0, -20.0, 10.0]
+"""What each seed adds in every cell: far more than the cells differ by."""
+
+STUDIED = [key for key, one in registered().items() if one.studied]
+
+
+def cell(*values, better=-1, unit="s", broken=()) -> dict:
+    """A Cell whose seeds have these values; broken: {seed: when}."""
+    records = [{"seed": seed, "events": 1, "breaches": ["once"] if seed in broken else [], "worst_ns": dict(broken).get(seed),
+                "metrics": [{"key": "job_s", "title": "Time", "unit": unit, "better": better, "value": value}]}
+               for seed, value in enumerate(values, 1)]
+    return {"records": records, "facts": studied.facts(parse(JOB), records)}
+
+
+def around(mean: float, jitter: float = 0.0, **more) -> dict:
+    """A Cell with the LUCK of all, and a little of its own."""
+    return cell(*(mean + luck + jitter * (-1) ** seed for seed, luck in enumerate(LUCK)), **more)
+
+
+def answered(cells: list[dict], *axes: dict) -> tuple[dict, str]:
+    """(the answer, its sentence)."""
+    document = parse(JOB)
+    found, sentences = ranking.answer(document, planned(document, {"axes": list(axes), "seeds": 4}), cells)
+    return found, sentences["job_s"]
+
+
+# One seed
+
+
+@pytest.mark.parametrize("key", STUDIED)
+def test_a_replication_has_the_numbers_of_the_run_of_its_seed(key):
+    document = min((one for one in builtin().values() if one.system == key),
+                   key=lambda one: one.facts.estimate(one.options, one.duration_ns, {}))
+    summary, record = simulate(document, 5), studied.record(document, 5)
+    told = {metric["key"]: metric["value"] for metric in summary["metrics"]}
+    assert studied.by_key(record, "value") == pytest.approx({key: told[key] for key in document.facts.studied if key in told}, rel=1e-11)
+    assert record["metrics"][0]["key"] == document.facts.studied[0] and record["metrics"][0]["better"] != 0
+    assert record["events"] == summary["events"]
+
+
+def test_a_replication_says_which_promises_it_broke_and_when():
+    document = builtin()["mapreduce-two-attempts"]
+    faulty = parse(document.document() | {"beats": None, "config": document.config | {"faulty": "output_is_not_renamed"}})
+    breaches, record = simulate(faulty, 2)["breaches"], studied.record(faulty, 2)
+    assert breaches and record["breaches"] == sorted(one["property"] for one in breaches) and record["worst_ns"] == breaches[0]["at_ns"]
+
+
+def test_what_is_no_number_has_no_value_and_rounding_errors_are_dropped(monkeypatch):
+    told = [("a", "A", float("nan"), ""), ("b", "B", "text", ""), ("c", "C", True, "yes"), ("d", "D", 0.1 + 0.2, "")]
+    changed = replace(registered()["map_reduce"], metrics=lambda _cluster: told, studied=("d", "absent", "c", "b", "a"))
+    monkeypatch.setitem(system._systems, "map_reduce", changed)
+    assert list(studied.by_key(studied.record(parse(JOB), 1), "value").items()) == [("d", 0.3), ("c", 1.0), ("b", None), ("a", None)]
+
+
+# One cell
+
+
+def test_the_interval_is_students_of_the_seeds_that_have_a_value():
+    estimate = cell(10.0, None, 12.0, 14.0)["facts"]["metrics"][0]["estimate"]
+    assert estimate == {"mean": 12.0, "half": pytest.approx(4.3027 * 2 / 3**0.5, rel=1e-4), "count": 3}
+    assert cell(*[181.948] * 10)["facts"]["metrics"][0]["estimate"] == {"mean": 181.948, "half": 0.0, "count": 10}
+    assert cell(None, None)["facts"]["metrics"][0]["estimate"] is None
+
+
+@pytest.mark.parametrize(("made", "worst"), [
+    (lambda: cell(1.0, 9.0, 5.0), {"seed": 2, "at_ns": None}),
+    (lambda: cell(5.0, 9.0, 1.0, better=1), {"seed": 3, "at_ns": None}),
+    (lambda: cell(1.0, 9.0, None), {"seed": 3, "at_ns": None}),
+    (lambda: cell(1.0, None, 5.0, broken={1: 70, 3: 40}), {"seed": 3, "at_ns": 40}),
+])
+def test_the_worst_seed_breaks_a_promise_soonest_else_lacks_a_value_else_has_the_worst(made, worst):
+    assert made()["facts"]["worst"] == worst
+
+
+# The answer
+
+
+def test_the_same_seeds_tell_apart_what_the_intervals_cannot():
+    cells = [around(102, 0.1), around(100), around(105, -0.1)]
+    found, sentence = answered(cells, JOBS)
+    assert all(one["facts"]["metrics"][0]["estimate"]["half"] > 30 for one in cells)
+    assert found["points"][0]["ranks"]["job_s"] == {"best": [1], "behind": [0, 2], "lacking": []}
+    assert found["points"][0]["pairs"][0]["metrics"]["job_s"]["difference"] == pytest.approx(-2)
+    assert sentence == "Time: best with Sort (105 s); significantly worse with Word count (107 s) and Search (110 s)."
+
+
+@pytest.mark.parametrize(("better", "sentence"), [
+    (1, "Time: best with Search (93.1 %) and Sort (93 %); significantly worse with Word count (11 %)."),
+    (0, "Time: highest with Search (93.1 %) and Sort (93 %); significantly lower with Word count (11 %)."),
+    (-1, "Time: best with Word count (11 %); significantly worse with Sort (93 %) and Search (93.1 %)."),
+])
+def test_the_system_says_which_way_is_better(better, sentence):
+    rows = [(0.1, 0.12, 0.1, 0.12), (0.92, 0.94, 0.92, 0.94), (0.942, 0.92, 0.942, 0.92)]
+    assert answered([cell(*row, better=better, unit="share") for row in rows], JOBS)[1] == sentence
+
+
+def test_luck_alone_makes_nobody_best():
+    _found, sentence = answered([around(100, 3), around(101, -3), around(100.5)], JOBS)
+    assert sentence == "Time: nothing tells the 3 choices apart; no difference is significant."
+
+
+def test_who_is_fast_only_when_it_ends_at_all_is_not_best():
+    sometimes = cell(1.0, None, 1.0, 1.0)
+    assert answered([sometimes, around(100), around(200)], JOBS)[1] == (
+        "Time: best with Sort (105 s); significantly worse with Search (205 s). Not ranked, because of seeds without a value: Word count.")
+    assert answered([sometimes, around(100), sometimes], JOBS)[1] == "Time: only Sort (105 s) has a value in every seed."
+    assert answered([sometimes] * 3, JOBS)[1] == "Time: every choice has seeds without a value."
+
+
+def test_points_with_the_same_ranking_are_told_together():
+    means = [(100, 100, 100), (100, 50, 200), (110, 60, 300)]
+    found, sentence = answered([around(mean) for row in means for mean in row], SLOW, JOBS)
+    assert found["compared"] == 1 and [point["cells"] for point in found["points"]] == [[0, 1, 2], [3, 4, 5], [6, 7, 8]]
+    assert sentence == ("Time at Slow workers = 0: nothing tells the 3 choices apart; no difference is significant. "
+                        "Time at Slow workers = 1 and Slow workers = 2: best with Sort; significantly worse with Word count and Search.")
+    assert answered([around(mean) for mean in means[1] * 3], SLOW, JOBS)[1].startswith("Time at all 3 points: best with Sort;")
+
+
+def test_broken_promises_are_told_beside_the_best():
+    found, sentence = answered([around(100, broken={1: 5, 4: 9}), around(200), around(300)], JOBS)
+    assert found["broken"] == 2 and sentence.endswith("A promise was broken in 2 of 12 replications, with Word count.")
+
+
+def test_a_single_cell_is_told_by_its_mean():
+    assert answered([around(12_340)], {"path": "workers", "values": [4]})[1] == "Time: 12,345 s on average."
+
+
+# What is asked
+
+
+@pytest.mark.parametrize(("wanted", "field"), [
+    ({"kind": "sizing", "sizing": {"servers": "workers", "below_ms": 100}}, "kind"), ({"axes": [JOBS], "warm_up_s": 5}, "warm_up_s"),
+])
+def test_sizing_and_a_warm_up_are_refused(wanted, field):
+    with pytest.raises(Mistake) as refused:
+        planned(parse(JOB), wanted)
+    assert refused.value.field == field and "map_reduce" in refused.value.sentence
+
+
+def test_a_system_that_names_no_metrics_has_no_experiments():
+    with pytest.raises(Mistake, match="paxos does neither"):
+        planned(parse(JOB | {"system": "paxos"}), {"axes": [{"path": "network.loss", "values": [0, 0.1]}]})
+
+
+def test_the_form_begins_with_what_the_lanes_differ_in_and_what_the_system_usually_tries():
+    lanes = [{"title": str(count), "config": {"reducers": count}} for count in (8, 2)]
+    plain, laned = parse(JOB), parse(JOB | {"compare": lanes})
+    assert proposed_axes(plain, options(plain)) == [{"path": "backups.on", "values": [False, True]}, SLOW]
+    assert proposed_axes(laned, options(laned)) == [{"path": "reducers", "values": [2, 8]}, {"path": "backups.on", "values": [False, True]}]
+
+
+@pytest.mark.parametrize("key", STUDIED)
+def test_every_built_in_scenario_is_offered_a_grid_that_compares_something(key):
+    for document in (one for one in builtin().values() if one.system == key):
+        plan = planned(document, {"axes": proposed_axes(document, options(document))})
+        assert compared_axis(document, plan) is not None, document.title

@@ -1,0 +1,155 @@
+"""Experiments of a system's own metrics in workers, over REST, on the page without its script, and in what can be taken away."""
+
+import csv
+import io
+import json
+import re
+from datetime import timedelta
+from statistics import fmean
+
+import jsonschema
+import pytest
+from django.utils import timezone
+
+from simulator.runs import leased_work
+from simulator.runs.experiments import worker
+from simulator.runs.models import Experiment, Run
+from simulator.scenarios.document import parse, with_config
+from simulator.scenarios.experiments import studied
+from simulator.scenarios.library import builtin
+from simulator.scenarios.play import simulate
+from tests.web.parquet import columns_of
+from tests.web.test_experiments import finish, post, steps  # noqa: F401
+
+pytestmark = pytest.mark.django_db
+DOCUMENT = builtin()["mapreduce-two-attempts"].document()
+AXES = [{"path": "faulty", "values": ["none", "output_is_not_renamed"]}, {"path": "slowness", "values": [5, 6]}]
+OF_LOAD = re.compile(r"latenc|warm.up|stab(le|ility)|sizing|goodput|served", re.IGNORECASE)
+
+
+@pytest.fixture
+def begun(visitor) -> str:
+    """The address of the visitor's Experiment, of which nothing is computed."""
+    made = post(visitor, "/api/experiments/", {"document": DOCUMENT, "axes": AXES, "seeds": 3})
+    assert made.status_code == 201, made.json()
+    return f"/api/experiments/{made.json()['id']}/"
+
+
+@pytest.fixture
+def done(begun) -> str:
+    """The same, finished."""
+    finish(Experiment.objects.get().pk)
+    return begun
+
+
+def rows_of(client, url: str) -> list[dict]:
+    """A CSV file."""
+    return list(csv.DictReader(io.StringIO(client.get(url).content.decode())))
+
+
+def test_a_cell_is_the_mean_of_the_runs_of_its_seeds(visitor, done):
+    said = visitor.get(done).json()
+    runs = [simulate(with_config(parse(DOCUMENT), {"slowness": 6}), seed) for seed in (1, 2, 3)]
+    assert (said["state"], said["done"], said["total"], said["compared"]) == ("done", 12, 12, 0)
+    assert said["metrics"][0] == {"key": "job_s", "title": "Time of the job", "unit": "s", "better": -1}
+    assert said["cells"][1]["metrics"]["job_s"]["mean"] == pytest.approx(fmean(run["metrics"][0]["value"] for run in runs))
+    assert [cell["broken"] for cell in said["cells"]] == [0, 0, 3, 3] and said["answer"]["broken"] == 6
+    assert said["answer"]["sentence"].endswith("broken in 6 of 12 replications, with Bug to find = output_is_not_renamed.")
+    assert list(said["answer"]["sentences"]) == [metric["key"] for metric in said["metrics"]]
+    assert not OF_LOAD.search(json.dumps([said["cells"], said["answer"], said["assumptions"]]))
+
+
+def test_answers_have_the_shapes_that_the_schema_says(visitor, begun):
+    schema = json.loads(json.dumps(visitor.get("/api/schema/").json()))
+
+    def nullable(node):
+        if isinstance(node, list):
+            return [nullable(one) for one in node]
+        if not isinstance(node, dict):
+            return node
+        inner = {name: nullable(one) for name, one in node.items()}
+        return {"anyOf": [inner, {"type": "null"}]} if node.get("nullable") is True else inner
+
+    def check(url: str, shape: str) -> None:
+        whole = {"$ref": f"#/components/schemas/{shape}", "components": nullable(schema["components"])}
+        jsonschema.Draft7Validator(whole).validate(visitor.get(url).json())
+
+    for _state in ("begun", "done"):
+        check(begun, "ExperimentShape")
+        check(f"{begun}cells/2/", "AnyWholeCell")
+        finish(Experiment.objects.get().pk)
+    with pytest.raises(jsonschema.ValidationError):
+        check(f"{begun}cells/2/", "WholeCell")
+
+
+def test_a_cell_opens_as_a_run_where_its_promise_is_broken(visitor, done):
+    cell = visitor.get(f"{done}cells/2/").json()
+    made = post(visitor, f"{done}cells/2/run/", {}).json()
+    run = Run.objects.get(pk=made["run"]["id"])
+    breach = simulate(parse(run.document), run.seed)["breaches"][0]
+    assert run.seed == cell["worst"]["seed"] and made["url"].endswith(f"?t={breach['at_ns'] / 1e9:.9f}")
+    assert breach["property"] in [one["property"] for one in cell["breaches"]]
+    assert "?t=" not in post(visitor, f"{done}cells/0/run/", {"seed": 2}).json()["url"]
+
+
+def test_tables_have_the_same_columns_before_the_first_seed_and_after_the_last(visitor, begun):
+    def columns() -> list[list[str]]:
+        return [list(columns_of(visitor.get(f"{begun}{name}.parquet").content)) for name in ("results", "replications")]
+
+    before = columns()
+    finish(Experiment.objects.get().pk)
+    cells, seeds = rows_of(visitor, f"{begun}results.csv"), rows_of(visitor, f"{begun}replications.csv")
+    assert before == columns() == [list(cells[0]), list(seeds[0])] and not OF_LOAD.search(str(before))
+    assert float(cells[0]["metrics.job_s"]) == pytest.approx(fmean(float(row["metrics.job_s"]) for row in seeds[:3]))
+    assert [row["broken_seeds"] for row in cells] == ["0", "0", "3", "3"]
+    assert [bool(row["breaches"]) for row in seeds] == [False] * 6 + [True] * 6
+
+
+def test_the_export_posted_again_gives_the_same_numbers(visitor, done):
+    export = visitor.get(f"{done}results.json").json()
+    again = post(visitor, "/api/experiments/", {"document": export["document"], **export["plan"]}).json()["id"]
+    finish(again)
+    assert export["format"] == "distviz-experiment/1"
+    assert rows_of(visitor, f"/api/experiments/{again}/results.csv") == rows_of(visitor, f"{done}results.csv")
+
+
+def test_the_report_and_the_page_tell_of_metrics_and_of_no_load(visitor, begun):
+    assert "Not finished yet" in visitor.get(f"{begun}report.html").content.decode()
+    finish(Experiment.objects.get().pk)
+    mean = visitor.get(begun).json()["cells"][0]["metrics"]["job_s"]["mean"]
+    report = visitor.get(f"{begun}report.html").content.decode().partition("<body>")[2].partition("What is modelled")[0]
+    page = visitor.get(begun.removeprefix("/api")).content.decode().partition("<noscript>\n")[2].partition("</noscript>")[0]
+    assert f"{mean:.4g}" in report and "Time of the job (s): second minus first" in report and "<svg" in report
+    assert f"{mean:.1f} ±" in page and "Time of the job" in page
+    assert not OF_LOAD.search(re.sub("<[^>]*>", " ", report + page))
+
+
+def test_sizing_is_refused_with_a_sentence(visitor):
+    refused = post(visitor, "/api/experiments/", {"document": DOCUMENT, "kind": "sizing"})
+    assert (refused.status_code, refused.json()["field"]) == (400, "kind") and "serves no load" in refused.json()["error"]
+
+
+def test_too_many_events_are_refused(visitor):
+    axes = [{"path": "splits", "values": [90_000, 100_000]}]
+    refused = post(visitor, "/api/experiments/", {"document": DOCUMENT, "axes": axes, "seeds": 1000})
+    assert refused.status_code == 413 and "events" in refused.json()["error"]
+
+
+def test_the_lease_is_kept_during_a_replication_and_a_cancelled_one_stops(visitor, begun, monkeypatch):
+    monkeypatch.setattr(leased_work, "BEAT_S", 0)
+    experiment, record, kept = Experiment.objects.get(), studied.record, []
+
+    def slowly(document, seed, beat):
+        def lived() -> None:
+            experiment.chunks.update(lease_until=timezone.now() - timedelta(hours=1))
+            if len(kept) == 5:
+                post(visitor, f"{begun}cancel/", {})
+            beat()
+            kept.append(experiment.chunks.get().lease_until > timezone.now())
+
+        return record(document, seed, lived)
+
+    monkeypatch.setattr(studied, "record", slowly)
+    worker.conduct(experiment.pk, experiment.generation)
+    experiment.refresh_from_db()
+    assert kept == [True] * 5 and (experiment.state, experiment.done) == ("cancelled", 0)
