@@ -7,7 +7,6 @@ import re
 from datetime import timedelta
 from statistics import fmean
 
-import jsonschema
 import pytest
 from django.utils import timezone
 
@@ -20,6 +19,7 @@ from simulator.scenarios.library import builtin
 from simulator.scenarios.play import simulate
 from tests.web.parquet import columns_of
 from tests.web.test_experiments import finish, post, steps  # noqa: F401
+from tests.web.test_schemathesis import CHECKS, loaded
 
 pytestmark = pytest.mark.django_db
 DOCUMENT = builtin()["mapreduce-two-attempts"].document()
@@ -60,26 +60,12 @@ def test_a_cell_is_the_mean_of_the_runs_of_its_seeds(visitor, done):
 
 
 def test_answers_have_the_shapes_that_the_schema_says(visitor, begun):
-    schema = json.loads(json.dumps(visitor.get("/api/schema/").json()))
-
-    def nullable(node):
-        if isinstance(node, list):
-            return [nullable(one) for one in node]
-        if not isinstance(node, dict):
-            return node
-        inner = {name: nullable(one) for name, one in node.items()}
-        return {"anyOf": [inner, {"type": "null"}]} if node.get("nullable") is True else inner
-
-    def check(url: str, shape: str) -> None:
-        whole = {"$ref": f"#/components/schemas/{shape}", "components": nullable(schema["components"])}
-        jsonschema.Draft7Validator(whole).validate(visitor.get(url).json())
-
+    key, cookies = Experiment.objects.get().pk, {name: cookie.value for name, cookie in visitor.cookies.items()}
     for _state in ("begun", "done"):
-        check(begun, "ExperimentShape")
-        check(f"{begun}cells/2/", "AnyWholeCell")
-        finish(Experiment.objects.get().pk)
-    with pytest.raises(jsonschema.ValidationError):
-        check(f"{begun}cells/2/", "WholeCell")
+        for path, more in (("", {}), ("cells/{number}/", {"number": 2})):
+            case = loaded()["/api/experiments/{id}/" + path]["GET"].Case(path_parameters={"id": str(key), **more})
+            assert case.call_and_validate(cookies=cookies, checks=CHECKS).status_code == 200
+        finish(key)
 
 
 def test_a_cell_opens_as_a_run_where_its_promise_is_broken(visitor, done):
