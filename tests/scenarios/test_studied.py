@@ -8,7 +8,7 @@ from simulator.engine import system
 from simulator.engine.system import registered
 from simulator.scenarios.document import parse
 from simulator.scenarios.experiments import ranking, studied
-from simulator.scenarios.experiments.axes import options
+from simulator.scenarios.experiments.axes import options, setting_of
 from simulator.scenarios.experiments.plan import compared_axis, planned
 from simulator.scenarios.experiments.proposal import proposed_axes
 from simulator.scenarios.library import builtin
@@ -49,8 +49,7 @@ def answered(cells: list[dict], *axes: dict) -> tuple[dict, str]:
 
 @pytest.mark.parametrize("key", STUDIED)
 def test_a_replication_has_the_numbers_of_the_run_of_its_seed(key):
-    document = min((one for one in builtin().values() if one.system == key),
-                   key=lambda one: one.facts.estimate(one.options, one.duration_ns, {}))
+    document = parse(JOB | {"system": key})
     summary, record = simulate(document, 5), studied.record(document, 5)
     told = {metric["key"]: metric["value"] for metric in summary["metrics"]}
     assert studied.by_key(record, "value") == pytest.approx({key: told[key] for key in document.facts.studied if key in told}, rel=1e-11)
@@ -119,6 +118,17 @@ def test_luck_alone_makes_nobody_best():
     assert sentence == "Time: nothing tells the 3 choices apart; no difference is significant."
 
 
+def test_a_metric_that_tells_nobody_apart_points_to_those_that_do_and_one_without_values_is_left_out():
+    cells = [around(100) for _job in JOBS["values"]]
+    for copies, one in enumerate(cells):
+        for record in one["records"]:
+            record["metrics"] += [{"key": key, "title": key.title(), "unit": "", "better": 0, "value": value}
+                                  for key, value in (("again", None), ("copies", copies))]
+        one["facts"] = studied.facts(parse(JOB), one["records"])
+    found, sentence = answered(cells, JOBS)
+    assert found["measures"] == ["job_s", "copies"] and sentence.endswith("is significant. They differ significantly in: Copies.")
+
+
 def test_who_is_fast_only_when_it_ends_at_all_is_not_best():
     sometimes = cell(1.0, None, 1.0, 1.0)
     assert answered([sometimes, around(100), around(200)], JOBS)[1] == (
@@ -160,6 +170,13 @@ def test_sizing_and_a_warm_up_are_refused(wanted, field):
 def test_a_system_that_names_no_metrics_has_no_experiments():
     with pytest.raises(Mistake, match="paxos does neither"):
         planned(parse(JOB | {"system": "paxos"}), {"axes": [{"path": "network.loss", "values": [0, 0.1]}]})
+
+
+def test_a_quality_of_service_is_compared_along_a_loss_which_is_called_by_its_link():
+    document = parse(JOB | {"system": "edge"})
+    axes = [{"path": "network.local.loss", "values": [0, 0.1]}, {"path": "readings.qos", "values": [0, 1, 2]}]
+    assert compared_axis(document, planned(document, {"axes": axes})) == 1
+    assert setting_of(document, "network.local.loss", 0.1) == "From a device to its site: Lost = 0.1"
 
 
 def test_the_form_begins_with_what_the_lanes_differ_in_and_what_the_system_usually_tries():

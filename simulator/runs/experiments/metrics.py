@@ -71,4 +71,4 @@ def like_replication(columns: Sequence[str]) -> dict[str, Any]:
 def _measured(key: UUID, _stamp: int) -> list[dict[str, Any]]:
     """The stamp decides what is in the database, so this stays right."""
     row = Experiment.objects.get(pk=key)
-    return studied.metrics(parse(row.document), filter(None, row.cells.values_list("facts", flat=True)))
+    return studied.metrics(parse(row.document), [facts for facts in row.cells.values_list("facts", flat=True) if facts])

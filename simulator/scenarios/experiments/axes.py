@@ -6,7 +6,7 @@ An axis is {"path": "servers.0.count", "values": [4, 8]}; a Cell is a tuple of i
 import json
 from collections.abc import Iterator, Sequence
 from itertools import product
-from math import prod
+from math import inf, prod
 
 from simulator.engine.words import N_
 from simulator.scenarios.checked import tidied
@@ -16,6 +16,8 @@ from simulator.scenarios.wants import chosen, followed, schema_of
 
 CELLS_AT_MOST = 1000
 LABEL_AT_MOST = 60
+FEW = 4
+"""A whole number that has at most so many values, such as a quality of service, is a choice."""
 
 
 def cells(axes: Sequence[dict]) -> Iterator[tuple[int, ...]]:
@@ -116,9 +118,17 @@ def title_of(document: ScenarioDocument, path: str) -> Phrase:
     if names and names[0]:
         numbers = [str(int(steps[place]) + 1) if len(_at(document.config, steps[:place])) > 1 else "" for place in places]
         return Phrase(N_("{name}: {title}"), title=title, name=".".join(filter(None, (name or number for name, number in zip(names, numbers, strict=True)))))
+    if document.facts.studied and not places and len(steps) > 1 and _has_namesake(document, title):
+        return Phrase(N_("{name}: {title}"), title=title, name=title_of(document, ".".join(steps[:-1])))
     if not places or len(_at(document.config, steps[: places[0]]) or ()) < 2:
         return title
     return Phrase(N_("{title}, group {number}"), title=title, number=int(steps[places[0]]) + 1)
+
+
+def _has_namesake(document: ScenarioDocument, title: str) -> bool:
+    """Whether several options are called so."""
+    root = schema_of(document.facts.config)
+    return sum(schema.get("title") == title for _path, schema, _value in _leaves(root, document.config, (), root)) > 1
 
 
 def _name_of(group) -> str:
@@ -162,8 +172,11 @@ def setting_of(document: ScenarioDocument, path: str, value) -> Phrase:
 
 
 def is_choice(document: ScenarioDocument, path: str) -> bool:
-    """Whether the option at `path` takes one of some values that are listed, and not any number."""
-    return _input(_schema_at(document, path)[0]) not in ("number", "whole")
+    """Whether the option at `path` takes one of some values that can be listed, and not any number."""
+    schema = _schema_at(document, path)[0]
+    if _input(schema) == "whole":
+        return _plain(schema).get("maximum", inf) - _plain(schema).get("minimum", -inf) < FEW
+    return _input(schema) != "number"
 
 
 def _title_of_choice(document: ScenarioDocument, path: str, value) -> str:

@@ -34,13 +34,14 @@ NO_VALUE = N_("{subject}: no seed has a value.")
 AT = N_("{metric} at {places}")
 EVERYWHERE = N_("{metric} at all {count} points")
 ELSEWHERE = N_("Points with yet another ranking: {count}.")
+OTHERS = N_("They differ significantly in: {metrics}.")
 BROKEN = N_("A promise was broken in {broken} of {count} replications.")
 BROKEN_WITH = N_("A promise was broken in {broken} of {count} replications, with {names}.")
 
 
 def answer(document: ScenarioDocument, plan: dict[str, Any], cells: Sequence[Json]) -> tuple[dict[str, Any], dict[str, Phrase]]:
     """(the ANSWER, its sentences by the metric that they are about) of all Cells in order, each {"facts", "records"}."""
-    compared, metrics = compared_axis(document, plan), studied.metrics(document, (cell["facts"] for cell in cells))
+    compared, metrics = compared_axis(document, plan), studied.metrics(document, [cell["facts"] for cell in cells])
     points = [] if compared is None else [_point(at, numbers, cells, metrics) for at, numbers in lines(plan, compared)]
     found = {"compared": compared, "measures": [metric["key"] for metric in metrics], "points": points,
              "broken": sum(cell["facts"]["broken"] for cell in cells)}
@@ -50,7 +51,7 @@ def answer(document: ScenarioDocument, plan: dict[str, Any], cells: Sequence[Jso
         axis = plan["axes"][compared]
         names = [setting_of(document, axis["path"], value) for value in axis["values"]]
         places = [_place(document, plan, point["at"]) for point in points]
-        said = {metric["key"]: _ranked(metric, points, places, names, cells) for metric in metrics}
+        said = {metric["key"]: _ranked(metric, points, places, names, cells) + _others(metric, metrics, points) for metric in metrics}
     return found, {key: joined([*sentences, *_promises(found, names, cells)]) for key, sentences in said.items()}
 
 
@@ -119,6 +120,12 @@ def _verdict(metric: Json, subject: Phrase, rank: Json, names: Sequence[Phrase])
     else:
         return [Phrase(ONLY, subject=subject, best=best[0])]
     return [said, Phrase(LACKING, names=listed(lacking))] if lacking else [said]
+
+
+def _others(metric: Json, metrics: Sequence[Json], points: Sequence[Json]) -> list[Phrase]:
+    """Where this metric tells nobody apart: those that do."""
+    telling = [one for one in metrics if any(point["ranks"][one["key"]]["behind"] for point in points)]
+    return [Phrase(OTHERS, metrics=listed([Phrase(one["title"]) for one in telling]))] if telling and metric not in telling else []
 
 
 def _promises(found: Json, names: Sequence[Phrase], cells: Sequence[Json]) -> list[Phrase]:

@@ -44,7 +44,7 @@ def record(document: ScenarioDocument, seed: int, beat: Callable[[], None] = lam
 
 def facts(document: ScenarioDocument, records: Sequence[Record]) -> dict[str, Any]:
     """The FACTS of one or more records."""
-    told = metrics(document, records)
+    told = _told(document, records)
     worst = min(records, key=lambda one: _rank(one, told))
     return {
         "done": len(records),
@@ -55,11 +55,10 @@ def facts(document: ScenarioDocument, records: Sequence[Record]) -> dict[str, An
     }
 
 
-def metrics(document: ScenarioDocument, holders: Iterable[Record]) -> list[dict[str, Any]]:
-    """Every METRIC that one of these RECORDs or FACTS tells of, the most telling first: a Config need not have them all."""
-    found = {metric["key"]: metric for holder in holders for metric in holder["metrics"]}
-    return [{name: found[key][name] for name in ("key", "title", "unit", "better")}
-            for key in dict.fromkeys([*document.facts.studied, *found]) if key in found]
+def metrics(document: ScenarioDocument, cells: Sequence[Record]) -> list[dict[str, Any]]:
+    """The METRICs of which the FACTS of some Cell have a value; the most telling one even where none has."""
+    valued = {metric["key"] for one in cells for metric in one["metrics"] if metric["estimate"]}
+    return [metric for place, metric in enumerate(_told(document, cells)) if place == 0 or metric["key"] in valued]
 
 
 def by_key(holder: Record, field: str) -> dict[str, Any]:
@@ -71,6 +70,13 @@ def column(records: Iterable[Record], key: str) -> dict[int, float]:
     """The values of one metric by seed, of the seeds that have one."""
     values = ((one["seed"], by_key(one, "value").get(key)) for one in records)
     return {seed: value for seed, value in values if value is not None}
+
+
+def _told(document: ScenarioDocument, holders: Iterable[Record]) -> list[dict[str, Any]]:
+    """Every METRIC that one of these RECORDs or FACTS tells of, the most telling first: a Config need not have them all."""
+    found = {metric["key"]: metric for holder in holders for metric in holder["metrics"]}
+    return [{name: found[key][name] for name in ("key", "title", "unit", "better")}
+            for key in dict.fromkeys([*document.facts.studied, *found]) if key in found]
 
 
 def _estimate(values: Sequence[float]) -> dict[str, Any] | None:
