@@ -98,7 +98,7 @@ def test_the_same_seeds_tell_apart_what_the_intervals_cannot():
     cells = [around(102, 0.1), around(100), around(105, -0.1)]
     found, sentence = answered(cells, JOBS)
     assert all(one["facts"]["metrics"][0]["estimate"]["half"] > 30 for one in cells)
-    assert found["points"][0]["ranks"]["job_s"] == {"best": [1], "behind": [0, 2], "lacking": []}
+    assert found["points"][0]["ranks"]["job_s"] == {"best": [1], "behind": [0, 2], "undecided": [], "lacking": []}
     assert found["points"][0]["pairs"][0]["metrics"]["job_s"]["difference"] == pytest.approx(-2)
     assert sentence == "Time: best with Sort (105 s); significantly worse with Word count (107 s) and Search (110 s)."
 
@@ -118,6 +118,11 @@ def test_luck_alone_makes_nobody_best():
     assert sentence == "Time: nothing tells the 3 choices apart; no difference is significant."
 
 
+def test_a_bad_mean_is_not_among_the_best_for_being_uncertain():
+    assert answered([around(900, 2000), around(100), around(200)], JOBS)[1] == (
+        "Time: best with Sort (105 s); significantly worse with Search (205 s). Too uncertain to be ranked: Word count (905 s).")
+
+
 def test_a_metric_that_tells_nobody_apart_points_to_those_that_do_and_one_without_values_is_left_out():
     cells = [around(100) for _job in JOBS["values"]]
     for copies, one in enumerate(cells):
@@ -126,7 +131,7 @@ def test_a_metric_that_tells_nobody_apart_points_to_those_that_do_and_one_withou
                                   for key, value in (("again", None), ("copies", copies))]
         one["facts"] = studied.facts(parse(JOB), one["records"])
     found, sentence = answered(cells, JOBS)
-    assert found["measures"] == ["job_s", "copies"] and sentence.endswith("is significant. They differ significantly in: Copies.")
+    assert found["measures"] == ["job_s", "copies"] and sentence.endswith("is significant. Metrics that do tell them apart: Copies.")
 
 
 def test_who_is_fast_only_when_it_ends_at_all_is_not_best():

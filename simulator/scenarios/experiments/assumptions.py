@@ -42,7 +42,7 @@ LOST = N_("{lost} of these servers are down all the time: they crash at the very
 SEEDS_SAME = N_("All cells are run with the same seeds. Each replication is a whole run, and its numbers are those at its end.")
 NO_VALUE = N_("A mean is of the seeds that have a value. A choice that lacks one in some seed is not ranked in that metric.")
 PROMISES = N_("Every promise of the system is watched in every replication. Those that break one are counted, and stay in the means.")
-AMONG_BEST = N_("A choice is among the best where no other one is significantly better.")
+AMONG_BEST = N_("The best are the choices with the best means, down to the first one that is significantly worse than another.")
 
 
 def assumptions(document: ScenarioDocument, plan: dict) -> list[Phrase]:

@@ -4,12 +4,13 @@ ANSWER, JSON values: {"compared": axis whose values are compared | None, "measur
 "broken": replications that broke a promise}
 POINT: {"at": a Cell's indices, None on the compared axis, "cells": their numbers, "ranks": {key: RANK}, "pairs": [{"a", "b", "metrics":
 {key: DIFF (pairs.py) | None}}]}
-RANK: indices of the compared values, the best mean first: {"best": those than which no other is significantly better, "behind": the
-others, "lacking": those out of the race, for a seed of theirs has no value}. Of a metric that is better neither way, higher is ahead.
+RANK: indices of the compared values, the best mean first: {"behind": those that are significantly worse than another, "best": those
+before the first of these, "undecided": the others, whose seeds differ too much, "lacking": those out of the race, for a seed of theirs
+has no value}. Of a metric that is better neither way, higher is ahead.
 """
 
 from collections.abc import Mapping, Sequence
-from itertools import combinations
+from itertools import combinations, takewhile
 from typing import Any
 
 from simulator.engine.words import N_
@@ -28,13 +29,14 @@ HIGHEST = N_("{subject}: highest with {best}; significantly lower with {behind}.
 LEVEL = N_("{subject}: nothing tells the {count} choices apart; no difference is significant.")
 ONLY = N_("{subject}: only {best} has a value in every seed.")
 NOBODY = N_("{subject}: every choice has seeds without a value.")
-LACKING = N_("Not ranked, because of seeds without a value: {names}.")
+UNRANKED = {"undecided": N_("Too uncertain to be ranked: {names}."),
+            "lacking": N_("Not ranked, because of seeds without a value: {names}.")}
 MEAN = N_("{subject}: {mean} on average.")
 NO_VALUE = N_("{subject}: no seed has a value.")
 AT = N_("{metric} at {places}")
 EVERYWHERE = N_("{metric} at all {count} points")
 ELSEWHERE = N_("Points with yet another ranking: {count}.")
-OTHERS = N_("They differ significantly in: {metrics}.")
+OTHERS = N_("Metrics that do tell them apart: {metrics}.")
 BROKEN = N_("A promise was broken in {broken} of {count} replications.")
 BROKEN_WITH = N_("A promise was broken in {broken} of {count} replications, with {names}.")
 
@@ -71,7 +73,9 @@ def _rank(metric: Json, here: Sequence[Json], rows: Sequence[Json]) -> dict[str,
     decided = [(row, row["metrics"][key]) for row in rows if row["a"] in means and row["b"] in means]
     beaten = {row["a" if sign * diff["difference"] > 0 else "b"] for row, diff in decided if diff and diff["significant"]}
     order = sorted(means, key=lambda place: -sign * means[place])
-    return {"best": [place for place in order if place not in beaten], "behind": [place for place in order if place in beaten],
+    best = list(takewhile(lambda place: place not in beaten, order))
+    return {"best": best, "behind": [place for place in order if place in beaten],
+            "undecided": [place for place in order[len(best):] if place not in beaten],
             "lacking": [place for place in range(len(here)) if place not in means]}
 
 
@@ -89,28 +93,32 @@ def _alone(metric: Json, cell: Json) -> Phrase:
 
 
 def _ranked(metric: Json, points: Sequence[Json], places: Sequence[Phrase], names: Sequence[Phrase], cells: Sequence[Json]) -> list[Phrase]:
-    """Of one point with the means; of several, those together that have the same ranking."""
+    """Points that have the same ranking are told together; one that stands alone is told with its means."""
     key, title = metric["key"], Phrase(metric["title"])
-    if len(points) == 1:
-        rank = points[0]["ranks"][key]
-        means = {place: _estimate(cells[points[0]["cells"][place]], key)["mean"] for place in (*rank["best"], *rank["behind"])}
-        return _verdict(metric, title, rank, [
-            Phrase(N_("{name} ({mean})"), name=name, mean=_written(means[place], metric["unit"])) if place in means else name
-            for place, name in enumerate(names)])
     alike: dict[tuple[frozenset[int], ...], list[int]] = {}
     for number, point in enumerate(points):
         alike.setdefault(tuple(map(frozenset, point["ranks"][key].values())), []).append(number)
     groups, said = list(alike.values()), []
     for group in groups[:NAMED_AT_MOST]:
-        subject = (Phrase(EVERYWHERE, metric=title, count=len(points)) if len(groups) == 1
-                   else Phrase(AT, metric=title, places=listed([places[number] for number in group])))
-        said += _verdict(metric, subject, points[group[0]]["ranks"][key], names)
+        if len(groups) > 1:
+            subject = Phrase(AT, metric=title, places=listed([places[number] for number in group]))
+        else:
+            subject = Phrase(EVERYWHERE, metric=title, count=len(points)) if len(points) > 1 else title
+        point = points[group[0]]
+        said += _verdict(metric, subject, point["ranks"][key], names if len(group) > 1 else _with_means(metric, point, names, cells))
     untold = sum(map(len, groups[NAMED_AT_MOST:]))
     return [*said, Phrase(ELSEWHERE, count=untold)] if untold else said
 
 
+def _with_means(metric: Json, point: Json, names: Sequence[Phrase], cells: Sequence[Json]) -> list[Phrase]:
+    key, unit = metric["key"], metric["unit"]
+    return [name if place in point["ranks"][key]["lacking"]
+            else Phrase(N_("{name} ({mean})"), name=name, mean=_written(_estimate(cells[point["cells"][place]], key)["mean"], unit))
+            for place, name in enumerate(names)]
+
+
 def _verdict(metric: Json, subject: Phrase, rank: Json, names: Sequence[Phrase]) -> list[Phrase]:
-    best, behind, lacking = ([names[place] for place in rank[part]] for part in ("best", "behind", "lacking"))
+    best, behind = ([names[place] for place in rank[part]] for part in ("best", "behind"))
     if not best:
         return [Phrase(NOBODY, subject=subject)]
     if behind:
@@ -119,7 +127,7 @@ def _verdict(metric: Json, subject: Phrase, rank: Json, names: Sequence[Phrase])
         said = Phrase(LEVEL, subject=subject, count=len(best))
     else:
         return [Phrase(ONLY, subject=subject, best=best[0])]
-    return [said, Phrase(LACKING, names=listed(lacking))] if lacking else [said]
+    return [said, *(Phrase(words, names=listed([names[place] for place in rank[part]])) for part, words in UNRANKED.items() if rank[part])]
 
 
 def _others(metric: Json, metrics: Sequence[Json], points: Sequence[Json]) -> list[Phrase]:

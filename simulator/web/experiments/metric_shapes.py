@@ -98,8 +98,9 @@ class MetricPair(s.Serializer):
 class RankShape(s.Serializer):
     """The compared values in one metric, the best mean first; the highest first where neither way is better."""
 
-    best = s.ListField(child=s.IntegerField(), help_text=N_("A choice is among the best where no other one is significantly better."))
-    behind = s.ListField(child=s.IntegerField())
+    best = s.ListField(child=s.IntegerField(), help_text=N_("Those ahead of the first one that is behind."))
+    behind = s.ListField(child=s.IntegerField(), help_text=N_("Those that are significantly worse than another."))
+    undecided = s.ListField(child=s.IntegerField(), help_text=N_("Those with a worse mean whose seeds differ too much to say so."))
     lacking = s.ListField(child=s.IntegerField(), help_text=N_("Not ranked, because of seeds without a value."))
 
 
