@@ -19,7 +19,7 @@ def test_backup_copies_are_compared_under_many_seeds_and_the_worst_seed_is_opene
     page.get_by_role("button", name="Start the experiment").click()
     said = result(page)
     sentence = page.locator(".experiment-sentence")
-    expect(sentence).to_contain_text("Time of the job at Slow workers = 0: best with Start backup copies = yes")
+    expect(sentence).to_contain_text("Time of the job (with Slow workers = 0): best with Start backup copies = yes")
     expect(page.locator(".experiment-line")).to_have_count(2)
     page.get_by_role("combobox", name="Slow workers").select_option(label="0")
     expect(page.get_by_role("region", name="Numbers").get_by_role("row").filter(has_text="yes")).to_contain_text("★")

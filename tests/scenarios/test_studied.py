@@ -146,8 +146,8 @@ def test_points_with_the_same_ranking_are_told_together():
     means = [(100, 100, 100), (100, 50, 200), (110, 60, 300)]
     found, sentence = answered([around(mean) for row in means for mean in row], SLOW, JOBS)
     assert found["compared"] == 1 and [point["cells"] for point in found["points"]] == [[0, 1, 2], [3, 4, 5], [6, 7, 8]]
-    assert sentence == ("Time at Slow workers = 0: nothing tells the 3 choices apart; no difference is significant. "
-                        "Time at Slow workers = 1 and Slow workers = 2: best with Sort; significantly worse with Word count and Search.")
+    assert sentence == ("Time (with Slow workers = 0): nothing tells the 3 choices apart; no difference is significant. "
+                        "Time (with Slow workers = 1 and 2): best with Sort; significantly worse with Word count and Search.")
     assert answered([around(mean) for mean in means[1] * 3], SLOW, JOBS)[1].startswith("Time at all 3 points: best with Sort;")
 
 
@@ -181,7 +181,7 @@ def test_a_quality_of_service_is_compared_along_a_loss_which_is_called_by_its_li
     document = parse(JOB | {"system": "edge"})
     axes = [{"path": "network.local.loss", "values": [0, 0.1]}, {"path": "readings.qos", "values": [0, 1, 2]}]
     assert compared_axis(document, planned(document, {"axes": axes})) == 1
-    assert setting_of(document, "network.local.loss", 0.1) == "From a device to its site: Lost = 0.1"
+    assert setting_of(document, "network.local.loss", 0.1) == "From a device to its site › Lost = 0.1"
 
 
 def test_the_form_begins_with_what_the_lanes_differ_in_and_what_the_system_usually_tries():

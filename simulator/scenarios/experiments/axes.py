@@ -119,7 +119,7 @@ def title_of(document: ScenarioDocument, path: str) -> Phrase:
         numbers = [str(int(steps[place]) + 1) if len(_at(document.config, steps[:place])) > 1 else "" for place in places]
         return Phrase(N_("{name}: {title}"), title=title, name=".".join(filter(None, (name or number for name, number in zip(names, numbers, strict=True)))))
     if document.facts.studied and not places and len(steps) > 1 and _has_namesake(document, title):
-        return Phrase(N_("{name}: {title}"), title=title, name=title_of(document, ".".join(steps[:-1])))
+        return Phrase("{group} › {title}", title=title, group=title_of(document, ".".join(steps[:-1])))
     if not places or len(_at(document.config, steps[: places[0]]) or ()) < 2:
         return title
     return Phrase(N_("{title}, group {number}"), title=title, number=int(steps[places[0]]) + 1)

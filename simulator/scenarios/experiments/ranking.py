@@ -11,12 +11,12 @@ has no value}. Of a metric that is better neither way, higher is ahead.
 
 from collections.abc import Mapping, Sequence
 from itertools import combinations, takewhile
-from typing import Any
+from typing import Any, NamedTuple
 
 from simulator.engine.words import N_
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.experiments import studied
-from simulator.scenarios.experiments.axes import setting_of
+from simulator.scenarios.experiments.axes import label_of, setting_of, unit_of
 from simulator.scenarios.experiments.headlines import NAMED_AT_MOST, joined, listed
 from simulator.scenarios.experiments.pairs import diffs, lines
 from simulator.scenarios.experiments.plan import compared_axis
@@ -33,12 +33,19 @@ UNRANKED = {"undecided": N_("Too uncertain to be ranked: {names}."),
             "lacking": N_("Not ranked, because of seeds without a value: {names}.")}
 MEAN = N_("{subject}: {mean} on average.")
 NO_VALUE = N_("{subject}: no seed has a value.")
-AT = N_("{metric} at {places}")
+AT = N_("{metric} (with {places})")
 EVERYWHERE = N_("{metric} at all {count} points")
 ELSEWHERE = N_("Points with yet another ranking: {count}.")
 OTHERS = N_("Metrics that do tell them apart: {metrics}.")
 BROKEN = N_("A promise was broken in {broken} of {count} replications.")
 BROKEN_WITH = N_("A promise was broken in {broken} of {count} replications, with {names}.")
+
+
+class Name(NamedTuple):
+    """What a value or a point is called as the first of a list, and after another: "Liars = 2 and 4"."""
+
+    first: Phrase
+    later: Phrase
 
 
 def answer(document: ScenarioDocument, plan: dict[str, Any], cells: Sequence[Json]) -> tuple[dict[str, Any], dict[str, Phrase]]:
@@ -51,7 +58,7 @@ def answer(document: ScenarioDocument, plan: dict[str, Any], cells: Sequence[Jso
         names, said = [], {metric["key"]: [_alone(metric, cells[0])] for metric in metrics}
     else:
         axis = plan["axes"][compared]
-        names = [setting_of(document, axis["path"], value) for value in axis["values"]]
+        names = [_name(document, axis["path"], value) for value in axis["values"]]
         places = [_place(document, plan, point["at"]) for point in points]
         said = {metric["key"]: _ranked(metric, points, places, names, cells) + _others(metric, metrics, points) for metric in metrics}
     return found, {key: joined([*sentences, *_promises(found, names, cells)]) for key, sentences in said.items()}
@@ -92,7 +99,7 @@ def _alone(metric: Json, cell: Json) -> Phrase:
     return Phrase(MEAN, subject=subject, mean=_written(estimate["mean"], metric["unit"])) if estimate else Phrase(NO_VALUE, subject=subject)
 
 
-def _ranked(metric: Json, points: Sequence[Json], places: Sequence[Phrase], names: Sequence[Phrase], cells: Sequence[Json]) -> list[Phrase]:
+def _ranked(metric: Json, points: Sequence[Json], places: Sequence[Name], names: Sequence[Name], cells: Sequence[Json]) -> list[Phrase]:
     """Points that have the same ranking are told together; one that stands alone is told with its means."""
     key, title = metric["key"], Phrase(metric["title"])
     alike: dict[tuple[frozenset[int], ...], list[int]] = {}
@@ -101,7 +108,7 @@ def _ranked(metric: Json, points: Sequence[Json], places: Sequence[Phrase], name
     groups, said = list(alike.values()), []
     for group in groups[:NAMED_AT_MOST]:
         if len(groups) > 1:
-            subject = Phrase(AT, metric=title, places=listed([places[number] for number in group]))
+            subject = Phrase(AT, metric=title, places=_listed([places[number] for number in group]))
         else:
             subject = Phrase(EVERYWHERE, metric=title, count=len(points)) if len(points) > 1 else title
         point = points[group[0]]
@@ -110,24 +117,26 @@ def _ranked(metric: Json, points: Sequence[Json], places: Sequence[Phrase], name
     return [*said, Phrase(ELSEWHERE, count=untold)] if untold else said
 
 
-def _with_means(metric: Json, point: Json, names: Sequence[Phrase], cells: Sequence[Json]) -> list[Phrase]:
-    key, unit = metric["key"], metric["unit"]
-    return [name if place in point["ranks"][key]["lacking"]
-            else Phrase(N_("{name} ({mean})"), name=name, mean=_written(_estimate(cells[point["cells"][place]], key)["mean"], unit))
-            for place, name in enumerate(names)]
+def _with_means(metric: Json, point: Json, names: Sequence[Name], cells: Sequence[Json]) -> list[Name]:
+    def told(place: int, name: Name) -> Name:
+        mean = _written(_estimate(cells[point["cells"][place]], metric["key"])["mean"], metric["unit"])
+        return Name(*(Phrase(N_("{name} ({mean})"), name=form, mean=mean) for form in name))
+
+    return [name if place in point["ranks"][metric["key"]]["lacking"] else told(place, name) for place, name in enumerate(names)]
 
 
-def _verdict(metric: Json, subject: Phrase, rank: Json, names: Sequence[Phrase]) -> list[Phrase]:
+def _verdict(metric: Json, subject: Phrase, rank: Json, names: Sequence[Name]) -> list[Phrase]:
     best, behind = ([names[place] for place in rank[part]] for part in ("best", "behind"))
     if not best:
         return [Phrase(NOBODY, subject=subject)]
     if behind:
-        said = Phrase(BEST if metric["better"] else HIGHEST, subject=subject, best=listed(best), behind=listed(behind))
+        said = Phrase(BEST if metric["better"] else HIGHEST, subject=subject, best=_listed(best), behind=_listed(behind))
     elif len(best) > 1:
         said = Phrase(LEVEL, subject=subject, count=len(best))
     else:
-        return [Phrase(ONLY, subject=subject, best=best[0])]
-    return [said, *(Phrase(words, names=listed([names[place] for place in rank[part]])) for part, words in UNRANKED.items() if rank[part])]
+        return [Phrase(ONLY, subject=subject, best=best[0].first)]
+    return [said, *(Phrase(words, names=_listed([names[place] for place in rank[part]]))
+                    for part, words in UNRANKED.items() if rank[part])]
 
 
 def _others(metric: Json, metrics: Sequence[Json], points: Sequence[Json]) -> list[Phrase]:
@@ -136,20 +145,32 @@ def _others(metric: Json, metrics: Sequence[Json], points: Sequence[Json]) -> li
     return [Phrase(OTHERS, metrics=listed([Phrase(one["title"]) for one in telling]))] if telling and metric not in telling else []
 
 
-def _promises(found: Json, names: Sequence[Phrase], cells: Sequence[Json]) -> list[Phrase]:
+def _promises(found: Json, names: Sequence[Name], cells: Sequence[Json]) -> list[Phrase]:
     """Nothing where all were kept."""
     if not found["broken"]:
         return []
     counts = {"broken": found["broken"], "count": sum(cell["facts"]["done"] for cell in cells)}
     guilty = [name for place, name in enumerate(names) if any(cells[point["cells"][place]]["facts"]["broken"] for point in found["points"])]
-    return [Phrase(BROKEN_WITH, names=listed(guilty), **counts) if guilty else Phrase(BROKEN, **counts)]
+    return [Phrase(BROKEN_WITH, names=_listed(guilty), **counts) if guilty else Phrase(BROKEN, **counts)]
 
 
-def _place(document: ScenarioDocument, plan: Json, at: Sequence[int | None]) -> Phrase:
+def _name(document: ScenarioDocument, path: str, value: object) -> Name:
+    label, unit = label_of(document, path, value), unit_of(document, path)
+    return Name(setting_of(document, path, value), Phrase("{number} {unit}", number=label, unit=unit) if unit and value else label)
+
+
+def _place(document: ScenarioDocument, plan: Json, at: Sequence[int | None]) -> Name:
     """A point by its values on the other axes that have several."""
-    settings = [setting_of(document, axis["path"], axis["values"][place])
-                for axis, place in zip(plan["axes"], at, strict=True) if place is not None and len(axis["values"]) > 1]
-    return joined(settings, "{this} · {that}") if settings else Phrase("")
+    names = [_name(document, axis["path"], axis["values"][place])
+             for axis, place in zip(plan["axes"], at, strict=True) if place is not None and len(axis["values"]) > 1]
+    if len(names) == 1:
+        return names[0]
+    whole = joined([name.first for name in names] or [Phrase("")], "{this} · {that}")
+    return Name(whole, whole)
+
+
+def _listed(names: Sequence[Name]) -> Phrase:
+    return listed([names[0].first, *(name.later for name in names[1:])])
 
 
 def _written(mean: float, unit: str) -> str:
