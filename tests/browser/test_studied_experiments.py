@@ -34,3 +34,15 @@ def test_backup_copies_are_compared_under_many_seeds_and_the_worst_seed_is_opene
     page.wait_for_url(re.compile("/runs/[0-9a-f-]{36}/"))
     run = page.request.get(f"/api{page.url.removeprefix(page.stack.url).partition('?')[0]}").json()
     assert run["seed"] == said["cells"][-1]["worst"]["seed"]
+
+
+def test_an_option_that_may_be_empty_is_tried_empty_too(page):
+    page.goto("/experiments/new/?scenario=edge-raw-or-means")
+    page.get_by_label("Values", exact=True).fill("none, 5")
+    page.get_by_label("Seeds", exact=True).fill("2")
+    page.get_by_label("Duration", exact=True).fill("31")
+    page.get_by_role("button", name="Start the experiment").click()
+    said = result(page)
+    raw, summarised = (cell["metrics"]["uplink_b_s"]["mean"] for cell in said["cells"])
+    assert [one["value"] for one in said["axes"][0]["values"]] == [None, 5] and raw > 2 * summarised
+    expect(page.get_by_role("grid").get_by_role("columnheader")).to_have_text(["none", "5"])

@@ -184,11 +184,17 @@ def test_a_quality_of_service_is_compared_along_a_loss_which_is_called_by_its_li
     assert setting_of(document, "network.local.loss", 0.1) == "From a device to its site › Lost = 0.1"
 
 
-def test_the_form_begins_with_what_the_lanes_differ_in_and_what_the_system_usually_tries():
+def test_the_form_begins_with_what_the_lanes_differ_in_else_what_the_system_usually_tries():
     lanes = [{"title": str(count), "config": {"reducers": count}} for count in (8, 2)]
     plain, laned = parse(JOB), parse(JOB | {"compare": lanes})
     assert proposed_axes(plain, options(plain)) == [{"path": "backups.on", "values": [False, True]}, SLOW]
-    assert proposed_axes(laned, options(laned)) == [{"path": "reducers", "values": [2, 8]}, {"path": "backups.on", "values": [False, True]}]
+    assert proposed_axes(laned, options(laned)) == [{"path": "reducers", "values": [2, 8]}]
+
+
+def test_an_option_that_a_lane_leaves_empty_is_empty_on_the_axis_too():
+    lanes = [{"title": str(seconds), "config": {"sites": {"summary_s": seconds}}} for seconds in (None, 60)]
+    document = parse(JOB | {"system": "edge", "compare": lanes})
+    assert proposed_axes(document, options(document)) == [{"path": "sites.summary_s", "values": [None, 60]}]
 
 
 @pytest.mark.parametrize("key", STUDIED)

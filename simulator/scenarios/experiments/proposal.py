@@ -1,4 +1,4 @@
-"""The axes that an Experiment of `studied` metrics begins with: what the Scenario's lanes differ in, then what its system usually tries."""
+"""The axes that an Experiment of `studied` metrics begins with: what the Scenario's lanes differ in, else what its system usually tries."""
 
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
@@ -16,7 +16,7 @@ Axis = dict[str, Any]
 def proposed_axes(document: ScenarioDocument, options: Sequence[Option]) -> list[Axis]:
     """At most AXES of `options` (axes.py) with their values, so that every Cell between them can be run."""
     axes: list[Axis] = []
-    for axis in (*_of_lanes(document, options), *_usual(document, options)):
+    for axis in list(_of_lanes(document, options)) or _usual(document, options):
         if len(axes) < AXES and not any(_overlap(axis["path"], one["path"]) for one in axes) and _possible(document, [*axes, axis]):
             axes.append(axis)
     choices = ({"path": option["path"], "values": [choice["value"] for choice in option["choices"]]}
@@ -27,10 +27,11 @@ def proposed_axes(document: ScenarioDocument, options: Sequence[Option]) -> list
 def _of_lanes(document: ScenarioDocument, options: Sequence[Option]) -> Iterator[Axis]:
     lanes = [with_config(document, lane.config) for lane in document.compare or ()]
     for option in options:
-        values = [value for value in (value_at(lane, option["path"]) for lane in lanes) if value is not None]
+        values = [value for value in (value_at(lane, option["path"]) for lane in lanes) if value is not None or option["nullable"]]
         different = [value for place, value in enumerate(values) if value not in values[:place]]
         if len(different) > 1:
-            yield {"path": option["path"], "values": sorted(different) if option["input"] in ("number", "whole") else different}
+            numbers = option["input"] in ("number", "whole") and None not in different
+            yield {"path": option["path"], "values": sorted(different) if numbers else different}
 
 
 def _usual(document: ScenarioDocument, options: Sequence[Option]) -> Iterator[Axis]:

@@ -14,9 +14,9 @@ const LOAD_PATHS = ["arrivals.rate_per_s", "arrivals.growth", "arrivals.speed_up
 const PART = /^parts\.\d+\./; // of a drawing: each population of clients has a load of its own
 
 /** [{path, titles, node, kind}]: every field of `config` that can be varied, in the schema's order.
- *  kind: "choice" (of groups of options), "words" (of an enumeration or yes and no) or "number". */
+ *  kind: "choice" (of groups of options), "words" (of an enumeration or yes and no) or "number", which may be left empty where it is `nullable`. */
 export function fieldsOf(raw, root, config, path = "", titles = []) {
-  const { node } = unwrap(raw, root);
+  const { node, nullable } = unwrap(raw, root);
   const value = path ? get(config, path) : config;
   const both = union(node, root);
   const inner = (object) => Object.entries(object.properties ?? {}).flatMap(([key, child]) =>
@@ -26,7 +26,7 @@ export function fieldsOf(raw, root, config, path = "", titles = []) {
   if (node.type === "array") return node.items?.enum ? [] : (value ?? []).flatMap((item, index) =>
     fieldsOf(drawn(node.items, root, item), root, config, `${path}.${index}`, nameOf(item) && titles.length === 1 ? [nameOf(item)] : [...titles, nameOf(item) || (value.length > 1 ? number(index + 1) : "")].filter(Boolean)));
   if (node.enum || node.type === "boolean") return [{ path, titles, node, kind: "words" }];
-  return ["number", "integer"].includes(node.type) ? [{ path, titles, node, kind: "number" }] : [];
+  return ["number", "integer"].includes(node.type) ? [{ path, titles, node, kind: "number", nullable }] : [];
 }
 
 /** What an item of a list is, such as a service among drawn parts, stays as it is: its own options can be varied. */
@@ -63,7 +63,7 @@ export function newAxis(field, root, config, recordings, proposed = null) {
   const words = field.kind === "words" ? wordsOf(field.node) : [];
   if (field.kind === "words") return { path: field.path, some: words.map((word) => (proposed ? proposed.includes(word) : word === value || words.length <= 4)) };
   const first = proposed ?? (value === 0 && limits(field.node).high <= 1 && field.node.type === "number" ? SHARES : null);
-  if (first) return { path: field.path, how: "list", from: first[0], to: first.at(-1), steps: first.length, list: first.join(", ") };
+  if (first) return { path: field.path, how: "list", from: first[0], to: first.at(-1), steps: first.length, list: first.map((one) => one ?? t("none")).join(", ") };
   const [from, to] = isLoad(field.path) ? loadsOf(field, config, recordings) : [0.5, 2].map((share) => (value || 1) * share);
   return { path: field.path, how: "range", list: "", ...evenly(field.node, from, to) };
 }
@@ -119,7 +119,7 @@ export function wordTitle(node, word) {
 export function valuesOf(axis, field) {
   if (axis.options) return axis.options.filter(({ on }) => on).map(({ value }) => value);
   if (axis.some) return wordsOf(field.node).filter((word, index) => axis.some[index]);
-  return axis.how === "list" ? listed(axis.list) : ranged(axis, field.node);
+  return axis.how === "list" ? listed(axis.list).map((value) => (field.nullable && value === t("none") ? null : value)) : ranged(axis, field.node);
 }
 
 function listed(text) {
@@ -154,7 +154,7 @@ export function axisProblems(axis, field, place) {
     return at("steps", t("This must be a whole number from 1 to {most}.", { most: number(VALUES_AT_MOST) }));
   }
   if (values.length === 0) return at(name, axis.how ? t("There must be at least one value.") : t("Choose at least one."));
-  return field.kind === "number" ? numberProblems(values, field.node, at, name === "steps" ? "from" : name) : [];
+  return field.kind === "number" ? numberProblems(values.filter((value) => value !== null), field.node, at, name === "steps" ? "from" : name) : [];
 }
 
 function numberProblems(values, node, at, name) {
@@ -168,7 +168,7 @@ function numberProblems(values, node, at, name) {
 /** A value in a few words: "Power of two, choices 3", "800/s". */
 export function valueWords(field, root, value) {
   if (field.kind === "words") return wordTitle(field.node, value);
-  if (field.kind === "number") return quantity(three(value), field.node.unit);
+  if (field.kind === "number") return value === null ? t("none") : quantity(three(value), field.node.unit);
   const choice = chosen(union(field.node, root), value);
   const options = changes(choice.node, root, complete(choice.node, root, {}), value, "").filter(({ before, after }) => !same(before, after));
   return [choiceTitle(choice), ...options.map((option) => `${option.titles.at(-1)} ${said(option.node, root, option.after)}`)].join(t(", "));

@@ -56,14 +56,14 @@ function Numbers({ form, field, axis, path }) {
           <${Field} form=${form} node=${{ ...bound, type, title: t("To") }} path="${path}.to" value=${axis.to} />
           <${Field} form=${form} node=${{ type: "integer", unit: "", title: t("Values"), minimum: 1, maximum: 200, description: t("How many values, evenly spaced, both ends included.") }} path="${path}.steps" value=${axis.steps} />
         </div>`
-      : html`<${Field} form=${form} node=${{ type: "string", unit, title: t("Values"), description: t("Numbers separated by commas or spaces.") }} path="${path}.list" value=${axis.list} />`}
+      : html`<${Field} form=${form} node=${{ type: "string", unit, title: t("Values"), description: field.nullable ? t("Numbers separated by commas or spaces; “{none}” leaves the option empty.", { none: t("none") }) : t("Numbers separated by commas or spaces.") }} path="${path}.list" value=${axis.list} />`}
     <${Values} form=${form} field=${field} axis=${axis} />
   </div>`;
 }
 
 /** The values as they will be run; of a load, with the share of what the servers can do. */
 function Values({ form, field, axis }) {
-  const values = valuesOf(axis, field).filter((value) => typeof value === "number");
+  const values = valuesOf(axis, field).filter((value) => typeof value === "number" || value === null);
   const { config } = form.document.value;
   const load = isLoad(field.path);
   const shares = values.map((value) => (load ? offered(set(config, field.path, value), form.recordings)?.share : undefined));
