@@ -14,6 +14,7 @@
 //   standing(lane, t_ns, desk)    how a lane stands at a moment: {tone: "failed" | "unknown" | "ok", words, next: {title, run(desk)}, leader}, or null
 //   standings(lanes, t_ns)        the same of several lanes together
 //   Told                          the picture in words: {desk, title, store, frame}
+//   Beside                        what stands beside the pictures of all lanes: {desk}; or not there
 //   signs(), hands()              what the help explains; the first of the hands is how to select
 // Hands (a target is what can be selected: {node}, {link}, {message, t_ns}, ...; {} is the whole system)
 //   nodes(desk)                   the ids that N walks through
@@ -34,9 +35,10 @@
 //   Outcome, files(run), histogram(summary)   for the results
 //   measures(summaries), verdict(lanes, system), note()   for comparisons
 //
-// A system that wants another Picture or headline has both in a file of its own, systems/<key>.js.
+// A system that wants another Picture or headline has both in a file of its own, systems/<key>.js. For anything else
+// the file exports `adapt(kernel)`, which returns the parts of the adapter that it replaces.
 
 /** The adapter `kernel` with what the module of the system's own file exports instead, if there is one. */
-export function withOwn(kernel, { Picture = kernel.Picture, headline = kernel.headline } = {}) {
-  return { ...kernel, Picture, headline };
+export function withOwn(kernel, { Picture = kernel.Picture, headline = kernel.headline, adapt } = {}) {
+  return { ...kernel, Picture, headline, ...adapt?.(kernel) };
 }

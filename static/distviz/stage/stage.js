@@ -209,7 +209,8 @@ function Views({ desk, acting, pictures }) {
   const seek = (t_ns) => desk.seek(t_ns);
   const view = (tab, content) => html`<div class=${`view view-${tab}`} role="tabpanel" id=${`view-${tab}`} key=${tab} aria-labelledby=${`tab-${tab}`} hidden=${tab !== current}>${content}</div>`;
   return html`<div class="views">
-    ${view("topology", html`<div class="lanes">${lanes.map((_, index) => html`<${Lane} key=${index} desk=${desk} acting=${acting} index=${index} pictures=${pictures} />`)}</div>`)}
+    ${view("topology", html`<div class="lanes">${lanes.map((_, index) => html`<${Lane} key=${index} desk=${desk} acting=${acting} index=${index} pictures=${pictures} />`)}</div>
+      ${kernel.Beside && html`<${kernel.Beside} desk=${desk} />`}`)}
     ${kernel.tabs().map(({ key, title, View }) => view(key, current === key && html`<${Guard} View=${View} given=${{ desk, acting }} title=${title} />`))}
     ${view("charts", current === "charts" && html`<${Charts} lanes=${desk.lanes} cursor=${cursor} seek=${seek} kernel=${kernel} system=${system} />`)}
     ${view("results", current === "results" && html`<${Results} lanes=${desk.lanes} cursor=${cursor} kernel=${kernel} system=${system} open=${(row) => desk.explain(row)} experiment=${experimentOf(desk)} readOnly=${desk.readOnly} />`)}
