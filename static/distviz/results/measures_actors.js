@@ -29,8 +29,14 @@ export function measures(summaries, system) {
     key, label: () => title, better: isWrong(system, key) ? -1 : 0,
     read: (summary) => summary.metrics?.find((metric) => metric.key === key)?.value, say: (value) => said(value, unit),
   }));
-  const [broken, ...usual] = USUAL;
+  const unasked = summaries.every((summary) => summary && !hasOperations(summary));
+  const [broken, ...usual] = USUAL.filter(({ key }) => !unasked || key === "breaches" || key.startsWith("messages_"));
   return [broken, ...own.filter(({ key }) => isWrong(system, key)), ...usual, ...own.filter(({ key }) => !isWrong(system, key))];
+}
+
+/** Whether any client asked for anything in the run. */
+export function hasOperations({ operations: { ok, fail, info, open } }) {
+  return ok + fail + info + open > 0;
 }
 
 /** Whether the metric counts wrong answers, or is their share. */

@@ -5,7 +5,7 @@ import { html } from "../lib/html.js";
 import { t } from "../lib/text.js";
 import { Digest } from "./digest.js";
 import { Figure, time } from "./figures.js";
-import { said } from "./measures_actors.js";
+import { hasOperations, said } from "./measures_actors.js";
 import { PartTables, ServedLoad } from "./parts.js";
 import { Properties, verdictWords } from "./properties.js";
 
@@ -27,13 +27,13 @@ export function Outcome({ lane }) {
     <div class="figures-groups">
     ${summary.metrics?.length > 0 && html`<dl class="figures" aria-label=${t("Numbers of the system")}>
       ${summary.metrics.map(({ key, title, value, unit }) => html`<${Figure} key=${key} name=${title} value=${said(value, unit)} />`)}</dl>`}
-    <dl class="figures" aria-label=${t("Operations")}>
+    ${hasOperations(summary) && html`<dl class="figures" aria-label=${t("Operations")}>
       <${Figure} name=${t("answered")} value=${number(operations.ok)} />
       <${Figure} name=${t("refused")} value=${number(operations.fail)} tone=${operations.fail > 0 ? "failed" : ""} />
       <${Figure} name=${t("outcome unknown")} value=${number(operations.info)} tone=${operations.info > 0 ? "unknown" : ""} more=${[t("it may have happened")]} />
       <${Figure} name=${t("still waiting")} value=${number(operations.open)} tone=${operations.open > 0 ? "unknown" : ""} />
       <${Figure} name=${t("throughput")} value=${t("{rate}/s", { rate: three(summary.throughput_per_s) })} />
-    </dl>
+    </dl>`}
     ${latency?.count > 0 && html`<dl class="figures" aria-label=${t("Latency")}>
       <${Figure} name=${t("mean")} value=${time(latency.mean)} /><${Figure} name="p50" value=${time(latency.p50)} more=${[t("half within")]} />
       <${Figure} name="p90" value=${time(latency.p90)} more=${[t("90 % within")]} /><${Figure} name="p99" value=${time(latency.p99)} more=${[t("99 % within")]} strong />

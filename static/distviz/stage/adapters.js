@@ -20,6 +20,7 @@
 //   nodes(desk)                   the ids that N walks through
 //   selectionOf(hit, t_ns, lane)  from what the Picture says lies at a point
 //   offers(desk, target)          [{spec, target (as an Action names it), states (one per lane), about}]
+//   cutWords(frame)               what is cut, for the chip that heals it; "", or not there: as the groups of nodes say it
 //   condition(desk, target)       its state in a word or two
 //   doubleClick(desk, hit)        {kind, target} or null
 //   whole                         the target that stands for the whole system

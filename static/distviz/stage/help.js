@@ -39,12 +39,14 @@ function OpenHelp({ desk, acting }) {
   </dialog>`;
 }
 
+/** `name`: of a sign, or a function that draws one around (10, 10). */
 function Sign({ name }) {
   const canvas = useRef(null);
   useEffect(() => {
     const theme = readTheme();
     const context = sizeCanvas(canvas.current, 20, 20);
-    if (name === "down") cross(context, 10, 10, 5, theme.stopped);
+    if (typeof name === "function") name(context, theme);
+    else if (name === "down") cross(context, 10, 10, 5, theme.stopped);
     else if (name === "paused") bars(context, 10, 10, 5, theme.stopped);
     else if (name === "slow") tortoise(context, 10, 11, 7, theme.unknown);
     else if (name === "draining") hatch(context, { x: 2, y: 2, width: 16, height: 16 }, theme.ink3, 4);

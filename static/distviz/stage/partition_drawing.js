@@ -102,7 +102,8 @@ export function CutChip({ desk, acting, index }) {
   const now_ns = useCalm(desk.cursor, CALM_MS);
   const words = useMemo(() => computed(() => {
     const { store } = desk.lanes.value[index];
-    return cutWords(now_ns.value === null || store.revision.value === null ? null : desk.frame(index));
+    const frame = now_ns.value === null || store.revision.value === null ? null : desk.frame(index);
+    return (frame && desk.kernel.cutWords?.(frame)) || cutWords(frame);
   }), [index]).value;
   if (!words) return null;
   return html`<p class="cut-chip" role="status">

@@ -1,0 +1,31 @@
+// The picture of an edge system in words: how things stand, and tables of its stations and its devices.
+
+import { moment } from "../lib/format.js";
+import { html } from "../lib/html.js";
+import { t } from "../lib/text.js";
+import { rateText, uplinkText } from "../marks/edge_words.js";
+import { condition } from "../marks/node.js";
+import { nodeNotes } from "../pictures/edge_map.js";
+import { fleetOf, uplinkOf } from "../trace/fleet.js";
+import { illsOf } from "../trace/usual.js";
+import { stateOf } from "./standing_edge.js";
+
+/** `frame`: the state to be told. */
+export function Told({ desk, title, store, frame }) {
+  const { run } = desk.lanes.value.find((lane) => lane.store === store) ?? desk.lanes.value[0];
+  const { heard, region } = fleetOf(frame.nodes);
+  const told = { lane: title, time: moment(frame.t_ns, desk.duration_ns) };
+  const linkOf = (node) => {
+    if (node.role === "device") return t("at {site}", { site: node.fields.site });
+    const state = node === region ? "" : uplinkText(uplinkOf(node, region, frame.cut));
+    return node.role === "site" ? t("uplink of {site}: {rate}, {state}", { site: node.id, rate: rateText(node.fields.uplink_kb_s), state }) : state;
+  };
+  return html`<p aria-live="polite">${t("{lane} at {time}: {state}", { ...told, state: stateOf(frame, run).words })}</p>
+    <table>
+      <caption>${t("Nodes of {lane} at {time}", told)}</caption>
+      <thead><tr>${[t("Node"), t("State"), t("Connection"), t("Details")].map((name) => html`<th scope="col">${name}</th>`)}</tr></thead>
+      <tbody>${frame.nodes.map((node) => html`<tr key=${node.id}>
+        <th scope="row">${node.id}</th><td>${condition(node, illsOf(node))}</td><td>${linkOf(node)}</td><td>${nodeNotes(node, heard, frame.t_ns).join(t(", "))}</td>
+      </tr>`)}</tbody>
+    </table>`;
+}

@@ -1,0 +1,73 @@
+// The stage of an edge system. Few of its runs have operations of clients: what it speaks of is the age of data.
+
+import { number } from "../lib/format.js";
+import { t } from "../lib/text.js";
+import { drawPlace, drawSign } from "../marks/devices.js";
+import { ageText } from "../marks/edge_words.js";
+import { CanvasPen } from "../marks/pen.js";
+import { said } from "../results/measures_actors.js";
+import { Told } from "../stage/screen_reader_text_edge.js";
+import { cutWords, standingsOf } from "../stage/standing_edge.js";
+import { fleetOf } from "../trace/fleet.js";
+
+export { Picture } from "../pictures/edge_map.js";
+
+/** The metrics by which lanes are compared, the most telling first, and whether more (1) or less (-1) is better. */
+const BETTER = { ever_broken: -1, alarms_dropped: -1, changes_lost: -1, false_wills: -1, twice: -1, connected: 1, dropped: -1, age_s: -1, arrived_share: 1, task_ms: -1, uplink_b_s: -1 };
+const COMPARED_AT_MOST = 2;
+const ALIKE = 0.05;
+
+/** How old the data is, and what became of the rest; see stage/adapters.js. */
+export function headline({ nodes, gauges }) {
+  const { all, connected, dropped } = fleetOf(nodes);
+  return [
+    { key: "age", title: t("mean age"), value: Number.isFinite(gauges.age) ? ageText(gauges.age * 1e9) : "–", hint: t("How long ago the newest reading that the region has of a device was made.") },
+    { key: "connected", title: t("connected"), value: t("{done} of {all}", { done: number(connected), all: number(all) }), tone: connected < all ? "warn" : "" },
+    { key: "dropped", title: t("dropped"), value: number(dropped), tone: dropped > 0 ? "bad" : "" },
+  ];
+}
+
+/** What else of the stage is the system's own; see stage/adapters.js. */
+export function adapt(kernel) {
+  return {
+    ...standingsOf(kernel),
+    Told,
+    cutWords,
+    signs: () => [...signs(), ...kernel.signs().slice(1)],
+    hands: () => ({ ...kernel.hands(), signs: [
+      t("The age of data is how long ago the newest reading that the region has of a device was made. A reading on its way has the sign of its own age."),
+      t("Where there are many devices, one node stands for a batch of them, and their ages are estimated from a sample."),
+      t("The thicker an uplink, the faster it is."), ...kernel.hands().signs,
+    ] }),
+    metrics: (system) => kernel.metrics(system).map((metric) => (["operations", "latency"].includes(metric.key) ? { ...metric, in: hasTasks } : metric)),
+    measures: (summaries, system) => kernel.measures(summaries, system).map((measure) => ({ ...measure, better: BETTER[measure.key] ?? measure.better })),
+    verdict: (lanes, system) => verdict(kernel.verdict(lanes, system), lanes),
+  };
+}
+
+function hasTasks(store) {
+  return store.segments().some(({ tables }) => tables.operations?.length > 0);
+}
+
+function signs() {
+  const sign = (look) => (context, theme) => drawSign(context, 10, 10, 18, look, theme);
+  return [
+    [sign({ grade: 0 }), t("a device whose data is fresh")], [sign({ grade: 1 }), t("its data is late")], [sign({ grade: 2 }), t("its data is old")],
+    [sign({ grade: 3 }), t("its data is very old")], [sign({ grade: 0, hollow: true }), t("not connected")], [sign({ grade: 0, update: "installing" }), t("installing")],
+    [sign({ grade: 0, update: "updated" }), t("updated")], [sign({ grade: 0, update: "broken" }), t("broken by the update")],
+    [(context, theme) => drawPlace(new CanvasPen(context, theme), 10, 10, 8, "edge"), t("where its last task ran: a bar on the device, one chevron at the edge, two in the cloud")],
+  ];
+}
+
+/** What is `usual` to say of a Comparison, and the most telling metrics in which its lanes differ. */
+function verdict(usual, lanes) {
+  if (!usual) return "";
+  const rows = Object.keys(BETTER).map((key) => lanes.map(({ summary }) => summary.metrics.find((metric) => metric.key === key))).filter((row) => {
+    const values = row.map((metric) => metric?.value ?? 0);
+    return Math.min(...values) < Math.max(...values) * (1 - ALIKE) && !usual.includes(row.find(Boolean).title);
+  });
+  const sentences = rows.slice(0, COMPARED_AT_MOST).map((row) => t("{what}: {counts}.", {
+    what: row.find(Boolean).title, counts: row.map((metric, lane) => t("{name} {count}", { name: lanes[lane].title, count: said(metric?.value, metric?.unit) })).join(t(", ")),
+  }));
+  return [usual, ...sentences].join(" ");
+}

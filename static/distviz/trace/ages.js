@@ -1,0 +1,70 @@
+// The age of data: how long ago the newest reading that the region has of a device was made, in four grades.
+
+const SECOND = 1e9;
+const ROUND_S = [1, 2, 3, 5, 10, 15, 20, 30, 45, 60, 90, 120, 180, 300, 600, 900, 1200, 1800, 2700, 3600, 5400, 7200, 10800, 21600, 43200, 86400];
+/** A reading takes some time to travel, and is fresh all the same. */
+const LENIENCE = 1.25;
+const [STEP_LEAST, STEP_MOST] = [2, 10];
+
+/** The grades are 0 (fresh) to 3; AWAITED is that of a device whose first reading is not due yet. */
+export const GRADES = 4;
+export const AWAITED = 4;
+
+/** Up to which age, in ns, data is of the grades 0, 1 and 2 in a Run. Fresh is what its devices can keep up when
+ *  nothing fails; the other steps are spread over its length. */
+export function boundsOf({ config, duration_ns }) {
+  const usual_s = config.readings.every_s + (config.sites.summary_s ?? 0);
+  const fresh_s = roundUp(LENIENCE * usual_s);
+  const step = Math.max(STEP_LEAST, Math.min(STEP_MOST, (duration_ns / SECOND / fresh_s / 4) ** 0.4));
+  const late_s = roundUp(fresh_s * step);
+  return [fresh_s, late_s, roundUp(late_s * step)].map((seconds) => seconds * SECOND);
+}
+
+function roundUp(seconds) {
+  return ROUND_S.find((round) => round >= seconds) ?? Math.ceil(seconds / ROUND_S.at(-1)) * ROUND_S.at(-1);
+}
+
+export function gradeOf(age_ns, bounds) {
+  const grade = bounds.findIndex((bound) => age_ns <= bound);
+  return grade < 0 ? bounds.length : grade;
+}
+
+/** How many of the `devices` of a node are of each grade at t. `heard`: when their newest readings were made, 0 for none.
+ *  Of a batch that is a sample at even steps, oldest first: each device counts as the nearest one in it. */
+export function gradesOf(heard, devices, t_ns, bounds) {
+  const counts = Array(GRADES + 1).fill(0);
+  let counted = 0;
+  heard.forEach((made_ns, place) => {
+    const upto = place === heard.length - 1 ? devices : Math.floor(((place + 0.5) * (devices - 1)) / (heard.length - 1)) + 1;
+    const grade = gradeOf(t_ns - made_ns, bounds);
+    counts[made_ns === 0 && grade === 0 ? AWAITED : grade] += upto - counted;
+    counted = upto;
+  });
+  return counts;
+}
+
+/** Of several device nodes together, at t: {grades: how many devices of each, late: how many are not fresh, oldest_ns,
+ *  middle: the grade of the median device}. `heard`: the region's field. */
+export function agesOf(devices, heard, t_ns, bounds) {
+  const grades = Array(GRADES + 1).fill(0);
+  let oldest_ns = 0;
+  for (const node of devices) {
+    const times = heardOf(heard, node);
+    gradesOf(times, sizeOf(node), t_ns, bounds).forEach((count, grade) => (grades[grade] += count));
+    oldest_ns = Math.max(oldest_ns, t_ns - times[0]);
+  }
+  const late = grades[1] + grades[2] + grades[3];
+  let older = 0;
+  const middle = [3, 2, 1].find((grade) => (older += grades[grade]) > (late + grades[0] + grades[AWAITED]) / 2) ?? 0;
+  return { grades, late, oldest_ns, middle };
+}
+
+/** When the readings that the region has of a device node were made. */
+export function heardOf(heard, { id }) {
+  return heard[id]?.length ? heard[id] : [0];
+}
+
+/** How many devices a node stands for. */
+export function sizeOf({ fields }) {
+  return fields.devices || 1;
+}
