@@ -1,7 +1,7 @@
 // The map of an edge system: the cloud above the region, the sites in one row under it, and under each site the field of its devices.
 
 const MARGIN = 10;
-const GUTTER = 74;
+const GUTTER = 78;
 const KEY_LINE = 18;
 const SITE_WIDEST = 250;
 const SEAT_WIDEST = 104;
@@ -70,7 +70,7 @@ function gridOf(field, seats, size, scale) {
     const rows = Math.ceil(seats / columns);
     const [width, height] = [across / columns, down / rows].map((length) => Math.max(1, Math.floor(Math.min(length, size === 1 ? SEAT_WIDEST * scale : Infinity))));
     const { pitch } = dotsIn(width - 2 * inset, height - 2 * inset, size);
-    const worth = pitch * (seats % columns ? 1 : 1.12); // full rows are worth somewhat smaller dots
+    const worth = rows > down || columns > across ? 0 : pitch * (seats % columns ? 1 : 1.12); // full rows are worth somewhat smaller dots
     if (!best || worth > best.worth) best = { worth, columns, rows, ...snug(width, height, inset, size) };
   }
   const { columns, rows, width, height } = best;

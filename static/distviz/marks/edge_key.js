@@ -38,7 +38,7 @@ export function otherKey(fleet, theme) {
   if (rollout || fleet.updated || fleet.broken) {
     const counts = { ...fleet, updated: Math.max(0, fleet.updated - fleet.broken) };
     const row = (update, words, colour) => ({ words, count: counts[update], colour, sign: { grade: 0, update } });
-    const rows = [row("installing", t("installing"), theme.hues[2]), row("updated", t("updated"), theme.hues[2]), row("broken", t("broken"), theme.ink)];
+    const rows = [row("installing", t("installing"), theme.hues[2]), row("updated", t("updated"), theme.hues[2]), row("broken", t("out of order"), theme.ink)];
     return { title: rollout ? t("Firmware {version}", { version: rollout.version }) : t("Firmware"), rows, all: fleet.all, rollout };
   }
   const rows = PLACES.map((place) => ({ words: placeText(place), count: sum(fleet.devices, ({ fields }) => Number(fields.place === place)), colour: theme.hues[7], place }));

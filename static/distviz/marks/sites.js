@@ -9,9 +9,9 @@ import { knockingText, notesOf, spoolText } from "./edge_words.js";
 import { badges, condition } from "./node.js";
 
 const WIDE_FROM = 92;
-const NAMED_FROM = 17;
+const NAMED_FROM = 14;
 const LINE = 19;
-const KNOCK = 6;
+const [KNOCK_LEAST, KNOCK_MOST] = [3, 9];
 
 /** `text` as far as it fits into `room` px. */
 export function fitted({ context, theme }, text, room, size, weight) {
@@ -119,13 +119,14 @@ function narrow(pen, { x, y, width, height }, { node, ills }) {
   const size = Math.min(5, width * 0.25);
   if (ills.length) badges(context, middle - size, y + height - 12, size, ills.slice(0, 1), theme);
   if (width < NAMED_FROM) return;
-  const name = [node.id, node.id.split("-").at(-1)].find((text) => widthOf(pen, text, 11.5, 680) <= width - (text === node.id ? 8 : 1)) ?? "";
-  pen.text(middle, y + 12, name, { size: 11.5, weight: 680, colour: theme.ink, align: "center" });
+  const look = width < 20 ? { size: 11, weight: 450 } : { size: 11.5, weight: 680 };
+  const name = [node.id, node.id.split("-").at(-1)].find((text) => widthOf(pen, text, look.size, look.weight) <= width - (text === node.id ? 8 : 1)) ?? "";
+  pen.text(middle, y + 12, name, { ...look, colour: theme.ink, align: "center" });
   if (ills.length) return;
-  const queue = fields.queued > 0 ? [{ short: brief(fields.queued), tone: "" }] : [];
+  const queue = fields.queued > 0 ? [{ short: brief(fields.queued), tone: "warn" }] : [];
   const notes = [...notesOf(node), ...queue].filter(({ short }) => short && widthOf(pen, short, 11, 650) <= width - 4);
   notes.slice(0, height >= 50 ? 2 : 1).forEach(({ short, tone }, row) => {
-    const colour = tone === "task" ? theme.hues[7] : filled ? theme.ink : coloursOf(tone, theme)[0];
+    const colour = tone === "task" ? theme.hues[7] : filled > height / 4 ? theme.ink : coloursOf(tone, theme)[0];
     pen.text(middle, y + 27 + 13 * row, short, { size: 11, weight: 650, colour, align: "center" });
   });
 }
@@ -141,14 +142,15 @@ export function drawSpill({ context, theme }, { x, y, width, height }, phase, sc
   context.globalAlpha = 1;
 }
 
-/** The CONNECTs that wait at a broker, as a heap of dots in `area` with their number beside it. A heap that has no more room is cut off. */
+/** The CONNECTs that wait at a broker, as a heap of dots in `area` with their number under it. Its dots shrink to fit, as far as they can. */
 export function drawKnocking(pen, { x, y, width, height }, count, scale) {
   const { theme } = pen;
   const size = (height > 60 ? 16 : 14) * scale;
   const words = [knockingText(count), brief(count)].find((text) => widthOf(pen, text, size, 700) <= width) ?? "";
-  const pitch = Math.min(KNOCK * scale, width / 2);
+  const room = height - (words ? size + 4 : 0);
+  const pitch = Math.min(Math.max(KNOCK_LEAST, Math.sqrt((width * Math.max(0, room)) / count / 1.2)), KNOCK_MOST * scale, width / 2);
   const columns = Math.max(1, Math.floor(width / pitch));
-  const rows = Math.max(1, Math.min(Math.ceil(count / columns), Math.floor((height - (words ? size + 4 : 0)) / pitch)));
+  const rows = Math.max(1, Math.min(Math.ceil(count / columns), Math.floor(room / pitch)));
   const shown = Math.min(count, rows * columns);
   const used = Math.min(shown, columns) * pitch;
   const left = x + (width - used) / 2;

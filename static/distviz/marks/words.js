@@ -12,6 +12,11 @@ export function plainWord(name) {
 
 function words() {
   return {
+    again: t("came again"), alarms: t("alarms"), breaks: t("share that it breaks"), broken: t("out of order"), clients: t("clients"), commands: t("commands"),
+    computing: t("computing"), connected: t("connected"), costs: t("measured times"), devices: t("devices"), dropped: t("dropped"), firmware: t("firmware"),
+    healthy: t("healthy"), installing: t("installing"), knocking: t("CONNECTs that wait"), offline: t("believed dead"), place: t("place of the last task"),
+    queued: t("in its queues"), readings: t("readings"), rollout: t("rollout"), setpoint: t("setpoint"), site: t("site"), spool: t("spool"), starts: t("starts"),
+    twice: t("taken twice"), updated: t("updated"), uplink: t("uplink"), uplink_kb_s: t("uplink (kB/s)"), wave: t("wave"), waves: t("waves"), wills: t("wills"),
     accepted: t("accepted"), accepting: t("accepting"), acknowledged: t("acknowledged"), active: t("active"), added: t("added"),
     answers: t("answers"), applied: t("applied"), arriving: t("arriving"), asked: t("asked"), asking: t("asking"), attempt: t("attempt"),
     balancing: t("balancing"), ballot: t("ballot"), begun: t("begun"), blocks: t("blocks"), branches: t("branches"), buffer: t("buffer"),

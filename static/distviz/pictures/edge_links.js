@@ -96,7 +96,7 @@ export class Links extends Wires {
   #label(pen, one, { role, fields }, state) {
     const { theme } = pen;
     const { scale, sites, region } = this.plan;
-    if (role !== "site" || sites[0].y - region.y - region.height < 26) return;
+    if (role !== "site" || sites[0].y - region.y - region.height < (state === "up" ? 44 : 22)) return;
     const look = { size: (state === "up" ? 11.5 : 13) * scale, weight: state === "up" ? 500 : 700, halo: theme.surface };
     const words = state === "up" ? rateText(fields.uplink_kb_s) : uplinkText(state);
     const [x] = along(one, 1, one.upper !== one.a, [0, 0], 0);

@@ -66,7 +66,7 @@ export class Picture extends Cards {
     const recent_ns = Math.max(RECENT * linger_ns, RECENT_SHARE * run.duration_ns);
     const ages = fleet.sites.map(({ id }) => agesOf(fleet.at.get(id), fleet.heard, t_ns, bounds));
     Object.assign(this, { fleet, cut, bounds, t_ns, recent_ns, ages, recent: recently(store, t_ns, recent_ns) });
-    Object.assign(this.couriers, { bounds, scale: this.plan.scale, tiny: this.plan.sites[0].width < 40 || this.height < 230 });
+    Object.assign(this.couriers, { bounds, scale: this.plan.scale, tiny: this.plan.sites[0].width < 60 || this.height < 230 });
   }
 
   #runsOf(node) {
@@ -131,8 +131,8 @@ export class Picture extends Cards {
     const all = sum(this.fleet.at.get(site.id), sizeOf);
     const age = ageText(oldest_ns);
     const told = { late: number(late), all: number(all), age };
-    const choices = late ? [all > 1 && t("{late} of {all} late, up to {age}", told), all > 1 ? t("up to {age} old", told) : t("{age} old", told), `≤ ${age}`, age] : [devicesText(all), number(all)];
-    const look = { size: (late && width > 90 ? 13 : 11) * scale, weight: late ? 700 : 450, colour: late ? this.theme.ink : this.theme.ink3, align: "center" };
+    const choices = late ? [all > 1 && t("{late} of {all} late, up to {age}", told), all > 1 ? t("up to {age} old", told) : t("{age} old", told), `≤ ${age}`, age, age.replace(" ", "")] : [devicesText(all), number(all)];
+    const look = { size: (late && width > 90 ? 13 : 11) * scale, weight: late && width > 60 ? 700 : 450, colour: late ? this.theme.ink : this.theme.ink3, align: "center" };
     const words = choices.find((text) => text && widthOf(pen, text, look.size, look.weight) <= width - 2);
     if (words) pen.text(x + width / 2, y + height - grid.caption / 2, words, look);
   }

@@ -90,7 +90,7 @@ function absence({ all, connected }, _, { grades }) {
 /** More devices are believed dead than are without a connection. */
 function wills({ cloud, all, connected }) {
   const alive = (cloud.fields.offline ?? 0) - (all - connected);
-  return alive > 0 && doubtful(tn("The cloud believes that {count} device is dead which is connected.", "The cloud believes that {count} devices are dead which are connected.", alive, { count: number(alive) }));
+  return alive > 0 && doubtful(tn("The cloud takes {count} connected device for dead.", "The cloud takes {count} connected devices for dead.", alive, { count: number(alive) }));
 }
 
 function freshness({ all }, _, { grades, late, oldest_ns }) {
@@ -128,7 +128,7 @@ export function standingsOf(kernel) {
 function compared(lanes, frames) {
   const row = (what, read) => {
     const texts = frames.map((frame) => read(fleetOf(frame.nodes), frame.gauges));
-    const counts = texts.map((count, lane) => t("{name} {count}", { name: lanes[lane].title, count })).join(t(", "));
+    const counts = texts.map((text, lane) => t("{lane} {value}", { lane: lanes[lane].title, value: text })).join(t(", "));
     return { differs: new Set(texts).size > 1, words: t("{what}: {counts}.", { what, counts }) };
   };
   const age = row(t("Mean age of data"), (_, gauges) => (Number.isFinite(gauges.age) ? ageText(gauges.age * 1e9) : "–"));

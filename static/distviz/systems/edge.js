@@ -67,7 +67,7 @@ function verdict(usual, lanes) {
     return Math.min(...values) < Math.max(...values) * (1 - ALIKE) && !usual.includes(row.find(Boolean).title);
   });
   const sentences = rows.slice(0, COMPARED_AT_MOST).map((row) => t("{what}: {counts}.", {
-    what: row.find(Boolean).title, counts: row.map((metric, lane) => t("{name} {count}", { name: lanes[lane].title, count: said(metric?.value, metric?.unit) })).join(t(", ")),
+    what: row.find(Boolean).title, counts: row.map((metric, lane) => t("{lane} {value}", { lane: lanes[lane].title, value: said(metric?.value, metric?.unit) })).join(t(", ")),
   }));
   return [usual, ...sentences].join(" ");
 }

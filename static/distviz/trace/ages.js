@@ -1,7 +1,7 @@
 // The age of data: how long ago the newest reading that the region has of a device was made, in four grades.
 
 const SECOND = 1e9;
-const ROUND_S = [1, 2, 3, 5, 10, 15, 20, 30, 45, 60, 90, 120, 180, 300, 600, 900, 1200, 1800, 2700, 3600, 5400, 7200, 10800, 21600, 43200, 86400];
+const ROUND_S = [1, 2, 3, 5, 8, 10, 15, 20, 30, 45, 60, 90, 120, 180, 240, 300, 420, 600, 900, 1200, 1800, 2700, 3600, 5400, 7200, 10800, 21600, 43200, 86400];
 /** A reading takes some time to travel, and is fresh all the same. */
 const LENIENCE = 1.25;
 const [STEP_LEAST, STEP_MOST] = [2, 10];

@@ -1,0 +1,231 @@
+"""The stage of an edge system: a map of tiers on which the age of data is seen, from one device to ten thousand."""
+
+import itertools
+import re
+from xml.etree import ElementTree
+
+import pytest
+from playwright.sync_api import expect
+
+from tests.front.fake_cluster import FakeCluster
+from tests.front.hands import draw
+from tests.front.test_readable import LEAST_PX, MEASURE
+from tests.front.test_stage_map_reduce import apart
+from tests.front.test_stage_partitions import ASK
+from tests.front.test_taken_along import SVG, saved_svg, texts
+
+S = 1_000_000_000
+BOUNDS = [15 * S, 60 * S, 300 * S]
+DESK, PHONE, SMALL_LANE = (1074, 640), (366, 400), (470, 170)
+WATCH = """async () => {
+  const { Picture } = await import("/static/distviz/systems/edge.js");
+  const { draw } = Picture.prototype;
+  Picture.prototype.draw = function (view) {
+    window.drawn.clear();
+    this.nodes = null;
+    return (window.seen = { picture: this, shown: draw.call(this, view) }).shown;
+  };
+  document.dispatchEvent(new Event("distviz:theme"));
+}"""
+PLACED = """async ([sites, seats, size, width, height]) => {
+  const { arrangeMap, seatBox } = await import("/static/distviz/layouts/edge_map.js");
+  const plan = arrangeMap({ sites, seats, size }, width, height);
+  return { ...plan, seats: Array.from({ length: seats }, (_, seat) => seatBox(plan, sites - 1, seat)) };
+}"""
+PAINTED = """async ([runs, ratio]) => {
+  const { Dots } = await import("/static/distviz/marks/devices.js");
+  const context = new OffscreenCanvas(100 * ratio, 100 * ratio).getContext("2d");
+  context.scale(ratio, ratio);
+  new Dots({ ages: ["#0000ff", "#00ff00", "#ffff00", "#ff0000"] }, ratio).draw(context, { x: 0, y: 0, width: 100, height: 100 }, 0, 100, runs);
+  const { data } = context.getImageData(0, 0, 100 * ratio, 100 * ratio);
+  const at = (x, y) => [...data.slice(4 * (y * ratio * 100 * ratio + x * ratio)).slice(0, 4)];
+  return Array.from({ length: 100 }, (_, nth) => [5, 2].map((from) => at((nth % 10) * 10 + from, Math.floor(nth / 10) * 10 + from)));
+}"""
+
+
+def scenario(duration_s, config, *actions):
+    """A document; an action is (second, kind, target, params)."""
+    return {"format": "distviz-scenario/1", "system": "edge", "title": "Sites", "seed": 1, "duration_s": duration_s, "config": config,
+            "actions": [{"at_ns": at * S, "kind": kind, "target": target, "params": params} for at, kind, target, params in actions]}
+
+
+OUTAGE = scenario(40, {
+    "devices": {"count": 6}, "readings": {"every_s": 2}, "mqtt": {"keep_alive_s": 6}, "value": {"winner": "version_vector"},
+    "sites": {"count": 2, "spool": {"size_bytes": 4000}}, "network": {"uplink": {"rate_kb_s": 20}}, "reconnect": {"longest_pause_s": 1},
+}, (5, "cut_uplink", "site-1", {}), (20, "set_value", "site-0", {"value": 19}), (21, "set_value", "site-1", {"value": 23}),
+    (25, "mend_uplink", "site-1", {}))
+
+
+@pytest.fixture
+def ask(page, site):
+    """Calls a function of a module in the browser."""
+    page.goto(f"{site}/tests/front/charts/blank.html")
+    return lambda *given: page.evaluate(ASK, list(given))
+
+
+@pytest.fixture
+def stage(page, site):
+    """Opens a document at a second, and gives its server."""
+    def opened(document, at_s, size=(1440, 900), **more):
+        page.set_viewport_size({"width": size[0], "height": size[1]})
+        page.add_init_script(f"({MEASURE})()")
+        fake = FakeCluster(document, **more)
+        fake.open(page, site, t_ns=round(at_s * S))
+        expect(page.locator(".lane caption")).to_have_count(len(fake.first))
+        page.evaluate(WATCH)
+        page.wait_for_function("() => window.seen?.shown")
+        return fake
+    return opened
+
+
+def written(page):
+    """The texts on the picture."""
+    return [text.partition(" px: ")[2] for text in page.evaluate("() => [...window.drawn.keys()]")]
+
+
+def box(page, node):
+    """Where a node stands in its picture."""
+    return page.evaluate("(node) => window.seen.picture.boxOf(node, window.seen.shown)", node)
+
+
+def test_data_is_fresh_while_it_is_no_older_than_devices_and_summaries_make_it(ask):
+    def bounds(summary_s):
+        config = {"readings": {"every_s": 10}, "sites": {"summary_s": summary_s}}
+        return [ns / S for ns in ask("trace/ages.js", "boundsOf", {"config": config, "duration_ns": 7200 * S})]
+    assert bounds(None) == [15, 120, 900]
+    assert bounds(60)[0] == 90
+
+
+def test_every_device_of_a_batch_has_the_grade_of_the_nearest_one_that_is_known(ask):
+    def grades(heard_s, devices, at_s):
+        return ask("trace/ages.js", "gradesOf", [one * S for one in heard_s], devices, at_s * S, BOUNDS)
+    assert grades([100, 800, 950, 990], 4, 1000) == [1, 1, 1, 1, 0]
+    assert grades([1, 1, 1, 1, 995, 996, 997, 998, 999], 201, 1000) == [113, 0, 0, 88, 0]
+    assert grades([0], 1, 10) == [0, 0, 0, 0, 1], "its first reading is not due yet"
+    assert grades([0], 1, 100) == [0, 0, 1, 0, 0], "it is overdue"
+
+
+def test_a_batch_shows_as_many_broken_and_unconnected_devices_as_it_has(ask):
+    runs = ask("marks/devices.js", "runsOf", [90, 0, 0, 10, 0], {"connected": 80, "broken": 4, "installing": 6, "updated": 30})
+    dots = [(run["grade"], run["hollow"], run["update"]) for run in runs for _ in range(run["count"])]
+    assert len(dots) == 100 and sum(hollow for _, hollow, _ in dots) == 20
+    assert [sum(update == one for *_, update in dots) for one in ("broken", "installing", "updated")] == [4, 6, 26]
+    assert [grade for grade, *_ in dots] == [3] * 10 + [0] * 90
+
+
+@pytest.mark.parametrize("ratio", [2, 1])
+def test_a_field_has_a_dot_for_each_device_and_old_ones_have_another_shape(page, ask, ratio):
+    runs = [{"count": 37, "grade": 3}, {"count": 58, "grade": 0}]
+    middles, corners = zip(*page.evaluate(PAINTED, [runs, ratio]), strict=True)
+    assert list(middles) == [[255, 0, 0, 255]] * 37 + [[0, 0, 255, 255]] * 58 + [[0, 0, 0, 0]] * 5
+    assert [alpha > 200 for *_, alpha in corners] == [True] * 37 + [False] * 63, "a square reaches into its corners, a disc does not"
+
+
+def test_nothing_covers_anything_from_one_device_to_ten_thousand(page, ask):
+    fleets = [(1, 1, 1), (3, 20, 1), (1, 60, 17), (20, 3, 167), (50, 4, 50), (2, 100, 500)]
+    for fleet, (width, height) in itertools.product(fleets, (DESK, PHONE, SMALL_LANE)):
+        plan = page.evaluate(PLACED, [*fleet, width, height])
+        boxes = [one for one in (plan["key"], plan["panel"], plan["cloud"], plan["region"], *plan["sites"], *plan["fields"]) if one]
+        assert all(apart(a, b) for some in (boxes, plan["seats"]) for a, b in itertools.combinations(some, 2)), (fleet, width)
+        assert all(within(one, {"x": 0, "y": 0, "width": width, "height": height}) for one in boxes), (fleet, width)
+        assert all(within(seat, plan["fields"][-1]) for seat in plan["seats"]), (fleet, width)
+
+
+def within(inner, outer):
+    """Whether a box has some size, and lies in another."""
+    ways = (("x", "width"), ("y", "height"))
+    return all(outer[at] <= inner[at] < inner[at] + inner[size] <= outer[at] + outer[size] for at, size in ways)
+
+
+def test_a_visitor_takes_a_free_seat_and_nobody_else_moves(ask):
+    homes = ["a", "b", "a", "b"]
+    assert ask("layouts/edge_map.js", "seatsOf", homes, homes, 3) == [0, 0, 1, 1]
+    assert ask("layouts/edge_map.js", "seatsOf", homes, ["b", "b", "a", "b"], 3) == [2, 0, 1, 1]
+    assert ask("layouts/edge_map.js", "seatsOf", homes, ["b", "a", "a", "b"], 2) == [0, 0, 1, 1]
+
+
+def test_a_slower_uplink_is_thinner(ask):
+    widths = [ask("pictures/edge_links.js", "thicknessOf", kb_s) for kb_s in (0.1, 20, 1250, None)]
+    assert widths[0] >= 1 and all(thick >= thin + 2 for thin, thick in itertools.pairwise(widths))
+
+
+def test_a_packet_has_the_name_that_mqtt_gives_it(ask):
+    def name(kind, topic="", payload=None, **body):
+        message = {"kind": kind, "title": kind, "body": body | {"message": {"topic": topic, "payload": payload}}}
+        return ask("pictures/packets.js", "packetOf", message)["name"]
+    assert name("Publish", "reading/d0", {"made_ns": 5}, qos=2, packet=7, dup=True) == "PUBLISH QoS 2 #7 DUP"
+    assert name("Pubrel", packet=7) == "PUBREL #7"
+    assert name("Publish", "status/d0", {"online": False}, qos=1) == "will: status/d0"
+    assert name("Publish", "status/d0", {"online": True}, qos=1) == "PUBLISH status/d0"
+
+
+@pytest.mark.parametrize(("at_s", "said", "shown"), [
+    (19, "The uplink of site-1 is cut. The spool of site-1 is full", ["cut", "spool full", "20 kB/s", "3 of 3 late, up to 1[456] s"]),
+    (4.5, "The data of all 6 devices is fresh", ["spool 0 %", "3 devices"]),
+    (6, "The uplink of site-1 is cut, but nobody has noticed yet.", ["cut, unnoticed"]),
+    (39, "The values 19 and 23 are in conflict at site-0, site-1 and cloud-0.", ["conflict: 19 ≠ 23"])])
+def test_sentence_picture_and_screen_reader_follow_an_outage(page, stage, at_s, said, shown):
+    stage(OUTAGE, at_s)
+    expect(page.locator(".verdict-strip")).to_contain_text(said)
+    expect(page.locator(".lane [aria-live]")).to_contain_text(said)
+    found = written(page)
+    assert all(any(re.fullmatch(one, text) for text in found) for one in shown), found
+
+
+@pytest.mark.parametrize(("document", "at_s", "said", "shown"), [
+    (scenario(6, {"devices": {"count": 60, "nodes": 4}, "sites": {"count": 1}, "mqtt": {"connects_per_s": 5}}), 3.1,
+     "44 CONNECTs wait at site-0. 16 of 60 devices are connected.", "44 CONNECTs wait"),
+    (scenario(12, {"devices": {"count": 20, "nodes": 2}, "updates": {"first_share": 0.25, "install_s": 1, "watch_s": 4}},
+              (2, "roll_out", "cloud-0", {"breaks": 1})), 5.5, "Firmware 2, wave 1 of 2: it has broken 5 of 20 devices.", "wave 1 of 2"),
+    (scenario(6, {"devices": {"count": 2}, "readings": {"every_s": 1}, "tasks": {"every_s": 1, "place": "cloud"}}), 5,
+     "is fresh", "Where the last task ran"),
+    (scenario(20, {"devices": {"count": 1}, "readings": {"every_s": 1}, "mqtt": {"keep_alive_s": 4}}, (3, "move", "device-0", {"site": 1})),
+     15, "The cloud takes 1 connected device for dead.", "1 will")], ids=["line", "update", "tasks", "will"])
+def test_what_else_happens_is_said_and_shown(page, stage, document, at_s, said, shown):
+    stage(document, at_s)
+    expect(page.locator(".verdict-strip")).to_contain_text(said)
+    assert shown in written(page)
+
+
+@pytest.mark.proof
+def test_a_device_that_has_moved_stands_under_its_new_site(page, stage):
+    stage(scenario(6, {"devices": {"count": 6}}, (3, "move", "device-0", {"site": 2})), 4)
+    assert within(box(page, "device-0"), page.evaluate("() => window.seen.picture.plan.fields[2]"))
+    assert {"src": "site-2", "dst": "device-0"}.items() <= page.evaluate("() => window.seen.picture.links()")[4].items()
+
+
+def test_a_line_across_an_uplink_cuts_it_and_a_double_click_crashes_a_device(page, stage):
+    fake = stage(OUTAGE, 3)
+    site = box(page, "site-0")
+    draw(page, (site["x"], site["y"] - 8), (site["x"] + site["width"], site["y"] - 8))
+    assert fake.acts() == [{"kind": "partition", "target": "", "params": {"groups": "region-0|site-0"}}]
+    expect(page.locator(".cut-chip")).to_contain_text("network cut: site-0 ↮ region-0")
+    page.wait_for_function("() => window.seen.picture.height === document.querySelector('.lane-canvas').clientHeight")
+    device = box(page, "device-3")
+    page.locator(".lane-canvas").dblclick(position={"x": device["x"] + device["width"] / 2, "y": device["y"] + device["height"] / 2})
+    assert {"kind": "crash", "target": "device-3"}.items() <= fake.acts(2)[1].items()
+
+
+@pytest.mark.proof
+def test_a_phone_has_the_legend_and_no_letter_that_is_too_small(page, stage):
+    stage(OUTAGE, 19, size=(390, 844))
+    assert {"Age of data", "≤ 3 s", "spool full"} <= set(written(page))
+    assert min(page.evaluate("() => [...window.drawn.values()]")) >= LEAST_PX - 0.05
+
+
+def test_lanes_are_compared_by_their_data_and_not_by_operations(page, stage):
+    stage(OUTAGE, 19, lanes=[("Small", {}), ("Large", {"sites": {"count": 2}})])
+    expect(page.locator(".verdict-strip")).to_contain_text("Large 0. Mean age of data: Small")
+    page.get_by_role("tab", name="Results").click()
+    expect(page.locator(".comparison-verdict")).to_contain_text("Dropped readings: Small")
+    expect(page.get_by_role("row", name="Dropped readings").locator(".best")).to_contain_text("best: 0")
+    expect(page.locator(".results")).not_to_contain_text("answered")
+
+
+@pytest.mark.proof
+def test_the_svg_of_a_moment_has_a_dot_for_each_device(page, stage):
+    stage(scenario(3, {"devices": {"count": 120, "nodes": 3}, "readings": {"every_s": 1}, "mqtt": {"wills": False}}), 2.9)
+    root: ElementTree.Element = saved_svg(page)
+    assert {"site-2", "Devices by the age of their data", "40 devices"} <= set(texts(root))
+    sizes = [circle.get("r") for circle in root.iter(f"{SVG}circle")]
+    assert 120 in map(sizes.count, set(sizes))
