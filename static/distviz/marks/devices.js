@@ -3,7 +3,7 @@
 import { SHAPES_FROM, dotsIn } from "../layouts/edge_map.js";
 import { AWAITED } from "../trace/ages.js";
 import { cross } from "./badge.js";
-import { badges } from "./node.js";
+import { badges, isGone } from "./node.js";
 import { cutChip } from "./wire.js";
 
 const PATTERNED_FROM = 12;
@@ -171,13 +171,13 @@ export function drawPlace(pen, x, y, size, place) {
 }
 
 /** What is drawn over the devices of a node: where its last task ran, what is wrong with it, whether it is chosen. All of it stays within `box`. */
-export function drawOver(pen, box, { ills, severed, ran, selected, hovered }) {
+export function drawOver(pen, box, { node, ills, severed, selected, hovered }) {
   const { context, theme } = pen;
   const { x, y, width, height } = box;
   const side = Math.min(width, height);
   const size = Math.min(11, Math.max(5, side * 0.17));
-  if (ran && side >= 18) drawPlace(pen, x + width / 2 + Math.min(width / 2 - size - 1, side * 0.32), y + size + 1, size, ran);
-  if (ills.includes("down")) {
+  if (node.fields.place && side >= 18) drawPlace(pen, x + width / 2 + Math.min(width / 2 - size - 1, side * 0.32), y + size + 1, size, node.fields.place);
+  if (isGone(node)) {
     pen.rect(x, y, width, height, theme.stoppedSoft, 0.78, 4);
     cross(context, x + width / 2, y + height / 2, Math.min(14, side * 0.28), theme.stopped, Math.min(3, side * 0.15));
   } else if (ills.length && side >= 12) {

@@ -59,7 +59,7 @@ function outline(context, box, level, selected, theme) {
   context.stroke();
 }
 
-function isGone({ state }) {
+export function isGone({ state }) {
   return state === "down" || state === "removed";
 }
 

@@ -6,7 +6,7 @@ import { t } from "../lib/text.js";
 import { isFull } from "../trace/fleet.js";
 import { cross } from "./badge.js";
 import { knockingText, notesOf, spoolText } from "./edge_words.js";
-import { badges, condition } from "./node.js";
+import { badges, condition, isGone } from "./node.js";
 
 const WIDE_FROM = 92;
 const NAMED_FROM = 14;
@@ -38,7 +38,7 @@ export function drawStation(pen, box, view, scale) {
 }
 
 function body({ context, theme }, { x, y, width, height }, { node, ills, selected, hovered }) {
-  const down = node.state === "down";
+  const down = isGone(node);
   const line = Math.min(width / 6, selected ? 3 : ills.length ? 2.5 : hovered ? 2 : 1.25);
   roundRect(context, x + line / 2, y + line / 2, width - line, height - line, Math.min(9, width / 5));
   context.fillStyle = down ? theme.stoppedSoft : theme.raised;
@@ -61,9 +61,9 @@ function wide(pen, { x, y, width, height }, { node, ills }) {
   pen.text(from, head, name, { size: 14, weight: 680, colour: theme.ink });
   const lines = [{ left: from + widthOf(pen, name, 14, 680) + 8, right, y: head, flush: true }];
   if (height >= (isSite ? 70 : 36)) lines.unshift({ left, right, y: foot });
-  const ill = ills.length ? [{ text: condition(node, ills), short: "", tone: node.state === "down" ? "" : "warn" }] : [];
-  if (isSite && node.state !== "down") spoolBar(pen, { x: left, y: (height >= 70 ? y + height / 2 : foot) - 9, width: right - left, height: 18 }, node.fields);
-  flow(pen, lines, node.state === "down" ? ill : [...ill, ...notesOf(node)]);
+  const ill = ills.length ? [{ text: condition(node, ills), short: "", tone: isGone(node) ? "" : "warn" }] : [];
+  if (isSite && !isGone(node)) spoolBar(pen, { x: left, y: (height >= 70 ? y + height / 2 : foot) - 9, width: right - left, height: 18 }, node.fields);
+  flow(pen, lines, isGone(node) ? ill : [...ill, ...notesOf(node)]);
 }
 
 /** Put each note on the first line that has room for it, in its short form where none has. */
@@ -114,7 +114,7 @@ function narrow(pen, { x, y, width, height }, { node, ills }) {
   const { fields } = node;
   const middle = x + width / 2;
   const inset = Math.min(3, width / 6);
-  const filled = fields.spool > 0 && node.state !== "down" ? Math.max(2, (height - 2 * inset) * Math.min(1, fields.spool)) : 0;
+  const filled = fields.spool > 0 && !isGone(node) ? Math.max(2, (height - 2 * inset) * Math.min(1, fields.spool)) : 0;
   if (filled) pen.rect(x + inset, y + height - inset - filled, width - 2 * inset, filled, spoolColour(fields, theme), width < NAMED_FROM ? 1 : 0.34, 2);
   const size = Math.min(5, width * 0.25);
   if (ills.length) badges(context, middle - size, y + height - 12, size, ills.slice(0, 1), theme);

@@ -7,7 +7,7 @@ import { arrowHead } from "../marks/arrow.js";
 import { Dots, colourOf, drawDevice, drawOver, runsOf, spotOf } from "../marks/devices.js";
 import { ageKey, drawBands, drawKeyLines, drawPanel, otherKey } from "../marks/edge_key.js";
 import { ageText, deviceNotes, devicesText, knockingText, notesOf, rateText, spoolText, uplinkText } from "../marks/edge_words.js";
-import { condition } from "../marks/node.js";
+import { condition, isGone } from "../marks/node.js";
 import { CanvasPen } from "../marks/pen.js";
 import { drawKnocking, drawSpill, drawStation, widthOf } from "../marks/sites.js";
 import { agesOf, boundsOf, gradesOf, heardOf, sizeOf } from "../trace/ages.js";
@@ -89,7 +89,7 @@ export class Picture extends Cards {
     const runs = this.#runsOf(node);
     if (this.size === 1) drawDevice(pen, box, node.id, runs[0]);
     else this.dots.draw(context, box, this.plan.grid.inset, this.size, runs);
-    return drawOver(pen, box, { ...view, ran: node.fields.place });
+    return drawOver(pen, box, view);
   }
 
   underSign(shown) {
@@ -140,7 +140,7 @@ export class Picture extends Cards {
   /** The lines of CONNECTs, over the packets that join them. */
   #lines(pen) {
     const { region, sites, fields, column, scale } = this.plan;
-    const line = (node, ...where) => node.fields.knocking > 0 && node.state !== "down" && drawKnocking(pen, lineArea(...where), node.fields.knocking, scale);
+    const line = (node, ...where) => node.fields.knocking > 0 && !isGone(node) && drawKnocking(pen, lineArea(...where), node.fields.knocking, scale);
     this.fleet.sites.forEach((site, nth) => line(site, sites[nth], (column - sites[nth].width) / 2, fields[nth]));
     line(this.fleet.region, region, 0, { ...region, y: sites[0].y });
   }
@@ -191,6 +191,7 @@ export class Picture extends Cards {
 export function nodeNotes(node, heard, t_ns) {
   const { role, fields } = node;
   if (role === "device") return deviceNotes(node, heardOf(heard, node).at(-1) ? t_ns - heardOf(heard, node)[0] : null);
+  if (isGone(node)) return [];
   const spool = role === "site" ? [spoolText(fields), fields.queued > 0 && t("{count} queued", { count: number(fields.queued) })] : [];
   return [fields.knocking > 0 && knockingText(fields.knocking), ...spool, ...notesOf(node).map(({ text }) => text)].filter(Boolean);
 }

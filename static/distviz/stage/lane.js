@@ -31,7 +31,7 @@ export function Lane({ desk, acting, index, pictures }) {
       aria-label=${desk.readOnly ? t("Topology of {lane}. N and Shift+N select the next and the previous node.", { lane: lane.title })
         : t("Topology of {lane}. N and Shift+N select the next and the previous node, Enter opens its menu.", { lane: lane.title })}>
       <canvas aria-hidden="true"></canvas><canvas aria-hidden="true"></canvas><canvas aria-hidden="true"></canvas>
-      ${tip && html`<div class="lane-tip" style=${{ left: `${tip.x}px`, top: `${tip.y}px` }} aria-hidden="true">${tip.text}</div>`}
+      ${tip && html`<div class="lane-tip" style=${{ left: `${tip.x}px`, top: `${tip.y}px`, translate: `min(0px, ${tip.room}px - 100%)` }} aria-hidden="true">${tip.text}</div>`}
       <${Hint} desk=${desk} index=${index} />
       <${Thinned} drawn=${drawn} kernel=${desk.kernel} />
       <${Stroke} stroke=${stroke} />

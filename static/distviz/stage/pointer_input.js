@@ -109,7 +109,8 @@ function hover({ desk, wrap, setTip }, event, { x, y, hit, entry }) {
 /** A tip at the pointer where the picture has no room for words. */
 function tipOf(desk, entry, hit, x, y, element) {
   const text = hit && entry?.shown ? desk.kernel.tip(entry, hit, desk) : "";
-  return text ? { text, x: Math.max(4, Math.min(x + 14, element.clientWidth - 190)), y: Math.min(y + 16, element.clientHeight - 34) } : null;
+  const left = Math.max(4, Math.min(x + 14, element.clientWidth - 190));
+  return text ? { text, x: left, y: Math.min(y + 16, element.clientHeight - 34), room: element.clientWidth - 4 - left } : null;
 }
 
 function besideNode({ node }, entry, element) {

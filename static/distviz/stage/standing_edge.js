@@ -3,6 +3,7 @@
 import { number, three } from "../lib/format.js";
 import { t, tn } from "../lib/text.js";
 import { ageText, waveText } from "../marks/edge_words.js";
+import { isGone } from "../marks/node.js";
 import { listed } from "../results/differences.js";
 import { AWAITED, agesOf, boundsOf } from "../trace/ages.js";
 import { clusterFrame } from "../trace/cluster.js";
@@ -15,6 +16,7 @@ const BACKLOG_FROM = 50;
 
 const failed = (words) => ({ tone: "failed", words });
 const doubtful = (words) => ({ tone: "unknown", words });
+const well = (words) => ({ tone: "ok", words });
 const named = (nodes) => (nodes.length > NAMED_AT_MOST ? t("{count} nodes", { count: number(nodes.length) }) : listed(nodes.map(({ id }) => id)));
 const joined = (sentences) => sentences.reduce((sentence, next) => t("{sentence} {next}", { sentence, next }));
 
@@ -22,10 +24,9 @@ const joined = (sentences) => sentences.reduce((sentence, next) => t("{sentence}
 export function stateOf(frame, run) {
   const fleet = fleetOf(frame.nodes);
   const ages = agesOf(fleet.devices, fleet.heard, frame.t_ns, boundsOf(run));
-  const found = [crashes, update, line, uplinks, spools, value, twice, absence, wills, lateness].map((find) => find(fleet, frame, ages)).filter(Boolean);
-  const worst = found.find(({ tone }) => tone === "failed");
-  const [first, ...others] = [...found, freshness(fleet, frame, ages)].filter(Boolean);
-  const told = [first, worst && worst !== first ? worst : others[0]].filter(Boolean);
+  const found = [crashes, update, line, uplinks, spools, value, absence, wills, lateness, twice, freshness].map((find) => find(fleet, frame, ages)).filter(Boolean);
+  const [first, ...others] = [...found.filter(({ tone }) => tone !== "ok"), ...found.filter(({ tone }) => tone === "ok")];
+  const told = [first, others.find(({ tone }) => tone === "failed") ?? others[0]].filter(Boolean);
   return { tone: ["failed", "unknown", "ok"].find((tone) => told.some((one) => one.tone === tone)), words: joined(told.map(({ words }) => words)) };
 }
 
@@ -42,30 +43,30 @@ function update({ cloud: { fields: { rollout } }, all, updated, broken }) {
 }
 
 function line({ sites, region }) {
-  const brokers = [...sites, region].filter(({ state, fields }) => state !== "down" && fields.knocking >= LINE_FROM);
+  const brokers = [...sites, region].filter((node) => !isGone(node) && node.fields.knocking >= LINE_FROM);
   return brokers.length > 0 && doubtful(t("{count} CONNECTs wait at {nodes}.", { count: number(total(brokers, "knocking")), nodes: named(brokers) }));
 }
 
 function uplinks({ sites, region, cloud }, { cut }, { late }) {
-  const those = (state) => [...sites, cloud].filter((node) => node.state !== "down" && uplinkOf(node, region, cut) === state);
+  const those = (state) => [...sites, cloud].filter((node) => !isGone(node) && uplinkOf(node, region, cut) === state);
   const [unnoticed, known, down] = ["unnoticed", "cut", "down"].map(those);
   if (known.length) return doubtful(tn("The uplink of {nodes} is cut.", "The uplinks of {nodes} are cut.", known.length + unnoticed.length, { nodes: named([...known, ...unnoticed]) }));
   if (unnoticed.length) return doubtful(tn("The uplink of {nodes} is cut, but nobody has noticed yet.", "The uplinks of {nodes} are cut, but nobody has noticed yet.", unnoticed.length, { nodes: named(unnoticed) }));
-  return down.length > 0 && late > 0 && region.state !== "down" && doubtful(t("Not connected to the region: {nodes}.", { nodes: named(down) }));
+  return down.length > 0 && late > 0 && !isGone(region) && doubtful(t("Not connected to the region: {nodes}.", { nodes: named(down) }));
 }
 
 function spools({ sites }, _, { late }) {
-  const full = sites.filter(({ state, fields }) => state !== "down" && isFull(fields));
+  const full = sites.filter((site) => !isGone(site) && isFull(site.fields));
   if (full.length) {
     const told = { nodes: named(full), dropped: number(total(full, "dropped")) };
     return failed(tn("The spool of {nodes} is full; dropped so far: {dropped}.", "The spools of {nodes} are full; dropped so far: {dropped}.", full.length, told));
   }
-  const behind = sites.filter(({ state, fields }) => state !== "down" && fields.queued >= BACKLOG_FROM);
+  const behind = sites.filter((site) => !isGone(site) && site.fields.queued >= BACKLOG_FROM);
   return behind.length > 0 && late > 0 && doubtful(t("{count} messages wait at {nodes}.", { count: number(total(behind, "queued")), nodes: named(behind) }));
 }
 
 function value({ sites, cloud }) {
-  const holders = [...sites, cloud].filter((node) => node.state !== "down" && valuesOf(node).length > 0);
+  const holders = [...sites, cloud].filter((node) => !isGone(node) && valuesOf(node).length > 0);
   const torn = holders.filter((node) => valuesOf(node).length > 1);
   const values = listed([...new Set(holders.flatMap(valuesOf))].map((one) => three(one)));
   if (torn.length) return doubtful(t("The values {values} are in conflict at {nodes}.", { values, nodes: named(torn) }));
@@ -73,7 +74,7 @@ function value({ sites, cloud }) {
 }
 
 function twice(_, { gauges }) {
-  return gauges.twice > 0 && doubtful(tn("{count} reading has arrived twice.", "{count} readings have arrived twice.", gauges.twice, { count: number(gauges.twice) }));
+  return gauges.twice > 0 && well(tn("{count} reading has arrived twice.", "{count} readings have arrived twice.", gauges.twice, { count: number(gauges.twice) }));
 }
 
 function lateness({ all }, _, { late, oldest_ns }) {
@@ -96,9 +97,9 @@ function wills({ cloud, all, connected }) {
 function freshness({ all }, _, { grades, late, oldest_ns }) {
   if (late) return false;
   const told = { heard: number(grades[0]), all: number(all), age: ageText(oldest_ns) };
-  if (grades[0] === 0) return { tone: "ok", words: t("The region waits for the first readings.") };
-  if (grades[AWAITED]) return { tone: "ok", words: t("The region has heard from {heard} of {all} devices so far.", told) };
-  return { tone: "ok", words: all === 1 ? t("The region's newest reading is {age} old.", told) : t("The data of all {all} devices is fresh, at most {age} old.", told) };
+  if (grades[0] === 0) return well(t("The region waits for the first readings."));
+  if (grades[AWAITED]) return well(t("The region has heard from {heard} of {all} devices so far.", told));
+  return well(all === 1 ? t("The region's newest reading is {age} old.", told) : t("The data of all {all} devices is fresh, at most {age} old.", told));
 }
 
 /** Of the links that are in use, those that are cut; see adapters.js. */

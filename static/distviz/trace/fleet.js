@@ -4,7 +4,9 @@ import { sizeOf } from "./ages.js";
 import { nodeIdOf } from "./messages.js";
 
 export const PLACES = ["device", "edge", "cloud"];
+const RUNNING = ["up", "paused"];
 
+const cutSets = new WeakMap(); // the cuts of a frame -> the same as texts
 const fleets = new WeakMap(); // the nodes of a frame -> their fleet
 const histories = new WeakMap(); // Segment -> what `historyOf` found in it
 
@@ -37,7 +39,7 @@ export function total(nodes, name) {
 }
 
 export function connectedOf({ state, fields }) {
-  return state === "down" ? 0 : fields.connected ?? 0;
+  return RUNNING.includes(state) ? fields.connected : 0;
 }
 
 /** Whether a site's spool is full. It tells its share in whole percents, rounded down, and its last bytes are too few for a message. */
@@ -48,12 +50,10 @@ export function isFull({ spool }) {
 /** How the link from `node` to the tier above it is: "up"; "cut"; "unnoticed": cut, while the node still believes in
  *  its connection; "down": whole, without a connection. */
 export function uplinkOf(node, above, cut) {
-  const believed = node.state !== "down" && node.fields.uplink === "up";
+  const believed = RUNNING.includes(node.state) && node.fields.uplink === "up";
   if (isCut(cut, node.id, above.id)) return believed ? "unnoticed" : "cut";
   return believed ? "up" : "down";
 }
-
-const cutSets = new WeakMap();
 
 /** Whether the link between two nodes is cut in either direction. */
 export function isCut(cut, a, b) {
