@@ -18,7 +18,8 @@ HTML = """<!doctype html><html lang="en"><head><meta charset="utf-8"><title>Stag
 <link rel="stylesheet" href="/static/distviz/style/base.css"><link rel="stylesheet" href="/static/vendor/uplot.css">
 <link rel="stylesheet" href="/static/distviz/style/charts.css"><link rel="stylesheet" href="/static/distviz/style/stage.css">
 <link rel="stylesheet" href="/static/distviz/style/story.css"><link rel="stylesheet" href="/static/distviz/style/lesson.css"><link rel="stylesheet" href="/static/distviz/style/spacetime.css">
-<link rel="stylesheet" href="/static/distviz/style/judge.css"><link rel="stylesheet" href="/static/distviz/style/sharing.css"></head>
+<link rel="stylesheet" href="/static/distviz/style/judge.css"><link rel="stylesheet" href="/static/distviz/style/sharing.css">
+<link rel="stylesheet" href="/static/distviz/style/digit_pad.css"></head>
 <body class="on-stage"><main id="stage" data-page="stage" tabindex="-1"></main>
 <script type="application/json" id="page-data">%s</script><script type="module" src="/static/distviz/main.js"></script></body></html>"""
 

@@ -32,7 +32,7 @@ BLOCKS_AT_MOST = 1_800_000
 """Bytes of the traces of a file, compressed: with all else in it, and written in letters, the file stays below 3 MB."""
 
 STYLES = ("vendor/uplot.css", *(
-    f"distviz/style/{name}.css" for name in ("base", "charts", "stage", "story", "spacetime", "judge", "sharing")))
+    f"distviz/style/{name}.css" for name in ("base", "charts", "stage", "story", "spacetime", "judge", "sharing", "digit_pad")))
 """As templates/_stage_styles.html names them, after that of every page."""
 
 FIRST, OPENING = "distviz/sharing/unpacking.js", "distviz/sharing/opened_file.js"

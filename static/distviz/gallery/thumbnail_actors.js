@@ -58,20 +58,20 @@ function moving(pairs, chance) {
   });
 }
 
-function Timeline({ card }) {
+export function Timeline({ card }) {
   const whole_ns = Math.max(card.duration_s * 1e9 || 0, ...card.actions.map(({ at_ns: at }) => at || 0), 1);
   const at = (ns) => 10 + ((WIDTH - 20) * (ns || 0)) / whole_ns;
   return html`<g class="sketch-time"><line x1="10" x2=${WIDTH - 10} y1=${HEIGHT - 6} y2=${HEIGHT - 6} />
     ${card.actions.map((action) => html`<circle class=${toneOf(action.kind)} cx=${at(action.at_ns)} cy=${HEIGHT - 6} r="3.2" />`)}</g>`;
 }
 
-function toneOf(kind) {
+export function toneOf(kind) {
   if (["crash", "crash_at", "remove", "partition", "cut", "isolate", "restart_wiped", "lose_rack"].includes(kind)) return "failed";
   return ["slow", "pause", "slow_disk", "skew", "drift", "lose", "delay_link"].includes(kind) ? "slow" : "ok";
 }
 
 /** Numbers in [0, 1) that are the same for the same key at every visit. */
-function dice(key) {
+export function dice(key) {
   let state = [...key].reduce((sum, letter) => (sum * 31 + letter.charCodeAt(0)) % 2147483647, 7);
   return () => {
     state = (state * 48271) % 2147483647;

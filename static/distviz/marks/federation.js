@@ -1,0 +1,195 @@
+// The nodes of a federation: a client as the digits that it holds, the server as the model that it has; and what learning has cost.
+
+import { roundRect } from "../lib/canvas.js";
+import { number, three } from "../lib/format.js";
+import { t } from "../lib/text.js";
+import { DIGITS, weightsOf } from "../trace/digit_model.js";
+import { mainDigits } from "../trace/federation.js";
+import { SIDE } from "../trace/handwriting.js";
+import { cross } from "./badge.js";
+import { caption, fits } from "./caption.js";
+import { activityWord, privacyWords, roundShown, serverState, trafficWords } from "./federation_words.js";
+import { digitColour, drawArrow, updateColour } from "./learning_charts.js";
+import { badges } from "./node.js";
+import { CanvasPen } from "./pen.js";
+import { shortId } from "./value.js";
+import { drawWire } from "./wire.js";
+
+const TONES = { down: "stopped", removed: "stopped", paused: "stopped", dropped: "unknown", late: "unknown", keys: "accent", training: "accent", sending: "accent" };
+const DASHED = ["down", "removed", "dropped"];
+const QUIET = ["idle", "asked", "answered", "keys", "training", "sending", "ignored"]; // that a client lies says more
+
+/** Which parts a client's card of that size has: the heights of its head and of its foot, 0 for none. */
+function partsOf({ width, height }) {
+  return { head: width >= 40 && height >= 44 ? (height >= 80 ? 22 : 15) : 0, foot: width >= 58 && height >= 64 ? (height >= 80 ? 21 : 16) : 0 };
+}
+
+function drawFrame(context, { x, y, width, height }, { tone, loud, dashed, selected, hovered }, theme) {
+  const radius = Math.min(8, height / 5);
+  roundRect(context, x + 0.5, y + 0.5, width - 1, height - 1, radius);
+  context.fillStyle = loud ? theme[`${tone}Soft`] : theme.raised;
+  context.fill();
+  context.strokeStyle = theme[tone] ?? theme.line2;
+  context.lineWidth = loud ? 2.2 : tone ? 1.5 : 1;
+  context.setLineDash(dashed ? [5, 3] : []);
+  context.stroke();
+  context.setLineDash([]);
+  if (!selected && !hovered) return;
+  roundRect(context, x + 1, y + 1, width - 2, height - 2, radius);
+  context.strokeStyle = selected ? theme.focus : theme.ink2;
+  context.lineWidth = selected ? 3.5 : 2;
+  context.stroke();
+}
+
+/** `client`: see trace/federation.js; `view`: see marks/node.js. */
+export function drawClient(context, box, client, { ills, selected, hovered }, theme) {
+  const { activity, held } = client;
+  const state = client.lies && QUIET.includes(activity) ? "lying" : activity;
+  const tone = client.lies && activity !== "down" ? "failed" : TONES[activity];
+  drawFrame(context, box, { tone, loud: tone && tone !== "accent", dashed: DASHED.includes(activity), selected, hovered }, theme);
+  const { head, foot } = partsOf(box);
+  const inset = Math.min(6, box.width / 10);
+  const plot = { x: box.x + inset, y: box.y + (head || inset), width: box.width - 2 * inset, height: box.height - (head || inset) - (foot || inset) };
+  context.globalAlpha = DASHED.includes(activity) ? 0.3 : activity === "idle" ? 0.55 : 1;
+  drawHolding(context, plot, held.labels ?? [], theme);
+  context.globalAlpha = 1;
+  if (head) drawHead(context, { ...plot, y: box.y + 1, height: head }, client, [...ills.filter((ill) => ill !== activity), ...(held.pace > 1 ? ["slow"] : [])], theme);
+  const colour = theme[tone] ?? theme.ink3;
+  if (foot) drawState(context, { ...plot, y: box.y + box.height - foot - 2, height: foot }, state, colour, theme);
+  if (activity === "down" || (!foot && state in SIGNS && state !== "answered")) drawStamp(context, plot, state, colour, theme);
+}
+
+/** A bar for each digit; the digits that make up most are written over theirs. */
+function drawHolding(context, plot, labels, theme) {
+  const size = plot.height >= 50 ? 17 : plot.height >= 24 && plot.width >= 30 ? 12 : 0;
+  const main = size ? mainDigits(labels) : [];
+  const pitch = plot.width / DIGITS.length;
+  const most = Math.max(1, ...labels, labels.reduce((sum, count) => sum + count, 0) / 6);
+  const [floor, room] = [plot.y + plot.height - 1, plot.height - 2 - (main.length ? size : 0)];
+  context.fillStyle = theme.line2;
+  context.fillRect(plot.x, floor, plot.width, 1);
+  labels.forEach((count, digit) => {
+    context.fillStyle = digitColour(theme, digit);
+    if (count) context.fillRect(plot.x + (digit + 0.08) * pitch, floor - (room * count) / most, pitch * 0.84, (room * count) / most);
+  });
+  const apart = size * 0.68;
+  let from = plot.x - apart;
+  main.forEach((digit, place) => {
+    from = Math.min(Math.max(plot.x + (digit + 0.5) * pitch, from + apart), plot.x + plot.width - (main.length - place - 0.7) * apart);
+    caption(context, String(digit), from, plot.y + size / 2 + 1, theme, { size, weight: 750, colour: digitColour(theme, digit), align: "center" });
+  });
+}
+
+/** Its name, what ails it, and where its last update pointed. */
+function drawHead(context, { x, y, width, height }, client, ills, theme) {
+  const middle = y + height / 2;
+  const end = x + caption(context, shortId(client.node.id), x, middle, theme, { size: height > 20 ? 12.5 : 11, weight: 620, room: width });
+  const reach = height * 0.4;
+  const free = x + width - end - (client.update ? 2 * reach : 0);
+  if (free >= 16) badges(context, end + 3, middle, 5, ills.slice(0, 1), theme);
+  if (!client.update || free < 0) return;
+  const angle = Math.atan2(-client.update.y, client.update.x);
+  const [dx, dy] = [reach * Math.cos(angle), reach * Math.sin(angle)];
+  drawArrow(new CanvasPen(context, theme), [x + width - reach - dx, middle - dy], [2 * dx, 2 * dy], updateColour(client, theme), height > 20 ? 2.2 : 1.5, { dashed: !client.update.kept });
+}
+
+const stroke = (context, x, y, size, colour, points) => drawWire(context, points.map((part, at) => (at % 2 ? y : x) + part * size), colour, Math.max(1.5, size / 3));
+
+/** What tells a state where there is no room for its word. */
+const SIGNS = {
+  down: (context, x, y, size, colour) => cross(context, x, y, size * 0.8, colour, Math.max(1.5, size / 4)),
+  paused: (context, x, y, size, _, theme) => badges(context, x - size * 0.7, y, size * 0.7, ["paused"], theme),
+  late: (context, x, y, size, _, theme) => badges(context, x - size, y, size, ["skewed"], theme),
+  dropped: (...where) => stroke(...where, [-0.8, 0, 0.8, 0]),
+  answered: (...where) => stroke(...where, [-0.8, 0, -0.25, 0.6, 0.85, -0.6]),
+  lying(context, x, y, size, colour) {
+    stroke(context, x, y, size, colour, [0, -0.9, 0, 0.3]);
+    stroke(context, x, y, size, colour, [0, 0.55, 0, 0.9]);
+  },
+};
+
+function drawState(context, { x, y, width, height }, state, colour, theme) {
+  const word = state === "lying" ? t("lying") : activityWord(state);
+  const loud = state in SIGNS && state !== "answered";
+  const style = [height > 20 && loud ? 15 : 0, height > 20 ? 12.5 : 0, 11].map((size) => ({ size, weight: loud ? 700 : 540, colour, align: "center", room: width + 6 }))
+    .find((one) => one.size && fits(context, word, theme, one));
+  if (state === "answered" || (!style && state in SIGNS)) SIGNS[state](context, x + width / 2, y + height / 2, height / 3, loud ? colour : theme.ok, theme);
+  else caption(context, word, x + width / 2, y + height / 2, theme, style ?? { size: 11, colour, align: "center", room: width + 6 });
+}
+
+function drawStamp(context, { x, y, width, height }, state, colour, theme) {
+  const size = Math.min(14, 0.42 * Math.min(width, height));
+  if (state !== "down") new CanvasPen(context, theme).ring(x + width / 2, y + height / 2, size + 2, colour, 0, theme.surface);
+  SIGNS[state](context, x + width / 2, y + height / 2, size * 0.9, colour, theme);
+}
+
+/** How much of a wait or of a piece of work is over, along the lower edge of a card. */
+export function drawProgress(context, { x, y, width, height }, share, colour) {
+  const inset = Math.min(7, width / 8);
+  context.fillStyle = colour;
+  context.fillRect(x + inset, y + height - 4, (width - 2 * inset) * Math.max(0, Math.min(1, share)), 3);
+}
+
+/** The server: its round, its model as the ten patterns that it looks for, and how many have answered. */
+export function drawServer(context, box, federation, { ills, selected, hovered }, theme) {
+  const gone = federation.server.state !== "up";
+  const tone = gone ? "stopped" : ills.length ? "unknown" : "accent";
+  drawFrame(context, box, { tone, loud: tone !== "accent", dashed: gone, selected, hovered }, theme);
+  const { x, y, width, height } = box;
+  const round = t("round {round}", { round: number(roundShown(federation)) });
+  const state = { weight: gone ? 750 : 600, colour: theme[tone], size: height > 50 ? 13 : 12 };
+  if (height < 36) {
+    const from = badges(context, x + 8, y + height / 2, 5, ills, theme);
+    const end = from + caption(context, federation.server.id, from, y + height / 2, theme, { weight: 700, colour: theme.ink });
+    return void caption(context, serverState(federation), x + width - 8, y + height / 2, theme, { ...state, align: "right", room: x + width - end - 16 });
+  }
+  const tile = Math.min(height - 22, (width - 128) / DIGITS.length - 2);
+  const left = x + width - 6 - DIGITS.length * (tile + 2);
+  const lines = height > 50 ? [12, 28, 44] : [12, null, 28];
+  const from = badges(context, x + 10, y + lines[0], 5, ills, theme);
+  caption(context, federation.server.id, from, y + lines[0], theme, { size: 12, weight: 620, room: left - from });
+  if (lines[1]) caption(context, round, x + 10, y + lines[1], theme, { size: 16, weight: 720, colour: theme.ink, room: left - x - 12 });
+  caption(context, serverState(federation), x + 10, y + lines[2], theme, { ...state, room: left - x - 12 });
+  return drawModel(context, { x: left, y: y + (height - tile - 13) / 2, tile }, federation.held.model, gone ? 0.4 : 1, theme);
+}
+
+/** For each digit the blocks whose ink speaks for it. */
+function drawModel(context, { x, y, tile }, model, alpha, theme) {
+  const side = tile / SIDE;
+  for (const digit of DIGITS) {
+    const left = x + digit * (tile + 2);
+    context.fillStyle = theme.ground;
+    context.fillRect(left, y, tile, tile);
+    caption(context, String(digit), left + tile / 2, y + tile + 8, theme, { size: 11, weight: 620, align: "center" });
+    const weights = model ? weightsOf(model)[digit].slice(0, SIDE * SIDE) : [];
+    const most = Math.max(...weights);
+    context.fillStyle = digitColour(theme, digit);
+    weights.forEach((weight, block) => {
+      if (weight <= 0) return;
+      context.globalAlpha = alpha * (weight / most) ** 0.7;
+      context.fillRect(left + (block % SIDE) * side, y + Math.floor(block / SIDE) * side, side, side);
+    });
+    context.globalAlpha = 1;
+  }
+}
+
+/** The bytes and the energy that all rounds so far have taken. */
+export function drawTraffic(context, { x, y, width, height }, { traffic = 0, energy = 0 }, theme) {
+  const style = { align: "right", room: width };
+  caption(context, t("sent so far"), x + width, y + 8, theme, { ...style, colour: theme.ink3 });
+  caption(context, trafficWords(traffic), x + width, y + height / 2, theme, { ...style, size: 20, weight: 700, colour: theme.ink });
+  caption(context, t("{joules} J of energy", { joules: three(energy) }), x + width, y + height - 8, theme, { ...style, colour: theme.ink3 });
+}
+
+/** How much of the privacy budget is spent. `privacy`: that part of the Config. */
+export function drawPrivacy(context, { x, y, width, height }, { epsilon = 0, phase }, privacy, theme) {
+  const counted = privacy?.protection === "noise";
+  const colour = phase === "spent" ? theme.unknown : theme.accent;
+  caption(context, t("privacy spent"), x, y + 8, theme, { colour: theme.ink3, room: width });
+  if (!counted) return void caption(context, t("no guarantee"), x, y + height / 2, theme, { size: 14, weight: 560, colour: theme.ink3, room: width });
+  caption(context, `ε ${privacyWords(epsilon, privacy.budget)}`, x, y + height / 2, theme, { size: 20, weight: 700, colour: theme.ink, room: width });
+  if (!privacy.budget) return undefined;
+  const pen = new CanvasPen(context, theme);
+  pen.rect(x, y + height - 13, width, 10, theme.line, 1, 5);
+  return pen.rect(x, y + height - 13, width * Math.min(1, epsilon / privacy.budget), 10, colour, 1, 5);
+}

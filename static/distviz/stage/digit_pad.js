@@ -1,0 +1,106 @@
+// A pad on which a digit is drawn, and what the model of each lane takes it for: at the cursor, and before an attack.
+
+import { number, percent } from "../lib/format.js";
+import { computed, html, signal, useMemo, useRef, useState } from "../lib/html.js";
+import { t } from "../lib/text.js";
+import { sampleOf } from "../marks/sample_digits.js";
+import { DIGITS, recognise } from "../trace/digit_model.js";
+import { federationOf } from "../trace/federation.js";
+import { SIDE, blocksOf } from "../trace/handwriting.js";
+import { useCalm } from "./live_series.js";
+
+const CALM_MS = 120;
+const PAPER = 100;
+const APART = 1.5; // a point nearer to the last one adds nothing
+const FIRST_SAMPLE = 3;
+const ROOMY = "(min-width: 1100px) and (min-height: 800px)";
+
+const sampled = (sample) => ({ sample, strokes: sampleOf(sample) });
+
+export function DigitPad({ desk }) {
+  /** {strokes, sample: the digit whose sample they are, or null}. */
+  const drawing = useMemo(() => signal(sampled(FIRST_SAMPLE)), []);
+  const calm = useCalm(drawing, CALM_MS);
+  const blocks = useMemo(() => computed(() => blocksOf(calm.value.strokes)), []);
+  const [open, setOpen] = useState(() => desk.lanes.peek().length <= 2 && matchMedia(ROOMY).matches);
+  return html`<section class=${`digit-pad ${open ? "open" : ""}`} aria-label=${t("Draw a digit")}>
+    <h2><span>${t("Draw a digit")}</span>
+      <button type="button" class="digit-pad-toggle" aria-expanded=${open ? "true" : "false"} onClick=${() => setOpen(!open)}>${t("Draw a digit")}</button></h2>
+    <div class="digit-pad-body">
+      <${Paper} drawing=${drawing} />
+      <${Tools} drawing=${drawing} blocks=${blocks} />
+      <${Answers} desk=${desk} blocks=${blocks} />
+    </div>
+  </section>`;
+}
+
+/** The first stroke takes the place of a sample; further ones add to the drawing. */
+function Paper({ drawing }) {
+  const pointer = useRef(null);
+  const { strokes, sample } = drawing.value;
+  const pointOf = ({ currentTarget, clientX, clientY }) => {
+    const { x, y } = new DOMPoint(clientX, clientY).matrixTransform(currentTarget.getScreenCTM().inverse());
+    return [x, y];
+  };
+  const begin = (event) => {
+    if (event.button !== 0 || !event.isPrimary) return;
+    pointer.current = event.pointerId;
+    event.currentTarget.setPointerCapture(event.pointerId);
+    const now = drawing.peek();
+    drawing.value = { sample: null, strokes: [...(now.sample === null ? now.strokes : []), [pointOf(event)]] };
+  };
+  const extend = (event) => {
+    const all = drawing.peek().strokes;
+    if (pointer.current !== event.pointerId || !all.length) return;
+    const [[x, y], [lastX, lastY]] = [pointOf(event), all.at(-1).at(-1)];
+    if (Math.hypot(x - lastX, y - lastY) >= APART) drawing.value = { sample: null, strokes: [...all.slice(0, -1), [...all.at(-1), [x, y]]] };
+  };
+  const end = (event) => {
+    if (pointer.current === event.pointerId) pointer.current = null;
+  };
+  const path = strokes.map((points) => `M${[points[0], ...points].map((point) => point.map((part) => part.toFixed(1)).join(" ")).join("L")}`).join("");
+  return html`<svg class=${`digit-paper ${sample === null ? "" : "sample"}`} viewBox="0 0 ${PAPER} ${PAPER}" role="img" aria-label=${t("Paper: draw with the mouse or a finger, or choose a sample")}
+    onPointerDown=${begin} onPointerMove=${extend} onPointerUp=${end} onPointerCancel=${end}><path d=${path} /></svg>`;
+}
+
+function Tools({ drawing, blocks }) {
+  const { sample } = drawing.value;
+  return html`<div class="digit-tools">
+    <div class="digit-seen">
+      <svg viewBox="0 0 ${SIDE} ${SIDE}" aria-hidden="true">${blocks.value?.map((count, block) => count > 0
+        && html`<rect x=${block % SIDE} y=${Math.floor(block / SIDE)} width="1" height="1" opacity=${count / 16} />`)}</svg>
+      <span>${t("as the model sees it")}</span>
+      <button type="button" class="button small" onClick=${() => (drawing.value = { sample: null, strokes: [] })}>${t("Erase")}</button>
+    </div>
+    <div class="digit-samples" role="group" aria-label=${t("Sample digits")}>${DIGITS.map((digit) => html`<button type="button" class="button small" key=${digit}
+      aria-pressed=${sample === digit ? "true" : "false"} onClick=${() => (drawing.value = sampled(digit))}>${digit}</button>`)}</div>
+  </div>`;
+}
+
+/** Of one lane the model before an attack has an answer of its own; of several it is said beside each lane's. */
+function Answers({ desk, blocks }) {
+  const now_ns = useCalm(desk.cursor, CALM_MS);
+  const lanes = desk.lanes.value;
+  const answers = useMemo(() => computed(() => desk.lanes.value.map(({ store }, index) => {
+    const frame = now_ns.value !== null && store.revision.value !== null ? desk.frame(index) : null;
+    const { held, before } = frame ? federationOf(frame.nodes) : {};
+    const read = (model) => model && { round: model.round, ...(blocks.value ? recognise(model, blocks.value) : { digit: null, odds: DIGITS.map(() => 0) }) };
+    return { now: read(held?.model), before: before?.round < held?.round ? read(before) : null };
+  })), []).value;
+  const many = lanes.length > 1;
+  return html`<ul class="digit-answers" aria-live=${desk.playing.value ? "off" : "polite"}>${answers.map(({ now, before }, index) => {
+    const changed = before && before.digit !== null && before.digit !== now.digit;
+    const title = many ? html`<span class=${`lane-swatch lane-${index + 1}`} aria-hidden="true"></span>${lanes[index].title}` : before ? t("After the attack") : t("The model reads");
+    const aside = many && before && t("before the attack: {digit}", { digit: before.digit ?? "?" });
+    return html`${before && !many && html`<${Answer} title=${t("Before the attack")} answer=${before} tone="before" />`}
+      ${now && html`<${Answer} title=${title} aside=${aside} answer=${now} tone=${changed ? "changed" : ""} />`}`;
+  })}</ul>`;
+}
+
+function Answer({ title, aside, answer: { round, digit, odds }, tone }) {
+  return html`<li class=${`digit-answer ${tone}`} aria-atomic="true">
+    <h3>${title} <small>${aside || t("round {round}", { round: number(round) })}</small></h3>
+    <p><b>${digit ?? "?"}</b> ${digit === null ? "\u00a0" : percent(odds[digit])}</p>
+    <div class="digit-odds" aria-hidden="true">${odds.map((share, one) => html`<span class=${one === digit ? "best" : ""}><i style=${{ height: `${100 * share}%` }}></i>${one}</span>`)}</div>
+  </li>`;
+}

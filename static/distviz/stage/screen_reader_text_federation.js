@@ -1,0 +1,28 @@
+// The picture of a federation in words: how it stands, what the model reads of each digit, and a table of its nodes.
+
+import { moment, percent } from "../lib/format.js";
+import { html } from "../lib/html.js";
+import { t } from "../lib/text.js";
+import { clientState, holdingWords, serverState, updateWords } from "../marks/federation_words.js";
+import { federationOf } from "../trace/federation.js";
+import { federationStanding } from "./standing_federation.js";
+
+/** `frame`: the state to be told. */
+export function Told({ desk, title, frame }) {
+  const federation = federationOf(frame.nodes);
+  const { server, held, last, clients } = federation;
+  const listed = (chart, shares) => t("{what}: {value}", { what: chart, value: shares.map(([name, share]) => t("{what}: {value}", { what: name, value: percent(share) })).join(t("; ")) });
+  return html`<p aria-live="polite">${federationStanding(frame).words}</p>
+    <p>${listed(t("Accuracy by digit"), last.by_label.map((share, digit) => [digit, share]))}</p>
+    <p>${listed(t("Accuracy by round"), held.curve.map(({ round, accuracy }) => [round, accuracy]))}</p>
+    <table>
+      <caption>${t("Nodes of {lane} at {time}", { lane: title, time: moment(frame.t_ns, desk.duration_ns) })}</caption>
+      <thead><tr>${[t("Node"), t("State"), t("Examples"), t("Last update")].map((name) => html`<th scope="col">${name}</th>`)}</tr></thead>
+      <tbody>
+        <tr><th scope="row">${server.id}</th><td>${serverState(federation)}</td><td>${t("none")}</td><td>${t("none")}</td></tr>
+        ${clients.map((client) => html`<tr key=${client.node.id}>
+          <th scope="row">${client.node.id}</th><td>${clientState(client)}</td><td>${holdingWords(client.held)}</td><td>${client.update ? updateWords(client.update) : t("none")}</td>
+        </tr>`)}
+      </tbody>
+    </table>`;
+}

@@ -1,0 +1,135 @@
+// The picture of federated learning: what the model has learned, the clients as the digits that they hold, and their server between them.
+
+import { enlarged } from "../lib/canvas.js";
+import { number, percent } from "../lib/format.js";
+import { t } from "../lib/text.js";
+import { arrangeFederation, federationWay } from "../layouts/federation.js";
+import { drawClient, drawPrivacy, drawProgress, drawServer, drawTraffic } from "../marks/federation.js";
+import { clientState, holdingWords, privacyWords, roundShown, serverState, trafficWords } from "../marks/federation_words.js";
+import { drawDirections, drawLabels, drawRounds } from "../marks/learning_charts.js";
+import { drawWire } from "../marks/wire.js";
+import { Picture as Cards } from "../pictures/cards.js";
+import { Wires } from "../pictures/link_layer.js";
+import { DigitPad } from "../stage/digit_pad.js";
+import { Told } from "../stage/screen_reader_text_federation.js";
+import { standingsOf } from "../stage/standing_federation.js";
+import { countOf, federationOf } from "../trace/federation.js";
+
+const LETTERED_FROM = 56; // of a client's height
+const LIT_UP_TO = 40;
+
+/** The links of a star. */
+class Spokes extends Wires {
+  constructor(plan, ...more) {
+    super(plan.boxes, ...more);
+    this.plan = plan;
+  }
+
+  between(a, b) {
+    const [low, high] = a < b ? [a, b] : [b, a];
+    const key = `${low}/${high}`;
+    if (!this.ways.has(key)) this.ways.set(key, federationWay(this.plan, low, high, this.area[0]));
+    return this.ways.get(key);
+  }
+}
+
+export class Picture extends Cards {
+  place(nodes) {
+    this.plan = arrangeFederation(nodes, this.width, this.height);
+    this.couriers.tiny = this.plan.boxes.some(({ height }, place) => place !== this.plan.server && height < LETTERED_FROM);
+    return this.plan.boxes;
+  }
+
+  wire(nodes) {
+    return new Spokes(this.plan, nodes, this.talk, this.room);
+  }
+
+  know({ nodes }, { run }) {
+    this.privacy = run?.config?.privacy;
+    if (this.federation === federationOf(nodes)) return;
+    this.federation = federationOf(nodes);
+    this.clients = new Map(this.federation.clients.map((client) => [client.node.id, client]));
+  }
+
+  particulars({ id }) {
+    const { activity, update } = this.clients.get(id) ?? {};
+    return { activity, update };
+  }
+
+  reachOf() {
+    return 0.9;
+  }
+
+  drawOne(context, box, view) {
+    const client = this.clients.get(view.node.id);
+    enlarged(context, box, (usual) => (client ? drawClient(context, usual, client, view, this.theme) : drawServer(context, usual, this.federation, view, this.theme)));
+  }
+
+  underSign({ gauges }, { selection, nodes = [] }) {
+    const { held, clients, before } = this.federation;
+    const lying = clients.filter(({ lies }) => lies).map(({ node }) => node.id);
+    return [held.round, held.rounds, held.phase, held.began_ns, held.accuracy, before?.round, lying, selection, nodes, gauges.traffic, gauges.energy].join("/");
+  }
+
+  drawUnder(context, shown, marked, { selection, nodes = [] }) {
+    const { federation, theme, plan: { charts, meters } } = this;
+    const draw = (box, paint, ...what) => box && enlarged(context, box, (usual) => paint(context, usual, ...what, theme));
+    draw(charts.rounds, drawRounds, federation);
+    draw(charts.labels, drawLabels, federation);
+    draw(charts.directions, drawDirections, federation, [selection, ...nodes]);
+    draw(meters.traffic, drawTraffic, shown.gauges);
+    draw(meters.privacy, drawPrivacy, federation.held, this.privacy);
+    this.#lightPicked(context, shown);
+    this.wires.draw(context, shown, marked, theme);
+  }
+
+  /** Where a round asks only some of the clients, the links to these stand out. */
+  #lightPicked(context, { index }) {
+    const { held: { picked }, clients } = this.federation;
+    if (picked.length === clients.length || picked.length > LIT_UP_TO) return;
+    for (const id of picked) drawWire(context, this.wires.between(this.plan.server, index.get(id)).points, this.theme.accent, 3.5);
+  }
+
+  /** How far each client is with its work, and the server with its wait for them. */
+  drawTimers(context, { index, t_ns }) {
+    const { server, held, clients } = this.federation;
+    const bar = ({ id, state }, from_ns, until_ns, colour) => state === "up" && from_ns <= t_ns && t_ns < until_ns
+      && enlarged(context, this.boxes[index.get(id)], (box) => drawProgress(context, box, (t_ns - from_ns) / (until_ns - from_ns), colour));
+    for (const { node, held: own, activity } of clients) {
+      if (own.doing === "training") bar(node, own.from_ns, own.until_ns, activity === "late" ? this.theme.unknown : this.theme.accent);
+    }
+    if (held.phase === "training") bar(server, held.began_ns, held.deadline_ns, this.theme.unknown);
+  }
+
+  tip({ node }) {
+    if (node === undefined) return null;
+    const client = this.clients.get(node);
+    return t("{what}: {value}", { what: node, value: client ? [clientState(client), holdingWords(client.held)].join(t("; ")) : serverState(this.federation) });
+  }
+}
+
+/** How far the training is, what it has cost, and who does not play along; see stage/adapters.js. */
+export function headline({ nodes, gauges }) {
+  const federation = federationOf(nodes);
+  const { held, last, clients } = federation;
+  const some = (key, title, count, tone) => count > 0 && { key, title, value: number(count), tone };
+  return [
+    { key: "round", title: t("round"), value: t("{done} of {all}", { done: number(roundShown(federation)), all: number(held.rounds) }) },
+    { key: "accuracy", title: t("accuracy"), value: percent(last.accuracy, 1) },
+    { key: "traffic", title: t("sent"), value: trafficWords(gauges.traffic ?? 0) },
+    held.epsilon > 0 && { key: "epsilon", title: t("privacy spent"), value: `ε ${privacyWords(held.epsilon, null)}` },
+    some("lying", t("lying"), clients.filter(({ lies }) => lies).length, "bad"),
+    some("late", t("late"), countOf(federation, "late"), "warn"),
+    some("dropped", t("dropped out"), countOf(federation, "dropped"), "warn"),
+  ].filter(Boolean);
+}
+
+/** What else of the stage speaks of learning; see stage/adapters.js. */
+export function adapt(kernel) {
+  const hands = () => ({ ...kernel.hands(), signs: [
+    t("The bars of a client are its examples of the digits 0 to 9. The ten patterns of the server show where ink speaks for each digit."),
+    t("An arrow is an update, seen in a plane in which most clients point to the right. It is as long as the root of the update's length, and dashed where the server ignored it."),
+    ...kernel.hands().signs,
+  ] });
+  return { ...standingsOf(kernel), Told, Beside: DigitPad, hands };
+}

@@ -1,0 +1,25 @@
+// The model of a federation, a softmax regression on 8 x 8 blocks, as the Trace has it: {round, scale, weights: 650 bytes in base64}.
+
+export const DIGITS = [0, 1, 2, 3, 4, 5, 6, 7, 8, 9];
+const BLOCKS = 64;
+const FULL = 16; // dots in a block
+
+const decoded = new WeakMap();
+
+/** For each digit the weights of the 64 blocks, row by row, and then its bias. */
+export function weightsOf(model) {
+  if (!decoded.has(model)) {
+    const bytes = Int8Array.from(atob(model.weights), (sign) => sign.charCodeAt(0));
+    decoded.set(model, DIGITS.map((digit) => Array.from({ length: BLOCKS + 1 }, (_, block) => bytes[block * DIGITS.length + digit] * model.scale)));
+  }
+  return decoded.get(model);
+}
+
+/** What the model takes 64 counts of 0 to 16 for: {odds: of each digit, digit: the likeliest, null where all are alike}. */
+export function recognise(model, blocks) {
+  const scores = weightsOf(model).map((weights) => blocks.reduce((sum, count, block) => sum + (weights[block] * count) / FULL, weights[BLOCKS]));
+  const best = Math.max(...scores);
+  const raised = scores.map((score) => Math.exp(score - best));
+  const all = raised.reduce((sum, one) => sum + one, 0);
+  return { odds: raised.map((one) => one / all), digit: best > Math.min(...scores) ? scores.indexOf(best) : null };
+}

@@ -1,0 +1,60 @@
+// A federation as a frame has it: what the server has learned, and what each client holds and does.
+
+const WORKING = ["keys", "training", "sending"];
+const BETWEEN_ROUNDS = ["resting", "done", "spent"];
+const UNTRAINED = { round: 0, accuracy: null, by_label: [], answers: 0 };
+
+const known = new WeakMap(); // the nodes of a frame -> their federation
+
+/** {server: its node, held: its fields, last: the record of the last round that is over, clients: [{node, held, activity, lies, update}],
+ *   before: the last model that no lie had touched, or null}; null where the frame has no server. */
+export function federationOf(nodes) {
+  if (!known.has(nodes)) known.set(nodes, read(nodes));
+  return known.get(nodes);
+}
+
+function read(nodes) {
+  const server = nodes.find(({ role }) => role === "server");
+  if (!server) return null;
+  const held = { round: 0, rounds: 0, phase: "", curve: [], directions: [], picked: [], answered: [], ...heldBy(server) };
+  const updates = new Map(held.directions.map((update) => [update.client, update]));
+  const clients = nodes.filter(({ role }) => role === "client").map((node) => {
+    const own = heldBy(node);
+    return { node, held: own, activity: activityOf(node, own, held), lies: (own.attack ?? "none") !== "none", update: updates.get(node.id) ?? null };
+  });
+  const [first] = clients.filter((client) => client.held.lied_from > 0).sort((a, b) => a.held.lied_from - b.held.lied_from);
+  return { server, held, last: held.curve.at(-1) ?? UNTRAINED, clients, before: first?.held.before_attack ?? null };
+}
+
+/** Of a node that is down, what its disk holds counts. */
+function heldBy({ state, fields, durable }) {
+  return state === "down" ? { ...fields, ...durable } : fields;
+}
+
+/** "down", "paused", "removed", "dropped", "late", "keys", "training", "sending", "answered", "ignored", "asked" or "idle". */
+function activityOf({ id, state }, { doing, round }, server) {
+  if (state !== "up") return state;
+  if (doing === "dropped") return doing;
+  const over = BETWEEN_ROUNDS.includes(server.phase);
+  if (server.answered.includes(id)) return over && server.directions.some(({ client, kept }) => client === id && !kept) ? "ignored" : "answered";
+  if (WORKING.includes(doing)) return round <= server.round ? "late" : doing;
+  if (!server.picked.includes(id)) return "idle";
+  return over ? "late" : round > server.round && server.phase === "training" ? "sending" : "asked";
+}
+
+/** How many clients do that. */
+export function countOf({ clients }, activity) {
+  return clients.filter((client) => client.activity === activity).length;
+}
+
+/** The digit that the model of a round reads worst: {digit, share}; null where it was not tested. */
+export function weakestOf({ by_label: shares }) {
+  const share = Math.min(...shares);
+  return shares.length ? { digit: shares.indexOf(share), share } : null;
+}
+
+/** The digits of which a client holds a good part, in their order; none where it holds a little of all. */
+export function mainDigits(labels) {
+  const all = labels.reduce((sum, count) => sum + count, 0);
+  return labels.flatMap((count, digit) => (count > 0.22 * all ? [digit] : []));
+}

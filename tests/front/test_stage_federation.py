@@ -1,0 +1,180 @@
+"""The stage of federated learning: every node has its place and its state, and the model at the cursor reads what is drawn."""
+
+from itertools import combinations
+
+import pytest
+from playwright.sync_api import expect
+
+from tests.front.fake_cluster import FakeCluster
+from tests.front.hands import draw
+from tests.front.handwriting import HANDS
+from tests.front.test_readable import LEAST_PX, MEASURE
+from tests.front.test_stage_map_reduce import apart
+
+S = 1_000_000_000
+END = 14 * S
+ATTACK = {"attack": {"attackers": 2, "from_round": 7}}
+PLACED = """async ([clients, width, height]) => {
+  const { arrangeFederation } = await import("/static/distviz/layouts/federation.js");
+  return arrangeFederation([{ role: "server" }, ...Array.from({ length: clients }, () => ({ role: "client" }))], width, height);
+}"""
+READ = """async ([model, hands]) => {
+  const { blocksOf } = await import("/static/distviz/trace/handwriting.js");
+  const { recognise } = await import("/static/distviz/trace/digit_model.js");
+  const { sampleOf, strokesOf } = await import("/static/distviz/marks/sample_digits.js");
+  const read = (strokes) => recognise(model, blocksOf(strokes)).digit;
+  const moved = (strokes, [size, wide, slant]) => strokes.map((points) => points.map(([x, y]) => [30 + size * (wide * x + slant * y), size * y]));
+  const manners = [[1, 1, 0], [0.3, 0.75, -0.2], [4, 1.3, 0.1]];
+  return {
+    samples: Object.keys(hands).map((digit) => read(sampleOf(digit))),
+    hands: Object.values(hands).map((texts) => texts.flatMap((text) => manners.map((manner) => read(moved(strokesOf(text), manner))))),
+  };
+}"""
+BLOCKS = """async (drawings) => (await import("/static/distviz/trace/handwriting.js").then(({ blocksOf }) => drawings.map(blocksOf)))"""
+ACTIVITY = """async (cases) => {
+  const { federationOf } = await import("/static/distviz/trace/federation.js");
+  const node = (id, role, { state = "up", ...fields }) => ({ id, role, state, fields, durable: {} });
+  return cases.map(([server, client]) => federationOf([node("s", "server", server), node("c", "client", client)]).clients[0].activity);
+}"""
+
+
+def federation(*lanes, actions=(), **config):
+    """Ten rounds of twenty clients."""
+    document = {"format": "distviz-scenario/1", "system": "federated_learning", "title": "Digits", "seed": 1, "duration_s": END / S,
+                "config": {"rounds": 10} | config, "actions": list(actions)}
+    return FakeCluster(document, lanes or (("", {}),))
+
+
+def opened(page, site, stage, t_ns=END, size=(1440, 900)):
+    page.set_viewport_size({"width": size[0], "height": size[1]})
+    stage.open(page, site, t_ns=t_ns)
+    expect(page.locator("caption", has_text="Nodes of").first).to_be_attached()
+    return stage
+
+
+def box_of(page, place):
+    """Where the layout puts the node at that place of the cast, in the picture's own coordinates."""
+    area = page.locator(".lane-canvas").bounding_box()
+    return page.evaluate(PLACED, [20, round(area["width"]), round(area["height"])])["boxes"][place]
+
+
+def write(page, *strokes):
+    """With the mouse on the pad, through points of a paper of 100 x 100."""
+    paper = page.locator(".digit-paper").bounding_box()
+    for points in strokes:
+        for place, (x, y) in enumerate(points):
+            page.mouse.move(paper["x"] + paper["width"] * x / 100, paper["y"] + paper["height"] * y / 100, steps=3)
+            if place == 0:
+                page.mouse.down()
+        page.mouse.up()
+
+
+@pytest.fixture
+def blank(page, site):
+    page.goto(f"{site}/tests/front/charts/blank.html")
+    return page
+
+
+def test_nothing_covers_anything_at_any_size(blank):
+    for clients in (1, 5, 20, 200):
+        for width, height in ((850, 560), (1500, 760), (366, 580), (366, 340), (480, 200), (760, 150)):
+            plan = blank.evaluate(PLACED, [clients, width, height])
+            boxes = [*plan["boxes"], *plan["charts"].values(), *plan["meters"].values()]
+            assert len(plan["boxes"]) == clients + 1 and {"rounds", "labels"} <= set(plan["charts"])
+            assert all(apart(a, b) for a, b in combinations(boxes, 2)), (clients, width, height)
+            assert all(0 <= box["x"] < box["x"] + box["width"] <= width and 0 <= box["y"] < box["y"] + box["height"] <= height for box in boxes)
+
+
+def test_a_client_is_late_once_its_round_has_gone_on_without_it(blank):
+    asked = {"round": 3, "phase": "training", "picked": ["c"]}
+    over = {"round": 4, "phase": "resting", "picked": ["c"]}
+    ignored = over | {"answered": ["c"], "directions": [{"client": "c", "kept": False}]}
+    cases = [
+        (asked, {"doing": "idle", "round": 3}, "asked"), (asked, {"doing": "training", "round": 4}, "training"),
+        (asked, {"doing": "training", "round": 3}, "late"), (over, {"doing": "sending", "round": 4}, "late"),
+        (asked | {"answered": ["c"]}, {"doing": "idle", "round": 4}, "answered"), (ignored, {"doing": "idle", "round": 4}, "ignored"),
+        (asked, {"doing": "dropped", "round": 4}, "dropped"), (asked, {"state": "down", "doing": "training", "round": 4}, "down"),
+        (asked | {"picked": []}, {"doing": "idle", "round": 2}, "idle")]
+    assert blank.evaluate(ACTIVITY, cases) == [activity for *_, activity in cases]
+
+
+def test_a_drawing_is_prepared_as_the_optical_digits_were(blank):
+    seven = [[[10, 10], [70, 10], [30, 90]]]
+    small = [[[x / 4 + 50, y / 4] for x, y in seven[0]]]
+    large, little, dash, dot, nothing = blank.evaluate(BLOCKS, [seven, small, [[[0, 5], [90, 5]]], [[[5, 5]]], []])
+    assert large == little and len(large) == 64 and max(large) == 16 and 300 <= sum(large) <= 330
+    assert any(large[:8]) and any(large[-8:]) and not any(large[::8]), "it fills the height and keeps off the edge"
+    assert any(dash) and dot is None and nothing is None
+
+
+def test_the_trained_model_reads_ordinary_handwriting(blank):
+    stage = federation()
+    model = blank.evaluate("""async (bytes) => {
+      const { decodeSegment } = await import("/static/distviz/trace/decode.js");
+      const { keyframe } = await decodeSegment(new Uint8Array(bytes));
+      return keyframe.nodes[0].fields.model;
+    }""", list(stage.payloads[stage.first[0]["id"]][-1]))
+    read = blank.evaluate(READ, [model, HANDS])
+    assert read["samples"] == list(range(10))
+    right = [answers.count(digit) for digit, answers in enumerate(read["hands"])]
+    assert sum(right) >= 0.85 * sum(map(len, read["hands"])) and min(right) >= 5, read["hands"]
+
+
+def test_a_digit_drawn_with_the_mouse_is_read_before_and_after_an_attack(page, site):
+    opened(page, site, federation(**ATTACK))
+    before, after = page.locator(".digit-answer").nth(0), page.locator(".digit-answer").nth(1)
+    write(page, [(60, 10), (22, 64), (80, 64)], [(62, 12), (62, 90)])
+    expect(before).to_contain_text("Before the attack round 6")
+    expect(before.locator("b")).to_have_text("4")
+    expect(after).to_contain_text("After the attack round 10")
+    expect(after.locator("b")).not_to_have_text("4")
+    expect(page.locator(".verdict-strip")).to_contain_text("2 of 20 clients lie. Accuracy has fallen from 9")
+    page.get_by_role("button", name="Erase").click()
+    expect(page.locator(".digit-answer b")).to_have_text(["?", "?"])
+
+
+def test_the_keyboard_chooses_a_sample_and_the_model_is_that_of_the_cursor(page, site):
+    opened(page, site, federation(**ATTACK), t_ns=5 * S)
+    page.get_by_role("group", name="Sample digits").get_by_role("button", name="7").press("Enter")
+    expect(page.locator(".digit-answer b")).to_have_text(["7"])
+    page.keyboard.press("Home")
+    expect(page.locator(".digit-answer b")).to_have_text(["?"])
+    expect(page.locator(".verdict-strip")).to_contain_text("The model has learned nothing yet.")
+
+
+def test_each_lane_reads_the_same_drawing_with_its_own_model(page, site):
+    opened(page, site, federation(("Mean", {}), ("Median", {"aggregator": "median"}), **ATTACK), t_ns=END - 1)
+    write(page, [(20, 14), (78, 14), (42, 90)])
+    expect(page.locator(".digit-answer", has_text="Median").locator("b")).to_have_text("7")
+    expect(page.locator(".digit-answer.changed")).to_contain_text("Mean before the attack: 7")
+    expect(page.locator(".verdict-strip")).to_contain_text("Accuracy so far: Mean ")
+
+
+def test_the_picture_is_told_to_a_screen_reader(page, site):
+    opened(page, site, federation(**ATTACK))
+    expect(page.locator(".lane tr", has_text="client-0")).to_contain_text("lying")
+    expect(page.locator(".lane tr", has_text="client-7")).to_contain_text("examples of all digits")
+    expect(page.locator(".lane tr", has_text="client-7")).not_to_contain_text("lying")
+    expect(page.locator(".lane-headline")).to_contain_text("round10 of 10")
+
+
+def test_a_client_is_selected_crashed_and_cut_off_by_hand(page, site):
+    stage = opened(page, site, federation(rounds=2), t_ns=S // 2)
+    area, box = page.locator(".lane-canvas").bounding_box(), box_of(page, 4)
+    page.mouse.dblclick(area["x"] + box["x"] + 20, area["y"] + box["y"] + 20)
+    assert [(act["kind"], act["target"]) for act in stage.acts()] == [("crash", "client-3")]
+    expect(page.locator(".inspector-head h2")).to_have_text("client-3")
+    expect(page.locator(".lane tr", has_text="client-3")).to_contain_text("crashed")
+    first = box_of(page, 1)
+    below = first["y"] + first["height"] + 3
+    draw(page, (first["x"] - 6, below), (first["x"] + first["width"], below))
+    expect(page.locator(".cut-chip")).to_contain_text("client-0")
+
+
+@pytest.mark.parametrize("size", [(390, 844), (1440, 900)], ids=["phone", "desk"])
+def test_no_letter_is_too_small_and_trouble_is_written_out(page, site, size):
+    page.add_init_script(f"({MEASURE})()")
+    opened(page, site, federation(**ATTACK), size=size)
+    drawn = dict(page.evaluate("() => [...window.drawn]"))
+    assert min(drawn.values()) >= LEAST_PX - 0.05
+    assert {"attack", "Accuracy by round", "Accuracy by digit"} <= {text.partition(": ")[2] for text in drawn}
