@@ -4,10 +4,11 @@ import { html, render } from "../lib/html.js";
 import { byKernel } from "../lib/kernel.js";
 import { Sketch as actors } from "./thumbnail_actors.js";
 import { Sketch as edge } from "./thumbnail_edge.js";
+import { Sketch as federation } from "./thumbnail_federation.js";
 import { Sketch as traffic } from "./thumbnail_traffic.js";
 
 /** The systems that are not drawn as all of their kernel. */
-const OWN = new Map([["edge", edge]]);
+const OWN = new Map([["edge", edge], ["federated_learning", federation]]);
 
 /** Fills each [data-sketch] below `root` whose card is in `cards`; requests move while the card is pointed at. */
 export function drawSketches(root, cards) {

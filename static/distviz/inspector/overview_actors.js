@@ -1,6 +1,6 @@
 // The inspector's first page of an actor system: the verdict so far, counters at the cursor, who is ill, who waits.
 
-import { moment, number, three } from "../lib/format.js";
+import { moment, number } from "../lib/format.js";
 import { html } from "../lib/html.js";
 import { t } from "../lib/text.js";
 import { condition } from "../marks/node.js";
@@ -12,6 +12,7 @@ import { illsOf, usualHealth } from "../trace/usual.js";
 import { operationText } from "./node.js";
 import { LaneTable } from "./lane_table.js";
 import { about } from "./about.js";
+import { gaugeText } from "../results/metrics_actors.js";
 import { Properties, standing } from "../results/properties.js";
 import { fullText, isEmpty } from "./values.js";
 
@@ -61,7 +62,7 @@ function counters(desk, frames) {
   const isWhole = (frame, index) => desk.kernel.stride(stores[index].segment(frame.number)) === 1;
   const up = ({ nodes }) => t("{up} of {all}", { up: nodes.filter(({ state }) => state === "up").length, all: nodes.filter(({ state }) => state !== "removed").length }).replaceAll(" ", "\u00a0");
   return [
-    ...(desk.system.gauges ?? []).filter(({ name }) => stores.some((store) => hasGauge(store, name))).map(({ name, title, unit }) => each(title, ({ gauges }) => (name in gauges ? `${three(gauges[name])}${unit ? ` ${unit}` : ""}` : null))),
+    ...(desk.system.gauges ?? []).filter(({ name }) => stores.some((store) => hasGauge(store, name))).map(({ name, title, unit }) => each(title, ({ gauges }) => (name in gauges ? gaugeText(gauges[name], unit) : null))),
     each(t("operations in progress"), ({ open }) => number(open.length)),
     each(t("messages in flight"), (frame, index) => (isWhole(frame, index) ? number(frame.messages.length) : about(number(underWay(frame)), frame.exact))),
     each(t("sent so far"), ({ totals, exact }) => about(number(totals.sent), exact)),

@@ -30,7 +30,8 @@ export function arrangeFederation(nodes, fullWidth, fullHeight) {
 /** The charts in one row, in two where the picture is narrow and high, and at the right where it is wide and low; and what they leave. */
 function chartsIn(area) {
   const { x, y, width, height } = area;
-  const below = (used) => ({ ...area, y: y + used + 10, height: height - used - 10 });
+  const gap = height >= 480 ? 16 : 8;
+  const below = (used) => ({ ...area, y: y + used + gap, height: height - used - gap });
   if (height < 260 && width > 2.6 * height) {
     const left = width * 0.45;
     return { charts: row({ ...area, x: x + left + CHART_GAP, width: width - left - CHART_GAP }, { rounds: 0.55, labels: 0.45 }), rest: { ...area, width: left } };
@@ -40,7 +41,7 @@ function chartsIn(area) {
     const second = row({ x, y: y + each + 8, width, height: each }, { labels: 0.6, directions: 0.4 });
     return { charts: { rounds: { x, y, width, height: each }, ...second }, rest: below(2 * each + 8) };
   }
-  const used = Math.min(250, height * 0.4);
+  const used = Math.min(250, height * 0.39);
   const shares = width < SIDE_BY_SIDE_FROM ? { rounds: 0.54, labels: 0.46 } : { rounds: 0.43, labels: 0.33, directions: 0.24 };
   return { charts: row({ ...area, height: used }, shares), rest: below(used) };
 }
@@ -77,7 +78,7 @@ function gridOf(count, { width, height }) {
     const gap = Math.min(6, width / columns / 10, height / rows / 8);
     return { columns, gap, width: Math.min(CARD[0], (width + gap) / columns - gap), height: Math.min(CARD[1], (height + gap) / rows - gap) };
   });
-  const size = (one) => Math.min(one.width, 1.5 * one.height);
+  const size = (one) => Math.min(one.width, 1.15 * one.height);
   return options.reduce((best, one) => (size(one) > size(best) ? one : best));
 }
 

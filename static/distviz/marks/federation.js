@@ -6,7 +6,7 @@ import { t } from "../lib/text.js";
 import { DIGITS, weightsOf } from "../trace/digit_model.js";
 import { mainDigits } from "../trace/federation.js";
 import { SIDE } from "../trace/handwriting.js";
-import { cross } from "./badge.js";
+import { bars, cross } from "./badge.js";
 import { caption, fits } from "./caption.js";
 import { activityWord, privacyWords, roundShown, serverState, trafficWords } from "./federation_words.js";
 import { digitColour, drawArrow, updateColour } from "./learning_charts.js";
@@ -17,14 +17,13 @@ import { drawWire } from "./wire.js";
 
 const TONES = { down: "stopped", removed: "stopped", paused: "stopped", dropped: "unknown", late: "unknown", keys: "accent", training: "accent", sending: "accent" };
 const DASHED = ["down", "removed", "dropped"];
-const QUIET = ["idle", "asked", "answered", "keys", "training", "sending", "ignored"]; // that a client lies says more
 
 /** Which parts a client's card of that size has: the heights of its head and of its foot, 0 for none. */
 function partsOf({ width, height }) {
   return { head: width >= 40 && height >= 44 ? (height >= 80 ? 22 : 15) : 0, foot: width >= 58 && height >= 64 ? (height >= 80 ? 21 : 16) : 0 };
 }
 
-function drawFrame(context, { x, y, width, height }, { tone, loud, dashed, selected, hovered }, theme) {
+function drawFrame(context, { x, y, width, height }, { tone, loud, dashed }, theme) {
   const radius = Math.min(8, height / 5);
   roundRect(context, x + 0.5, y + 0.5, width - 1, height - 1, radius);
   context.fillStyle = loud ? theme[`${tone}Soft`] : theme.raised;
@@ -34,8 +33,11 @@ function drawFrame(context, { x, y, width, height }, { tone, loud, dashed, selec
   context.setLineDash(dashed ? [5, 3] : []);
   context.stroke();
   context.setLineDash([]);
+}
+
+function drawOutline(context, { x, y, width, height }, selected, hovered, theme) {
   if (!selected && !hovered) return;
-  roundRect(context, x + 1, y + 1, width - 2, height - 2, radius);
+  roundRect(context, x + 1, y + 1, width - 2, height - 2, Math.min(8, height / 5));
   context.strokeStyle = selected ? theme.focus : theme.ink2;
   context.lineWidth = selected ? 3.5 : 2;
   context.stroke();
@@ -44,19 +46,22 @@ function drawFrame(context, { x, y, width, height }, { tone, loud, dashed, selec
 /** `client`: see trace/federation.js; `view`: see marks/node.js. */
 export function drawClient(context, box, client, { ills, selected, hovered }, theme) {
   const { activity, held } = client;
-  const state = client.lies && QUIET.includes(activity) ? "lying" : activity;
+  const state = client.lies && !(activity in SIGNS) ? "lying" : activity;
   const tone = client.lies && activity !== "down" ? "failed" : TONES[activity];
-  drawFrame(context, box, { tone, loud: tone && tone !== "accent", dashed: DASHED.includes(activity), selected, hovered }, theme);
+  const loud = state in SIGNS;
+  drawFrame(context, box, { tone, loud, dashed: DASHED.includes(activity) }, theme);
   const { head, foot } = partsOf(box);
   const inset = Math.min(6, box.width / 10);
-  const plot = { x: box.x + inset, y: box.y + (head || inset), width: box.width - 2 * inset, height: box.height - (head || inset) - (foot || inset) };
-  context.globalAlpha = DASHED.includes(activity) ? 0.3 : activity === "idle" ? 0.55 : 1;
+  const plot = { x: box.x + inset, y: box.y + (head || inset), width: box.width - 2 * inset, height: box.height - (head || inset) - (foot ? foot + 2 : inset) };
+  context.globalAlpha = DASHED.includes(activity) ? 0.35 : activity === "idle" ? 0.55 : 1;
   drawHolding(context, plot, held.labels ?? [], theme);
   context.globalAlpha = 1;
-  if (head) drawHead(context, { ...plot, y: box.y + 1, height: head }, client, [...ills.filter((ill) => ill !== activity), ...(held.pace > 1 ? ["slow"] : [])], theme);
-  const colour = theme[tone] ?? theme.ink3;
-  if (foot) drawState(context, { ...plot, y: box.y + box.height - foot - 2, height: foot }, state, colour, theme);
-  if (activity === "down" || (!foot && state in SIGNS && state !== "answered")) drawStamp(context, plot, state, colour, theme);
+  const signs = [...ills.filter((ill) => ill !== activity), ...(held.pace > 1 ? ["slow"] : [])];
+  if (head) drawHead(context, { ...plot, y: box.y + 1, height: head }, loud && !foot ? { ...client, update: null } : client, signs, theme);
+  if (foot) (loud ? drawTrouble : drawActivity)(context, { ...box, y: box.y + box.height - foot, height: foot }, state, theme[tone] ?? theme.ink3, theme);
+  if (activity === "down") SIGNS.down(context, plot.x + plot.width / 2, plot.y + plot.height / 2, Math.min(16, plot.height / 2, plot.width / 2), theme.stopped);
+  else if (loud && !foot) drawStamp(context, box, state, theme[tone], theme);
+  drawOutline(context, box, selected, hovered, theme);
 }
 
 /** A bar for each digit; the digits that make up most are written over theirs. */
@@ -72,10 +77,10 @@ function drawHolding(context, plot, labels, theme) {
     context.fillStyle = digitColour(theme, digit);
     if (count) context.fillRect(plot.x + (digit + 0.08) * pitch, floor - (room * count) / most, pitch * 0.84, (room * count) / most);
   });
-  const apart = size * 0.68;
+  const apart = Math.min(size * 0.95, plot.width / main.length);
   let from = plot.x - apart;
   main.forEach((digit, place) => {
-    from = Math.min(Math.max(plot.x + (digit + 0.5) * pitch, from + apart), plot.x + plot.width - (main.length - place - 0.7) * apart);
+    from = Math.min(Math.max(plot.x + (digit + 0.5) * pitch, from + apart), plot.x + plot.width - (main.length - place - 0.65) * apart);
     caption(context, String(digit), from, plot.y + size / 2 + 1, theme, { size, weight: 750, colour: digitColour(theme, digit), align: "center" });
   });
 }
@@ -95,32 +100,40 @@ function drawHead(context, { x, y, width, height }, client, ills, theme) {
 
 const stroke = (context, x, y, size, colour, points) => drawWire(context, points.map((part, at) => (at % 2 ? y : x) + part * size), colour, Math.max(1.5, size / 3));
 
-/** What tells a state where there is no room for its word. */
+/** The states that mean trouble, with what tells each where there is no room for its word. */
 const SIGNS = {
   down: (context, x, y, size, colour) => cross(context, x, y, size * 0.8, colour, Math.max(1.5, size / 4)),
-  paused: (context, x, y, size, _, theme) => badges(context, x - size * 0.7, y, size * 0.7, ["paused"], theme),
-  late: (context, x, y, size, _, theme) => badges(context, x - size, y, size, ["skewed"], theme),
-  dropped: (...where) => stroke(...where, [-0.8, 0, 0.8, 0]),
-  answered: (...where) => stroke(...where, [-0.8, 0, -0.25, 0.6, 0.85, -0.6]),
+  removed: (context, x, y, size, colour) => cross(context, x, y, size * 0.7, colour, 1.5),
+  paused: (context, x, y, size, colour) => bars(context, x, y, size * 0.7, colour),
+  late: (context, x, y, size, colour) => stroke(context, x, y, size, colour, [0, -1, 0, 0.1, 0.8, 0.5]),
+  dropped: (context, x, y, size, colour) => stroke(context, x, y, size, colour, [-0.9, 0, 0.9, 0]),
   lying(context, x, y, size, colour) {
-    stroke(context, x, y, size, colour, [0, -0.9, 0, 0.3]);
-    stroke(context, x, y, size, colour, [0, 0.55, 0, 0.9]);
+    stroke(context, x, y, size, colour, [0, -1, 0, 0.3]);
+    stroke(context, x, y, size, colour, [0, 0.6, 0, 1]);
   },
 };
 
-function drawState(context, { x, y, width, height }, state, colour, theme) {
+/** The foot of a card in trouble is filled: it is seen from afar. */
+function drawTrouble(context, { x, y, width, height }, state, colour, theme) {
+  new CanvasPen(context, theme).rect(x, y, width, height, colour, 1, 7);
+  context.fillRect(x, y, width, height / 2);
   const word = state === "lying" ? t("lying") : activityWord(state);
-  const loud = state in SIGNS && state !== "answered";
-  const style = [height > 20 && loud ? 15 : 0, height > 20 ? 12.5 : 0, 11].map((size) => ({ size, weight: loud ? 700 : 540, colour, align: "center", room: width + 6 }))
-    .find((one) => one.size && fits(context, word, theme, one));
-  if (state === "answered" || (!style && state in SIGNS)) SIGNS[state](context, x + width / 2, y + height / 2, height / 3, loud ? colour : theme.ok, theme);
-  else caption(context, word, x + width / 2, y + height / 2, theme, style ?? { size: 11, colour, align: "center", room: width + 6 });
+  const style = [15, 13, 11].map((size) => ({ size, weight: 700, colour: theme.surface, align: "center", room: width - 4 }))
+    .find((one) => one.size < height - 3 && fits(context, word, theme, one));
+  if (style) caption(context, word, x + width / 2, y + height / 2 - 1, theme, style);
+  else SIGNS[state](context, x + width / 2, y + height / 2, height / 3, theme.surface);
+}
+
+function drawActivity(context, { x, y, width, height }, activity, colour, theme) {
+  const [middle, line] = [x + width / 2, y + height / 2 - 3];
+  if (activity === "answered") stroke(context, middle, line + 1, height / 3, theme.ok, [-0.8, 0, -0.25, 0.6, 0.85, -0.6]);
+  else caption(context, activityWord(activity), middle, line, theme, { size: height > 20 ? 12 : 11, weight: 540, colour, align: "center", room: width - 4 });
 }
 
 function drawStamp(context, { x, y, width, height }, state, colour, theme) {
-  const size = Math.min(14, 0.42 * Math.min(width, height));
-  if (state !== "down") new CanvasPen(context, theme).ring(x + width / 2, y + height / 2, size + 2, colour, 0, theme.surface);
-  SIGNS[state](context, x + width / 2, y + height / 2, size * 0.9, colour, theme);
+  const size = Math.min(9, 0.45 * Math.min(width, height));
+  new CanvasPen(context, theme).ring(x + width - size, y + size, size, colour, 0, colour);
+  SIGNS[state](context, x + width - size, y + size, size * 0.62, theme.surface);
 }
 
 /** How much of a wait or of a piece of work is over, along the lower edge of a card. */
@@ -134,7 +147,8 @@ export function drawProgress(context, { x, y, width, height }, share, colour) {
 export function drawServer(context, box, federation, { ills, selected, hovered }, theme) {
   const gone = federation.server.state !== "up";
   const tone = gone ? "stopped" : ills.length ? "unknown" : "accent";
-  drawFrame(context, box, { tone, loud: tone !== "accent", dashed: gone, selected, hovered }, theme);
+  drawFrame(context, box, { tone, loud: tone !== "accent", dashed: gone }, theme);
+  drawOutline(context, box, selected, hovered, theme);
   const { x, y, width, height } = box;
   const round = t("round {round}", { round: number(roundShown(federation)) });
   const state = { weight: gone ? 750 : 600, colour: theme[tone], size: height > 50 ? 13 : 12 };
@@ -181,12 +195,13 @@ export function drawTraffic(context, { x, y, width, height }, { traffic = 0, ene
   caption(context, t("{joules} J of energy", { joules: three(energy) }), x + width, y + height - 8, theme, { ...style, colour: theme.ink3 });
 }
 
-/** How much of the privacy budget is spent. `privacy`: that part of the Config. */
-export function drawPrivacy(context, { x, y, width, height }, { epsilon = 0, phase }, privacy, theme) {
+/** How much of the privacy budget is spent. `privacy`, `secure`: these parts of the Config. */
+export function drawPrivacy(context, { x, y, width, height }, { epsilon = 0, phase }, { privacy, secure } = {}, theme) {
   const counted = privacy?.protection === "noise";
   const colour = phase === "spent" ? theme.unknown : theme.accent;
-  caption(context, t("privacy spent"), x, y + 8, theme, { colour: theme.ink3, room: width });
-  if (!counted) return void caption(context, t("no guarantee"), x, y + height / 2, theme, { size: 14, weight: 560, colour: theme.ink3, room: width });
+  caption(context, counted ? t("privacy spent") : t("privacy"), x, y + 8, theme, { colour: theme.ink3, room: width });
+  const masked = { size: 14, weight: 560, colour: secure?.enabled ? theme.accent : theme.ink3, room: width };
+  if (!counted) return void caption(context, secure?.enabled ? t("hidden by masks") : t("no guarantee"), x, y + height / 2, theme, masked);
   caption(context, `ε ${privacyWords(epsilon, privacy.budget)}`, x, y + height / 2, theme, { size: 20, weight: 700, colour: theme.ink, room: width });
   if (!privacy.budget) return undefined;
   const pen = new CanvasPen(context, theme);

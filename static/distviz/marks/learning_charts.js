@@ -4,7 +4,7 @@ import { roundRect } from "../lib/canvas.js";
 import { number, percent, roundStep } from "../lib/format.js";
 import { t } from "../lib/text.js";
 import { DIGITS } from "../trace/digit_model.js";
-import { weakestOf } from "../trace/federation.js";
+import { hasFallen, weakestOf } from "../trace/federation.js";
 import { arrowHead } from "./arrow.js";
 import { caption, fits } from "./caption.js";
 import { CanvasPen } from "./pen.js";
@@ -29,17 +29,17 @@ function titled(context, { x, y, width, height }, titles, theme, taken = 0) {
 }
 
 /** The accuracy after each round, that of the weakest digit below it, and where the attack began. */
-export function drawRounds(context, box, { held: { curve, rounds }, last, before }, theme) {
+export function drawRounds(context, box, federation, theme) {
+  const { held: { curve, rounds }, last, before } = federation;
   const roomy = box.height >= ROOMY_FROM;
-  const fallen = before && last.accuracy < 0.8 * curve[before.round]?.accuracy;
-  const colour = fallen ? theme.failed : theme.accent;
+  const colour = hasFallen(federation) ? theme.failed : theme.accent;
   const taken = caption(context, percent(last.accuracy), box.x + box.width, box.y + (roomy ? 16 : 9), theme, { size: roomy ? 32 : 18, weight: 700, colour, align: "right" });
   const area = titled(context, box, [t("Accuracy by round"), t("Accuracy")], theme, taken + 6);
   const plot = { ...area, x: area.x + 28, width: area.width - 34 };
   const most = Math.max(1, rounds, last.round);
   const at = (round, share) => [plot.x + (plot.width * round) / most, plot.y + plot.height * (1 - share)];
   const pen = new CanvasPen(context, theme);
-  drawAxes(pen, plot, most, at);
+  drawAxes(pen, plot, most, at, before ? at(before.round, 0)[0] : -Infinity);
   if (!curve.length) return;
   const line = curve.flatMap(({ round, accuracy }) => at(round, accuracy));
   pen.poly([...at(0, 0), ...line, ...at(last.round, 0)], theme.accent, 0.1);
@@ -47,10 +47,11 @@ export function drawRounds(context, box, { held: { curve, rounds }, last, before
   if (before) drawAttack(pen, at(before.round, 1)[0], plot);
   drawWire(context, line, theme.accent, roomy ? 3.5 : 2.5);
   pen.ring(...line.slice(-2), roomy ? 5.5 : 4, theme.surface, 1.5, colour);
-  if (roomy && last.round > 0) nameWeakest(context, at(last.round, weakestOf(last).share), at(last.round, last.accuracy)[1], plot, theme);
+  if (roomy && plot.width > 220 && last.round > 0) nameWeakest(context, at(last.round, weakestOf(last).share), at(last.round, last.accuracy)[1], plot, theme);
 }
 
-function drawAxes(pen, plot, most, at) {
+/** `attack`: the place of its name among those of the rounds. */
+function drawAxes(pen, plot, most, at, attack) {
   const { context, theme } = pen;
   for (const share of plot.height >= 50 ? [0, 0.5, 1] : [0, 1]) {
     const [, y] = at(0, share);
@@ -59,24 +60,24 @@ function drawAxes(pen, plot, most, at) {
   }
   const step = Math.max(1, roundStep(most, plot.width / 48));
   for (let round = step; round <= most; round += step) {
-    caption(context, number(round), at(round, 0)[0], plot.y + plot.height + 11, theme, { size: 11, colour: theme.ink3, align: "center" });
+    const [x] = at(round, 0);
+    if (Math.abs(x - attack) > 34) caption(context, number(round), x, plot.y + plot.height + 11, theme, { size: 11, colour: theme.ink3, align: "center" });
   }
 }
 
 function drawAttack(pen, x, plot) {
   const { context, theme } = pen;
   pen.line(x, plot.y, x, plot.y + plot.height, theme.failed, 1.5, 1, [3, 3]);
-  const left = x > plot.x + plot.width - 56;
-  pen.text(x + (left ? -5 : 5), plot.y + plot.height * 0.38, t("attack"), { size: 12, weight: 650, colour: theme.failed, align: left ? "right" : "left", halo: theme.surface });
-  context.textAlign = "left";
+  caption(context, t("attack"), Math.min(x, plot.x + plot.width - 16), plot.y + plot.height + 11, theme, { weight: 700, colour: theme.failed, align: "center" });
 }
 
-/** Below the end of its line, or above it where that runs along the axis and the other line leaves room. */
+/** Behind the end of its line while there is room, else below or above it; `other`: the height of the other line's end. */
 function nameWeakest(context, [x, y], other, plot, theme) {
-  const low = y > plot.y + plot.height - 20;
+  const low = y > plot.y + plot.height - 24;
+  const behind = x < plot.x + plot.width - 90;
   if (low && y - other < 24) return;
-  const early = x < plot.x + 90;
-  new CanvasPen(context, theme).text(x + (early ? 8 : 0), y + (low ? -10 : 13), t("weakest digit"), { size: 11, colour: theme.ink3, align: early ? "left" : "right", halo: theme.surface });
+  const down = low ? -10 : behind ? 5 : 17;
+  new CanvasPen(context, theme).text(x + (behind ? 9 : 0), y + down, t("weakest digit"), { size: 11, colour: theme.ink3, align: behind ? "left" : "right", halo: theme.surface });
 }
 
 /** A bar for each digit: how many of its test examples the model reads correctly. */
@@ -92,9 +93,11 @@ export function drawLabels(context, box, { last }, theme) {
     const poor = last.round > 0 && share < POOR;
     pen.rect(x, plot.y, width, plot.height, poor ? theme.failedSoft : theme.stoppedSoft, 1, 3);
     if (share > 0) pen.rect(x, top, width, plot.height * share, digitColour(theme, digit), 1, 3);
-    caption(context, String(digit), middle, plot.y + plot.height + 11, theme, { size: plot.roomy ? 16 : 12, weight: 700, colour: poor ? theme.failed : theme.ink, align: "center" });
-    const style = { size: poor && plot.roomy ? 13 : 11, weight: poor ? 700 : 560, colour: share < POOR ? theme.failed : theme.surface, align: "center", room: width + 1 };
-    if (last.round > 0 && fits(context, "88", theme, style)) caption(context, number(100 * share), middle, top + (poor ? -9 : 9), theme, { ...style, ...(share >= 0.995 ? { weight: 400 } : {}), room: Infinity });
+    caption(context, String(digit), middle, plot.y + plot.height + 11, theme, { size: plot.roomy && pitch >= 18 ? 16 : 12, weight: 700, colour: poor ? theme.failed : theme.ink, align: "center" });
+    const value = number(100 * share);
+    const styles = poor ? [{ size: 14, weight: 700 }, { size: 11, weight: 700 }] : [{ size: 11, weight: 600 }, { size: 11, weight: 400 }];
+    const style = last.round > 0 && pitch >= 18 && styles.find((one) => fits(context, value, theme, { ...one, room: width + 0.5 }));
+    if (style) caption(context, value, middle, top + (poor ? -9 : 9), theme, { ...style, colour: poor ? theme.failed : theme.surface, align: "center" });
   }
 }
 

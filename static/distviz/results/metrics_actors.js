@@ -1,6 +1,6 @@
 // What the charts of an actor system show: messages, operations, their latency, and the gauges of the system.
 
-import { number, short, span, three } from "../lib/format.js";
+import { number, percent, short, span, three } from "../lib/format.js";
 import { t } from "../lib/text.js";
 import { hasGauge } from "../trace/gauges.js";
 
@@ -48,11 +48,17 @@ const USUAL = [
   },
 ];
 
+/** The value of a gauge with its unit. */
+export function gaugeText(value, unit) {
+  return unit === "share" ? percent(value, 1) : `${three(value)}${unit ? ` ${unit}` : ""}`;
+}
+
 /** The usual four, and one chart for each gauge of `system`, which come first: they are what it is about. in(store):
  *  whether a Run has it at all. */
 export function metrics(system) {
   const gauges = (system.gauges ?? []).map(({ name, title, unit }) => ({
-    key: `gauge ${name}`, title: () => title, unit: () => unit ?? "", say: said((value) => `${three(value)}${unit ? ` ${unit}` : ""}`),
+    key: `gauge ${name}`, title: () => title, unit: () => (unit === "share" ? "" : unit ?? ""), say: said((value) => gaugeText(value, unit)),
+    ...(unit === "share" && { tick: (value) => percent(value) }),
     choices: [{ key: name, label: () => title, colour: "--accent" }], in: (store) => hasGauge(store, name),
   }));
   return [...gauges, ...USUAL].map((metric) => ({ fold: "columns", tick, ...metric }));

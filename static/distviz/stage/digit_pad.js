@@ -69,7 +69,7 @@ function Tools({ drawing, blocks }) {
     <div class="digit-seen">
       <svg viewBox="0 0 ${SIDE} ${SIDE}" aria-hidden="true">${blocks.value?.map((count, block) => count > 0
         && html`<rect x=${block % SIDE} y=${Math.floor(block / SIDE)} width="1" height="1" opacity=${count / 16} />`)}</svg>
-      <span>${t("as the model sees it")}</span>
+      <span>${t("what the model sees")}</span>
       <button type="button" class="button small" onClick=${() => (drawing.value = { sample: null, strokes: [] })}>${t("Erase")}</button>
     </div>
     <div class="digit-samples" role="group" aria-label=${t("Sample digits")}>${DIGITS.map((digit) => html`<button type="button" class="button small" key=${digit}

@@ -4,9 +4,8 @@ import { number, percent } from "../lib/format.js";
 import { t, tn } from "../lib/text.js";
 import { trafficWords } from "../marks/federation_words.js";
 import { clusterFrame } from "../trace/cluster.js";
-import { countOf, federationOf, weakestOf } from "../trace/federation.js";
+import { countOf, federationOf, hasFallen, weakestOf } from "../trace/federation.js";
 
-const FALLEN = 0.8; // of the accuracy before an attack
 const BLIND = 0.25; // of the accuracy on all digits
 const LEARNED = 0.6;
 
@@ -23,12 +22,13 @@ export function federationStanding({ nodes, cut }) {
   return { tone: trouble?.tone ?? "ok", words: trouble?.alone ? trouble.words : joined(learned, trouble?.words) };
 }
 
-function attack({ held, last, clients, before }) {
+function attack(federation) {
+  const { held, last, clients, before } = federation;
   const liars = clients.filter(({ lies }) => lies);
   const earlier = before && held.curve[before.round]?.accuracy;
   const values = { count: number(liars.length), all: number(clients.length), earlier: percent(earlier), now: percent(last.accuracy) };
   const lying = liars.length ? tn("{count} of {all} clients lies.", "{count} of {all} clients lie.", liars.length, values) : t("The attack is over.");
-  if (before && last.accuracy < FALLEN * earlier) return { tone: "failed", alone: true, words: joined(lying, t("Accuracy has fallen from {earlier} to {now}.", values)) };
+  if (hasFallen(federation)) return { tone: "failed", alone: true, words: joined(lying, t("Accuracy has fallen from {earlier} to {now}.", values)) };
   if (!liars.length) return null;
   const heard = liars.filter(({ update, held: own }) => update && own.lied_from > 0 && own.lied_from <= last.round);
   return { tone: "unknown", words: joined(lying, heard.length > 0 && heard.every(({ update }) => !update.kept) && t("The server all but ignores the lies.")) };
@@ -37,14 +37,13 @@ function attack({ held, last, clients, before }) {
 function hindrance(federation, cut) {
   const { held, last } = federation;
   const weakest = weakestOf(last);
-  const [down, late, dropped] = ["down", "late", "dropped"].map((activity) => countOf(federation, activity));
+  const down = countOf(federation, "down");
   const words = [
     held.phase === "spent" && t("The privacy budget allows no further round."),
     last.accuracy > LEARNED && weakest.share < BLIND * last.accuracy && t("Of the digit {digit} it reads {share}.", { digit: weakest.digit, share: percent(weakest.share) }),
     cut.length > 0 && t("The network is cut."),
     down > 0 && tn("{count} client is down.", "{count} clients are down.", down),
-    late > 0 && tn("{count} client is late.", "{count} clients are late.", late),
-    dropped > 0 && tn("{count} client has dropped out.", "{count} clients have dropped out.", dropped),
+    last.round > 0 && last.answers < held.picked.length && t("{answers} of {picked} updates came in time.", { answers: number(last.answers), picked: number(held.picked.length) }),
   ].find(Boolean);
   return words ? { tone: "unknown", words } : null;
 }

@@ -1,11 +1,11 @@
 // The picture of federated learning: what the model has learned, the clients as the digits that they hold, and their server between them.
 
 import { enlarged } from "../lib/canvas.js";
-import { number, percent } from "../lib/format.js";
+import { number, three } from "../lib/format.js";
 import { t } from "../lib/text.js";
 import { arrangeFederation, federationWay } from "../layouts/federation.js";
 import { drawClient, drawPrivacy, drawProgress, drawServer, drawTraffic } from "../marks/federation.js";
-import { clientState, holdingWords, privacyWords, roundShown, serverState, trafficWords } from "../marks/federation_words.js";
+import { clientState, holdingWords, roundShown, serverState, trafficWords } from "../marks/federation_words.js";
 import { drawDirections, drawLabels, drawRounds } from "../marks/learning_charts.js";
 import { drawWire } from "../marks/wire.js";
 import { Picture as Cards } from "../pictures/cards.js";
@@ -45,7 +45,7 @@ export class Picture extends Cards {
   }
 
   know({ nodes }, { run }) {
-    this.privacy = run?.config?.privacy;
+    this.config = run?.config;
     if (this.federation === federationOf(nodes)) return;
     this.federation = federationOf(nodes);
     this.clients = new Map(this.federation.clients.map((client) => [client.node.id, client]));
@@ -78,16 +78,16 @@ export class Picture extends Cards {
     draw(charts.labels, drawLabels, federation);
     draw(charts.directions, drawDirections, federation, [selection, ...nodes]);
     draw(meters.traffic, drawTraffic, shown.gauges);
-    draw(meters.privacy, drawPrivacy, federation.held, this.privacy);
+    draw(meters.privacy, drawPrivacy, federation.held, this.config);
     this.#lightPicked(context, shown);
-    this.wires.draw(context, shown, marked, theme);
+    this.wires.draw(context, shown, marked, { ...theme, line: theme.line2 });
   }
 
   /** Where a round asks only some of the clients, the links to these stand out. */
   #lightPicked(context, { index }) {
     const { held: { picked }, clients } = this.federation;
     if (picked.length === clients.length || picked.length > LIT_UP_TO) return;
-    for (const id of picked) drawWire(context, this.wires.between(this.plan.server, index.get(id)).points, this.theme.accent, 3.5);
+    for (const id of picked) drawWire(context, this.wires.between(this.plan.server, index.get(id)).points, this.theme.accent, 3);
   }
 
   /** How far each client is with its work, and the server with its wait for them. */
@@ -95,8 +95,8 @@ export class Picture extends Cards {
     const { server, held, clients } = this.federation;
     const bar = ({ id, state }, from_ns, until_ns, colour) => state === "up" && from_ns <= t_ns && t_ns < until_ns
       && enlarged(context, this.boxes[index.get(id)], (box) => drawProgress(context, box, (t_ns - from_ns) / (until_ns - from_ns), colour));
-    for (const { node, held: own, activity } of clients) {
-      if (own.doing === "training") bar(node, own.from_ns, own.until_ns, activity === "late" ? this.theme.unknown : this.theme.accent);
+    for (const { node, held: own, activity, lies } of clients) {
+      if (own.doing === "training") bar(node, own.from_ns, own.until_ns, lies || activity === "late" ? this.theme.ink : this.theme.accent);
     }
     if (held.phase === "training") bar(server, held.began_ns, held.deadline_ns, this.theme.unknown);
   }
@@ -111,16 +111,15 @@ export class Picture extends Cards {
 /** How far the training is, what it has cost, and who does not play along; see stage/adapters.js. */
 export function headline({ nodes, gauges }) {
   const federation = federationOf(nodes);
-  const { held, last, clients } = federation;
+  const { held, clients } = federation;
   const some = (key, title, count, tone) => count > 0 && { key, title, value: number(count), tone };
   return [
     { key: "round", title: t("round"), value: t("{done} of {all}", { done: number(roundShown(federation)), all: number(held.rounds) }) },
-    { key: "accuracy", title: t("accuracy"), value: percent(last.accuracy, 1) },
     { key: "traffic", title: t("sent"), value: trafficWords(gauges.traffic ?? 0) },
-    held.epsilon > 0 && { key: "epsilon", title: t("privacy spent"), value: `ε ${privacyWords(held.epsilon, null)}` },
+    held.epsilon > 0 && { key: "epsilon", title: t("privacy spent"), value: `ε ${three(held.epsilon)}` },
     some("lying", t("lying"), clients.filter(({ lies }) => lies).length, "bad"),
     some("late", t("late"), countOf(federation, "late"), "warn"),
-    some("dropped", t("dropped out"), countOf(federation, "dropped"), "warn"),
+    some("dropped", t("dropped"), countOf(federation, "dropped"), "warn"),
   ].filter(Boolean);
 }
 

@@ -2,6 +2,7 @@
 
 const WORKING = ["keys", "training", "sending"];
 const BETWEEN_ROUNDS = ["resting", "done", "spent"];
+const FALLEN = 0.9; // of the accuracy before an attack
 const UNTRAINED = { round: 0, accuracy: null, by_label: [], answers: 0 };
 
 const known = new WeakMap(); // the nodes of a frame -> their federation
@@ -34,7 +35,7 @@ function heldBy({ state, fields, durable }) {
 /** "down", "paused", "removed", "dropped", "late", "keys", "training", "sending", "answered", "ignored", "asked" or "idle". */
 function activityOf({ id, state }, { doing, round }, server) {
   if (state !== "up") return state;
-  if (doing === "dropped") return doing;
+  if (doing === "dropped" && server.picked.includes(id)) return doing;
   const over = BETWEEN_ROUNDS.includes(server.phase);
   if (server.answered.includes(id)) return over && server.directions.some(({ client, kept }) => client === id && !kept) ? "ignored" : "answered";
   if (WORKING.includes(doing)) return round <= server.round ? "late" : doing;
@@ -45,6 +46,11 @@ function activityOf({ id, state }, { doing, round }, server) {
 /** How many clients do that. */
 export function countOf({ clients }, activity) {
   return clients.filter((client) => client.activity === activity).length;
+}
+
+/** Whether the model is clearly worse than it was before an attack. */
+export function hasFallen({ held, last, before }) {
+  return before !== null && last.accuracy < FALLEN * held.curve[before.round]?.accuracy;
 }
 
 /** The digit that the model of a round reads worst: {digit, share}; null where it was not tested. */
