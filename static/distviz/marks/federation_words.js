@@ -7,8 +7,8 @@ import { mainDigits } from "../trace/federation.js";
 /** See `activityOf` in trace/federation.js. */
 export function activityWord(activity) {
   return {
-    down: () => t("crashed"), paused: () => t("paused"), removed: () => t("removed"), dropped: () => t("dropped"), late: () => t("late"),
-    keys: () => t("keys"), training: () => t("training"), sending: () => t("sending"), answered: () => t("delivered"), ignored: () => t("ignored"),
+    down: () => t("crashed"), paused: () => t("paused"), removed: () => t("removed"), dropped: () => t("gave up"), late: () => t("late"),
+    keys: () => t("key setup"), training: () => t("training"), sending: () => t("sending"), answered: () => t("delivered"), ignored: () => t("ignored"),
     asked: () => t("picked"), idle: () => t("idle"),
   }[activity]();
 }

@@ -42,5 +42,10 @@ function words() {
     registration: t("registration"), starting: t("starting"), truncated: t("truncated"), unknown: t("unknown"), voter: t("voter"),
     working: t("working"), written: t("written"), dead_letters: t("dead letters"), environments: t("environments"), idle: t("idle"),
     voted_for: t("voted for"), votes: t("votes"), waiting: t("waiting"), wanted: t("wanted"), writing: t("writing"),
+    accuracy: t("accuracy"), answered: t("answered"), attack: t("attack"), before_attack: t("before the attack"), began: t("began"),
+    by_label: t("by digit"), curve: t("learning curve"), deadline: t("deadline"), directions: t("directions"), energy_j: t("energy (J)"),
+    examples: t("examples"), fingerprint: t("fingerprint"), labels: t("examples by digit"), lied_from: t("lied from round"), model: t("model"),
+    norm: t("length"), pace: t("pace"), picked: t("picked"), round: t("round"), rounds: t("rounds"), scale: t("factor"), sent_bytes: t("bytes sent"),
+    step: t("step"), weights: t("weights"),
   };
 }

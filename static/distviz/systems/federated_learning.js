@@ -119,7 +119,7 @@ export function headline({ nodes, gauges }) {
     held.epsilon > 0 && { key: "epsilon", title: t("privacy spent"), value: `ε ${three(held.epsilon)}` },
     some("lying", t("lying"), clients.filter(({ lies }) => lies).length, "bad"),
     some("late", t("late"), countOf(federation, "late"), "warn"),
-    some("dropped", t("dropped"), countOf(federation, "dropped"), "warn"),
+    some("dropped", t("gave up"), countOf(federation, "dropped"), "warn"),
   ].filter(Boolean);
 }
 

@@ -8,7 +8,8 @@ const DOTS = SIDE * BLOCK;
 const INKED = 312; // of the 1,024 dots, whatever the digit: a 1 is as heavy as an 8
 const SPINE = [17, 27]; // how wide and how high the middle of the line runs
 const SLENDER = 0.4; // a drawing with less width to its height is not widened in full: it may be a 1
-const MIDDLE = 16.2;
+const MIDDLE = 16.2; // of the ink, from the left
+const LEFTMOST = 6; // the first column of blocks is all but empty
 const RIGHTED = 0.8; // how much of a slant is taken away
 
 /** The 64 counts, 0 to 16 and row by row, of a drawing; null where nothing is drawn but a dot. */
@@ -50,13 +51,13 @@ function upright(strokes) {
 
 /** The drawing scaled by its bounding box, with as much ink to the left of the middle as to the right. */
 function fitted(strokes) {
-  const [[, width], [top, height]] = [0, 1].map((axis) => {
+  const [[left, width], [top, height]] = [0, 1].map((axis) => {
     const places = strokes.flat().map((point) => point[axis]);
     return [Math.min(...places), Math.max(...places) - Math.min(...places)];
   });
   const [across, down] = [SPINE[0] / Math.max(width, SLENDER * height), SPINE[1] / Math.max(height, SLENDER * width)];
-  const midX = meanOf(strokes, (x) => x);
-  return strokes.map((points) => points.map(([x, y]) => [MIDDLE + (x - midX) * across, DOTS / 2 + (y - top - height / 2) * down]));
+  const from = Math.max(LEFTMOST, MIDDLE + (left - meanOf(strokes, (x) => x)) * across);
+  return strokes.map((points) => points.map(([x, y]) => [from + (x - left) * across, DOTS / 2 + (y - top - height / 2) * down]));
 }
 
 /** The square of the distance from a point to the nearest line. */
