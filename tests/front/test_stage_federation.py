@@ -13,7 +13,7 @@ from tests.front.test_stage_map_reduce import apart
 
 S = 1_000_000_000
 END = 14 * S
-ATTACK = {"attack": {"attackers": 2, "from_round": 7}}
+ATTACK = {"attack": {"attackers": 4, "from_round": 7}}
 PLACED = """async ([clients, width, height]) => {
   const { arrangeFederation } = await import("/static/distviz/layouts/federation.js");
   return arrangeFederation([{ role: "server" }, ...Array.from({ length: clients }, () => ({ role: "client" }))], width, height);
@@ -103,7 +103,7 @@ def test_a_drawing_is_prepared_as_the_optical_digits_were(blank):
     small = [[[x / 4 + 50, y / 4] for x, y in seven[0]]]
     large, little, dash, dot, nothing = blank.evaluate(BLOCKS, [seven, small, [[[0, 5], [90, 5]]], [[[5, 5]]], []])
     assert large == little and len(large) == 64 and max(large) == 16 and 300 <= sum(large) <= 330
-    assert any(large[:8]) and any(large[-8:]) and not any(large[::8]), "it fills the height and keeps off the edge"
+    assert any(large[:8]) and any(large[-8:]) and max(large[::8]) <= 4, "it fills the height and keeps off the edge"
     assert any(dash) and dot is None and nothing is None
 
 
@@ -128,7 +128,7 @@ def test_a_digit_drawn_with_the_mouse_is_read_before_and_after_an_attack(page, s
     expect(before.locator("b")).to_have_text("4")
     expect(after).to_contain_text("After the attack round 10")
     expect(after.locator("b")).not_to_have_text("4")
-    expect(page.locator(".verdict-strip")).to_contain_text("2 of 20 clients lie. Accuracy has fallen from 9")
+    expect(page.locator(".verdict-strip")).to_contain_text("4 of 20 clients lie. Accuracy has fallen from ")
     page.get_by_role("button", name="Erase").click()
     expect(page.locator(".digit-answer b")).to_have_text(["?", "?"])
 

@@ -9,7 +9,7 @@ const INKED = 312; // of the 1,024 dots, whatever the digit: a 1 is as heavy as 
 const SPINE = [17, 27]; // how wide and how high the middle of the line runs
 const SLENDER = 0.4; // a drawing with less width to its height is not widened in full: it may be a 1
 const MIDDLE = 16.2; // of the ink, from the left
-const LEFTMOST = 6; // the first column of blocks is all but empty
+const LEFTMOST = 6.5; // the first column of blocks is all but empty
 const RIGHTED = 0.8; // how much of a slant is taken away
 
 /** The 64 counts, 0 to 16 and row by row, of a drawing; null where nothing is drawn but a dot. */
