@@ -58,7 +58,7 @@ def metrics(world: Any) -> list[tuple[str, str, Any, str]]:
 STUDIED = ("accuracy", "worst_label", "digit", "loss", "round_s", "bytes", "energy_j", "epsilon")
 
 MEASURES = (
-    Measure("metrics.accuracy", better=1), Measure("metrics.worst_label", better=1), Measure("metrics.digit", better=1),
+    Measure("metrics.accuracy", N_("Accuracy"), "share", 1), Measure("metrics.worst_label", better=1), Measure("metrics.digit", better=1),
     Measure("metrics.loss", better=-1), *(Measure(f"metrics.accuracy_{number}", better=1) for number in MILESTONES),
     Measure("metrics.rounds", grows=True), Measure("metrics.target_round", better=-1), Measure("metrics.target_s", better=-1),
     Measure("metrics.round_s", better=-1), Measure("metrics.counted", grows=True), Measure("metrics.missed", better=-1, grows=True),
@@ -68,8 +68,8 @@ MEASURES = (
 )
 
 GAUGES = {
-    "accuracy": (N_("Accuracy"), "share", lambda world: server_of(world).accuracy),
-    "worst_label": (N_("Accuracy on the worst digit"), "share", lambda world: min(server_of(world).curve[-1].by_label)),
+    "accuracy": (N_("Accuracy"), "", lambda world: server_of(world).accuracy),
+    "worst_label": (N_("Accuracy on the worst digit"), "", lambda world: min(server_of(world).curve[-1].by_label)),
     "loss": (N_("Cross-entropy in the test"), "", lambda world: server_of(world).curve[-1].loss),
     "round": (N_("Finished rounds"), "", lambda world: server_of(world).round),
     "answers": (N_("Answers in this round"), "", lambda world: len(server_of(world).answered)),
