@@ -171,8 +171,22 @@ def test_a_client_is_selected_crashed_and_cut_off_by_hand(page, site):
     expect(page.locator(".cut-chip")).to_contain_text("client-0")
 
 
+def test_every_kind_of_trouble_is_told_and_written_on_its_card(page, site):
+    page.add_init_script(f"({MEASURE})()")
+    ills = [{"at_ns": 1, "kind": "crash", "target": "client-5"}, {"at_ns": 1, "kind": "pause", "target": "client-6"}]
+    devices = {"stragglers": 3, "dropout": 0.3}
+    stage = federation(actions=ills, rounds=1, deadline_s=1, devices=devices, attack={"attackers": 1}, privacy={"protection": "noise", "budget": 30})
+    opened(page, site, stage, t_ns=2 * S, size=(390, 844))
+    told = " ".join(page.locator(".lane tbody tr td:nth-of-type(1)").all_text_contents())
+    assert all(word in told for word in ("lying", "late", "gave up", "crashed", "paused")), told
+    page.set_viewport_size({"width": 1440, "height": 900})
+    page.wait_for_function("() => [...window.drawn.keys()].some((text) => /ε [\\d.]+ of 30/.test(text))")
+    written = {text.partition(": ")[2] for text in page.evaluate("() => [...window.drawn.keys()]")}
+    assert {"lying", "late", "gave up", "crashed", "paused"} <= written
+
+
 @pytest.mark.parametrize("size", [(390, 844), (1440, 900)], ids=["phone", "desk"])
-def test_no_letter_is_too_small_and_trouble_is_written_out(page, site, size):
+def test_no_letter_of_a_federation_is_too_small(page, site, size):
     page.add_init_script(f"({MEASURE})()")
     opened(page, site, federation(**ATTACK), size=size)
     drawn = dict(page.evaluate("() => [...window.drawn]"))

@@ -41,7 +41,7 @@ function chartsIn(area) {
     const second = row({ x, y: y + each + 8, width, height: each }, { labels: 0.6, directions: 0.4 });
     return { charts: { rounds: { x, y, width, height: each }, ...second }, rest: below(2 * each + 8) };
   }
-  const used = Math.min(250, height * 0.39);
+  const used = Math.min(250, height * (height < 260 ? 0.49 : 0.39));
   const shares = width < SIDE_BY_SIDE_FROM ? { rounds: 0.54, labels: 0.46 } : { rounds: 0.43, labels: 0.33, directions: 0.24 };
   return { charts: row({ ...area, height: used }, shares), rest: below(used) };
 }
@@ -62,7 +62,7 @@ function networkIn({ x, y, width, height }) {
   const metered = width >= METERS_FROM && tall > 40;
   const wide = Math.min(width, metered ? 480 : 500);
   const hub = { x: x + (width - wide) / 2, y: y + (height - tall) / 2, width: wide, height: tall };
-  const bank = (height - tall) / 2 - Math.max(10, Math.min(44, (height - 60) * 0.15));
+  const bank = (height - tall) / 2 - Math.max(6, Math.min(44, (height - 60) * 0.15));
   const side = Math.min(200, (width - wide) / 2 - 18);
   return {
     hub,

@@ -12,7 +12,7 @@ import { useCalm } from "./live_series.js";
 const CALM_MS = 120;
 const PAPER = 100;
 const APART = 1.5; // a point nearer to the last one adds nothing
-const FIRST_SAMPLE = 3;
+const FIRST_SAMPLE = 5;
 const ROOMY = "(min-width: 1100px) and (min-height: 800px)";
 
 const sampled = (sample) => ({ sample, strokes: sampleOf(sample) });

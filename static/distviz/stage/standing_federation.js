@@ -17,7 +17,7 @@ export function federationStanding({ nodes, cut }) {
   const { server, last } = federation;
   const values = { round: number(last.round), accuracy: percent(last.accuracy) };
   if (server.state === "down") return { tone: "unknown", words: t("The server is down. Its disk holds the model of round {round}.", values) };
-  const learned = last.round ? t("After round {round} the model reads {accuracy} of the test digits correctly.", values) : t("The model has learned nothing yet.");
+  const learned = last.round ? t("After round {round} the model recognises {accuracy} of the test digits.", values) : t("The model has learned nothing yet.");
   const trouble = attack(federation) ?? hindrance(federation, cut);
   return { tone: trouble?.tone ?? "ok", words: trouble?.alone ? trouble.words : joined(learned, trouble?.words) };
 }
@@ -40,7 +40,7 @@ function hindrance(federation, cut) {
   const down = countOf(federation, "down");
   const words = [
     held.phase === "spent" && t("The privacy budget allows no further round."),
-    last.accuracy > LEARNED && weakest.share < BLIND * last.accuracy && t("Of the digit {digit} it reads {share}.", { digit: weakest.digit, share: percent(weakest.share) }),
+    last.accuracy > LEARNED && weakest.share < BLIND * last.accuracy && t("Of the digit {digit} it recognises {share}.", { digit: weakest.digit, share: percent(weakest.share) }),
     cut.length > 0 && t("The network is cut."),
     down > 0 && tn("{count} client is down.", "{count} clients are down.", down),
     last.round > 0 && last.answers < held.picked.length && t("{answers} of {picked} updates came in time.", { answers: number(last.answers), picked: number(held.picked.length) }),

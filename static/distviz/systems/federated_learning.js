@@ -96,7 +96,7 @@ export class Picture extends Cards {
     const bar = ({ id, state }, from_ns, until_ns, colour) => state === "up" && from_ns <= t_ns && t_ns < until_ns
       && enlarged(context, this.boxes[index.get(id)], (box) => drawProgress(context, box, (t_ns - from_ns) / (until_ns - from_ns), colour));
     for (const { node, held: own, activity, lies } of clients) {
-      if (own.doing === "training") bar(node, own.from_ns, own.until_ns, lies || activity === "late" ? this.theme.ink : this.theme.accent);
+      if (own.doing === "training") bar(node, own.from_ns, own.until_ns, lies || activity === "late" ? this.theme.line2 : this.theme.accent);
     }
     if (held.phase === "training") bar(server, held.began_ns, held.deadline_ns, this.theme.unknown);
   }

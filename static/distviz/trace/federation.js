@@ -62,5 +62,5 @@ export function weakestOf({ by_label: shares }) {
 /** The digits of which a client holds a good part, in their order; none where it holds a little of all. */
 export function mainDigits(labels) {
   const all = labels.reduce((sum, count) => sum + count, 0);
-  return labels.flatMap((count, digit) => (count > 0.22 * all ? [digit] : []));
+  return labels.flatMap((count, digit) => (count > 0.24 * all ? [digit] : []));
 }
