@@ -12,6 +12,9 @@ from simulator.engine.chance import LAYERS, dice, exp, exponential, log
 from simulator.engine.clock import S
 from simulator.engine.rows import IN_FLIGHT, MESSAGE, pack_tail
 
+BUSY_AT_MOST_NS = 2**62
+"""Long after any run has ended, and still a time that a row can hold."""
+
 
 @dataclass(frozen=True, slots=True)
 class Network:
@@ -133,6 +136,8 @@ class Link:
         if network.bandwidth and self.sender is not self.node:
             size = network.size if network.sized is None else network.sized(m)
             leaves_ns = (leaves_ns if leaves_ns > self.busy_ns else self.busy_ns) + round(size * S / network.bandwidth)
+            if leaves_ns > BUSY_AT_MOST_NS:
+                leaves_ns = BUSY_AT_MOST_NS
             self.busy_ns = leaves_ns
         delay = self.delay
         if network.legs and self.sender is not self.node:

@@ -8,7 +8,7 @@ from functools import partial
 from heapq import heappush
 from typing import Any, NamedTuple
 
-from simulator.engine.clock import MAX_NS
+from simulator.engine.clock import MAX_NS, NEVER
 from simulator.engine.rows import CANCELLED, ENGINE, FATE, IN_FLIGHT, SIZE, TIMER, WHAT, pack
 
 Key = tuple[Any, ...]
@@ -69,7 +69,7 @@ def soon(node: Any, name: str, about: Any) -> None:
 def _arm(node: Any, key: Key, due_ns: int) -> None:
     """Have it go off when the clock of `node` shows `due_ns`."""
     real_ns = round(max(0, due_ns - node.clock()) / (1.0 + node.drift_ppm / 1e6))
-    _put(node, key, due_ns, node.cluster.now_ns + real_ns)
+    _put(node, key, due_ns, min(node.cluster.now_ns + real_ns, NEVER))
 
 
 def _put(node: Any, key: Key, due_ns: int, at_ns: int) -> None:
