@@ -23,7 +23,8 @@ READ = """async ([model, hands]) => {
   const { recognise } = await import("/static/distviz/trace/digit_model.js");
   const { sampleOf, strokesOf } = await import("/static/distviz/marks/sample_digits.js");
   const read = (strokes) => recognise(model, blocksOf(strokes)).digit;
-  const moved = (strokes, [size, wide, slant]) => strokes.map((points) => points.map(([x, y]) => [30 + size * (wide * x + slant * y), size * y]));
+  const moved = (strokes, [size, wide, slant]) => strokes.map((points) => points.map(([x, y]) => [30 + size * (wide * x + slant * y),
+                                                                                                  size * y]));
   const manners = [[1, 1, 0], [0.3, 0.75, -0.2], [4, 1.3, 0.1]];
   return {
     samples: Object.keys(hands).map((digit) => read(sampleOf(digit))),
@@ -82,7 +83,8 @@ def test_nothing_covers_anything_at_any_size(blank):
             boxes = [*plan["boxes"], *plan["charts"].values(), *plan["meters"].values()]
             assert len(plan["boxes"]) == clients + 1 and {"rounds", "labels"} <= set(plan["charts"])
             assert all(apart(a, b) for a, b in combinations(boxes, 2)), (clients, width, height)
-            assert all(0 <= box["x"] < box["x"] + box["width"] <= width and 0 <= box["y"] < box["y"] + box["height"] <= height for box in boxes)
+            assert all(0 <= box["x"] < box["x"] + box["width"] <= width and 0 <= box["y"] < box["y"] + box["height"] <= height
+                       for box in boxes)
 
 
 def test_a_client_is_late_once_its_round_has_gone_on_without_it(blank):
@@ -175,7 +177,8 @@ def test_every_kind_of_trouble_is_told_and_written_on_its_card(page, site):
     page.add_init_script(f"({MEASURE})()")
     ills = [{"at_ns": 1, "kind": "crash", "target": "client-5"}, {"at_ns": 1, "kind": "pause", "target": "client-6"}]
     devices = {"stragglers": 3, "dropout": 0.3}
-    stage = federation(actions=ills, rounds=1, deadline_s=1, devices=devices, attack={"attackers": 1}, privacy={"protection": "noise", "budget": 30})
+    stage = federation(actions=ills, rounds=1, deadline_s=1, devices=devices, attack={"attackers": 1},
+                       privacy={"protection": "noise", "budget": 30})
     opened(page, site, stage, t_ns=2 * S, size=(390, 844))
     told = " ".join(page.locator(".lane tbody tr td:nth-of-type(1)").all_text_contents())
     assert all(word in told for word in ("lying", "late", "gave up", "crashed", "paused")), told

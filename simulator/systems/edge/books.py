@@ -1,4 +1,7 @@
-"""What an observer of the whole run writes down, for the judges and the measures. No node decides anything by it."""
+"""What an observer of the whole run writes down, for the judges and the measures.
+
+Nodes take from it only numbers that must be unique, and whether a reading is known by its serial.
+"""
 
 from array import array
 from collections import defaultdict
@@ -8,6 +11,8 @@ from typing import Any
 
 from simulator.systems.edge.mqtt.spool import Copy
 from simulator.systems.edge.payloads import Message, Reading
+
+AT_SITE, AT_REGION, AT_CLOUD = 1, 2, 3
 
 
 @dataclass(slots=True, eq=False)
@@ -58,7 +63,7 @@ class Books:
 
     owed: packet id -> the Account that owes it. local: whether each packet id is that of a reading on its way from its device.
     packets: how many were sent in the exchanges of those.
-    reached: for each serial of a reading, how far it has come: 0 nowhere, 1 to a site, 2 to the region. delays_ns: until it was there.
+    reached: for each serial of a reading, how far it has come. delays_ns: until it was at the region.
     silent: node -> client -> session, see mqtt/quiet.py. lost_changes: (writer, change) of the shared value.
     installed: firmware -> the devices that have ever run it.
     """
@@ -85,7 +90,7 @@ class Books:
         self.reached.append(0)
         return len(self.reached) - 1
 
-    def queued(self, account: Account, message: Message, qos: int, now_ns: int) -> Copy:
+    def queued(self, account: Account, message: Message, qos: int) -> Copy:
         """A session is given a message to send."""
         packet = len(self.local)
         self.local.append(False)
@@ -93,14 +98,22 @@ class Books:
         if qos:
             account.owed += 1
             self.owed[packet] = account
-        return tuple.__new__(Copy, (packet, qos, now_ns, message))
+        return tuple.__new__(Copy, (packet, qos, message))
 
     def dropped(self, account: Account, copy: Copy) -> None:
-        """A session gives a message up. It counts as a dropped reading unless the other side has it already."""
+        """A session gives a message up."""
         account.dropped += 1
-        if (self.settle(copy.packet) or not copy.qos) and copy.message.payload.__class__ is Reading:
-            self.counts["dropped"] += copy.message.payload.readings
+        if readings := self.at_stake(copy):
+            self.counts["dropped"] += readings
             self.counts["alarms_dropped"] += copy.message.urgent
+        self.settle(copy.packet)
+
+    def at_stake(self, copy: Copy) -> int:
+        """How many readings `copy` stands for, unless the next hop or the region has them already."""
+        payload = copy.message.payload
+        if not isinstance(payload, Reading) or self.reached[payload.serial] >= AT_REGION:
+            return 0
+        return payload.readings if not copy.qos or copy.packet in self.owed else 0
 
     def is_handed_again(self, account: Account, packet: int) -> bool:
         """A session takes a message with QoS 2: whether it has taken it before."""
@@ -121,12 +134,11 @@ class Books:
         elif role == "site":
             self.counts["uplink_bytes"] += copy.message.size
 
-    def settle(self, packet: int) -> bool:
-        """Nobody owes this message any more; whether somebody did."""
+    def settle(self, packet: int) -> None:
+        """Nobody owes this message any more."""
         account = self.owed.pop(packet, None)
         if account is not None:
             account.owed -= 1
-        return account is not None
 
 
 def books_of(cluster: Any) -> Books:

@@ -4,6 +4,7 @@ from simulator.engine.action import ActionRefused
 from simulator.engine.clock import ns_from_s
 from simulator.engine.words import N_
 from simulator.systems.edge import placement, register, rollout
+from simulator.systems.edge.books import AT_CLOUD
 from simulator.systems.edge.messages import Result, Task
 from simulator.systems.edge.mqtt import client, delivery
 from simulator.systems.edge.mqtt.session import Session, policy_of
@@ -69,7 +70,8 @@ class Cloud(Station):
         payload = message.payload
         if isinstance(payload, Reading):
             self.readings += 1
-            self.books.counts["at_cloud"] += 1
+            self.books.counts["at_cloud"] += payload.readings * (self.books.reached[payload.serial] < AT_CLOUD)
+            self.books.reached[payload.serial] = AT_CLOUD
         elif isinstance(payload, Status):
             self._tally(self.statuses.get(payload.device), -1)
             self.statuses[payload.device] = payload
@@ -78,7 +80,9 @@ class Cloud(Station):
             register.merge(self, payload)
 
     def _publish(self, message: Message) -> None:
-        delivery.publish(self, self.sessions[self.id], message, message.qos)
+        """Before it has started there is no session; all is published again with the first connection."""
+        if self.id in self.sessions:
+            delivery.publish(self, self.sessions[self.id], message, message.qos)
 
     def _tally(self, status: Status | None, sign: int) -> None:
         if status is None:

@@ -38,8 +38,8 @@ class Devices(Option, title=N_("Devices")):
     count: int = quantity(12, N_("Devices"), ge=1, le=100_000)
     nodes: int = quantity(60, N_("Nodes that stand for them"), ge=1, le=200, about=N_(
         "If there are more devices than this, a node is a batch of them: they share one link, and fail and move together."))
-    switched_on_within_s: float = quantity(0.0, N_("They are switched on within"), "s", ge=0, le=DAY_S,
-                                           about=N_("When the run begins, each at a random time."))
+    join_within_s: float = quantity(0.0, N_("They first connect within"), "s", ge=0, le=DAY_S,
+                                    about=N_("When the run begins, each at a random time."))
     queue: int = quantity(100, N_("Messages that a device holds back"), ge=0, le=1_000_000, about=N_("Beyond that it drops the oldest."))
     on_disk: bool = quantity(False, N_("Its session survives a crash"))
     move_every_s: float | None = quantity(None, N_("A node moves to another site every"), "s", ge=0.01, le=90 * DAY_S,
@@ -110,7 +110,7 @@ class SpoolOptions(Option, title=N_("Spool")):
     drop: Literal["oldest", "newest", "lowest_priority"] = quantity(
         "oldest", N_("A full spool drops"), labels=DROPS, source="AWS IoT Greengrass, nucleus",
         about=N_("Alarms, the state of devices and the shared value are urgent."))
-    newest_first: bool = quantity(False, N_("The newest message is sent first"), about=N_("Otherwise they are sent in order."))
+    newest_first: bool = quantity(False, N_("The newest message is sent first"), about=N_("But urgent ones go before it, in their order."))
     on_disk: bool = quantity(False, N_("The spool survives a crash"), source=GREENGRASS + "storageType: Memory")
 
 

@@ -69,7 +69,7 @@ class Device(Station):
             unit.coming, unit.offered, unit.free_ns = None, None, 0
             session = self.sessions.setdefault(unit.client, Session(unit.client, True, self.site, policy))
             client.connect_soon(self, session, max(0.0,
-                                                   self.options.devices.switched_on_within_s * self.uniform() - self.cluster.now_ns / S))
+                                                   self.options.devices.join_within_s * self.uniform() - self.cluster.now_ns / S))
         periods_s = {"reading": self.options.readings.every_s, "task": self.options.tasks.every_s}
         self.gaps_ns = {timer: max(1, ns_from_s(every_s / len(self.line))) for timer, every_s in periods_s.items() if every_s}
         for timer, gap_ns in self.gaps_ns.items():
@@ -168,7 +168,7 @@ class Device(Station):
         self.site = self.whereabouts = site
         for name, session in self.sessions.items():
             client.close(self, session, Disconnect if self.options.devices.says_goodbye else None)
-            session.peer = site
+            session.peer, session.subscribed = site, False
             if self.units[name].coming is None:
                 client.connect_soon(self, session)
 
@@ -192,6 +192,7 @@ class Device(Station):
         self.books.installed.setdefault(unit.firmware, set()).add(unit.number)
         self.installing -= 1
         self._show_firmware()
+        self.sessions[name].subscribed = False  # so it is offered this firmware again, and reports
         client.connect_soon(self, self.sessions[name])
 
     def _show_firmware(self) -> None:

@@ -1,5 +1,6 @@
 """What is measured: the age of data, what became of readings, what they cost, and how connections, updates and tasks fared."""
 
+from collections import Counter
 from collections.abc import Callable
 from typing import Any
 
@@ -8,7 +9,6 @@ from simulator.engine.measure import Measure
 from simulator.engine.totals import latency_ms
 from simulator.engine.words import N_
 from simulator.systems.edge.books import books_of
-from simulator.systems.edge.payloads import Reading
 from simulator.systems.edge.station import REGION
 
 Row = tuple[str, str, Any, str]
@@ -38,7 +38,9 @@ def metrics(world: Any) -> list[Row]:
 def _of_readings(world: Any) -> list[Row]:
     books, now_ns = books_of(world), world.now_ns
     counts, delays = books.counts, latency_ms(books.delays_ns)
-    queued, doomed = _held(world)
+    held = _held(world)
+    dropped, options = counts["dropped"] + held["dropped"], world.options
+    lost = counts["made"] - counts["arrived"] - dropped - held["queued"]
     full_ns, drained_ns = books.times_ns.get("full"), books.times_ns.get("drained")
     return [
         ("age_s", N_("Mean age of data"), books.ages.lasting_mean_ns(now_ns) / S, "s"),
@@ -46,11 +48,13 @@ def _of_readings(world: Any) -> list[Row]:
         ("arrived", N_("Readings at the region"), counts["arrived"], ""),
         ("arrived_share", N_("Share of readings at the region"), _ratio(counts["arrived"], counts["made"]), "share"),
         ("twice", N_("Readings that came again"), counts["twice"], ""),
-        ("dropped", N_("Dropped readings"), counts["dropped"] + doomed, ""),
-        *([("alarms_dropped", N_("Dropped alarms"), counts["alarms_dropped"], ""),
-           ("commands", N_("Commands that reached their device"), counts["commands"], "")] if world.options.readings.alarm_share else ()),
-        *([("at_cloud", N_("Readings in the cloud"), counts["at_cloud"], "")] if world.options.cloud.readings else ()),
-        ("queued", N_("Readings still in a queue"), queued, ""),
+        ("dropped", N_("Dropped readings"), dropped, ""),
+        *([("lost", N_("Readings with QoS 0 that were lost on a link, or are on one"), max(0, lost), "")]
+          if 0 in (options.readings.qos, options.sites.qos) else ()),
+        *([("alarms_dropped", N_("Dropped alarms"), counts["alarms_dropped"] + held["alarms_dropped"], ""),
+           ("commands", N_("Commands that reached their device"), counts["commands"], "")] if options.readings.alarm_share else ()),
+        *([("at_cloud", N_("Readings in the cloud"), counts["at_cloud"], "")] if options.cloud.readings else ()),
+        ("queued", N_("Readings still in a queue"), held["queued"], ""),
         ("delay_ms", N_("Mean time from device to region"), delays["mean"], "ms"),
         ("delay_p99_ms", N_("Time from device to region, p99"), delays["p99"], "ms"),
         ("deliveries", N_("Deliveries of a reading at its site"), _ratio(counts["delivered"], counts["published"]), ""),
@@ -62,17 +66,19 @@ def _of_readings(world: Any) -> list[Row]:
     ]
 
 
-def _held(world: Any) -> tuple[int, int]:
-    """Readings that their next hop has not got: (those in queues, those that were in the memory of a node that is down)."""
-    owed, found = books_of(world).owed, [0, 0]
+def _held(world: Any) -> Counter[str]:
+    """Readings that nodes hold: "queued", or "dropped" with the memory of a node that is down, and "alarms_dropped" of those."""
+    books, found = books_of(world), Counter[str]()
     for node in world.ordered:
         down = node.state in ("down", "removed")
-        found[down] += sum(map(len, node.window.values())) if node.role == "site" else 0
+        found["dropped" if down else "queued"] += sum(map(len, node.window.values())) if node.role == "site" else 0
         for session in node.sessions.values():
-            copies = (copy for copy in (*session.spool, *session.flying.values()) if not copy.qos or copy.packet in owed)
-            count = sum(copy.message.payload.readings for copy in copies if isinstance(copy.message.payload, Reading))
-            found[node.state == "removed" or (down and not node.keeps(session))] += count
-    return found[0], found[1]
+            gone = node.state == "removed" or (down and not node.keeps(session))
+            for copy in (*session.spool, *session.flying.values()):
+                readings = books.at_stake(copy)
+                found["dropped" if gone else "queued"] += readings
+                found["alarms_dropped"] += readings * (gone and copy.message.urgent)
+    return found
 
 
 def _of_connections(world: Any) -> list[Row]:

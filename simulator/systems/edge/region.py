@@ -2,6 +2,7 @@
 
 from math import ceil
 
+from simulator.systems.edge.books import AT_REGION
 from simulator.systems.edge.messages import Result, Task
 from simulator.systems.edge.mqtt import broker
 from simulator.systems.edge.mqtt.session import Session
@@ -41,11 +42,11 @@ class Region(Station):
 
     def _store(self, reading: Reading) -> None:
         books, now_ns = self.books, self.cluster.now_ns
-        if books.reached[reading.serial] == 2:
+        if books.reached[reading.serial] >= AT_REGION:
             self.again += 1
             books.counts["twice"] += 1
             return
-        books.reached[reading.serial] = 2
+        books.reached[reading.serial] = AT_REGION
         books.counts["arrived"] += reading.readings
         books.delays_ns.append(now_ns - reading.made_ns)
         books.ages.hear(reading, now_ns)

@@ -3,19 +3,21 @@
 from simulator.engine.clock import ns_from_s
 from simulator.engine.words import N_
 from simulator.systems.edge import placement, register
+from simulator.systems.edge.books import AT_SITE
 from simulator.systems.edge.messages import Result, Task
 from simulator.systems.edge.mqtt import broker, client, delivery
 from simulator.systems.edge.mqtt.session import Session, policy_of
 from simulator.systems.edge.payloads import Command, Firmware, Message, Reading, Setpoint, Status
 from simulator.systems.edge.station import REGION, Station
 
-KEPT = ("backlog_ns", "busy_ns", "window")
+KEPT = ("backlog_ns", "busy_ns", "filling_ns", "window")
 """What it has beside its fields."""
 
 
 class Site(Station):
     """window: the readings of each device that wait to be summarised. busy_ns: until when its processor has tasks.
 
+    filling_ns: when the spool was last empty.
     backlog_ns: since when it has been sending what piled up without a connection; None if nothing did.
     """
 
@@ -81,7 +83,7 @@ class Site(Station):
     def _take_reading(self, message: Message, session: Session) -> None:
         reading, books = message.payload, self.books
         books.counts["delivered"] += 1
-        known, books.reached[reading.serial] = books.reached[reading.serial], books.reached[reading.serial] or 1
+        known, books.reached[reading.serial] = books.reached[reading.serial], books.reached[reading.serial] or AT_SITE
         if message.urgent:
             self._control(reading, session)
         if message.urgent or not self.options.sites.summary_s:
@@ -111,6 +113,8 @@ class Site(Station):
     def _forward(self, message: Message) -> None:
         if message.qos > self.options.sites.qos:
             message = message._replace(qos=self.options.sites.qos)
+        if not self.bridge.held_bytes:
+            self.filling_ns = self.cluster.now_ns
         delivery.publish(self, self.bridge, message, message.qos)
         self.show_spool()
 
@@ -137,9 +141,8 @@ class Site(Station):
 
     def overflows(self, session: Session) -> None:
         """The first time, it is noted how long the spool has lasted."""
-        if session is self.bridge and "full" not in self.books.times_ns:
-            oldest_ns = min(copy.since_ns for copy in (*session.flying.values(), *session.spool))
-            self.books.times_ns["full"] = self.cluster.now_ns - oldest_ns
+        if session is self.bridge:
+            self.books.times_ns.setdefault("full", self.cluster.now_ns - self.filling_ns)
 
     def on_writable_timeout(self) -> None:
         """The uplink takes more."""
@@ -174,7 +177,8 @@ class Site(Station):
         """Somebody at the site changes the value. It holds there at once, with or without the uplink."""
         register.change(self, value)
         self._apply_value()
-        self._forward(register.told(self))
+        if self.starts:  # else it is told with the first connection
+            self._forward(register.told(self))
 
     def on_change_timeout(self) -> None:
         """The same by chance."""

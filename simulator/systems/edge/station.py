@@ -84,7 +84,7 @@ class Station(Node):
         if not (intact and self.options.mqtt.persistence):
             self.broker.retained.clear()
         for session in list(self.sessions.values()):
-            session.connection, session.open, session.will = 0, False, None
+            session.connection, session.open, session.will, session.subscribed = 0, False, None, False
             if not (intact and self.keeps(session)):
                 broker.end(self, session)
             elif not session.calls:
@@ -186,7 +186,8 @@ class Station(Node):
 
     def on_suback(self, m: packets.Suback, src: str) -> None:
         """It need not ask again."""
-        if self.arrived(m, src):
+        if session := self.arrived(m, src):
+            session.subscribed = True
             self.cancel_timer("subscribe", m.client)
 
     def on_subscribe_timeout(self, name: str) -> None:

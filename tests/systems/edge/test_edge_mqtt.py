@@ -89,6 +89,24 @@ def test_an_answer_waits_for_a_disk_that_holds_the_session():
     assert times[1] == pytest.approx(times[0] + 50, abs=1)
 
 
+def test_a_client_whose_session_is_present_does_not_ask_for_all_retained_messages_again():
+    found = packets(QUICK, 10, [(5, "reset", "region-0")])
+    assert [one["kind"] for one in found if one["src"] == "cloud-0" and one["kind"] in ("Connect", "Subscribe")] == [
+        "Connect", "Subscribe", "Connect"]
+
+
+def test_a_client_subscribes_again_if_the_connack_that_told_of_a_new_session_was_lost():
+    actions = [(5, "crash", "region-0"), (5.1, "restart", "region-0")]
+    lost = [one for one in packets(QUICK, 12, actions) if one["kind"] == "Connack" and one["dst"] == "cloud-0"][1]
+    nodes = played(QUICK, 12, [*actions, (lost["at_s"] + 0.001, "drop", str(lost["id"]))])
+    assert nodes["region-0"].sessions["cloud-0"].filters == ("status/#", "value/#")
+
+
+def test_every_reading_with_qos_0_has_arrived_or_is_dropped_or_lost():
+    found = summary(laid(QUICK, {"readings": {"qos": 0, "at_most": 28}}), 30, outage(5, 20))
+    assert 2 <= found["lost"] <= 4 and found["arrived"] + found["dropped"] + found["lost"] == 28 and found["dropped"] > 10
+
+
 # The spool of a site
 
 SMALL = laid(QUICK, {"readings": {"at_most": 30}, "mqtt": {"in_flight": 1, "wills": False}, "sites": {"spool": {"size_bytes": 2000}}})
@@ -122,6 +140,16 @@ def test_an_uplink_that_is_too_thin_fills_the_spool_and_not_the_wire(qos):
     assert found["arrived"] == pytest.approx(49, abs=2) and found["dropped"] == pytest.approx(40, abs=2)
 
 
+def test_a_spool_fills_by_what_the_uplink_cannot_carry():
+    config = laid(QUICK, {"sites": {"spool": {"size_bytes": 10_000}}, "network": {"uplink": {"rate_kb_s": 0.1}}})
+    assert summary(config, 110)["full_s"] == pytest.approx(10_000 / (200 - 100), rel=0.05)
+
+
+def test_the_will_of_a_device_does_not_overtake_its_return_where_the_newest_goes_first():
+    actions = [*outage(2, 30), (5, "crash", "device-0"), (15, "restart", "device-0")]
+    assert played(laid(QUICK, {"sites": {"spool": {"newest_first": True}}}), 40, actions)["cloud-0"].offline == 0
+
+
 def test_old_data_delays_fresh_data_unless_the_newest_goes_first():
     thin = laid(QUICK, {"network": {"uplink": {"rate_kb_s": 0.4}}})
     in_order, newest = (summary(laid(thin, {"sites": {"spool": {"newest_first": first}}}), 250, outage(10, 110)) for first in (False, True))
@@ -136,8 +164,9 @@ def test_a_site_that_restarts_loses_a_spool_that_was_in_its_memory(on_disk, rest
 
 
 def test_what_a_crashed_site_had_in_its_memory_is_dropped_even_if_it_never_restarts():
-    found = summary(laid(QUICK, {"readings": {"at_most": 30}}), 50, [(10, "cut_uplink", "site-0"), (32, "crash", "site-0")])
-    assert (found["arrived"], found["dropped"], found["queued"]) == (10, 20, 0)
+    config = laid(QUICK, {"readings": {"at_most": 30, "alarm_share": 1}})
+    found = summary(config, 50, [(10, "cut_uplink", "site-0"), (32, "crash", "site-0")])
+    assert (found["arrived"], found["dropped"], found["alarms_dropped"], found["queued"]) == (10, 20, 20, 0)
 
 
 # Wills

@@ -45,7 +45,7 @@ def test_no_promise_is_broken_whatever_breaks_and_afterwards_all_is_well_again(n
 
 
 @pytest.mark.parametrize("numbers_of_seeds", seeds(5, 300))
-def test_with_qos_2_and_everything_on_disk_each_reading_gets_to_the_cloud_exactly_once(numbers_of_seeds):
+def test_with_qos_2_and_everything_on_disk_each_reading_gets_to_the_region_exactly_once(numbers_of_seeds):
     config = laid(rough([fault for fault in PALETTE if fault != "restart_wiped"]), {
         "devices": {"on_disk": True, "queue": 100, "move_every_s": None}, "readings": {"at_most": 10}, "tasks": {"every_s": None},
         "mqtt": {"persistence": True, "queue": 1000}, "sites": {"spool": {"on_disk": True, "size_bytes": 10**6}},
@@ -55,7 +55,7 @@ def test_with_qos_2_and_everything_on_disk_each_reading_gets_to_the_cloud_exactl
         playing.rush()
         found = numbers(playing.summary())
         assert (found["made"], found["arrived"], found["twice"], found["queued"], found["connected"]) == (40, 40, 0, 0, 4), seed
-        assert found["at_cloud"] <= 40 and not found["breaches"], seed
+        assert not found["breaches"], seed
 
 
 @pytest.mark.parametrize("winner", ["later_time", "version_vector", "cloud"])

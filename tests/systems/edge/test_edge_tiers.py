@@ -122,6 +122,19 @@ def test_a_site_does_one_task_after_the_other():
     assert found["operations"]["ok"] == pytest.approx(100 * 8000 / 5000, abs=2)
 
 
+@pytest.mark.parametrize(("tasks", "network"), [({"mcycles": 1e9, "edge_mcycles_s": 1}, {}),
+                                                ({"data_kb": 1e7}, {"local": {"rate_kb_s": 0.001}})])
+def test_a_task_that_would_take_centuries_is_given_up(tasks, network):
+    found = summary(laid(WORKING, {"tasks": {"every_s": 1, "place": "edge", **tasks}, "network": network}), 30)
+    assert (found["operations"]["ok"], found["operations"]["fail"]) == (0, 56)
+
+
+@pytest.mark.parametrize("writer", ["site-0", "cloud-0"])
+def test_what_is_done_before_a_node_has_started_takes_effect(writer):
+    nodes = played(laid(FLEET, {"stagger_ms": 10}), 5, [(0, "set_value", writer, {"value": 18}), (0, "roll_out", "cloud-0")])
+    assert values(nodes) == {(18,)} and firmwares(nodes).count(2) == 5
+
+
 # What is shown, and what is refused
 
 

@@ -97,11 +97,10 @@ def close(node: Any, session: Session) -> None:
 
 
 def close_all(node: Any) -> int:
-    """Every connection is reset at once, without wills; how many there were."""
+    """Every connection is reset at once; how many there were."""
     connected = [session for session in node.sessions.values() if session.open and not session.calls]
     for session in connected:
         node.send(session.peer, Reset(session.client, session.connection))
-        session.will = None
         close(node, session)
     return len(connected)
 

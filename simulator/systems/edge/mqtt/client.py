@@ -27,16 +27,17 @@ def connect(node: Any, session: Session) -> None:
 def give_up(node: Any, session: Session) -> None:
     """The broker has not answered. The next try comes after a random part of a pause that doubles."""
     options = node.options.reconnect
-    session.connection = 0
+    session.connection, session.subscribed = 0, False
     pause_s = min(options.longest_pause_s, options.pause_s * 2 ** min(session.tries - 1, DOUBLINGS_AT_MOST))
     node.set_timer("connect", ns_from_s(pause_s * node.uniform()), session.client)
 
 
 def on_connack(node: Any, session: Session, m: Connack) -> None:
-    """It subscribes on every connection: the CONNACK that told of a lost session may have been lost itself."""
+    """It subscribes where the session is new, and after a try that failed: the CONNACK that told of a new one may have been lost."""
     node.cancel_timer("connack", session.client)
     begin_connection(node, session, m.connection)
-    subscribe(node, session)
+    if not (m.session_present and session.subscribed):
+        subscribe(node, session)
     delivery.resume(node, session)
     node.opened(session)
     if node.options.mqtt.keep_alive_s:
@@ -45,6 +46,7 @@ def on_connack(node: Any, session: Session, m: Connack) -> None:
 
 def subscribe(node: Any, session: Session) -> None:
     """Ask for the topics of this client."""
+    session.subscribed = False
     transmit(node, session, Subscribe, node.wants(session))
     if session.policy.resend_ns:
         node.set_timer("subscribe", session.policy.resend_ns, session.client)
@@ -70,6 +72,7 @@ def close(node: Any, session: Session, last_word: type[Disconnect] | type[Reset]
     if last_word is not None and session.connection:
         node.send(session.peer, last_word(session.client, session.connection))
     was_open, session.connection, session.open = session.open, 0, False
+    session.subscribed &= was_open
     for timer in ("connect", "connack", "keep_alive", "subscribe"):
         node.cancel_timer(timer, session.client)
     if not node.options.mqtt.kept_sessions:

@@ -23,7 +23,7 @@ SOCKET_NS = 100 * MS
 
 def publish(node: Any, session: Session, message: Message, qos: int) -> None:
     """Send `message` with this QoS as soon as it is its turn."""
-    copy = node.books.queued(session.account, message, qos, node.cluster.now_ns)
+    copy = node.books.queued(session.account, message, qos)
     session.held_bytes += message.size
     spool, policy = session.spool, session.policy
     if node.disk.fsync_ns:
@@ -44,7 +44,7 @@ def pump(node: Any, session: Session) -> None:
     spool = session.spool
     while spool.count and _takes_more(node, session):
         node.queued -= 1
-        _launch(node, session, spool.newest() if session.policy.newest_first else spool.oldest())
+        _launch(node, session, spool.next(session.policy.newest_first))
 
 
 def resume(node: Any, session: Session) -> None:
@@ -131,7 +131,7 @@ def _launch(node: Any, session: Session, copy: Copy) -> None:
 
 
 def _send(node: Any, session: Session, copy: Copy, dup: bool) -> None:
-    packet, qos, _since_ns, message = copy
+    packet, qos, message = copy
     if message.payload.__class__ is Reading:
         node.books.count_reading(node.role, copy, dup)
     transmit(node, session, Publish, (packet, qos, dup, message))

@@ -42,7 +42,8 @@ class Session:
     received: the packet ids of messages with QoS 2 for which PUBREL has not come. held_bytes: of all that waits or flies.
     connection: the number of the present one, 0 if there is none; `open` once the broker has accepted it.
     sent, heard: the number of the last packet in each direction; sent_ns, heard_ns: when that was.
-    Of a client: tries since it was connected; pinged: it waits for an answer. At a broker: its filters and its will.
+    Of a client: tries since it was connected; pinged: it waits for an answer; subscribed: it is sure that its peer has its
+    subscriptions, as long as that has its session. At a broker: its filters and its will.
     """
 
     client: str
@@ -63,6 +64,7 @@ class Session:
     heard_ns: int = 0
     tries: int = 0
     pinged: bool = False
+    subscribed: bool = False
     filters: tuple[str, ...] = ()
     will: Message | None = None
 

@@ -13,7 +13,6 @@ class Copy(NamedTuple):
 
     packet: int
     qos: int
-    since_ns: int
     message: Message
 
 
@@ -45,6 +44,13 @@ class Spool:
         self.count -= 1
         usual, urgent = self.usual, self.urgent
         return (usual if not urgent or (usual and usual[-1].packet > urgent[-1].packet) else urgent).pop()
+
+    def next(self, newest_first: bool) -> Copy:
+        """Take out the one that is sent next. Urgent ones never overtake each other: the last word of a device must stay the last."""
+        if not newest_first:
+            return self.oldest()
+        self.count -= 1
+        return self.urgent.popleft() if self.urgent else self.usual.pop()
 
     def victim(self, drop: str) -> Copy:
         """Take out the one that goes when there is no room."""
