@@ -12,14 +12,14 @@ _NOT_UP = N_("{target} is {state}: it can do nothing.")
 _GONE = N_("{target} has been removed.")
 
 ACTIONS = (
-    ActionSpec("cut_uplink", N_("Cut its uplink"), "site", PRESENT, _GONE, (), "u", N_("cut the uplink of {target}")),
+    ActionSpec("cut_uplink", N_("Cut its uplink"), "site", PRESENT, _GONE, (), "", N_("cut the uplink of {target}")),
     ActionSpec("mend_uplink", N_("Repair its uplink"), "site", PRESENT, _GONE, (), "", N_("repaired the uplink of {target}")),
     ActionSpec("throttle", N_("Change the bandwidth of its uplink"), "site", _UP, _NOT_UP,
                (Param("rate_kb_s", N_("Bandwidth of a link"), 1.0, 0.001, 1e9, "kB/s"),), "",
                N_("the uplink of {target} now carries {rate_kb_s} kB/s")),
     ActionSpec("reset", N_("Close all its connections"), "site|region", _UP, _NOT_UP, (), "", N_("{target} closed {count} connections")),
     ActionSpec("move", N_("Move to another site"), "device", _UP, _NOT_UP,
-               (Param("site", N_("Number of the site (-1: the next)"), -1, -1, 49, integer=True),), "m", N_("{target} moved to {site}")),
+               (Param("site", N_("Number of the site (-1: the next)"), -1, -1, 49, integer=True),), "", N_("{target} moved to {site}")),
     ActionSpec("set_value", N_("Change the shared value"), "site|cloud", _UP, _NOT_UP, (Param("value", N_("New value"), 21.0, -1e6, 1e6),),
                "v", N_("{target} set the shared value to {value}")),
     ActionSpec("roll_out", N_("Roll out an update"), "cloud", _UP, _NOT_UP,

@@ -202,7 +202,7 @@ class Value(Option, title=N_("Shared value")):
 
     winner: Literal["later_time", "version_vector", "cloud"] = quantity("later_time", N_("Of two concurrent changes wins"), labels={
         "later_time": N_("the later one, by the writers' clocks"), "version_vector": N_("neither: version vectors keep both"),
-        "cloud": N_("that of the cloud")})
+        "cloud": N_("that of the cloud; of two sites, the first by number")})
     change_every_s: float | None = quantity(None, N_("Each of them changes it every"), "s", ge=0.01, le=90 * DAY_S,
                                             about=N_("On average. Empty: only by an action."))
 

@@ -72,5 +72,5 @@ def _changes(version: Version) -> tuple[int, str, int]:
 
 
 def _by_cloud(version: Version) -> tuple[int, ...]:
-    """Who knew of more changes of the cloud wins; between sites, who knew of more changes at all, and then the first site."""
+    """Who knew of more changes of the cloud wins; between sites, who knew of more changes at all, and then the first."""
     return dict(version.seen).get(CLOUD, 0), _changes(version)[0], -int(version.writer.partition("-")[2]), version.change
