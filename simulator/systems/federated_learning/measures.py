@@ -68,8 +68,8 @@ MEASURES = (
 )
 
 GAUGES = {
-    "accuracy": (N_("Accuracy"), "", lambda world: server_of(world).accuracy),
-    "worst_label": (N_("Accuracy on the worst digit"), "", lambda world: min(server_of(world).curve[-1].by_label)),
+    "accuracy": (N_("Accuracy"), "share", lambda world: server_of(world).accuracy),
+    "worst_label": (N_("Accuracy on the worst digit"), "share", lambda world: min(server_of(world).curve[-1].by_label)),
     "loss": (N_("Cross-entropy in the test"), "", lambda world: server_of(world).curve[-1].loss),
     "round": (N_("Finished rounds"), "", lambda world: server_of(world).round),
     "answers": (N_("Answers in this round"), "", lambda world: len(server_of(world).answered)),

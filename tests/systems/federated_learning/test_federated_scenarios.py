@@ -74,6 +74,7 @@ def late_nine():
 def two_liars():
     found = lanes("two-liars")
     assert rounds_at_beats("two-liars") == [1, 5, 10] and found[0].curve[4:6] == [90, 86]
+    assert found[0].server.curve[4].by_label[5] > 0.9 and found[0].server.curve[10].by_label[5] == 0
     assert [client.lied_from for client in found[0].clients] == [5, 5, *[0] * 18]
     assert [run.curve[10] for run in found] == [50, 91, 91, 89]
 
