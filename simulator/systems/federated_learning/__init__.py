@@ -33,7 +33,7 @@ ACTIONS = (
                 Param("scale", N_("Times as long as the true update"), 10.0, 0.0, 100.0)), "l",
                N_("from now on, lies of {target}: {how}")),
     ActionSpec("pace", N_("Change its speed"), "client", _UP, _NOT_UP, (Param("factor", N_("Times as long as usual"), 5.0, 0.01, 1000.0),),
-               "v", N_("{target} now needs {factor} times as long")),
+               "", N_("{target} now needs {factor} times as long")),
     ActionSpec("train", N_("Train for more rounds"), "server", _UP, _NOT_UP,
                (Param("rounds", N_("Rounds of training"), 5, 1, ROUNDS_AT_MOST, integer=True),), "",
                N_("{target} trains for more rounds: {rounds}")),
