@@ -42,9 +42,9 @@ export function arrangeMap({ sites, seats, size }, width, height) {
 function heightsOf({ column, stacked, scale, devices }, height) {
   const low = height < 300;
   const hub = (height < 230 ? 24 : low ? 38 : 48) * scale;
-  const site = (column < 100 ? (low || column < 18 ? 36 : 52) : low ? 44 : 76) * scale;
+  const site = (column < 100 ? (low || column < 18 ? 36 : 48) : low ? 44 : 76) * scale;
   const weights = {
-    backbone: stacked ? 0.9 : 0, uplink: 2, radio: devices <= 4 ? 2.4 : column < 100 ? 0.6 : 1.4, field: devices <= 4 ? 2.8 : devices <= 60 ? 4.6 : 6,
+    backbone: stacked ? 0.9 : 0, uplink: 2, radio: devices <= 4 ? 2.4 : column < 100 ? 0.6 : 1.4, field: devices <= 4 ? 2.8 : devices <= 60 ? 4.6 : devices < 500 ? 6 : 8,
   };
   const unit = Math.max(2, (height - hub * (stacked ? 2 : 1) - site) / Object.values(weights).reduce((sum, weight) => sum + weight));
   return { hub, site, ...Object.fromEntries(Object.entries(weights).map(([name, weight]) => [name, weight * unit])) };
@@ -62,15 +62,16 @@ function besides({ roomy, scale, width, cloud, region, sites: [site], fields: [f
  *  caption: the height kept for words under them, inset: between a seat's edge and its dots}. */
 function gridOf(field, seats, size, scale) {
   const caption = field.width >= 34 && field.height >= 64 ? Math.round(20 * scale) : 0;
-  const padding = Math.min(6, Math.floor(field.width * 0.04), Math.floor(field.height * 0.05));
+  const padding = Math.min(6, Math.floor(field.width * 0.03), Math.floor(field.height * 0.05));
   const [across, down] = [field.width - 2 * padding, field.height - caption - (caption ? 1 : 2) * padding];
-  const inset = size > 1 ? Math.min(2, Math.floor(across / 24), Math.floor(down / 50)) : 0;
+  const inset = size > 1 ? Math.min(size < 100 ? 2 : 1, Math.floor(across / 24), Math.floor(down / 50)) : 0;
   let best = null;
   for (let columns = 1; columns <= seats; columns += 1) {
     const rows = Math.ceil(seats / columns);
     const [width, height] = [across / columns, down / rows].map((length) => Math.max(1, Math.floor(Math.min(length, size === 1 ? SEAT_WIDEST * scale : Infinity))));
     const { pitch } = dotsIn(width - 2 * inset, height - 2 * inset, size);
-    const worth = rows > down || columns > across ? 0 : pitch * (seats % columns ? 1 : 1.12); // full rows are worth somewhat smaller dots
+    const shapely = (seats % columns ? 1 : 1.12) * Math.min(width / height, height / width) ** 0.05; // full rows and square seats are worth somewhat smaller dots
+    const worth = rows > down || columns > across ? 0 : pitch * shapely;
     if (!best || worth > best.worth) best = { worth, columns, rows, ...snug(width, height, inset, size) };
   }
   const { columns, rows, width, height } = best;

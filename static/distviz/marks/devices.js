@@ -15,9 +15,8 @@ const WEIGHTS = [0.34, 0.44, 0.47, 0.39, 0.16];
 
 /** A sign is {grade, hollow: not connected, update: "" | "installing" | "updated" | "broken"}. Draw it in a cell of `pitch` around x, y. */
 export function drawSign(context, x, y, pitch, { grade, hollow = false, update = "" }, theme) {
-  if (update === "broken") return cross(context, x, y, pitch * 0.3, theme.ink, Math.max(1.1, pitch * 0.14));
   if (update) drawUpdate(context, x, y, pitch, update, theme);
-  if (update === "installing") return undefined;
+  if (update && update !== "updated") return undefined;
   const colour = colourOf(grade, theme);
   const line = Math.max(0.8, Math.min(3, pitch * 0.09));
   shape(context, x, y, pitch * WEIGHTS[grade] * (update ? 0.78 : 1) - (hollow ? line / 2 : 0), grade);
@@ -43,14 +42,15 @@ function shape(context, x, y, size, grade) {
   return context.closePath();
 }
 
-/** A tile under a device that runs new firmware; a full one with an arrow while it installs. */
+/** A tile under a device that runs new firmware; a full one with an arrow while it installs, a dark one with a cross where it is broken. */
 function drawUpdate(context, x, y, pitch, update, theme) {
   const half = pitch < 8 ? pitch / 2 : pitch * 0.46;
   context.beginPath();
   context.roundRect(x - half, y - half, 2 * half, 2 * half, pitch < 8 ? 0 : pitch * 0.16);
-  Object.assign(context, { fillStyle: theme.hues[2], globalAlpha: update === "installing" ? 1 : 0.34 });
+  Object.assign(context, { fillStyle: update === "broken" ? theme.ink : theme.hues[2], globalAlpha: update === "updated" ? 0.34 : 1 });
   context.fill();
   context.globalAlpha = 1;
+  if (update === "broken") cross(context, x, y, pitch * 0.2, theme.surface, Math.max(1, pitch * 0.11));
   if (update !== "installing") return;
   Object.assign(context, { strokeStyle: theme.surface, lineWidth: Math.max(1, pitch * 0.11), lineCap: "round", lineJoin: "round" });
   context.beginPath();
@@ -148,12 +148,12 @@ export function spotOf({ x, y, width, height }) {
 }
 
 /** A single device, with its number where that can be read. */
-export function drawDevice(pen, box, id, sign) {
+export function drawDevice(pen, box, node, sign) {
   const { context, theme } = pen;
   const { x, y, pitch } = spotOf(box);
   drawSign(context, x, y, pitch, sign, theme);
-  const digits = id.split("-").at(-1);
-  if (pitch < NUMBERED_FROM + 5 * digits.length || sign.grade === AWAITED || sign.update === "broken" || sign.update === "installing") return;
+  const digits = node.id.split("-").at(-1);
+  if (pitch < NUMBERED_FROM + 5 * digits.length || isGone(node) || sign.grade === AWAITED || sign.update === "broken" || sign.update === "installing") return;
   const look = { size: Math.max(11, pitch * 0.26), weight: 650, colour: sign.hollow ? theme.ink : theme.surface, align: "center" };
   pen.text(x, y + (sign.grade === 2 ? pitch * 0.14 : 0.5), digits, look);
 }
@@ -178,7 +178,7 @@ export function drawOver(pen, box, { node, ills, severed, selected, hovered }) {
   const size = Math.min(11, Math.max(5, side * 0.17));
   if (node.fields.place && side >= 18) drawPlace(pen, x + width / 2 + Math.min(width / 2 - size - 1, side * 0.32), y + size + 1, size, node.fields.place);
   if (isGone(node)) {
-    pen.rect(x, y, width, height, theme.stoppedSoft, 0.78, 4);
+    pen.rect(x, y, width, height, theme.stoppedSoft, 0.6, 4);
     cross(context, x + width / 2, y + height / 2, Math.min(14, side * 0.28), theme.stopped, Math.min(3, side * 0.15));
   } else if (ills.length && side >= 12) {
     pen.ring(x + size + 1, y + size + 1, size, theme.unknown, 1, theme.surface);

@@ -46,13 +46,14 @@ export function spoolText(fields) {
 
 /** What is to be said of a site, the region or the cloud, the most pressing first: [{text, short: in a few letters or "", tone: "bad" | "warn" | "value" | "task" | ""}]. */
 export function notesOf(node) {
-  const { dropped, queued, computing, wills, offline, alarms, clients, readings } = node.fields;
+  const { dropped, again, queued, computing, wills, offline, alarms, clients, readings } = node.fields;
   const values = valuesOf(node).map((value) => three(value));
   const counted = (count, say, tone = "", sign = null) => count > 0 && { text: say({ count: number(count) }), short: sign === null ? "" : `${sign}${brief(count)}`, tone };
   return [
     counted(dropped, (told) => t("{count} dropped", told), "bad", "−"),
     values.length > 1 && { text: t("conflict: {values}", { values: values.join(" ≠ ") }), short: "≠", tone: "warn" },
     values.length === 1 && { text: t("value {value}", { value: values[0] }), short: `=${values[0]}`, tone: "value" },
+    counted(again, (told) => t("{count} arrived twice", told), "warn"),
     counted(offline, (told) => t("{count} believed dead", told), "warn"),
     counted(computing, (told) => tn("runs {count} task", "runs {count} tasks", computing, told), "task", ""),
     counted(wills, (told) => tn("{count} will", "{count} wills", wills, told), "warn"),

@@ -81,7 +81,7 @@ function flow(pen, lines, notes) {
     if (ground) pen.rect(x, line.y - LINE / 2 + 1, width, LINE - 2, ground, 1, 5);
     pen.text(x + padding, line.y + 0.5, words, { size: 12, weight, colour: ink });
     if (line.flush) line.right -= width + 6;
-    else line.left += width + 6;
+    else line.left += width + (ground ? 6 : 12);
   }
 }
 
@@ -125,9 +125,9 @@ function narrow(pen, { x, y, width, height }, { node, ills }) {
   if (ills.length) return;
   const queue = fields.queued > 0 ? [{ short: brief(fields.queued), tone: "warn" }] : [];
   const notes = [...notesOf(node), ...queue].filter(({ short }) => short && widthOf(pen, short, 11, 650) <= width - 4);
-  notes.slice(0, height >= 50 ? 2 : 1).forEach(({ short, tone }, row) => {
+  notes.slice(0, height >= 46 ? 2 : 1).forEach(({ short, tone }, row) => {
     const colour = tone === "task" ? theme.hues[7] : filled > height / 4 ? theme.ink : coloursOf(tone, theme)[0];
-    pen.text(middle, y + 27 + 13 * row, short, { size: 11, weight: 650, colour, align: "center" });
+    pen.text(middle, y + 26 + 12 * row, short, { size: 11, weight: 650, colour, align: "center" });
   });
 }
 
@@ -148,12 +148,12 @@ export function drawKnocking(pen, { x, y, width, height }, count, scale) {
   const size = (height > 60 ? 16 : 14) * scale;
   const words = [knockingText(count), brief(count)].find((text) => widthOf(pen, text, size, 700) <= width) ?? "";
   const room = height - (words ? size + 4 : 0);
-  const pitch = Math.min(Math.max(KNOCK_LEAST, Math.sqrt((width * Math.max(0, room)) / count / 1.2)), KNOCK_MOST * scale, width / 2);
+  const pitch = Math.floor(Math.max(KNOCK_LEAST, Math.min(Math.sqrt((width * Math.max(0, room)) / count), KNOCK_MOST * scale, width / 2)));
   const columns = Math.max(1, Math.floor(width / pitch));
   const rows = Math.max(1, Math.min(Math.ceil(count / columns), Math.floor(room / pitch)));
   const shown = Math.min(count, rows * columns);
   const used = Math.min(shown, columns) * pitch;
-  const left = x + (width - used) / 2;
+  const left = Math.round(x + (width - used) / 2);
   pen.rect(left - 1, y - 1, used + 2, rows * pitch + 2, theme.surface, 0.9, 3);
   for (let row = 0; row < rows; row += 1) {
     const across = Math.min(columns, shown - row * columns);

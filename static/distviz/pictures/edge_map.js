@@ -18,7 +18,8 @@ import { Picture as Cards } from "./cards.js";
 import { Links } from "./edge_links.js";
 import { Packets } from "./packets.js";
 
-const PACKETS_AT_MOST = 500; // more would hide the map
+const PACKETS_A_SITE = 60; // more would hide its links
+const PACKETS_AT_MOST = 500;
 /** For how many times the lingering of a message a move or a drop is shown; for at least this share of the Run. */
 const RECENT = 4;
 const RECENT_SHARE = 1 / 200;
@@ -28,8 +29,10 @@ export class Picture extends Cards {
 
   draw(view) {
     const shown = clusterFrame(view.store, view.t_ns);
-    if (shown) this.#seat(view.store, fleetOf(shown.nodes));
-    const drawn = super.draw({ ...view, dots_at_most: Math.min(view.dots_at_most, PACKETS_AT_MOST) });
+    if (!shown) return null;
+    const fleet = fleetOf(shown.nodes);
+    this.#seat(view.store, fleet);
+    const drawn = super.draw({ ...view, dots_at_most: Math.min(view.dots_at_most, PACKETS_AT_MOST, PACKETS_A_SITE * fleet.sites.length) });
     if (drawn) this.#lines(new CanvasPen(this.contexts[2], this.theme));
     return drawn;
   }
@@ -87,7 +90,7 @@ export class Picture extends Cards {
     const pen = new CanvasPen(context, this.theme);
     if (node.role !== "device") return drawStation(pen, box, view, this.plan.scale);
     const runs = this.#runsOf(node);
-    if (this.size === 1) drawDevice(pen, box, node.id, runs[0]);
+    if (this.size === 1) drawDevice(pen, box, node, runs[0]);
     else this.dots.draw(context, box, this.plan.grid.inset, this.size, runs);
     return drawOver(pen, box, view);
   }

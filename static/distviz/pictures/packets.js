@@ -72,7 +72,7 @@ export class Packets extends Couriers {
   /** Names beside their packets, where they cover neither a card nor each other. */
   #name(pen, packets, size, width, boxes) {
     const { theme } = pen;
-    const letters = 12 * this.scale;
+    const letters = (width >= 820 && packets.length <= 3 ? 15 : 12) * this.scale;
     const taken = [...boxes];
     const isFree = (one) => one.x >= 0 && one.x + one.width <= width
       && !taken.some((other) => one.x < other.x + other.width && other.x < one.x + one.width && one.y < other.y + other.height && other.y < one.y + one.height);

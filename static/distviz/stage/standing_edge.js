@@ -5,9 +5,9 @@ import { t, tn } from "../lib/text.js";
 import { ageText, waveText } from "../marks/edge_words.js";
 import { isGone } from "../marks/node.js";
 import { listed } from "../results/differences.js";
-import { AWAITED, agesOf, boundsOf } from "../trace/ages.js";
+import { AWAITED, agesOf, boundsOf, sizeOf } from "../trace/ages.js";
 import { clusterFrame } from "../trace/cluster.js";
-import { fleetOf, isCut, isFull, total, uplinkOf, valuesOf } from "../trace/fleet.js";
+import { fleetOf, isCut, isFull, sum, total, uplinkOf, valuesOf } from "../trace/fleet.js";
 
 const NAMED_AT_MOST = 3;
 /** So many wait now and then where nothing is wrong. */
@@ -83,8 +83,9 @@ function lateness({ all }, _, { late, oldest_ns }) {
   return doubtful(all === 1 ? t("The region's newest reading is {age} old.", told) : t("The data of {late} of {all} devices is late, up to {age} old.", told));
 }
 
-function absence({ all, connected }, _, { grades }) {
-  if (connected === all || grades[AWAITED] === all) return false;
+/** Of those that are down or install an update it is said otherwise. */
+function absence({ devices, all, connected, installing }, _, { grades }) {
+  if (connected + installing + sum(devices.filter(isGone), sizeOf) >= all || grades[AWAITED] === all) return false;
   return doubtful(all === 1 ? t("The device is not connected.") : t("{connected} of {all} devices are connected.", { connected: number(connected), all: number(all) }));
 }
 
