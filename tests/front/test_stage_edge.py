@@ -215,7 +215,7 @@ def test_a_phone_has_the_legend_and_no_letter_that_is_too_small(page, stage):
 
 def test_lanes_are_compared_by_their_data_and_not_by_operations(page, stage):
     stage(OUTAGE, 19, lanes=[("Small", {}), ("Large", {"sites": {"count": 2}})])
-    expect(page.locator(".verdict-strip")).to_contain_text("Large 0. Mean age of data: Small")
+    expect(page.locator(".verdict-strip")).to_contain_text("Large (0).")
     page.get_by_role("tab", name="Results").click()
     expect(page.locator(".comparison-verdict")).to_contain_text("Dropped readings: Small")
     expect(page.get_by_role("row", name="Dropped readings").locator(".best")).to_contain_text("best: 0")

@@ -66,7 +66,7 @@ export function Timeline({ card }) {
 }
 
 export function toneOf(kind) {
-  if (["crash", "crash_at", "remove", "partition", "cut", "isolate", "restart_wiped", "lose_rack"].includes(kind)) return "failed";
+  if (["crash", "crash_at", "remove", "partition", "cut", "isolate", "restart_wiped", "lose_rack", "cut_uplink"].includes(kind)) return "failed";
   return ["slow", "pause", "slow_disk", "skew", "drift", "lose", "delay_link"].includes(kind) ? "slow" : "ok";
 }
 

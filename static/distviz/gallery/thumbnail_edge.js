@@ -15,7 +15,7 @@ export function Sketch({ card }) {
   const all = (card.nodes ?? []).filter(({ role }) => role === "site");
   const sites = all.slice(0, SITES_SHOWN);
   const each = Math.min(Math.ceil(card.config.devices.count / all.length), Math.floor(DOTS_AT_MOST / sites.length));
-  const hurt = new Map((card.actions ?? []).filter(({ kind }) => kind === "cut_uplink" || toneOf(kind) === "failed").map(({ target, kind }) => [target, kind]));
+  const hurt = new Map((card.actions ?? []).filter(({ kind }) => toneOf(kind) === "failed").map(({ target, kind }) => [target, kind]));
   const [middle, room] = [TOP + DOWN / 2, DOWN / sites.length];
   return html`<svg viewBox="0 0 ${WIDTH} ${HEIGHT}" focusable="false">
     <path class="sketch-uplink" d="M${CLOUD} ${middle}H${REGION}" />

@@ -51,7 +51,7 @@ export function notesOf(node) {
   const counted = (count, say, tone = "", sign = null) => count > 0 && { text: say({ count: number(count) }), short: sign === null ? "" : `${sign}${brief(count)}`, tone };
   return [
     counted(dropped, (told) => t("{count} dropped", told), "bad", "−"),
-    values.length > 1 && { text: t("conflict: {values}", { values: values.join(" ≠ ") }), short: "≠", tone: "warn" },
+    values.length > 1 && { text: t("conflict: {values}", { values: values.join(" ≠ ") }), short: values.join("≠"), tone: "warn" },
     values.length === 1 && { text: t("value {value}", { value: values[0] }), short: `=${values[0]}`, tone: "value" },
     counted(again, (told) => t("{count} arrived twice", told), "warn"),
     counted(offline, (told) => t("{count} believed dead", told), "warn"),

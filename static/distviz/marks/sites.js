@@ -63,7 +63,8 @@ function wide(pen, { x, y, width, height }, { node, ills }) {
   if (height >= (isSite ? 70 : 36)) lines.unshift({ left, right, y: foot });
   const ill = ills.length ? [{ text: condition(node, ills), short: "", tone: isGone(node) ? "" : "warn" }] : [];
   if (isSite && !isGone(node)) spoolBar(pen, { x: left, y: (height >= 70 ? y + height / 2 : foot) - 9, width: right - left, height: 18 }, node.fields);
-  flow(pen, lines, isGone(node) ? ill : [...ill, ...notesOf(node)]);
+  const notes = isGone(node) ? [] : notesOf(node);
+  flow(pen, lines, [...notes.filter(({ tone }) => tone), ...ill, ...notes.filter(({ tone }) => !tone)]);
 }
 
 /** Put each note on the first line that has room for it, in its short form where none has. */
@@ -80,8 +81,9 @@ function flow(pen, lines, notes) {
     const x = line.flush ? line.right - width : line.left;
     if (ground) pen.rect(x, line.y - LINE / 2 + 1, width, LINE - 2, ground, 1, 5);
     pen.text(x + padding, line.y + 0.5, words, { size: 12, weight, colour: ink });
-    if (line.flush) line.right -= width + 6;
-    else line.left += width + (ground ? 6 : 12);
+    const taken = width + (ground ? 6 : 12);
+    if (line.flush) line.right -= taken;
+    else line.left += taken;
   }
 }
 
@@ -124,7 +126,8 @@ function narrow(pen, { x, y, width, height }, { node, ills }) {
   pen.text(middle, y + 12, name, { ...look, colour: theme.ink, align: "center" });
   if (ills.length) return;
   const queue = fields.queued > 0 ? [{ short: brief(fields.queued), tone: "warn" }] : [];
-  const notes = [...notesOf(node), ...queue].filter(({ short }) => short && widthOf(pen, short, 11, 650) <= width - 4);
+  const fits = ({ short }) => short && widthOf(pen, short, 11, 650) <= width - 4;
+  const notes = [...notesOf(node), ...queue].map((note) => (note.short.includes("≠") && !fits(note) ? { ...note, short: "≠" } : note)).filter(fits);
   notes.slice(0, height >= 46 ? 2 : 1).forEach(({ short, tone }, row) => {
     const colour = tone === "task" ? theme.hues[7] : filled > height / 4 ? theme.ink : coloursOf(tone, theme)[0];
     pen.text(middle, y + 26 + 12 * row, short, { size: 11, weight: 650, colour, align: "center" });

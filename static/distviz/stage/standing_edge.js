@@ -1,6 +1,6 @@
 // How an edge system stands at a moment: what is in the way of its data, and how old that is.
 
-import { number, three } from "../lib/format.js";
+import { number, span, three } from "../lib/format.js";
 import { t, tn } from "../lib/text.js";
 import { ageText, waveText } from "../marks/edge_words.js";
 import { isGone } from "../marks/node.js";
@@ -126,19 +126,31 @@ export function standingsOf(kernel) {
   };
 }
 
-/** The first two things in which the lanes differ; the age of their data in any case. */
+/** The first thing in which the lanes differ, and the age of their data unless only that is the same. */
 function compared(lanes, frames) {
   const row = (what, read) => {
-    const texts = frames.map((frame) => read(fleetOf(frame.nodes), frame.gauges));
-    const counts = texts.map((text, lane) => t("{lane} {value}", { lane: lanes[lane].title, value: text })).join(t(", "));
+    const texts = frames.map((frame, lane) => read(fleetOf(frame.nodes), frame, lanes[lane].store));
+    const counts = texts.map((text, lane) => t("{lane} ({value})", { lane: lanes[lane].title, value: text })).join(t(", "));
     return { differs: new Set(texts).size > 1, words: t("{what}: {counts}.", { what, counts }) };
   };
-  const age = row(t("Mean age of data"), (_, gauges) => (Number.isFinite(gauges.age) ? ageText(gauges.age * 1e9) : "–"));
+  const age = row(t("Mean age of data"), (_, { gauges }) => (Number.isFinite(gauges.age) ? ageText(gauges.age * 1e9) : "–"));
   const others = [
-    row(t("Devices broken"), ({ broken }) => number(broken)), row(t("Arrived twice"), (_, gauges) => number(gauges.twice)),
+    row(t("Devices broken"), ({ broken }) => number(broken)), row(t("Arrived twice"), (_, { gauges }) => number(gauges.twice)),
     row(t("Shared value in the cloud"), ({ cloud }) => valuesOf(cloud).map((one) => three(one)).join(" ≠ ") || "–"),
     row(t("Devices connected"), ({ connected }) => number(connected)), row(t("Messages dropped"), ({ dropped }) => number(dropped)),
-    row(t("Wills published"), ({ sites }) => number(total(sites, "wills"))),
+    row(t("Wills published"), ({ sites }) => number(total(sites, "wills"))), row(t("Mean time of a task"), (_, { t_ns }, store) => span(taskTime(store, t_ns))),
   ];
-  return joined([...others.filter(({ differs }) => differs).slice(0, 1), age].map(({ words }) => words));
+  const first = others.find(({ differs }) => differs);
+  return joined([first, (age.differs || !first) && age].filter(Boolean).map(({ words }) => words));
+}
+
+/** How many ns the tasks took on average that were done up to t; NaN without any. */
+function taskTime(store, t_ns) {
+  let [count, ms] = [0, 0];
+  for (const { tables: { samples } } of store.segments()) {
+    samples.ok.forEach((ok, row) => {
+      if (ok > 0 && samples.t_ns[row] <= t_ns) [count, ms] = [count + ok, ms + ok * samples.mean_ms[row]];
+    });
+  }
+  return (1e6 * ms) / count;
 }

@@ -5,6 +5,7 @@ import { t } from "../lib/text.js";
 import { drawPlace, drawSign } from "../marks/devices.js";
 import { ageText } from "../marks/edge_words.js";
 import { CanvasPen } from "../marks/pen.js";
+import { written } from "../results/differences.js";
 import { said } from "../results/measures_actors.js";
 import { Told } from "../stage/screen_reader_text_edge.js";
 import { cutWords, standingsOf } from "../stage/standing_edge.js";
@@ -40,9 +41,16 @@ export function adapt(kernel) {
       t("The thicker an uplink, the faster it is."), ...kernel.hands().signs,
     ] }),
     metrics: (system) => kernel.metrics(system).map((metric) => (["operations", "latency"].includes(metric.key) ? { ...metric, in: hasTasks } : metric)),
-    measures: (summaries, system) => kernel.measures(summaries, system).map((measure) => ({ ...measure, better: BETTER[measure.key] ?? measure.better })),
+    measures: (summaries, system) => ranked(kernel.measures(summaries, system), summaries),
     verdict: (lanes, system) => verdict(kernel.verdict(lanes, system), lanes),
   };
+}
+
+/** The rows of a Comparison's table: after the broken promises those telling metrics in which the lanes differ. */
+function ranked(measures, summaries) {
+  const [broken, ...others] = measures.map((measure) => ({ ...measure, better: BETTER[measure.key] ?? measure.better }));
+  const tells = (measure) => measure.key in BETTER && new Set(summaries.map((summary) => written(measure, summary))).size > 1;
+  return [broken, ...others.filter(tells), ...others.filter((measure) => !tells(measure))];
 }
 
 function hasTasks(store) {
@@ -67,7 +75,7 @@ function verdict(usual, lanes) {
     return Math.min(...values) < Math.max(...values) * (1 - ALIKE) && !usual.includes(row.find(Boolean).title);
   });
   const sentences = rows.slice(0, COMPARED_AT_MOST).map((row) => t("{what}: {counts}.", {
-    what: row.find(Boolean).title, counts: row.map((metric, lane) => t("{lane} {value}", { lane: lanes[lane].title, value: said(metric?.value, metric?.unit) })).join(t(", ")),
+    what: row.find(Boolean).title, counts: row.map((metric, lane) => t("{lane} ({value})", { lane: lanes[lane].title, value: said(metric?.value, metric?.unit) })).join(t(", ")),
   }));
   return [usual, ...sentences].join(" ");
 }
