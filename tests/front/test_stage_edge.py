@@ -36,7 +36,8 @@ PAINTED = """async ([runs, ratio]) => {
   const { Dots } = await import("/static/distviz/marks/devices.js");
   const context = new OffscreenCanvas(100 * ratio, 100 * ratio).getContext("2d");
   context.scale(ratio, ratio);
-  new Dots({ ages: ["#0000ff", "#00ff00", "#ffff00", "#ff0000"] }, ratio).draw(context, { x: 0, y: 0, width: 100, height: 100 }, 0, 100, runs);
+  const theme = { ages: ["#0000ff", "#00ff00", "#ffff00", "#ff0000"] };
+  new Dots(theme, ratio).draw(context, { x: 0, y: 0, width: 100, height: 100 }, 0, 100, runs);
   const { data } = context.getImageData(0, 0, 100 * ratio, 100 * ratio);
   const at = (x, y) => [...data.slice(4 * (y * ratio * 100 * ratio + x * ratio)).slice(0, 4)];
   return Array.from({ length: 100 }, (_, nth) => [5, 2].map((from) => at((nth % 10) * 10 + from, Math.floor(nth / 10) * 10 + from)));
