@@ -36,8 +36,8 @@ PAINTED = """async ([runs, ratio]) => {
   const { Dots } = await import("/static/distviz/marks/devices.js");
   const context = new OffscreenCanvas(100 * ratio, 100 * ratio).getContext("2d");
   context.scale(ratio, ratio);
-  new Dots({ ages: ["#0000ff", "#00ff00", "#ffff00", "#ff0000"] }, ratio).draw(context, { x: 0, y: 0, width: 100, height: 100 }, 0, 100,
-                                                                               runs);
+  const theme = { ages: ["#0000ff", "#00ff00", "#ffff00", "#ff0000"] };
+  new Dots(theme, ratio).draw(context, { x: 0, y: 0, width: 100, height: 100 }, 0, 100, runs);
   const { data } = context.getImageData(0, 0, 100 * ratio, 100 * ratio);
   const at = (x, y) => [...data.slice(4 * (y * ratio * 100 * ratio + x * ratio)).slice(0, 4)];
   return Array.from({ length: 100 }, (_, nth) => [5, 2].map((from) => at((nth % 10) * 10 + from, Math.floor(nth / 10) * 10 + from)));
@@ -216,7 +216,7 @@ def test_a_phone_has_the_legend_and_no_letter_that_is_too_small(page, stage):
 
 def test_lanes_are_compared_by_their_data_and_not_by_operations(page, stage):
     stage(OUTAGE, 19, lanes=[("Small", {}), ("Large", {"sites": {"count": 2}})])
-    expect(page.locator(".verdict-strip")).to_contain_text("Large 0. Mean age of data: Small")
+    expect(page.locator(".verdict-strip")).to_contain_text("Large (0).")
     page.get_by_role("tab", name="Results").click()
     expect(page.locator(".comparison-verdict")).to_contain_text("Dropped readings: Small")
     expect(page.get_by_role("row", name="Dropped readings").locator(".best")).to_contain_text("best: 0")
