@@ -6,12 +6,12 @@ import { t } from "../lib/text.js";
 import { isFull } from "../trace/fleet.js";
 import { cross } from "./badge.js";
 import { knockingText, notesOf, spoolText } from "./edge_words.js";
-import { badges, condition } from "./node.js";
+import { badges, condition, isGone } from "./node.js";
 
 const WIDE_FROM = 92;
-const NAMED_FROM = 17;
+const NAMED_FROM = 14;
 const LINE = 19;
-const KNOCK = 6;
+const [KNOCK_LEAST, KNOCK_MOST] = [3, 9];
 
 /** `text` as far as it fits into `room` px. */
 export function fitted({ context, theme }, text, room, size, weight) {
@@ -38,7 +38,7 @@ export function drawStation(pen, box, view, scale) {
 }
 
 function body({ context, theme }, { x, y, width, height }, { node, ills, selected, hovered }) {
-  const down = node.state === "down";
+  const down = isGone(node);
   const line = Math.min(width / 6, selected ? 3 : ills.length ? 2.5 : hovered ? 2 : 1.25);
   roundRect(context, x + line / 2, y + line / 2, width - line, height - line, Math.min(9, width / 5));
   context.fillStyle = down ? theme.stoppedSoft : theme.raised;
@@ -61,9 +61,9 @@ function wide(pen, { x, y, width, height }, { node, ills }) {
   pen.text(from, head, name, { size: 14, weight: 680, colour: theme.ink });
   const lines = [{ left: from + widthOf(pen, name, 14, 680) + 8, right, y: head, flush: true }];
   if (height >= (isSite ? 70 : 36)) lines.unshift({ left, right, y: foot });
-  const ill = ills.length ? [{ text: condition(node, ills), short: "", tone: node.state === "down" ? "" : "warn" }] : [];
-  if (isSite && node.state !== "down") spoolBar(pen, { x: left, y: (height >= 70 ? y + height / 2 : foot) - 9, width: right - left, height: 18 }, node.fields);
-  flow(pen, lines, node.state === "down" ? ill : [...ill, ...notesOf(node)]);
+  const ill = ills.length ? [{ text: condition(node, ills), short: "", tone: isGone(node) ? "" : "warn" }] : [];
+  if (isSite && !isGone(node)) spoolBar(pen, { x: left, y: (height >= 70 ? y + height / 2 : foot) - 9, width: right - left, height: 18 }, node.fields);
+  flow(pen, lines, isGone(node) ? ill : [...ill, ...notesOf(node)]);
 }
 
 /** Put each note on the first line that has room for it, in its short form where none has. */
@@ -114,18 +114,19 @@ function narrow(pen, { x, y, width, height }, { node, ills }) {
   const { fields } = node;
   const middle = x + width / 2;
   const inset = Math.min(3, width / 6);
-  const filled = fields.spool > 0 && node.state !== "down" ? Math.max(2, (height - 2 * inset) * Math.min(1, fields.spool)) : 0;
+  const filled = fields.spool > 0 && !isGone(node) ? Math.max(2, (height - 2 * inset) * Math.min(1, fields.spool)) : 0;
   if (filled) pen.rect(x + inset, y + height - inset - filled, width - 2 * inset, filled, spoolColour(fields, theme), width < NAMED_FROM ? 1 : 0.34, 2);
   const size = Math.min(5, width * 0.25);
   if (ills.length) badges(context, middle - size, y + height - 12, size, ills.slice(0, 1), theme);
   if (width < NAMED_FROM) return;
-  const name = [node.id, node.id.split("-").at(-1)].find((text) => widthOf(pen, text, 11.5, 680) <= width - (text === node.id ? 8 : 1)) ?? "";
-  pen.text(middle, y + 12, name, { size: 11.5, weight: 680, colour: theme.ink, align: "center" });
+  const look = width < 20 ? { size: 11, weight: 450 } : { size: 11.5, weight: 680 };
+  const name = [node.id, node.id.split("-").at(-1)].find((text) => widthOf(pen, text, look.size, look.weight) <= width - (text === node.id ? 8 : 1)) ?? "";
+  pen.text(middle, y + 12, name, { ...look, colour: theme.ink, align: "center" });
   if (ills.length) return;
-  const queue = fields.queued > 0 ? [{ short: brief(fields.queued), tone: "" }] : [];
+  const queue = fields.queued > 0 ? [{ short: brief(fields.queued), tone: "warn" }] : [];
   const notes = [...notesOf(node), ...queue].filter(({ short }) => short && widthOf(pen, short, 11, 650) <= width - 4);
   notes.slice(0, height >= 50 ? 2 : 1).forEach(({ short, tone }, row) => {
-    const colour = tone === "task" ? theme.hues[7] : filled ? theme.ink : coloursOf(tone, theme)[0];
+    const colour = tone === "task" ? theme.hues[7] : filled > height / 4 ? theme.ink : coloursOf(tone, theme)[0];
     pen.text(middle, y + 27 + 13 * row, short, { size: 11, weight: 650, colour, align: "center" });
   });
 }
@@ -141,14 +142,15 @@ export function drawSpill({ context, theme }, { x, y, width, height }, phase, sc
   context.globalAlpha = 1;
 }
 
-/** The CONNECTs that wait at a broker, as a heap of dots in `area` with their number beside it. A heap that has no more room is cut off. */
+/** The CONNECTs that wait at a broker, as a heap of dots in `area` with their number under it. Its dots shrink to fit, as far as they can. */
 export function drawKnocking(pen, { x, y, width, height }, count, scale) {
   const { theme } = pen;
   const size = (height > 60 ? 16 : 14) * scale;
   const words = [knockingText(count), brief(count)].find((text) => widthOf(pen, text, size, 700) <= width) ?? "";
-  const pitch = Math.min(KNOCK * scale, width / 2);
+  const room = height - (words ? size + 4 : 0);
+  const pitch = Math.min(Math.max(KNOCK_LEAST, Math.sqrt((width * Math.max(0, room)) / count / 1.2)), KNOCK_MOST * scale, width / 2);
   const columns = Math.max(1, Math.floor(width / pitch));
-  const rows = Math.max(1, Math.min(Math.ceil(count / columns), Math.floor((height - (words ? size + 4 : 0)) / pitch)));
+  const rows = Math.max(1, Math.min(Math.ceil(count / columns), Math.floor(room / pitch)));
   const shown = Math.min(count, rows * columns);
   const used = Math.min(shown, columns) * pitch;
   const left = x + (width - used) / 2;

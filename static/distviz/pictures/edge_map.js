@@ -7,7 +7,7 @@ import { arrowHead } from "../marks/arrow.js";
 import { Dots, colourOf, drawDevice, drawOver, runsOf, spotOf } from "../marks/devices.js";
 import { ageKey, drawBands, drawKeyLines, drawPanel, otherKey } from "../marks/edge_key.js";
 import { ageText, deviceNotes, devicesText, knockingText, notesOf, rateText, spoolText, uplinkText } from "../marks/edge_words.js";
-import { condition } from "../marks/node.js";
+import { condition, isGone } from "../marks/node.js";
 import { CanvasPen } from "../marks/pen.js";
 import { drawKnocking, drawSpill, drawStation, widthOf } from "../marks/sites.js";
 import { agesOf, boundsOf, gradesOf, heardOf, sizeOf } from "../trace/ages.js";
@@ -66,7 +66,7 @@ export class Picture extends Cards {
     const recent_ns = Math.max(RECENT * linger_ns, RECENT_SHARE * run.duration_ns);
     const ages = fleet.sites.map(({ id }) => agesOf(fleet.at.get(id), fleet.heard, t_ns, bounds));
     Object.assign(this, { fleet, cut, bounds, t_ns, recent_ns, ages, recent: recently(store, t_ns, recent_ns) });
-    Object.assign(this.couriers, { bounds, scale: this.plan.scale, tiny: this.plan.sites[0].width < 40 || this.height < 230 });
+    Object.assign(this.couriers, { bounds, scale: this.plan.scale, tiny: this.plan.sites[0].width < 60 || this.height < 230 });
   }
 
   #runsOf(node) {
@@ -89,7 +89,7 @@ export class Picture extends Cards {
     const runs = this.#runsOf(node);
     if (this.size === 1) drawDevice(pen, box, node.id, runs[0]);
     else this.dots.draw(context, box, this.plan.grid.inset, this.size, runs);
-    return drawOver(pen, box, { ...view, ran: node.fields.place });
+    return drawOver(pen, box, view);
   }
 
   underSign(shown) {
@@ -131,8 +131,8 @@ export class Picture extends Cards {
     const all = sum(this.fleet.at.get(site.id), sizeOf);
     const age = ageText(oldest_ns);
     const told = { late: number(late), all: number(all), age };
-    const choices = late ? [all > 1 && t("{late} of {all} late, up to {age}", told), all > 1 ? t("up to {age} old", told) : t("{age} old", told), `≤ ${age}`, age] : [devicesText(all), number(all)];
-    const look = { size: (late && width > 90 ? 13 : 11) * scale, weight: late ? 700 : 450, colour: late ? this.theme.ink : this.theme.ink3, align: "center" };
+    const choices = late ? [all > 1 && t("{late} of {all} late, up to {age}", told), all > 1 ? t("up to {age} old", told) : t("{age} old", told), `≤ ${age}`, age, age.replace(" ", "")] : [devicesText(all), number(all)];
+    const look = { size: (late && width > 90 ? 13 : 11) * scale, weight: late && width > 60 ? 700 : 450, colour: late ? this.theme.ink : this.theme.ink3, align: "center" };
     const words = choices.find((text) => text && widthOf(pen, text, look.size, look.weight) <= width - 2);
     if (words) pen.text(x + width / 2, y + height - grid.caption / 2, words, look);
   }
@@ -140,7 +140,7 @@ export class Picture extends Cards {
   /** The lines of CONNECTs, over the packets that join them. */
   #lines(pen) {
     const { region, sites, fields, column, scale } = this.plan;
-    const line = (node, ...where) => node.fields.knocking > 0 && node.state !== "down" && drawKnocking(pen, lineArea(...where), node.fields.knocking, scale);
+    const line = (node, ...where) => node.fields.knocking > 0 && !isGone(node) && drawKnocking(pen, lineArea(...where), node.fields.knocking, scale);
     this.fleet.sites.forEach((site, nth) => line(site, sites[nth], (column - sites[nth].width) / 2, fields[nth]));
     line(this.fleet.region, region, 0, { ...region, y: sites[0].y });
   }
@@ -191,6 +191,7 @@ export class Picture extends Cards {
 export function nodeNotes(node, heard, t_ns) {
   const { role, fields } = node;
   if (role === "device") return deviceNotes(node, heardOf(heard, node).at(-1) ? t_ns - heardOf(heard, node)[0] : null);
+  if (isGone(node)) return [];
   const spool = role === "site" ? [spoolText(fields), fields.queued > 0 && t("{count} queued", { count: number(fields.queued) })] : [];
   return [fields.knocking > 0 && knockingText(fields.knocking), ...spool, ...notesOf(node).map(({ text }) => text)].filter(Boolean);
 }
