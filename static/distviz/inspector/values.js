@@ -10,15 +10,16 @@ import { isBallot } from "../trace/hue.js";
 const ROWS_AT_MOST = 24;
 const DEEPEST = 3;
 const INLINE_AT_MOST = 64;
+const ENCODED = /^[A-Za-z0-9+/=]{400,}$/; // bytes in base64, which nobody reads
 const RECORDS_SHOWN = 6;
 const RECORDS_AT_MOST = 100;
 
-/** A value in one line, nothing left out; `name`: of the field that holds it. */
+/** A value in one line, nothing left out that can be read; `name`: of the field that holds it. */
 export function fullText(value, name = "") {
   if (value === null || value === undefined) return t("none");
   if (typeof value === "boolean") return value ? t("yes") : t("no");
   if (typeof value === "number") return fieldNumber(value, name);
-  if (typeof value === "string") return value;
+  if (typeof value === "string") return ENCODED.test(value) ? `${value.slice(0, 24)}…` : value;
   if (Array.isArray(value)) return value.length ? value.map((one) => fullText(one, name)).join(t(", ")) : t("nothing");
   if (isBallot(value)) return t("{number} of {node}", { number: number(value.number), node: value.node });
   const entries = Object.entries(value);

@@ -8,6 +8,7 @@ const CHART_GAP = 22;
 const CARD = [124, 116]; // at most
 const SIDE_BY_SIDE_FROM = 440;
 const METERS_FROM = 700;
+const NARROW = { rounds: 0.52, labels: 0.48 };
 const POINTS = 25; // of a way: see ways.js
 
 /** {boxes: of `nodes`, in their order, server: its place, charts: {rounds, labels, directions}, meters: {traffic, privacy}}. Each is a box
@@ -27,22 +28,22 @@ export function arrangeFederation(nodes, fullWidth, fullHeight) {
   return { boxes: boxes.map(scaled), server, charts: allScaled(charts), meters: allScaled(meters) };
 }
 
-/** The charts in one row, in two where the picture is narrow and high, and at the right where it is wide and low; and what they leave. */
+/** The charts in one row, above and below where the picture is narrow and high, and at the right where it is wide and low; and what they leave. */
 function chartsIn(area) {
   const { x, y, width, height } = area;
   const gap = height >= 480 ? 16 : 8;
   const below = (used) => ({ ...area, y: y + used + gap, height: height - used - gap });
   if (height < 260 && width > 2.6 * height) {
     const left = width * 0.45;
-    return { charts: row({ ...area, x: x + left + CHART_GAP, width: width - left - CHART_GAP }, { rounds: 0.55, labels: 0.45 }), rest: { ...area, width: left } };
+    return { charts: row({ ...area, x: x + left + CHART_GAP, width: width - left - CHART_GAP }, NARROW), rest: { ...area, width: left } };
   }
   if (width < SIDE_BY_SIDE_FROM && height >= 520) {
-    const each = height * 0.21;
-    const second = row({ x, y: y + each + 8, width, height: each }, { labels: 0.6, directions: 0.4 });
-    return { charts: { rounds: { x, y, width, height: each }, ...second }, rest: below(2 * each + 8) };
+    const each = height * 0.2;
+    const directions = { x, y: y + height - each, width, height: each };
+    return { charts: { ...row({ ...area, height: each }, NARROW), directions }, rest: { x, y: y + each + 8, width, height: height - 2 * each - 20 } };
   }
   const used = Math.min(250, height * (height < 260 ? 0.49 : 0.39));
-  const shares = width < SIDE_BY_SIDE_FROM ? { rounds: 0.54, labels: 0.46 } : { rounds: 0.43, labels: 0.33, directions: 0.24 };
+  const shares = width < SIDE_BY_SIDE_FROM ? NARROW : { rounds: 0.43, labels: 0.33, directions: 0.24 };
   return { charts: row({ ...area, height: used }, shares), rest: below(used) };
 }
 

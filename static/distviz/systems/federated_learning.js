@@ -7,9 +7,11 @@ import { arrangeFederation, federationWay } from "../layouts/federation.js";
 import { drawClient, drawPrivacy, drawProgress, drawServer, drawTraffic } from "../marks/federation.js";
 import { clientState, holdingWords, roundShown, serverState, trafficWords } from "../marks/federation_words.js";
 import { drawDirections, drawLabels, drawRounds } from "../marks/learning_charts.js";
+import { disc } from "../marks/letter.js";
 import { drawWire } from "../marks/wire.js";
 import { Picture as Cards } from "../pictures/cards.js";
 import { Wires } from "../pictures/link_layer.js";
+import { Couriers } from "../pictures/message_layer.js";
 import { DigitPad } from "../stage/digit_pad.js";
 import { Told } from "../stage/screen_reader_text_federation.js";
 import { standingsOf } from "../stage/standing_federation.js";
@@ -33,7 +35,16 @@ class Spokes extends Wires {
   }
 }
 
+/** No ballot gives these messages a hue: they have the colour of the updates' arrows. */
+class Updates extends Couriers {
+  draw(context, view, width, boxes, theme) {
+    super.draw(context, view, width, boxes, { ...theme, ink3: theme.ok });
+  }
+}
+
 export class Picture extends Cards {
+  couriers = new Updates();
+
   place(nodes) {
     this.plan = arrangeFederation(nodes, this.width, this.height);
     this.couriers.tiny = this.plan.boxes.some(({ height }, place) => place !== this.plan.server && height < LETTERED_FROM);
@@ -130,5 +141,6 @@ export function adapt(kernel) {
     t("An arrow is an update, seen in a plane in which most clients point to the right. It is as long as the root of the update's length, and dashed where the server ignored it."),
     ...kernel.hands().signs,
   ] });
-  return { ...standingsOf(kernel), Told, Beside: DigitPad, hands };
+  const signs = () => [[(context, theme) => disc(context, 10, 10, 5, theme.ok, "", theme), t("a message in flight")], ...kernel.signs().slice(1)];
+  return { ...standingsOf(kernel), Told, Beside: DigitPad, hands, signs };
 }
