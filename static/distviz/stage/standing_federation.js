@@ -2,7 +2,7 @@
 
 import { number, percent } from "../lib/format.js";
 import { t, tn } from "../lib/text.js";
-import { trafficWords } from "../marks/federation_words.js";
+import { roundShown, trafficWords } from "../marks/federation_words.js";
 import { clusterFrame } from "../trace/cluster.js";
 import { countOf, federationOf, hasFallen, weakestOf } from "../trace/federation.js";
 
@@ -35,7 +35,8 @@ function attack(federation) {
 }
 
 function hindrance(federation, cut) {
-  const { held, last } = federation;
+  const { held, last, clients } = federation;
+  const asked = roundShown(federation) === last.round || held.picked.length === clients.length ? held.picked.length : 0; // the next round may pick more
   const weakest = weakestOf(last);
   const down = countOf(federation, "down");
   const words = [
@@ -43,7 +44,7 @@ function hindrance(federation, cut) {
     last.accuracy > LEARNED && weakest.share < BLIND * last.accuracy && t("Of the digit {digit} it recognises {share}.", { digit: weakest.digit, share: percent(weakest.share) }),
     cut.length > 0 && t("The network is cut."),
     down > 0 && tn("{count} client is down.", "{count} clients are down.", down),
-    last.round > 0 && last.answers < held.picked.length && t("{answers} of {picked} updates came in time.", { answers: number(last.answers), picked: number(held.picked.length) }),
+    last.round > 0 && last.answers < asked && t("{answers} of {picked} updates came in time.", { answers: number(last.answers), picked: number(asked) }),
   ].find(Boolean);
   return words ? { tone: "unknown", words } : null;
 }
