@@ -6,7 +6,7 @@ An axis is {"path": "servers.0.count", "values": [4, 8]}; a Cell is a tuple of i
 import json
 from collections.abc import Iterator, Sequence
 from itertools import product
-from math import prod
+from math import inf, prod
 
 from simulator.engine.words import N_
 from simulator.scenarios.checked import tidied
@@ -16,6 +16,8 @@ from simulator.scenarios.wants import chosen, followed, schema_of
 
 CELLS_AT_MOST = 1000
 LABEL_AT_MOST = 60
+FEW = 4
+"""A whole number that has at most so many values, such as a quality of service, is a choice."""
 
 
 def cells(axes: Sequence[dict]) -> Iterator[tuple[int, ...]]:
@@ -116,9 +118,17 @@ def title_of(document: ScenarioDocument, path: str) -> Phrase:
     if names and names[0]:
         numbers = [str(int(steps[place]) + 1) if len(_at(document.config, steps[:place])) > 1 else "" for place in places]
         return Phrase(N_("{name}: {title}"), title=title, name=".".join(filter(None, (name or number for name, number in zip(names, numbers, strict=True)))))
+    if document.facts.studied and not places and len(steps) > 1 and _has_namesake(document, title):
+        return Phrase("{group} › {title}", title=title, group=title_of(document, ".".join(steps[:-1])))
     if not places or len(_at(document.config, steps[: places[0]]) or ()) < 2:
         return title
     return Phrase(N_("{title}, group {number}"), title=title, number=int(steps[places[0]]) + 1)
+
+
+def _has_namesake(document: ScenarioDocument, title: str) -> bool:
+    """Whether several options are called so."""
+    root = schema_of(document.facts.config)
+    return sum(schema.get("title") == title for _path, schema, _value in _leaves(root, document.config, (), root)) > 1
 
 
 def _name_of(group) -> str:
@@ -152,6 +162,29 @@ def name_of(document: ScenarioDocument, path: str, value) -> Phrase:
     return amount(document, path, value) if counts else label_of(document, path, value)
 
 
+def setting_of(document: ScenarioDocument, path: str, value) -> Phrase:
+    """How a value is called beside those of other options: by its own name where it has one, else as "Attackers = 2"."""
+    label, unit = label_of(document, path, value), unit_of(document, path)
+    if isinstance(value, dict) or _alternatives_of(document, path) or _title_of_choice(document, path, value):
+        return label
+    unit = f" {unit}" if unit and value is not None else ""
+    return Phrase("{title} = {label}{unit}", title=title_of(document, path), label=label, unit=unit)
+
+
+def is_choice(document: ScenarioDocument, path: str) -> bool:
+    """Whether the option at `path` takes one of some values that can be listed, and not any number."""
+    schema = _schema_at(document, path)[0]
+    if _input(schema) == "whole":
+        return _plain(schema).get("maximum", inf) - _plain(schema).get("minimum", -inf) < FEW
+    return _input(schema) != "number"
+
+
+def _title_of_choice(document: ScenarioDocument, path: str, value) -> str:
+    """What a value of an enumeration is called; "" where it has no name."""
+    labels = _schema_at(document, path)[0].get("labels", {})
+    return next((title for choice, title in labels.items() if str(choice) == str(value)), "")
+
+
 def label_of(document: ScenarioDocument, path: str, value) -> Phrase:
     """How a value of the option at `path` is called: an alternative by its title, with what differs from its defaults."""
     if isinstance(value, bool) or value is None:
@@ -159,6 +192,8 @@ def label_of(document: ScenarioDocument, path: str, value) -> Phrase:
     alternatives = _alternatives_of(document, path)
     if alternatives:
         return label_of(document, alternatives, {path.rpartition(".")[2]: value})
+    if title := _title_of_choice(document, path, value):
+        return Phrase(title)
     if not isinstance(value, dict):
         text = f"{value:,.12g}" if isinstance(value, (int, float)) else str(value)
         return Phrase("{text}", text=text[:LABEL_AT_MOST])

@@ -36,7 +36,8 @@ def estimate(config: Config, duration_ns: int, _inputs: dict[str, Any]) -> float
     rates = ((config.mqtt.keep_alive_s, 4 * pinging), (config.tasks.every_s, 6 * devices), (config.devices.move_every_s, 20 * devices),
              (config.value.change_every_s, 2 * (sites + 1) * (sites + devices)), (config.sites.summary_s, sites))
     hops = 2 + config.cloud.readings
-    return 14 * devices + readings * (1 + hops * 2 ** config.readings.qos) + sum(span_s / every_s * one for every_s, one in rates if every_s)
+    return 14 * devices + readings * (1 + hops * 2 ** config.readings.qos) + sum(span_s / every_s * one for every_s,
+                                                                                 one in rates if every_s)
 
 
 @actors(
@@ -72,6 +73,7 @@ def estimate(config: Config, duration_ns: int, _inputs: dict[str, Any]) -> float
         N_("Topics have two levels, and # is the only wildcard. Shared subscriptions, topic aliases and message expiry are left out."),
         N_("The devices of a batch share one link, and fail and move together. Their pings are computed while nothing is wrong."),
         N_("There is one region, and its store of readings never fails. The download of an update does not load any link."),
+        N_("A site that loses its disk keeps its name, so its next change of the shared value replaces its earlier ones."),
         N_("Sessions on a disk are written with every change, and no write is lost. Mosquitto writes them only now and then."),
     ),
     messages=MESSAGES,
@@ -83,7 +85,8 @@ def estimate(config: Config, duration_ns: int, _inputs: dict[str, Any]) -> float
     times=("heard",),
     status=("uplink",),
     committed=(),
-    cards={"cloud": ("offline", "rollout", "versions"), "region": ("clients", "queued", "dropped"), "site": ("clients", "queued", "dropped"),
+    cards={"cloud": ("offline", "rollout", "versions"), "region": ("clients", "queued", "dropped"),
+           "site": ("clients", "queued", "dropped"),
            "device": ("site", "connected", "queued")},
     gauges=GAUGES,
     metrics=metrics,

@@ -38,8 +38,8 @@ class Devices(Option, title=N_("Devices")):
     count: int = quantity(12, N_("Devices"), ge=1, le=100_000)
     nodes: int = quantity(60, N_("Nodes that stand for them"), ge=1, le=200, about=N_(
         "If there are more devices than this, a node is a batch of them: they share one link, and fail and move together."))
-    switched_on_within_s: float = quantity(0.0, N_("They are switched on within"), "s", ge=0, le=DAY_S,
-                                           about=N_("When the run begins, each at a random time."))
+    join_within_s: float = quantity(0.0, N_("They first connect within"), "s", ge=0, le=DAY_S,
+                                    about=N_("When the run begins, each at a random time."))
     queue: int = quantity(100, N_("Messages that a device holds back"), ge=0, le=1_000_000, about=N_("Beyond that it drops the oldest."))
     on_disk: bool = quantity(False, N_("Its session survives a crash"))
     move_every_s: float | None = quantity(None, N_("A node moves to another site every"), "s", ge=0.01, le=90 * DAY_S,
@@ -110,7 +110,7 @@ class SpoolOptions(Option, title=N_("Spool")):
     drop: Literal["oldest", "newest", "lowest_priority"] = quantity(
         "oldest", N_("A full spool drops"), labels=DROPS, source="AWS IoT Greengrass, nucleus",
         about=N_("Alarms, the state of devices and the shared value are urgent."))
-    newest_first: bool = quantity(False, N_("The newest message is sent first"), about=N_("Otherwise they are sent in order."))
+    newest_first: bool = quantity(False, N_("The newest message is sent first"), about=N_("But urgent ones go before it, in their order."))
     on_disk: bool = quantity(False, N_("The spool survives a crash"), source=GREENGRASS + "storageType: Memory")
 
 
@@ -180,7 +180,8 @@ class Tiers(NetworkOptions, title=N_("Network")):
 class Tasks(Option, title=N_("Tasks")):
     __doc__ = N_("Work that a device does itself or sends away, such as recognising what is in a picture.")
 
-    every_s: float | None = quantity(None, N_("A device has a task every"), "s", ge=0.001, le=90 * DAY_S, about=N_("Empty: there are none."))
+    every_s: float | None = quantity(None, N_("A device has a task every"), "s", ge=0.001, le=90 * DAY_S,
+                                     about=N_("Empty: there are none."))
     mcycles: float = quantity(500.0, N_("Work of a task"), "Mcycles", ge=0, le=1e9)
     data_kb: float = quantity(100.0, N_("Data of a task"), "kB", ge=0, le=1e7)
     place: Literal["device", "edge", "cloud", "rule", "measured"] = quantity("rule", N_("A task runs"), labels={
@@ -214,12 +215,13 @@ class Updates(Option, title=N_("Updates")):
     install_s: float = quantity(20.0, N_("Time to download and install"), "s", ge=0, le=DAY_S,
                                 about=N_("On average; from half to one and a half times as long. The device is disconnected meanwhile."))
     watch_s: float = quantity(60.0, N_("A wave is watched for"), "s", ge=0.01, le=90 * DAY_S)
-    heard_share: float = quantity(0.9, N_("Share of a wave that must have reported"), ge=0, le=1, about=N_("Until then the next one waits."))
+    heard_share: float = quantity(0.9, N_("Share of a wave that must have reported"), ge=0, le=1,
+                                  about=N_("Until then the next one waits."))
     broken_share: float = quantity(0.1, N_("Share of broken devices that is tolerated"), ge=0, le=1,
                                    about=N_("Beyond that the update is halted and taken back."))
 
 
-class Config(ActorConfig):
+class Config(ActorConfig, title=N_("Edge and IoT")):
     __doc__ = N_("Devices, edge sites, a region and the cloud.")
 
     devices: Devices = group(Devices(), N_("Devices"))

@@ -14,7 +14,8 @@ def readings(found, src):
     return [one for one in found if one["kind"] == "Publish" and one["src"] == src and one["message"]["topic"].startswith("reading/")]
 
 
-@pytest.mark.parametrize(("qos", "exchange"), [(0, ["Publish"]), (1, ["Publish", "Puback"]), (2, ["Publish", "Pubrec", "Pubrel", "Pubcomp"])])
+@pytest.mark.parametrize(("qos", "exchange"), [(0, ["Publish"]), (1, ["Publish", "Puback"]),
+                                               (2, ["Publish", "Pubrec", "Pubrel", "Pubcomp"])])
 def test_each_qos_has_its_exchange_on_every_hop(qos, exchange):
     found = packets(laid(WATCHED, {"readings": {"qos": qos, "at_most": 3}}), 5)
     for src in ("device-0", "site-0", "region-0"):
@@ -35,7 +36,8 @@ def test_version_5_sends_again_only_on_a_new_connection():
     assert any(one["dup"] for one in found) and len(set(sendings)) == len(sendings)
 
 
-@pytest.mark.parametrize(("mqtt", "said"), [({"resend_s": 1}, "only on a new connection"), ({"version": "v3_1_1", "will_delay_s": 5}, "cannot delay")])
+@pytest.mark.parametrize(("mqtt", "said"), [({"resend_s": 1}, "only on a new connection"),
+                                            ({"version": "v3_1_1", "will_delay_s": 5}, "cannot delay")])
 def test_what_a_version_does_not_have_is_refused(mqtt, said):
     with pytest.raises(Mistake, match=said):
         document({"mqtt": mqtt}, 1)
@@ -45,7 +47,8 @@ def test_what_a_version_does_not_have_is_refused(mqtt, said):
     ({}, True), ({"kept_sessions": False}, False), ({"session_expiry_s": 5}, False), ({"version": "v3_1_1", "session_expiry_s": 5}, True)])
 def test_a_session_collects_messages_for_an_absent_client_until_it_ends(mqtt, kept):
     config = laid(WATCHED, {"mqtt": mqtt, "readings": {"at_most": 28}})
-    assert [one["session_present"] for one in packets(config, 30, AWAY) if one["kind"] == "Connack" and one["dst"] == "cloud-0"] == [False, kept]
+    assert [one["session_present"] for one in packets(config, 30, AWAY) if one["kind"] == "Connack" and one["dst"] == "cloud-0"] == [False,
+                                                                                                                                     kept]
     assert summary(config, 30, AWAY)["at_cloud"] == (28 if kept else 8)
 
 
@@ -65,15 +68,18 @@ def test_a_broker_holds_20_in_flight_and_1000_more_and_drops_the_new_ones():
 
 
 def test_a_new_subscriber_gets_the_last_retained_value_only():
-    actions = [(1, "crash", "device-0"), *((at_s, "set_value", "site-0", {"value": at_s}) for at_s in (6, 7, 8)), (10, "restart", "device-0")]
+    actions = [(1, "crash", "device-0"), *((at_s, "set_value", "site-0", {"value": at_s}) for at_s in (6, 7, 8)),
+               (10, "restart", "device-0")]
     found = packets(laid(QUICK, {"mqtt": {"kept_sessions": False}}), 12, actions)
     assert [one["message"]["payload"] for one in found if one["kind"] == "Publish" and one["dst"] == "device-0"] == [{"value": 8}]
 
 
-@pytest.mark.parametrize(("persistence", "restart", "kept"), [(False, "restart", False), (True, "restart", True), (True, "restart_wiped", False)])
+@pytest.mark.parametrize(("persistence", "restart", "kept"),
+                         [(False, "restart", False), (True, "restart", True), (True, "restart_wiped", False)])
 def test_a_broker_keeps_sessions_and_retained_messages_over_a_crash_only_on_its_disk(persistence, restart, kept):
     config, actions = laid(QUICK, {"mqtt": {"persistence": persistence}}), [(5, "crash", "region-0"), (6, restart, "region-0")]
-    assert [one["session_present"] for one in packets(config, 12, actions) if one["kind"] == "Connack" and one["dst"] == "site-0"] == [False, kept]
+    assert [one["session_present"] for one in packets(config, 12,
+                                                      actions) if one["kind"] == "Connack" and one["dst"] == "site-0"] == [False, kept]
     assert ("status" in played(config, 12, actions)["region-0"].broker.retained) == kept
 
 
@@ -81,6 +87,24 @@ def test_an_answer_waits_for_a_disk_that_holds_the_session():
     slow = laid(QUICK, {"disk": {"fsync_ms": 50}})
     times = [summary(laid(slow, {"sites": {"spool": {"on_disk": on_disk}}}), 20)["delay_p99_ms"] for on_disk in (False, True)]
     assert times[1] == pytest.approx(times[0] + 50, abs=1)
+
+
+def test_a_client_whose_session_is_present_does_not_ask_for_all_retained_messages_again():
+    found = packets(QUICK, 10, [(5, "reset", "region-0")])
+    assert [one["kind"] for one in found if one["src"] == "cloud-0" and one["kind"] in ("Connect", "Subscribe")] == [
+        "Connect", "Subscribe", "Connect"]
+
+
+def test_a_client_subscribes_again_if_the_connack_that_told_of_a_new_session_was_lost():
+    actions = [(5, "crash", "region-0"), (5.1, "restart", "region-0")]
+    lost = [one for one in packets(QUICK, 12, actions) if one["kind"] == "Connack" and one["dst"] == "cloud-0"][1]
+    nodes = played(QUICK, 12, [*actions, (lost["at_s"] + 0.001, "drop", str(lost["id"]))])
+    assert nodes["region-0"].sessions["cloud-0"].filters == ("status/#", "value/#")
+
+
+def test_every_reading_with_qos_0_has_arrived_or_is_dropped_or_lost():
+    found = summary(laid(QUICK, {"readings": {"qos": 0, "at_most": 28}}), 30, outage(5, 20))
+    assert 2 <= found["lost"] <= 4 and found["arrived"] + found["dropped"] + found["lost"] == 28 and found["dropped"] > 10
 
 
 # The spool of a site
@@ -111,8 +135,19 @@ def test_a_message_that_is_larger_than_the_spool_is_dropped():
 
 @pytest.mark.parametrize("qos", [0, 1])
 def test_an_uplink_that_is_too_thin_fills_the_spool_and_not_the_wire(qos):
-    found = summary(laid(SMALL, {"readings": {"qos": qos, "at_most": None}, "mqtt": {"keep_alive_s": 60}}), 100, [(0.5, "throttle", "site-0", {"rate_kb_s": 0.1})])
+    found = summary(laid(SMALL, {"readings": {"qos": qos, "at_most": None}, "mqtt": {"keep_alive_s": 60}}), 100,
+                    [(0.5, "throttle", "site-0", {"rate_kb_s": 0.1})])
     assert found["arrived"] == pytest.approx(49, abs=2) and found["dropped"] == pytest.approx(40, abs=2)
+
+
+def test_a_spool_fills_by_what_the_uplink_cannot_carry():
+    config = laid(QUICK, {"sites": {"spool": {"size_bytes": 10_000}}, "network": {"uplink": {"rate_kb_s": 0.1}}})
+    assert summary(config, 110)["full_s"] == pytest.approx(10_000 / (200 - 100), rel=0.05)
+
+
+def test_the_will_of_a_device_does_not_overtake_its_return_where_the_newest_goes_first():
+    actions = [*outage(2, 30), (5, "crash", "device-0"), (15, "restart", "device-0")]
+    assert played(laid(QUICK, {"sites": {"spool": {"newest_first": True}}}), 40, actions)["cloud-0"].offline == 0
 
 
 def test_old_data_delays_fresh_data_unless_the_newest_goes_first():
@@ -129,8 +164,9 @@ def test_a_site_that_restarts_loses_a_spool_that_was_in_its_memory(on_disk, rest
 
 
 def test_what_a_crashed_site_had_in_its_memory_is_dropped_even_if_it_never_restarts():
-    found = summary(laid(QUICK, {"readings": {"at_most": 30}}), 50, [(10, "cut_uplink", "site-0"), (32, "crash", "site-0")])
-    assert (found["arrived"], found["dropped"], found["queued"]) == (10, 20, 0)
+    config = laid(QUICK, {"readings": {"at_most": 30, "alarm_share": 1}})
+    found = summary(config, 50, [(10, "cut_uplink", "site-0"), (32, "crash", "site-0")])
+    assert (found["arrived"], found["dropped"], found["alarms_dropped"], found["queued"]) == (10, 20, 20, 0)
 
 
 # Wills
@@ -171,7 +207,8 @@ def connections(count, actions):
 
 
 @pytest.mark.parametrize("fault", [
-    [("crash", "device-0"), ("restart", "device-0")], [("crash", "site-0"), ("restart", "site-0")], [("pause", "device-0"), ("resume", "device-0")],
+    [("crash", "device-0"), ("restart", "device-0")], [("crash", "site-0"), ("restart", "site-0")],
+    [("pause", "device-0"), ("resume", "device-0")],
     [("pause", "site-0"), ("resume", "site-0")], [("cut", "device-0->site-0"), ("heal", "")], [("cut", "site-0->device-0"), ("heal", "")],
     [("reset", "site-0")]], ids=lambda fault: "-".join(fault[0]))
 @pytest.mark.parametrize("until_s", [54, 93.5])
