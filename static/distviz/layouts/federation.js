@@ -94,11 +94,12 @@ function cardsIn(bank, count, { columns, gap, width, height }, upper) {
 }
 
 /** The way between the places a < b, as in ways.js: from the server's edge it fans out to a client. */
-export function federationWay({ boxes, server }, a, b, fullWidth) {
+export function federationWay({ boxes, server }, a, b) {
   if (a !== server && b !== server) return way(boxes, a, b);
   const [hub, card] = [boxes[server], boxes[a === server ? b : a]];
   const x1 = card.x + card.width / 2;
-  const x0 = hub.x + hub.width * (0.5 + 0.9 * (x1 / fullWidth - 0.5));
+  const middle = hub.x + hub.width / 2;
+  const x0 = middle + 0.45 * hub.width * (x1 / middle - 1);
   const [y0, y1] = card.y < hub.y ? [hub.y, card.y + card.height] : [hub.y + hub.height, card.y];
   const points = new Float32Array(2 * POINTS);
   for (let step = 0; step < POINTS; step += 1) {

@@ -30,7 +30,7 @@ class Spokes extends Wires {
   between(a, b) {
     const [low, high] = a < b ? [a, b] : [b, a];
     const key = `${low}/${high}`;
-    if (!this.ways.has(key)) this.ways.set(key, federationWay(this.plan, low, high, this.area[0]));
+    if (!this.ways.has(key)) this.ways.set(key, federationWay(this.plan, low, high));
     return this.ways.get(key);
   }
 }
