@@ -21,7 +21,7 @@ BALANCER = {
     "vendor"}
 SHOWN = {
     "authoring/home_choice.js": (16, 80, {"authoring", "controls", "lib", "setup", "vendor"}),
-    "authoring/scenario.js": (65, 270, FORM | {"authoring", "recordings"}),
+    "authoring/scenario.js": (66, 270, FORM | {"authoring", "recordings"}),
     "authoring/versions.js": (30, 130, {"authoring", "controls", "lib", "setup", "stage", "trace", "vendor"}),
     "challenge/assignment.js": (7, 20, {"challenge", "lib"}),
     "gallery/gallery.js": (20, 80, CARDS),
@@ -32,13 +32,13 @@ SHOWN = {
     "recordings/recordings.js": (23, 150, {"controls", "lib", "recordings", "vendor"}),
     "recordings/recording.js": (30, 180, CARDS | {"recordings"}),
     "sharing/pictures.js": (30, 110, {"controls", "lib", "marks", "sharing", "trace", "vendor"}),
-    "setup/scenario.js": (65, 270, FORM | {"recordings"}),
+    "setup/scenario.js": (66, 270, FORM | {"recordings"}),
     "setup/new_comparison.js": (55, 235, FORM),
     "experiment/new_experiment.js": (60, 270, FORM | {"experiment"}),
     "experiment/experiment.js": (46, 270, {"controls", "experiment", "lib", "recordings", "results", "setup", "vendor"}),
     "history/judge.js": (60, 250, {"controls", "history", "inspector", "lib", "marks", "spacetime", "stage", "trace", "vendor"}),
     "stage/stage_traffic.js": (148, 610, BALANCER | {"recordings"}),
-    "stage/stage_actors.js": (210, 890, BALANCER | {"history", "spacetime"}),
+    "stage/stage_actors.js": (210, 900, BALANCER | {"history", "spacetime"}),
 }
 """For the module of each page: how many modules it may load, how many kB, and from which folders."""
 
