@@ -224,6 +224,13 @@ def test_lanes_are_compared_by_their_data_and_not_by_operations(page, stage):
 
 
 @pytest.mark.proof
+def test_lanes_with_tasks_are_compared_by_how_long_these_take(page, stage):
+    lanes = [(place, {"tasks": {"every_s": 1, "place": place}}) for place in ("device", "edge")]
+    stage(scenario(3, {"devices": {"count": 1}}), 2.9, lanes=lanes)
+    expect(page.locator(".verdict-strip")).to_contain_text(re.compile(r"Mean time of a task: device \(500 ms\), edge \(11[23] ms\)\."))
+
+
+@pytest.mark.proof
 def test_the_svg_of_a_moment_has_a_dot_for_each_device(page, stage):
     stage(scenario(3, {"devices": {"count": 120, "nodes": 3}, "readings": {"every_s": 1}, "mqtt": {"wills": False}}), 2.9)
     root: ElementTree.Element = saved_svg(page)

@@ -125,12 +125,15 @@ function narrow(pen, { x, y, width, height }, { node, ills }) {
   const name = [node.id, node.id.split("-").at(-1)].find((text) => widthOf(pen, text, look.size, look.weight) <= width - (text === node.id ? 8 : 1)) ?? "";
   pen.text(middle, y + 12, name, { ...look, colour: theme.ink, align: "center" });
   if (ills.length) return;
-  const queue = fields.queued > 0 ? [{ short: brief(fields.queued), tone: "warn" }] : [];
-  const fits = ({ short }) => short && widthOf(pen, short, 11, 650) <= width - 4;
-  const notes = [...notesOf(node), ...queue].map((note) => (note.short.includes("≠") && !fits(note) ? { ...note, short: "≠" } : note)).filter(fits);
-  notes.slice(0, height >= 46 ? 2 : 1).forEach(({ short, tone }, row) => {
+  const queue = fields.queued > 0 ? [{ text: t("{count} queued", { count: number(fields.queued) }), short: brief(fields.queued), tone: "warn" }] : [];
+  const fitting = ({ text, short, tone }) => {
+    const words = [text, short, short.includes("≠") && "≠"].find((one) => one && widthOf(pen, one, 11, tone ? 650 : 450) <= width - 4);
+    return words ? [{ words, tone }] : [];
+  };
+  const notes = [...notesOf(node).filter(({ tone }) => tone), ...queue, { text: spoolText(fields), short: "", tone: "" }].flatMap(fitting);
+  notes.slice(0, height >= 46 ? 2 : 1).forEach(({ words, tone }, row) => {
     const colour = tone === "task" ? theme.hues[7] : filled > height / 4 ? theme.ink : coloursOf(tone, theme)[0];
-    pen.text(middle, y + 26 + 12 * row, short, { size: 11, weight: 650, colour, align: "center" });
+    pen.text(middle, y + 26 + 12 * row, words, { size: 11, weight: tone ? 650 : 450, colour, align: "center" });
   });
 }
 

@@ -23,6 +23,7 @@ const PACKETS_AT_MOST = 500;
 /** For how many times the lingering of a message a move or a drop is shown; for at least this share of the Run. */
 const RECENT = 4;
 const RECENT_SHARE = 1 / 200;
+const SPILLS_FROM = 0.9; // a spool that has begun to drain drops no more
 
 export class Picture extends Cards {
   couriers = new Packets();
@@ -119,7 +120,7 @@ export class Picture extends Cards {
     else drawKeyLines(pen, plan.key, ...keys);
     fleet.sites.forEach((site, nth) => {
       this.#caption(pen, site, nth);
-      if (this.recent.dropping.has(site.id)) drawSpill(pen, plan.sites[nth], (2 * this.t_ns) / this.recent_ns, plan.scale);
+      if (this.recent.dropping.has(site.id) && site.fields.spool >= SPILLS_FROM) drawSpill(pen, plan.sites[nth], (2 * this.t_ns) / this.recent_ns, plan.scale);
     });
     if (this.size === 1) for (const device of fleet.devices) this.#age(pen, device, this.boxOf(device.id, shown));
     for (const move of this.recent.moves) this.#move(pen, move, this.boxOf(move.node, shown));

@@ -39,7 +39,7 @@ function update({ cloud: { fields: { rollout } }, all, updated, broken }) {
   if (!rollout) return false;
   const told = { version: rollout.version, wave: waveText(rollout), count: number(broken || updated), all: number(all) };
   if (broken) return failed(t("Firmware {version}, {wave}: it has broken {count} of {all} devices.", told));
-  return { tone: rollout.phase === "halted" ? "unknown" : "ok", words: t("Firmware {version}, {wave}: it runs on {count} of {all} devices.", told) };
+  return { tone: rollout.phase === "done" ? "ok" : "unknown", words: t("Firmware {version}, {wave}: it runs on {count} of {all} devices.", told) };
 }
 
 function line({ sites, region }) {
