@@ -101,7 +101,7 @@ class Privacy(Option, title=N_("Differential privacy")):
                                     about=N_("Training stops before a round that would spend more. Empty: unlimited."))
 
 
-class Config(ActorConfig):
+class Config(ActorConfig, title=N_("Federated learning")):
     __doc__ = N_("A server, its clients, and how they train one model together.")
 
     clients: int = quantity(20, N_("Clients"), ge=1, le=200)
