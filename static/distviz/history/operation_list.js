@@ -1,10 +1,10 @@
 // The operations of the clients as a table; a page of it at a time, the one at the cursor in sight.
 
+import { useCalm } from "../lib/calm.js";
 import { moment, number, span } from "../lib/format.js";
 import { html, useEffect, useRef, useState } from "../lib/html.js";
 import { t } from "../lib/text.js";
 import { valueText } from "../marks/value.js";
-import { useCalm } from "../stage/live_series.js";
 import { outcomeWords, transactionWords } from "../spacetime/descriptions.js";
 
 const PAGE = 200;

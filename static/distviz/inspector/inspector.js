@@ -1,10 +1,10 @@
 // The inspector: everything about the selected node or request at the cursor, every lane beside the others.
 
+import { useCalm } from "../lib/calm.js";
 import { computed, html, useMemo } from "../lib/html.js";
 import { icon } from "../lib/icons.js";
 import { t } from "../lib/text.js";
 import { Changed } from "../results/changed.js";
-import { useCalm } from "../stage/live_series.js";
 
 const CALM_MS = 160;
 

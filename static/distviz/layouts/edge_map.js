@@ -1,5 +1,7 @@
 // The map of an edge system: the cloud above the region, the sites in one row under it, and under each site the field of its devices.
 
+import { dotsIn } from "../marks/devices.js";
+
 const MARGIN = 10;
 const GUTTER = 78;
 const [FOOT, FOOTED_FROM] = [23, 200]; // where the lane says that not all messages are drawn
@@ -9,8 +11,6 @@ const SEAT_WIDEST = 104;
 const FIELD_WIDEST = 760;
 const LINE_BESIDE_FROM = 230;
 const STEPS = 24; // of a way: see ways.js
-/** From so many px between its dots on, a field has shapes; below it, it is areas of colour. */
-export const SHAPES_FROM = 3;
 
 /** Where everything stands for `sites` sites, each with `seats` for nodes of up to `size` devices:
  *  {roomy: whether there are panels and names of tiers, key: the box of the legend, panel: that of the other panel or null, bands: [{y, height}] of the tiers,
@@ -84,15 +84,6 @@ function snug(width, height, inset, size) {
   const { columns, rows, pitch } = dotsIn(width - 2 * inset, height - 2 * inset, size);
   const needed = (dots) => Math.ceil((dots + 0.6) * (pitch + 1)) + 2 * inset;
   return { width: Math.min(width, needed(columns)), height: Math.min(height, needed(rows)) };
-}
-
-/** How `count` dots fill a rectangle: {columns, rows, pitch}. Where they are shapes, the pitch is a whole number of the screen's pixels, of which `ratio` make one px. */
-export function dotsIn(width, height, count, ratio = 1) {
-  let pitch = 0;
-  for (let rows = 1; rows <= count && height / rows > pitch; rows += 1) pitch = Math.max(pitch, Math.min(height / rows, width / Math.ceil(count / rows)));
-  if (pitch >= SHAPES_FROM) pitch = Math.floor(pitch * ratio) / ratio;
-  const columns = Math.max(1, Math.min(count, Math.floor(width / pitch + 1e-6) || 1));
-  return { columns, rows: Math.ceil(count / columns), pitch };
 }
 
 /** Where the line before the broker in `card` stands: beside it where `beside` px are free there, else in the gap above the box `below`. */

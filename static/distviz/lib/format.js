@@ -137,3 +137,9 @@ export function roundStep(extent, wanted) {
   const power = 10 ** Math.floor(Math.log10(rough));
   return power * ([1, 2, 5].find((step) => step * power >= rough) ?? 10);
 }
+
+/** Titles as one list: "A, B and C". */
+export function listed(titles) {
+  if (titles.length === 1) return titles[0];
+  return t("{names} and {last}", { names: titles.slice(0, -1).join(t(", ")), last: titles[titles.length - 1] });
+}

@@ -1,6 +1,5 @@
 // Devices: one as a sign in the shape and colour of the age of its data, a batch as a field of such dots.
 
-import { SHAPES_FROM, dotsIn } from "../layouts/edge_map.js";
 import { AWAITED } from "../trace/ages.js";
 import { cross } from "./badge.js";
 import { badges, isGone } from "./node.js";
@@ -12,6 +11,18 @@ const CAPTIONED_FROM = 66;
 const CAPTION = 16;
 /** How much of its cell a dot takes, by grade: the older, the heavier, also where shapes are too small to be told apart. */
 const WEIGHTS = [0.34, 0.44, 0.47, 0.39, 0.16];
+
+/** From so many px between its dots on, a field has shapes; below it, it is areas of colour. */
+const SHAPES_FROM = 3;
+
+/** How `count` dots fill a rectangle: {columns, rows, pitch}. Where they are shapes, the pitch is a whole number of the screen's pixels, of which `ratio` make one px. */
+export function dotsIn(width, height, count, ratio = 1) {
+  let pitch = 0;
+  for (let rows = 1; rows <= count && height / rows > pitch; rows += 1) pitch = Math.max(pitch, Math.min(height / rows, width / Math.ceil(count / rows)));
+  if (pitch >= SHAPES_FROM) pitch = Math.floor(pitch * ratio) / ratio;
+  const columns = Math.max(1, Math.min(count, Math.floor(width / pitch + 1e-6) || 1));
+  return { columns, rows: Math.ceil(count / columns), pitch };
+}
 
 /** A sign is {grade, hollow: not connected, update: "" | "installing" | "updated" | "broken"}. Draw it in a cell of `pitch` around x, y. */
 export function drawSign(context, x, y, pitch, { grade, hollow = false, update = "" }, theme) {

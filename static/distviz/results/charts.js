@@ -1,10 +1,11 @@
 // Four charts of the same moments: rate, latency percentiles, queue lengths, utilisation; one cursor for all.
 
+import { useCalm } from "../lib/calm.js";
 import { moment } from "../lib/format.js";
 import { html, signal, useEffect, useMemo, useRef, useState } from "../lib/html.js";
 import { t } from "../lib/text.js";
 import { valueAt } from "../trace/series.js";
-import { useCalm, useFeed, useSteady, useTheme } from "../stage/live_series.js";
+import { useFeed, useSteady, useTheme } from "../stage/live_series.js";
 import { DASHES, Plot } from "./plot.js";
 import { Stalenesses } from "./staleness.js";
 

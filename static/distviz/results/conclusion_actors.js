@@ -1,8 +1,7 @@
 // The sentences that sum up a Comparison of protocols: what was answered wrongly, what was refused, then who answered, and how fast.
 
-import { moment, number, percent, span } from "../lib/format.js";
+import { listed, moment, number, percent, span } from "../lib/format.js";
 import { t, tn } from "../lib/text.js";
-import { listed } from "./differences.js";
 
 const SAME = 0.01;
 

@@ -1,8 +1,7 @@
 // The sentence that sums up a Comparison of load balancers, computed from the summaries alone.
 
-import { number, percent, span } from "../lib/format.js";
+import { listed, number, percent, span } from "../lib/format.js";
 import { t, tn } from "../lib/text.js";
-import { listed } from "./differences.js";
 import { isServed } from "./service.js";
 
 const SAME = 0.01; // within one per cent two latencies are called the same

@@ -5,7 +5,6 @@
 // races?(summary): whether its value may be called the best, plain?: there are no differences between its values}.
 
 import { percent } from "../lib/format.js";
-import { t } from "../lib/text.js";
 
 const ALIKE = 0.0005; // less than this share apart, two values are shown as alike
 
@@ -57,12 +56,6 @@ function difference(base, value, measure) {
   const share = Math.abs(value / base - 1);
   if (share <= ALIKE) return "≈";
   return sign + percent(share, share < 0.1 ? 1 : 0);
-}
-
-/** Titles as one list: "A, B and C". */
-export function listed(titles) {
-  if (titles.length === 1) return titles[0];
-  return t("{names} and {last}", { names: titles.slice(0, -1).join(t(", ")), last: titles[titles.length - 1] });
 }
 
 /** The table as CSV (RFC 4180): plain numbers, units in the first column's names. */

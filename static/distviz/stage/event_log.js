@@ -1,9 +1,9 @@
 // What happened, in order: Actions, changes of state, what the system itself says. A click leads to the moment.
 
+import { useCalm } from "../lib/calm.js";
 import { moment, number } from "../lib/format.js";
 import { html, useEffect, useMemo, useRef, useState } from "../lib/html.js";
 import { t } from "../lib/text.js";
-import { useCalm } from "./live_series.js";
 
 const ROWS_AT_MOST = 400;
 const CALM_MS = 150;

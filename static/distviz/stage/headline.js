@@ -1,8 +1,8 @@
 // What matters most of a lane, in a line over its picture.
 
+import { useCalm } from "../lib/calm.js";
 import { computed, html, useMemo } from "../lib/html.js";
 import { t } from "../lib/text.js";
-import { useCalm } from "./live_series.js";
 
 const CALM_MS = 120;
 

@@ -1,10 +1,10 @@
 // The one number that matters most in a run, as a curve behind the time line and as its value at the cursor.
 
+import { useCalm } from "../lib/calm.js";
 import { computed, html, useMemo } from "../lib/html.js";
 import { t } from "../lib/text.js";
 import { courseOf } from "../trace/events.js";
 import { valueAt } from "../trace/series.js";
-import { useCalm } from "./live_series.js";
 
 const SPOKEN_MS = 120;
 const ROOM = 0.92; // of the height, for the largest value

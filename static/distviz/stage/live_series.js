@@ -51,25 +51,6 @@ function folder(kinds) {
   return (kind) => (folded[kind] ??= kinds[kind]());
 }
 
-/** A signal that follows `source`, but changes at most once in `every_ms` (the last value always arrives). */
-export function useCalm(source, every_ms) {
-  const calm = useMemo(() => signal(source.peek()), [source]);
-  useEffect(() => {
-    let timer = null;
-    const stop = source.subscribe(() => {
-      timer ??= setTimeout(() => {
-        timer = null;
-        calm.value = source.peek();
-      }, every_ms);
-    });
-    return () => {
-      clearTimeout(timer);
-      stop();
-    };
-  }, [source]);
-  return calm;
-}
-
 /** One function for the component's life that calls the newest `given`: a new closure redraws nothing. */
 export function useSteady(given) {
   const newest = useRef(given);

@@ -1,11 +1,11 @@
 // Cutting the network by hand: a line across links cuts them, a stroke around nodes parts these from the others.
 
+import { useCalm } from "../lib/calm.js";
 import { number } from "../lib/format.js";
 import { computed, html, useMemo } from "../lib/html.js";
 import { icon } from "../lib/icons.js";
 import { t } from "../lib/text.js";
 import { barred } from "./actions.js";
-import { useCalm } from "./live_series.js";
 import { against, groupsText, groupsWithout, partsOf } from "./partition_groups.js";
 
 const CALM_MS = 120;

@@ -1,10 +1,10 @@
 // One slider cuts the network: from all joined through 4 | 1 to 3 | 2. Each step does what a hand could do: heal, partition.
 
+import { useCalm } from "../lib/calm.js";
 import { computed, effect, html, useMemo } from "../lib/html.js";
 import { t } from "../lib/text.js";
 import { cutAllowed, present } from "./partition_drawing.js";
 import { barred } from "./actions.js";
-import { useCalm } from "./live_series.js";
 import { groupsText, partsOf } from "./partition_groups.js";
 
 const CALM_MS = 120;

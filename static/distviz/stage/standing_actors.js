@@ -1,9 +1,8 @@
 // How a protocol stands at a moment, in one sentence.
 
-import { moment, number } from "../lib/format.js";
+import { listed, moment, number } from "../lib/format.js";
 import { t, tn } from "../lib/text.js";
 import { flagWords, openFlag } from "../history/anomalies.js";
-import { listed } from "../results/differences.js";
 import { clusterFrame } from "../trace/cluster.js";
 
 const STATUS = ["standing", "phase"];

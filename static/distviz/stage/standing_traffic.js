@@ -1,9 +1,8 @@
 // How a load balancer stands at a moment, in one sentence.
 
-import { number, three } from "../lib/format.js";
+import { listed, number, three } from "../lib/format.js";
 import { t, tn } from "../lib/text.js";
 import { frame } from "../trace/frame.js";
-import { listed } from "../results/differences.js";
 import { isServed } from "../results/service.js";
 
 const RECENT_NS = 1e9;

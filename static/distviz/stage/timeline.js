@@ -1,5 +1,6 @@
 // The scrubber: what was received, how the key measure went, what failed, each Action as a mark, each fault as a band.
 
+import { useCalm } from "../lib/calm.js";
 import { onThemeChange, readTheme, roundRect, sizeCanvas } from "../lib/canvas.js";
 import { moment, timeStep, timeTick } from "../lib/format.js";
 import { effect, html, useEffect, useMemo, useRef, useState } from "../lib/html.js";
@@ -8,7 +9,6 @@ import { hatch } from "../marks/badge.js";
 import { packBands } from "../trace/events.js";
 import { actionAt } from "./actions.js";
 import { drawKey } from "./key_measure.js";
-import { useCalm } from "./live_series.js";
 import { SpanBar, momentAt, shareOf, usePinch, useSpan, zoomKeys } from "./timeline_span.js";
 
 const REDRAW_MS = 120;

@@ -1,8 +1,8 @@
 // Over every view: how things stand at the moment shown, and one next step.
 
+import { useCalm } from "../lib/calm.js";
 import { computed, html, useMemo } from "../lib/html.js";
 import { t } from "../lib/text.js";
-import { useCalm } from "./live_series.js";
 import { barred } from "./actions.js";
 import { openMenu } from "./commands.js";
 import { trials, tryOut } from "./trial.js";

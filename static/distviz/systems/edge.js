@@ -5,11 +5,9 @@ import { t } from "../lib/text.js";
 import { drawPlace, drawSign } from "../marks/devices.js";
 import { ageText } from "../marks/edge_words.js";
 import { CanvasPen } from "../marks/pen.js";
-import { written } from "../results/differences.js";
-import { said } from "../results/measures_actors.js";
-import { Told } from "../stage/screen_reader_text_edge.js";
-import { cutWords, standingsOf } from "../stage/standing_edge.js";
 import { fleetOf } from "../trace/fleet.js";
+import { Told } from "./edge/screen_reader_text.js";
+import { cutWords, standingsOf } from "./edge/standing.js";
 
 export { Picture } from "../pictures/edge_map.js";
 
@@ -42,14 +40,14 @@ export function adapt(kernel) {
     ] }),
     metrics: (system) => kernel.metrics(system).map((metric) => (["operations", "latency"].includes(metric.key) ? { ...metric, in: hasTasks } : metric)),
     measures: (summaries, system) => ranked(kernel.measures(summaries, system), summaries),
-    verdict: (lanes, system) => verdict(kernel.verdict(lanes, system), lanes),
+    verdict: (lanes, system) => verdict(kernel.verdict(lanes, system), lanes, kernel.measures(lanes.map(({ summary }) => summary), system)),
   };
 }
 
 /** The rows of a Comparison's table: after the broken promises those telling metrics in which the lanes differ. */
 function ranked(measures, summaries) {
   const [broken, ...others] = measures.map((measure) => ({ ...measure, better: BETTER[measure.key] ?? measure.better }));
-  const tells = (measure) => measure.key in BETTER && new Set(summaries.map((summary) => written(measure, summary))).size > 1;
+  const tells = (measure) => measure.key in BETTER && new Set(summaries.map((summary) => summary && measure.say(measure.read(summary)))).size > 1;
   return [broken, ...others.filter(tells), ...others.filter((measure) => !tells(measure))];
 }
 
@@ -68,14 +66,15 @@ function signs() {
 }
 
 /** What is `usual` to say of a Comparison, and the most telling metrics in which its lanes differ. */
-function verdict(usual, lanes) {
+function verdict(usual, lanes, measures) {
   if (!usual) return "";
   const rows = Object.keys(BETTER).map((key) => lanes.map(({ summary }) => summary.metrics.find((metric) => metric.key === key))).filter((row) => {
     const values = row.map((metric) => metric?.value ?? 0);
     return Math.min(...values) < Math.max(...values) * (1 - ALIKE) && !usual.includes(row.find(Boolean).title);
   });
+  const said = (row, metric) => measures.find(({ key }) => key === row.find(Boolean).key).say(metric?.value);
   const sentences = rows.slice(0, COMPARED_AT_MOST).map((row) => t("{what}: {counts}.", {
-    what: row.find(Boolean).title, counts: row.map((metric, lane) => t("{lane} ({value})", { lane: lanes[lane].title, value: said(metric?.value, metric?.unit) })).join(t(", ")),
+    what: row.find(Boolean).title, counts: row.map((metric, lane) => t("{lane} ({value})", { lane: lanes[lane].title, value: said(row, metric) })).join(t(", ")),
   }));
   return [usual, ...sentences].join(" ");
 }

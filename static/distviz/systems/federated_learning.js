@@ -12,10 +12,10 @@ import { drawWire } from "../marks/wire.js";
 import { Picture as Cards } from "../pictures/cards.js";
 import { Wires } from "../pictures/link_layer.js";
 import { Couriers } from "../pictures/message_layer.js";
-import { DigitPad } from "../stage/digit_pad.js";
-import { Told } from "../stage/screen_reader_text_federation.js";
-import { standingsOf } from "../stage/standing_federation.js";
 import { countOf, federationOf } from "../trace/federation.js";
+import { DigitPad } from "./federated_learning/digit_pad.js";
+import { Told } from "./federated_learning/screen_reader_text.js";
+import { standingsOf } from "./federated_learning/standing.js";
 
 const LETTERED_FROM = 56; // of a client's height
 const LIT_UP_TO = 40;

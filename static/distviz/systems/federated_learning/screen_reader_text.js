@@ -1,11 +1,11 @@
 // The picture of a federation in words: how it stands, what the model reads of each digit, and a table of its nodes.
 
-import { moment, percent } from "../lib/format.js";
-import { html } from "../lib/html.js";
-import { t } from "../lib/text.js";
-import { clientState, holdingWords, serverState, updateWords } from "../marks/federation_words.js";
-import { federationOf } from "../trace/federation.js";
-import { federationStanding } from "./standing_federation.js";
+import { moment, percent } from "../../lib/format.js";
+import { html } from "../../lib/html.js";
+import { t } from "../../lib/text.js";
+import { clientState, holdingWords, serverState, updateWords } from "../../marks/federation_words.js";
+import { federationOf } from "../../trace/federation.js";
+import { federationStanding } from "./standing.js";
 
 /** `frame`: the state to be told. */
 export function Told({ desk, title, frame }) {

@@ -1,10 +1,10 @@
 // How a federation stands at a moment, in a sentence or two.
 
-import { number, percent } from "../lib/format.js";
-import { t, tn } from "../lib/text.js";
-import { roundShown, trafficWords } from "../marks/federation_words.js";
-import { clusterFrame } from "../trace/cluster.js";
-import { countOf, federationOf, hasFallen, weakestOf } from "../trace/federation.js";
+import { number, percent } from "../../lib/format.js";
+import { t, tn } from "../../lib/text.js";
+import { roundShown, trafficWords } from "../../marks/federation_words.js";
+import { clusterFrame } from "../../trace/cluster.js";
+import { countOf, federationOf, hasFallen, weakestOf } from "../../trace/federation.js";
 
 const BLIND = 0.25; // of the accuracy on all digits
 const LEARNED = 0.6;

@@ -1,13 +1,12 @@
 // How an edge system stands at a moment: what is in the way of its data, and how old that is.
 
-import { number, span, three } from "../lib/format.js";
-import { t, tn } from "../lib/text.js";
-import { ageText, waveText } from "../marks/edge_words.js";
-import { isGone } from "../marks/node.js";
-import { listed } from "../results/differences.js";
-import { AWAITED, agesOf, boundsOf, sizeOf } from "../trace/ages.js";
-import { clusterFrame } from "../trace/cluster.js";
-import { fleetOf, isCut, isFull, sum, total, uplinkOf, valuesOf } from "../trace/fleet.js";
+import { listed, number, span, three } from "../../lib/format.js";
+import { t, tn } from "../../lib/text.js";
+import { ageText, waveText } from "../../marks/edge_words.js";
+import { isGone } from "../../marks/node.js";
+import { AWAITED, agesOf, boundsOf, sizeOf } from "../../trace/ages.js";
+import { clusterFrame } from "../../trace/cluster.js";
+import { fleetOf, isCut, isFull, sum, total, uplinkOf, valuesOf } from "../../trace/fleet.js";
 
 const NAMED_AT_MOST = 3;
 /** So many wait now and then where nothing is wrong. */

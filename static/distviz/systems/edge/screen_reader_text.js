@@ -1,14 +1,14 @@
 // The picture of an edge system in words: how things stand, and tables of its stations and its devices.
 
-import { moment } from "../lib/format.js";
-import { html } from "../lib/html.js";
-import { t } from "../lib/text.js";
-import { rateText, uplinkText } from "../marks/edge_words.js";
-import { condition } from "../marks/node.js";
-import { nodeNotes } from "../pictures/edge_map.js";
-import { fleetOf, uplinkOf } from "../trace/fleet.js";
-import { illsOf } from "../trace/usual.js";
-import { stateOf } from "./standing_edge.js";
+import { moment } from "../../lib/format.js";
+import { html } from "../../lib/html.js";
+import { t } from "../../lib/text.js";
+import { rateText, uplinkText } from "../../marks/edge_words.js";
+import { condition } from "../../marks/node.js";
+import { nodeNotes } from "../../pictures/edge_map.js";
+import { fleetOf, uplinkOf } from "../../trace/fleet.js";
+import { illsOf } from "../../trace/usual.js";
+import { stateOf } from "./standing.js";
 
 /** `frame`: the state to be told. */
 export function Told({ desk, title, store, frame }) {

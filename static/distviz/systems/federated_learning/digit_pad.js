@@ -1,13 +1,13 @@
 // A pad on which a digit is drawn, and what the model of each lane takes it for: at the cursor, and before an attack.
 
-import { number, percent } from "../lib/format.js";
-import { computed, html, signal, useMemo, useRef, useState } from "../lib/html.js";
-import { t } from "../lib/text.js";
-import { sampleOf } from "../marks/sample_digits.js";
-import { DIGITS, recognise } from "../trace/digit_model.js";
-import { federationOf } from "../trace/federation.js";
-import { SIDE, blocksOf } from "../trace/handwriting.js";
-import { useCalm } from "./live_series.js";
+import { useCalm } from "../../lib/calm.js";
+import { number, percent } from "../../lib/format.js";
+import { computed, html, signal, useMemo, useRef, useState } from "../../lib/html.js";
+import { t } from "../../lib/text.js";
+import { sampleOf } from "../../marks/sample_digits.js";
+import { DIGITS, recognise } from "../../trace/digit_model.js";
+import { federationOf } from "../../trace/federation.js";
+import { SIDE, blocksOf } from "../../trace/handwriting.js";
 
 const CALM_MS = 120;
 const PAPER = 100;

@@ -1,0 +1,22 @@
+// A signal that changes with every frame, at a pace at which a panel can be built anew.
+
+import { signal, useEffect, useMemo } from "./html.js";
+
+/** A signal that follows `source`, but changes at most once in `every_ms` (the last value always arrives). */
+export function useCalm(source, every_ms) {
+  const calm = useMemo(() => signal(source.peek()), [source]);
+  useEffect(() => {
+    let timer = null;
+    const stop = source.subscribe(() => {
+      timer ??= setTimeout(() => {
+        timer = null;
+        calm.value = source.peek();
+      }, every_ms);
+    });
+    return () => {
+      clearTimeout(timer);
+      stop();
+    };
+  }, [source]);
+  return calm;
+}
