@@ -52,6 +52,7 @@ class Protocol:
         kinds = [kind for kind in self._specs if kind not in facts.refuses]
         self.nemesis = Nemesis(config.nemesis, seed, cut.duration_ns, kinds, tuple(facts.points))
         self.recording = Recording(self.cluster, cut)
+        self.recording.at_most = facts.sample or self.recording.at_most
         self.trace.settle = self.cluster.settle
         self.now_ns = 0
 

@@ -75,6 +75,7 @@ class System:
     refuses:    kinds of faults that make no sense here, each with the reason.
     disturbed:  disturbed(cluster), called before an Action is done: what the system reckons instead of sending is brought up to date.
     timed:      the operations whose latency counts, where clients do others that take as long as they want; (): all.
+    sample:     how many messages and timers a Segment holds at most, where fewer than usual will do (engine/recording.py); 0: as usual.
     cache:      what the kernel works out once for all runs.
     """
 
@@ -123,6 +124,7 @@ class System:
     refuses: Mapping[str, str] = field(default_factory=dict)
     disturbed: Callable | None = None
     timed: tuple[str, ...] = ()
+    sample: int = 0
     cache: dict = field(default_factory=dict, init=False, repr=False, compare=False)
 
     def __repr__(self) -> str:

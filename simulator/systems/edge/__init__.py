@@ -94,6 +94,7 @@ def estimate(config: Config, duration_ns: int, _inputs: dict[str, Any]) -> float
     studied=STUDIED,
     usual={"readings.qos": (0, 1, 2), "network.local.loss": (0.0, 0.01, 0.05)},
     disturbed=disturbed,
+    sample=2000,
     unjudged=N_("Devices publish readings and ask for tasks, not for values of keys: consistency models do not apply."),
 )
 def cast(config: Config) -> dict[str, type[Node]]:

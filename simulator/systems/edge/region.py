@@ -35,9 +35,11 @@ class Region(Station):
         self.recover()
 
     def take(self, message: Message, session: Session) -> None:
-        """It stores a reading, and routes whatever comes."""
+        """It stores a reading, and routes whatever somebody may want."""
         if isinstance(message.payload, Reading):
             self._store(message.payload)
+            if "reading/#" not in self.broker.subscribers:
+                return
         broker.route(self, message)
 
     def _store(self, reading: Reading) -> None:

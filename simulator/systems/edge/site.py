@@ -4,7 +4,7 @@ from simulator.engine.clock import ns_from_s
 from simulator.engine.words import N_
 from simulator.systems.edge import placement, register
 from simulator.systems.edge.books import AT_SITE
-from simulator.systems.edge.messages import Result, Task
+from simulator.systems.edge.messages import Puback, Pubcomp, Result, Task
 from simulator.systems.edge.mqtt import broker, client, delivery
 from simulator.systems.edge.mqtt.session import Session, policy_of
 from simulator.systems.edge.payloads import Command, Firmware, Message, Reading, Setpoint, Status
@@ -143,6 +143,14 @@ class Site(Station):
         """The first time, it is noted how long the spool has lasted."""
         if session is self.bridge:
             self.books.times_ns.setdefault("full", self.cluster.now_ns - self.filling_ns)
+
+    def on_puback(self, m: Puback | Pubcomp, src: str) -> None:
+        """A spool that is not empty may have become emptier."""
+        super().on_puback(m, src)
+        if self.spool or self.backlog_ns is not None:
+            self.show_spool()
+
+    on_pubcomp = on_puback
 
     def on_writable_timeout(self) -> None:
         """The uplink takes more."""

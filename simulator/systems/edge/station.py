@@ -140,8 +140,6 @@ class Station(Node):
         """An exchange is over."""
         if session := self.arrived(m, src):
             delivery.on_last_answer(self, session, m.packet)
-            if session is self.bridge:
-                self.show_spool()
 
     on_pubcomp = on_puback
 
