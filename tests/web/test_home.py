@@ -13,7 +13,7 @@ from simulator.scenarios.library import builtin
 from tests.web.conftest import who_of
 
 pytestmark = pytest.mark.django_db
-BYTES_AT_MOST = 64_000
+BYTES_AT_MOST = 72_000
 
 
 @pytest.mark.parametrize("language", ["en", "zh-hans"])

@@ -59,7 +59,7 @@ STUDIED = ("accuracy", "worst_label", "digit", "loss", "round_s", "bytes", "ener
 
 MEASURES = (
     Measure("metrics.accuracy", N_("Accuracy"), "share", 1), Measure("metrics.worst_label", better=1), Measure("metrics.digit", better=1),
-    Measure("metrics.loss", better=-1), *(Measure(f"metrics.accuracy_{number}", better=1) for number in MILESTONES),
+    Measure("metrics.loss", better=-1),
     Measure("metrics.rounds", grows=True), Measure("metrics.target_round", better=-1), Measure("metrics.target_s", better=-1),
     Measure("metrics.round_s", better=-1), Measure("metrics.counted", grows=True), Measure("metrics.missed", better=-1, grows=True),
     Measure("metrics.stale", better=-1, grows=True), Measure("metrics.repeats", better=-1, grows=True),

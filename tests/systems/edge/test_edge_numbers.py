@@ -59,7 +59,7 @@ def forwarded(per_s: float, size: int, off_s: float, rate_kb_s: float, spool: in
 
 
 @pytest.mark.parametrize(("per_s", "size", "off_s", "rate_kb_s", "spool", "full_s", "kept", "lost", "drained_s"), [
-    (2, 500, 400, 3, 100_000, 100, 200, 600, 50),
+    (2, 500, 500, 3, 200_000, 200, 400, 600, 100),
     pytest.param(5, 1000, 3600, 20, 2_621_440, 524.2, 2621, 15_379, 174.7, marks=proof)])
 def test_a_spool_fills_drops_the_rest_and_drains_by_what_the_uplink_has_to_spare(per_s, size, off_s, rate_kb_s, spool, full_s, kept, lost,
                                                                                drained_s):
