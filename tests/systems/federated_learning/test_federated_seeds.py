@@ -5,6 +5,7 @@ import pytest
 
 from simulator.engine.nemesis import PALETTE
 from simulator.scenarios.hunts.search import hunted, search
+from simulator.systems.federated_learning import server
 from simulator.systems.federated_learning.config import TWINS
 from tests.proof import seeds
 from tests.systems.federated_learning.learning import NEEDS, SMALL, document, played
@@ -44,3 +45,10 @@ def test_a_hunt_with_the_usual_nemesis_finds_the_bug_and_nothing_without_it(twin
             assert not search(hunted(document(config, 6)), [seed])["violations"]
             return
     raise AssertionError(f"nobody saw that {twin}")
+
+
+def test_a_server_that_sends_the_model_twice_is_caught_by_its_bytes(monkeypatch):
+    train = server.Train
+    monkeypatch.setattr(server, "Train", lambda number, began_ns, weights, _control,
+                        at_ns: train(number, began_ns, weights, weights, at_ns))
+    assert list(search(document({"rounds": 1}, 3), [1])["properties"]) == ["bytes_add_up"]
