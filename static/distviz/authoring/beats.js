@@ -19,7 +19,7 @@ export function openedBeats(beats = []) {
 /** The same as a document keeps them: in order of time, what is asked for at the end. */
 export function closedBeats(beats) {
   const turn = beats.find((beat) => beat.turn)?.turn;
-  const rows = [...beats].sort((a, b) => a.at_ns - b.at_ns).map(({ turn: ignored, ...beat }) => ({ ...beat, title: single(beat.title), text: single(beat.text) }));
+  const rows = [...beats].sort((a, b) => a.at_ns - b.at_ns).map(({ turn: _turn, ...beat }) => ({ ...beat, title: single(beat.title), text: single(beat.text) }));
   if (turn && rows.length) rows.at(-1).turn = { ...turn, label: single(turn.label) };
   return rows;
 }

@@ -111,7 +111,7 @@ function Choice({ form, data }) {
   return html`<form class="stack" method="post" onSubmit=${check}>
     <input type="hidden" name="csrfmiddlewaretoken" value=${token} />
     <input type="hidden" name="choice" value=${JSON.stringify(kept(form.document.value))} />
-    <ol class="home-places">${form.get("featured").map((one, index) => html`<${Place} key=${index} ...${{ form, data, index, choose }} />`)}</ol>
+    <ol class="home-places">${form.get("featured").map((_, index) => html`<${Place} key=${index} ...${{ form, data, index, choose }} />`)}</ol>
     <${Others} form=${form} data=${data} />
     <p class="row"><button class="button primary">${icon("check")}${t("Save")}</button><a class="button" href="/">${t("See the home page")}</a></p>
   </form>`;

@@ -1,7 +1,6 @@
 // Texts in both languages, side by side.
 
 import { html } from "../lib/html.js";
-import { t } from "../lib/text.js";
 import { idOf } from "../controls/fields.js";
 
 const LANGUAGES = [["en", "English"], ["zh-hans", "中文"]];

@@ -42,7 +42,7 @@ function Open({ desk, state: { lesson, followers } }) {
 function Picture({ text }) {
   const { size, path } = useMemo(() => {
     const code = generate(text, { minCorrectionLevel: correction.M });
-    const rows = Array.from({ length: code.size }, (ignored, y) => Array.from({ length: code.size }, (nothing, x) => (code.get(x, y) ? `M${x} ${y}h1v1h-1z` : "")).join(""));
+    const rows = Array.from({ length: code.size }, (_, y) => Array.from({ length: code.size }, (_cell, x) => (code.get(x, y) ? `M${x} ${y}h1v1h-1z` : "")).join(""));
     return { size: code.size, path: rows.join("") };
   }, [text]);
   return html`<svg class="lesson-picture" role="img" aria-label=${t("The link as a QR code")} viewBox=${`${-QUIET} ${-QUIET} ${size + 2 * QUIET} ${size + 2 * QUIET}`} shape-rendering="crispEdges">

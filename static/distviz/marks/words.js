@@ -45,7 +45,7 @@ function words() {
     high_watermarks: t("high watermarks"), joining: t("joining"), leads: t("leads"), leaving: t("leaving"), logs: t("logs"), member: t("member"),
     owned: t("owned"), partitions: t("partitions"), positions: t("positions"), prospective: t("prospective"), records: t("records"),
     registration: t("registration"), starting: t("starting"), truncated: t("truncated"), unknown: t("unknown"), voter: t("voter"),
-    working: t("working"), written: t("written"), dead_letters: t("dead letters"), environments: t("environments"), idle: t("idle"),
+    working: t("working"), written: t("written"), dead_letters: t("dead letters"), environments: t("environments"),
     voted_for: t("voted for"), votes: t("votes"), waiting: t("waiting"), wanted: t("wanted"), writing: t("writing"),
     accuracy: t("accuracy"), answered: t("answered"), attack: t("attack"), before_attack: t("before the attack"), began: t("began"),
     by_label: t("by digit"), curve: t("learning curve"), deadline: t("deadline"), directions: t("directions"), energy_j: t("energy (J)"),

@@ -20,7 +20,7 @@ export function places(count, width, height) {
   const x = width * (width < 420 ? 0.27 : 0.32);
   return {
     balancer: { x: width * 0.13, y: height / 2 }, heap: x + size.width + 8, dot: Math.min(gap / ROWS, 5.4),
-    servers: Array.from({ length: count }, (ignored, index) => ({ x, y: 6 + (index + 0.5) * gap - size.height / 2, ...size })),
+    servers: Array.from({ length: count }, (_, index) => ({ x, y: 6 + (index + 0.5) * gap - size.height / 2, ...size })),
   };
 }
 

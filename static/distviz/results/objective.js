@@ -79,9 +79,9 @@ function scaleOf(spent, budgets, duration_ns, width) {
 
 function Axes({ scale, width, duration_ns }) {
   const step = roundStep(scale.most, 4);
-  const shares = Array.from({ length: Math.floor(scale.most / step) + 1 }, (ignored, place) => place * step);
+  const shares = Array.from({ length: Math.floor(scale.most / step) + 1 }, (_, place) => place * step);
   const every_ns = 1e9 * timeStep(duration_ns / 1e9, Math.max(2, width / 90));
-  const times = Array.from({ length: Math.floor(duration_ns / every_ns + 1e-6) + 1 }, (ignored, place) => place * every_ns);
+  const times = Array.from({ length: Math.floor(duration_ns / every_ns + 1e-6) + 1 }, (_, place) => place * every_ns);
   return html`<g class="histogram-axes">
     ${shares.map((share) => html`<g key=${share}><line x1=${BOX.left} x2=${width - BOX.right} y1=${scale.y(share)} y2=${scale.y(share)} />
       <text x=${BOX.left - 6} y=${scale.y(share) + 4} text-anchor="end">${percent(share)}</text></g>`)}

@@ -42,13 +42,13 @@ export function cast(config, nodes = []) {
   return [...new Set(nodes.map(({ role }) => role))].flatMap((role) => {
     const wanted = config[`${role}s`];
     const known = nodes.filter((node) => node.role === role);
-    return Number.isInteger(wanted) && wanted >= 0 && wanted <= 200 ? Array.from({ length: wanted }, (ignored, n) => ({ id: `${role}-${n}`, role })) : known;
+    return Number.isInteger(wanted) && wanted >= 0 && wanted <= 200 ? Array.from({ length: wanted }, (_, n) => ({ id: `${role}-${n}`, role })) : known;
   });
 }
 
 function instances({ name, instances: wanted = 1 }) {
   const count = Number.isInteger(wanted) ? Math.min(1000, Math.max(0, wanted)) : 0; // while it is typed
-  return Array.from({ length: count }, (ignored, n) => ({ id: `${name}-${n}`, role: name }));
+  return Array.from({ length: count }, (_, n) => ({ id: `${name}-${n}`, role: name }));
 }
 
 /** Their ids, in the order of the system's roles, where it has some. */

@@ -28,11 +28,11 @@ export const cast = () => null;
 /** The ids that the balancers get. */
 function balancerIds({ balancers }) {
   const count = balancers?.count ?? 1;
-  return Number.isInteger(count) && count > 0 ? Array.from({ length: Math.min(count, 64) }, (ignored, index) => `balancer-${index}`) : [];
+  return Number.isInteger(count) && count > 0 ? Array.from({ length: Math.min(count, 64) }, (_, index) => `balancer-${index}`) : [];
 }
 
 /** The ids that the groups of servers get. */
 function serverIds(config) {
   const count = (config.servers ?? []).reduce((sum, group) => sum + (Number.isInteger(group.count) ? group.count : 0), 0);
-  return Array.from({ length: Math.min(Math.max(0, count), 1000) }, (ignored, index) => `server-${index}`);
+  return Array.from({ length: Math.min(Math.max(0, count), 1000) }, (_, index) => `server-${index}`);
 }

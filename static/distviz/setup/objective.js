@@ -36,7 +36,7 @@ export function promiseProblems(promise, path) {
 export function ObjectiveFields({ form }) {
   const objective = form.get("objective");
   const turn = () => {
-    const { objective: gone, ...rest } = form.document.value;
+    const { objective: _objective, ...rest } = form.document.value;
     form.document.value = objective ? rest : { ...rest, objective: { ...FIRST } };
   };
   return html`<div class="objective-fields" role="group" aria-label=${t("Objective")}>

@@ -63,7 +63,7 @@ export class Picture extends Cards {
 
 /** A node as its card shows it. A broker: which partitions it leads and which groups it coordinates; while it is down, which ones are on its disk. */
 export function plainNode(node) {
-  const { standing, ...rest } = node.fields;
+  const { standing: _standing, ...rest } = node.fields;
   const fields = node.state === "down" ? rest : node.fields; // what it was doing is over
   if (node.role !== "broker") return { ...node, fields };
   const { leads = {}, groups = {}, logs = {}, ...others } = fields;

@@ -66,7 +66,7 @@ function PartBox({ id, part, frame, title, asks, chosen, wrong, aimed, press }) 
   return html`<button type="button" class="drawing-part ${part.kind} ${chosen ? "chosen" : ""} ${wrong ? "wrong" : ""} ${aimed ? "aimed" : ""}" id=${id} data-part=${name} style=${style}
     aria-pressed=${chosen} aria-label=${[name, what, leads].join(t(", "))} onClick=${press}>
     <strong>${name.replaceAll("_", " ")}</strong><span>${what}</span>
-    <span class="drawing-tiles">${Array.from({ length: Math.min(count, TILES) }, (ignored, tile) => html`<i key=${tile}></i>`)}</span>
+    <span class="drawing-tiles">${Array.from({ length: Math.min(count, TILES) }, (_, tile) => html`<i key=${tile}></i>`)}</span>
   </button>`;
 }
 

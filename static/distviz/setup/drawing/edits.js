@@ -107,7 +107,7 @@ export function renameEndpoint(drawing, name, place, now) {
 
 /** Without an endpoint of a service. Whoever asked for it asks for the first one. */
 export function removeEndpoint(drawing, name, place) {
-  return withEndpoints(drawing, name, place, "", (endpoints) => endpoints.filter((one, other) => other !== place));
+  return withEndpoints(drawing, name, place, "", (endpoints) => endpoints.filter((_, other) => other !== place));
 }
 
 function withEndpoints(drawing, name, place, now, change) {

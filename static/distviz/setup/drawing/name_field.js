@@ -11,7 +11,7 @@ export function NameField({ form, node, path, name, others, take }) {
   const sentence = draft === null ? "" : slip(node, draft, others);
   const own = Object.create(form);
   own.errorAt = (at) => sentence || form.errorAt(at);
-  own.set = (at, text) => {
+  own.set = (_at, text) => {
     const next = node.pattern ? text.toLowerCase().replace(/[\s-]+/g, "_") : text;
     const good = !slip(node, next, others);
     setDraft(good ? null : next);

@@ -62,7 +62,7 @@ function Endpoints({ form, node, path, drawing, shared, does }) {
   const { asker, Options } = shared;
   const fresh = () => {
     const names = endpoints.map(({ name }) => name);
-    const free = [...names, ""].map((ignored, place) => `endpoint${place + 1}`).find((name) => !names.includes(name));
+    const free = [...names, ""].map((_, place) => `endpoint${place + 1}`).find((name) => !names.includes(name));
     return complete(node.items, form.root, { name: free, steps: [{ do: "work" }] });
   };
   const steps = item.properties.steps;

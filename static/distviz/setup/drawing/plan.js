@@ -34,7 +34,7 @@ function heightOf({ frames, bands }, width) {
 }
 
 function pairs(points) {
-  return Array.from({ length: points.length / 2 }, (ignored, place) => `${points[2 * place].toFixed(1)} ${points[2 * place + 1].toFixed(1)}`);
+  return Array.from({ length: points.length / 2 }, (_, place) => `${points[2 * place].toFixed(1)} ${points[2 * place + 1].toFixed(1)}`);
 }
 
 /** The head of an arrow at the end of a way. */

@@ -17,7 +17,7 @@ export function Steps({ form, node, path, label, shared }) {
   const both = union(unwrap(node.items, form.root).node, form.root);
   const add = (name) => form.set(path, [...steps, complete(node.items, form.root, { [both.tag]: name })]);
   return html`<div class="steps" role="group" aria-label=${label} data-path=${path}>
-    ${steps.length > 0 && html`<ol>${steps.map((step, index) => html`<${Step} key=${index} ...${{ form, path, steps, index, both, shared }} />`)}</ol>`}
+    ${steps.length > 0 && html`<ol>${steps.map((_step, index) => html`<${Step} key=${index} ...${{ form, path, steps, index, both, shared }} />`)}</ol>`}
     <div class="steps-add">${both.choices.map((choice) => html`<button type="button" class="button small" key=${choice.name} title=${choice.node.description} disabled=${steps.length >= (node.maxItems ?? Infinity)}
       aria-label=${t("Add: {title}", { title: choiceTitle(choice) })} onClick=${() => add(choice.name)}>${icon("plus")}${choiceTitle(choice)}</button>`)}</div>
   </div>`;
@@ -47,7 +47,7 @@ function Step({ form, path, steps, index, both, shared }) {
 }
 
 function without(list, index) {
-  return list.filter((one, place) => place !== index);
+  return list.filter((_, place) => place !== index);
 }
 
 function Remove({ title, index, remove }) {
@@ -67,7 +67,7 @@ function brief(step) {
 
 function Branches({ form, node, path, shared }) {
   const branches = form.get(path);
-  return html`${branches.map((branch, index) => html`<div class="step-branch" key=${index}>
+  return html`${branches.map((_branch, index) => html`<div class="step-branch" key=${index}>
       <div class="group-head"><h3>${t("Branch {number}", { number: index + 1 })}</h3><${Remove} title=${t("branch")} index=${index} remove=${() => form.set(path, without(branches, index))} /></div>
       <${Steps} form=${form} node=${node.items} path="${path}.${index}" label=${t("Branch {number}", { number: index + 1 })} shared=${shared} />
     </div>`)}
@@ -80,7 +80,7 @@ export function Calls({ form, node, path, label, shared }) {
   const calls = form.get(path);
   const { node: item } = unwrap(node.items, form.root);
   const { Options } = shared;
-  return html`${calls.map((call, index) => html`<div class="step-branch" key=${index} role="group" aria-label="${item.title} ${index + 1}">
+  return html`${calls.map((_call, index) => html`<div class="step-branch" key=${index} role="group" aria-label="${item.title} ${index + 1}">
       <div class="group-head"><h3>${item.title} ${index + 1}</h3><${Remove} title=${item.title} index=${index} remove=${() => form.set(path, without(calls, index))} /></div>
       <div class="step-fields"><${CallFields} form=${form} node=${item} path="${path}.${index}" parts=${shared.parts} asker=${shared.asker} />
         <${Options} form=${form} node=${item} path="${path}.${index}" only=${Object.keys(item.properties).filter((key) => !OWN.includes(key))} /></div>
