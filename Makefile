@@ -48,8 +48,10 @@ messages:
 	@.venv/bin/python -m tests.tools.messages
 
 # Checks new files: style, mistakes, types. mypy gets what Ruff checks but the tests, so that the list of exempt files stands once.
+# JavaScript has its rules and exempt files in tests/lint_js.toml.
 .PHONY: lint
 lint:
 	$(INSTALL) requirements.txt tests/requirements.txt
 	@.venv/bin/ruff check
 	@.venv/bin/ruff check --show-files simulator distviz manage.py | grep '\.py$$' | xargs -r .venv/bin/python -m mypy
+	@.venv/bin/python -m tests.tools.lint_js
