@@ -7,16 +7,19 @@ import tarfile
 from collections.abc import Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass
+from datetime import timedelta
 from pathlib import Path
 from unittest.mock import patch
 
 import pytest
 from django.contrib.contenttypes.models import ContentType
 from django.contrib.sessions.backends.db import SessionStore
+from django.contrib.sessions.models import Session
 from django.core.management import call_command
 from django.db import connections
 from django.db.utils import load_backend
 from django.test import Client, override_settings
+from django.utils import timezone
 
 from distviz.celery import app
 
@@ -76,7 +79,7 @@ def large(archive: Path, room: Path) -> Copy:
 
 
 COPIES = [*(pytest.param(folder, id=folder.name) for folder in SMALL),
-          pytest.param(SHARED / "dea996b.tar.xz", id="shared-dea996b", marks=pytest.mark.proof(every=1))]
+          pytest.param(SHARED / "dea996b.tar.xz", id="shared-dea996b", marks=pytest.mark.proof)]
 
 
 @pytest.fixture(scope="package", params=COPIES)
@@ -92,6 +95,7 @@ def opened(copied, django_db_blocker) -> Iterator[Opened]:
     """Each copy, opened by this version as `make run` does it. Tasks are done at once, in this process."""
     with django_db_blocker.unblock(), data_of(copied.database), tasks_at_once(), override_settings(DISTVIZ_TASK_S=HOURS_S):
         call_command("prepare", verbosity=0)
+        Session.objects.update(expire_date=timezone.now() + timedelta(days=14))  # they expired two weeks after the release
         SessionStore(copied.session).save()  # signed with the key of these tests
         client = Client()
         client.cookies["sessionid"] = copied.session
