@@ -2,8 +2,9 @@
 
 import asyncio
 import uuid
+from types import SimpleNamespace
 
-import pytest
+import redis
 from asgiref.sync import async_to_sync
 
 from distviz.house import wait_for_port
@@ -95,11 +96,20 @@ def test_the_stream_stays_short(valkey, monkeypatch):
     assert module._redis().xlen(module.STREAM) < 400
 
 
-@pytest.mark.parametrize("url", ["redis://127.0.0.1:1/0"])
-def test_a_redis_that_is_away_costs_no_time(settings, url):
-    settings.REDIS_URL = url
-    module._redis.cache_clear()
-    for segments in range(1_000):
-        announce(RUN, segments, "running")
-    module._redis.cache_clear()
-    module._silent_until = 0.0
+def test_a_redis_that_is_down_is_tried_once_per_back_off(settings, monkeypatch):
+    settings.REDIS_URL = "redis://127.0.0.1/0"  # never reached: `refuse` replaces the socket
+    now, attempts = 100.0, []
+
+    def refuse(_connection):
+        attempts.append(now)
+        raise ConnectionRefusedError
+
+    client = module._redis.__wrapped__()
+    monkeypatch.setattr(redis.connection.Connection, "_connect", refuse)
+    monkeypatch.setattr(module, "_redis", lambda: client)
+    monkeypatch.setattr(module, "_silent_until", 0.0)
+    monkeypatch.setattr(module, "time", SimpleNamespace(monotonic=lambda: now))
+    for now in (100.0, 100.0 + module.SILENT_S / 2, 100.0 + module.SILENT_S):
+        for segments in range(10):
+            announce(RUN, segments, "running")
+    assert attempts == [100.0, 100.0 + module.SILENT_S]
