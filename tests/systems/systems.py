@@ -7,6 +7,7 @@ import sys
 import simulator.systems  # noqa: F401 (registers them)
 from simulator.engine.actor import Node
 from simulator.engine.clock import S
+from simulator.engine.faults import FAULTS
 from simulator.engine.simulation import plan
 from simulator.engine.system import System, registered
 from simulator.scenarios import library
@@ -43,6 +44,11 @@ def start(facts: System, seed: int = 1, cut=SPAN, keep: bool = True, **config):
     if facts.kernel == "actors":
         return facts.build(options, seed, cut, {}, {}, keep)
     return facts.build(options, seed, cut, {}, {})
+
+
+def own_actions(facts: System) -> list:
+    """The actions of a system other than the engine's faults."""
+    return [spec for spec in facts.actions if spec not in FAULTS and spec.kind != "crash_at"]
 
 
 def source(facts: System) -> str:

@@ -11,12 +11,13 @@ from simulator.engine.rows import MESSAGE, ROW
 from simulator.engine.simulation import plan
 from simulator.scenarios.action_validation import check_action
 from simulator.scenarios.mistake import Mistake
-from tests.systems.systems import ACTORS, start
+from tests.systems.systems import ACTORS, own_actions, start
 
 WHEN_NS = 100 * MS
 CUT = plan(5 * S)
 UNTIL_NS = 500 * MS
 """Runs end early: their Plan takes its samples for more."""
+EVENTS = 300
 CELLS = [(key, spec.kind) for key, facts in ACTORS.items() for spec in facts.actions]
 FIRST = {"restart": "crash", "restart_wiped": "crash", "resume": "pause", "mend": "cut", "heal": "isolate"}
 """What has to be done before an Action makes sense."""
@@ -66,6 +67,14 @@ def ready(key, kind, target_of=0):
     return run, spec, target
 
 
+def run_on(run):
+    """Until UNTIL_NS; a busy system only until it has handled EVENTS more, but for longer than any default delay of a fault."""
+    enough = run.events + EVENTS
+    run.advance(run.now_ns + 150 * MS)
+    while run.now_ns < UNTIL_NS and run.events < enough:
+        run.advance(min(UNTIL_NS, run.now_ns + 50 * MS))
+
+
 @pytest.mark.parametrize(("key", "kind"), CELLS, ids=map("-".join, CELLS))
 def test_an_action_runs_or_is_refused_with_a_reason_that_is_shown(key, kind):
     facts = ACTORS[key]
@@ -83,14 +92,14 @@ def test_an_action_runs_or_is_refused_with_a_reason_that_is_shown(key, kind):
             run.apply(Action(at_ns, kind, target, params(run, spec)))
         except ActionRefused as refused:
             assert str(refused) and "{" not in str(refused)
-            own = kind not in ("crash", "restart", "pause", "resume", "slow", "partition", "heal", "cut", "mend", "isolate", "remove")
-            assert own, f"{kind} of {target} was refused: {refused}"
-            continue
-        run.advance(UNTIL_NS)
+            assert spec in own_actions(facts), f"{kind} of {target} was refused: {refused}"
+            continue  # test_own_actions.py has a setup in which it is accepted
+        run_on(run)
         row = next(row for row in run.tables()["actions"] if row["kind"] == kind and row["at_ns"] == at_ns)
         assert row["said"] and "{" not in row["said"]
-        json.dumps([run.keyframe(), run.summary()], allow_nan=False)
-        assert not [breach for breach in run.summary()["breaches"]], f"{kind} of {target} broke a promise"
+        summary = run.summary()
+        json.dumps([run.keyframe(), summary], allow_nan=False)
+        assert not summary["breaches"], f"{kind} of {target} broke a promise"
 
 
 def refused_everywhere(key, kind):
