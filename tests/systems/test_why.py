@@ -3,94 +3,27 @@
 import pytest
 
 from simulator.engine.causality import MOST, SENTENCES, Causality
-from simulator.engine.clock import MS
 from simulator.engine.retelling import STARTS, STORED, USUAL
 from simulator.engine.system import registered
-from simulator.scenarios.document import parse
 from simulator.scenarios.library import builtin
 from simulator.scenarios.play import prepare
-from tests.systems.edge import running as edge
-from tests.systems.federated_learning.learning import rough as federated_learning
-from tests.systems.map_reduce.running import rough as map_reduce
-from tests.systems.multi_paxos import test_multi_paxos_nemesis as multi_paxos
-from tests.systems.paxos import test_paxos_nemesis as paxos
-from tests.systems.raft.hunting import TWINS as RAFT
-from tests.systems.replicated_log import logs
-from tests.systems.replicated_store.stores import rough
-from tests.systems.replicated_store.test_store_transactions import TWINS as TRANSACTIONAL
-from tests.systems.replicated_store.test_store_twins import CALM, CAUGHT
-from tests.systems.sharded_files import test_gfs, test_hashed, test_hdfs_seeds
-from tests.systems.sharded_files.short_runs import RESTLESS, RESTLESS_DESIGN, nemesis
-from tests.systems.two_phase_commit import hunting
+from tests.systems.planted_bugs import setups
+from tests.systems.witnesses import stored
 
 TOLD = {key: facts for key, facts in registered().items() if facts.kernel == "actors"}
-PROTOCOLS = {key: facts for key, facts in TOLD.items() if not facts.compiled}
-STORE = {twin: (design, more) for twin, design, more, *_ in reversed(CAUGHT)} | {
-    twin: (isolation, {"think_ms": 5, "clients": 4}) for twin, isolation in TRANSACTIONAL}
-HDFS = {
-    "acknowledges_before_storing": ({}, {}, ()),
-    "rack_rule_forgotten": ({}, {"nodes_per_rack": 3}, ()),
-    "generation_stamp_not_bumped": ({}, {}, ()),
-    "missing_fence": ({"standby": True}, {"nemesis": test_hdfs_seeds.CUTS}, [(100, "failover", "name_node-1", {})]),
-    "copies_corrupt_replicas": ({}, {"mix": {"read": 1}}, test_hdfs_seeds.DAMAGE)}
+SLOW = {"raft-lease_is_too_long", "raft-changes_two_servers_at_once", "replicated_log-commits_before_the_work",
+        "replicated_log-acknowledges_before_the_isr", "replicated_log-isr_used_before_it_is_stored", "replicated_log-sequences_forgotten",
+        "map_reduce-takes_both_attempts", "map_reduce-output_is_not_renamed"}
+"""These bugs show only late in a run, so their rows are proofs."""
+EXPLAINED = [pytest.param(setup.system, setup, id=setup.name, marks=[pytest.mark.proof] * (setup.name in SLOW))
+             for setup in setups().values() if not setup.variant and not TOLD[setup.system].compiled]
 
 
-def provoked(system: str, twin: str, seed: int) -> tuple[dict, float, list]:
-    """(Config, duration in s, Actions) under which the bug shows soon."""
-    if system == "paxos":
-        return {"network": paxos.NETWORK, "nemesis": paxos.NEMESIS, **paxos.RESTLESS} | paxos.PROVOKED.get(twin, {}), 3, []
-    if system == "multi_paxos":
-        usual = {"network": multi_paxos.NEAR, "nemesis": multi_paxos.NEMESIS, **multi_paxos.QUICK}
-        return usual | multi_paxos.PROVOKED.get(twin, {}), 2, []
-    if system == "federated_learning":
-        return federated_learning(twin), 6, []
-    if system == "raft":
-        return RAFT[twin], 10, []
-    if system == "edge":
-        return edge.rough(), 12, [(3000, "roll_out", "cloud-0", {})]
-    if system == "map_reduce":
-        return map_reduce(twin), 20, []
-    if system == "two_phase_commit":
-        return {**hunting.RESTLESS, "nemesis": hunting.nemesis(hunting.EVERYTHING), "participants": 3}, hunting.SHORT_S, []
-    if system == "replicated_log":
-        return logs.changed(logs.RESTLESS, logs.TWINS[twin]), 6, []
-    if system == "replicated_store":
-        design, more = STORE[twin]
-        return rough(design, seed) | more, 1.6 if more is CALM else 0.8, []
-    if twin in test_gfs.TWINS:
-        return test_gfs.rough(seed), 0.11, []
-    if twin in test_hashed.TWINS:
-        changes = [(at, kind, target, {}) for at, kind, target in test_hashed.CHANGES]
-        return test_hashed.rough(seed), 0.45, changes
-    design, more, actions = HDFS[twin]
-    return {**RESTLESS, "nemesis": nemesis(), **more, "design": {**RESTLESS_DESIGN, **design}}, 0.5, list(actions)
-
-
-def document(system: str, twin: str, seed: int):
-    """A Scenario with the bug."""
-    if twin == "commits_entries_of_old_terms":
-        return builtin()["raft-figure-8-broken"]
-    config, duration_s, actions = provoked(system, twin, seed)
-    return parse({
-        "format": "distviz-scenario/1", "system": system, "config": config | {"faulty": twin}, "duration_s": duration_s, "seed": seed,
-        "actions": [{"at_ns": round(at * MS), "kind": kind, "target": target, "params": params} for at, kind, target, params in actions]})
-
-
-def first_broken(system: str, twin: str):
-    """The first Scenario in which the bug breaks a promise."""
-    for seed in range(1, 201):
-        asked = document(system, twin, seed)
-        playing = prepare(asked, keep=False)
-        playing.rush(lambda playing=playing: bool(playing.breaches))
-        if playing.breaches:
-            return asked
-    raise AssertionError(f"nobody saw that {twin}")
-
-
-@pytest.mark.parametrize(("system", "twin"), [(key, twin) for key, facts in PROTOCOLS.items() for twin in facts.twins])
-def test_the_chain_of_causes_holds_the_event_in_which_the_rule_was_broken(system, twin):
-    asked = first_broken(system, twin)
-    story = prepare(asked).story(lambda story: bool(story.breaches))
+@pytest.mark.parametrize(("system", "setup"), EXPLAINED)
+def test_the_chain_of_causes_holds_the_event_in_which_the_rule_was_broken(system, setup):
+    twin, seed = setup.bug, stored()[setup.name]["seed"]
+    asked = setup.scenario(twin, seed)
+    story = prepare(asked, seed).story(lambda story: bool(story.breaches))
     causality, watched = Causality(story, asked.facts.times, asked.facts.story), {one.key: one.watch for one in asked.facts.properties}
     breach = story.breaches[0]
     reasons = causality.why_broken(breach, watched[breach["property"]])

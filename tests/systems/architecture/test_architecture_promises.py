@@ -2,15 +2,12 @@
 
 import pytest
 
-from simulator.systems.architecture.config import TWINS
 from tests.proof import seeds
 from tests.systems.architecture.drawings import ROUGH, answered, built, chain, clients, constant, go, link, shop
 
 pytestmark = pytest.mark.xdist_group("architecture")
-BREAKS = {"fresh_timeouts": "no_late_work", "undoes_once": "all_or_nothing", "forgets_what_it_did": "once",
-          "keeps_what_was_written": "reads_own_writes"}
-ELSEWHERE = ("saves_up_growth", "marks_before_it_sends", "believes_all", "takes_any_cookie", "one_limit_for_all", "refuses_after_work")
-"""Twins that need another drawing: below, in test_outbox.py and in test_threats.py."""
+RESTING = {"parts": [clients(3), {"kind": "function", "limit": 10_000, "steps": [{"do": "work", "time": constant(1000)}]}],
+           "links": chain(["clients", "function"])}
 
 
 def breaches(faulty, seed):
@@ -21,11 +18,6 @@ def breaches(faulty, seed):
 @pytest.mark.parametrize("tried", seeds(10, 1000))
 def test_no_promise_is_broken_whatever_breaks(tried):
     assert [seed for seed in tried if breaches("none", seed)] == []
-
-
-@pytest.mark.parametrize("twin", BREAKS)
-def test_each_bad_twin_breaks_its_promise_within_200_seeds(twin):
-    assert any(BREAKS[twin] in breaches(twin, seed) for seed in range(1, 201))
 
 
 @pytest.mark.parametrize("threads", [None, 50])
@@ -42,15 +34,9 @@ def test_a_saga_goes_on_once_whoever_leads_it_is_there_again(threads):
 
 @pytest.mark.parametrize(("twin", "broken"), [("none", []), ("saves_up_growth", ["starts_in_bounds"])])
 def test_functions_that_rest_may_not_start_more_at_once_afterwards(twin, broken):
-    crowd = clients(3)
-    config = {"parts": [crowd, {"kind": "function", "limit": 10_000, "steps": [{"do": "work", "time": constant(1000)}]}],
-              "links": chain(["clients", "function"]), "faulty": twin}
+    config = RESTING | {"faulty": twin}
     run = go(built(config, seconds=32, keep=False), 32, (30, "rate", "", {"factor": 1000 / 3}), (31, "rate", "", {"factor": 1000}))
     assert list(run.cluster.telling.breaches) == broken
-
-
-def test_every_twin_is_held_to_its_promise():
-    assert {*BREAKS, *ELSEWHERE, *OF_FUNCTIONS} == set(TWINS)
 
 
 CROWD, TIMED = {"concurrency": 5, "start": constant(100)}, {"start": constant(12_000), "timeout_s": 5, "start_timeout_s": 10}

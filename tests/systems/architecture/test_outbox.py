@@ -62,7 +62,3 @@ def breaches(faulty, seed):
 @pytest.mark.parametrize("tried", seeds(5, 1000))
 def test_an_outbox_keeps_its_promise_whatever_breaks(tried):
     assert [seed for seed in tried if breaches("none", seed)] == []
-
-
-def test_a_relay_that_marks_before_it_sends_loses_messages():
-    assert any("published" in breaches("marks_before_it_sends", seed) for seed in range(1, 21))

@@ -99,10 +99,6 @@ def test_defences_hold_whatever_breaks(tried):
     assert [seed for seed in tried if breaches("none", seed)] == []
 
 
-def test_a_defence_from_which_nobody_draws_a_conclusion_is_seen():
-    assert "nothing_false" in breaches("believes_all", 1)
-
-
 def behind_a_gateway(faulty):
     """Ten people who keep to 2 requests a second, and one who does not; others never finish a connection."""
     asks = [{"part": "gateway"}]
@@ -113,8 +109,9 @@ def behind_a_gateway(faulty):
             "links": [link(source, "gateway") for source in ("users", "pushy", "stalling")] + [link("gateway", "site")], "faulty": faulty}
 
 
-@pytest.mark.parametrize(("twin", "broken"), [
-    ("none", []), ("takes_any_cookie", ["nothing_false"]), ("one_limit_for_all", ["fair_limits"]),
-    ("refuses_after_work", ["cheap_refusals"])])
+OF_GATEWAYS = {"takes_any_cookie": "nothing_false", "one_limit_for_all": "fair_limits", "refuses_after_work": "cheap_refusals"}
+
+
+@pytest.mark.parametrize(("twin", "broken"), [("none", []), *((bug, [invariant]) for bug, invariant in OF_GATEWAYS.items())])
 def test_a_gateway_refuses_the_right_ones_at_once(twin, broken):
     assert list(go(built(behind_a_gateway(twin), seconds=30), 30).cluster.telling.breaches) == broken

@@ -1,18 +1,13 @@
-"""Under a nemesis every promise holds and everything recovers, and a Hunt finds each bug."""
+"""Under a nemesis every promise holds and everything recovers."""
 
 from random import Random
 
 import pytest
 
 from simulator.engine.nemesis import PALETTE
-from simulator.scenarios.hunts.search import search
 from simulator.scenarios.play import prepare
-from simulator.systems.edge.config import TWINS
 from tests.proof import seeds
 from tests.systems.edge.running import UPDATE, document, laid, numbers, rough
-
-CAUGHT = {"forgets_packet_ids": "exactly_once", "forgets_when_sent": "at_least_once", "drops_silently": "queues_balance",
-          "control_needs_uplink": "control_is_local", "vectors_are_summed": "no_change_is_lost", "silence_is_health": "waves_wait"}
 
 
 def drawn(seed: int) -> dict:
@@ -68,9 +63,3 @@ def test_all_come_to_keep_the_same_value(winner, numbers_of_seeds):
         playing = prepare(document(config, 30, writes, seed), keep=False)
         playing.rush()
         assert numbers(playing.summary())["views"] == 1, seed
-
-
-@pytest.mark.parametrize("twin", TWINS)
-def test_a_hunt_finds_each_bug_by_its_promise(twin):
-    asked = document(rough() | {"faulty": twin}, 12, UPDATE)
-    assert any(CAUGHT[twin] in search(asked, [seed])["properties"] for seed in range(1, 31))

@@ -1,14 +1,13 @@
-"""Whatever breaks, no promise is broken and the training comes to its end; and a Hunt finds each bug."""
+"""Whatever breaks, no promise is broken and the training comes to its end."""
 
 import numpy as np
 import pytest
 
 from simulator.engine.nemesis import PALETTE
-from simulator.scenarios.hunts.search import hunted, search
+from simulator.scenarios.hunts.search import search
 from simulator.systems.federated_learning import server
-from simulator.systems.federated_learning.config import TWINS
 from tests.proof import seeds
-from tests.systems.federated_learning.learning import NEEDS, SMALL, document, played
+from tests.systems.federated_learning.learning import SMALL, document, played
 
 KINDS = {
     "plain": {}, "krum": {"aggregator": "krum", "attack": {"attackers": 1}, "malicious": 1},
@@ -19,9 +18,6 @@ KINDS = {
 ROUGH = {"nemesis": {"rate_per_s": 3, "mean_duration_ms": 300, "spare": "nobody", "until_share": 0.1,
                      "faults": [fault for fault in PALETTE if fault not in ("restart_wiped", "crash_at")]},
          "network": {"duplicate": 0.1, "reorder": 0.1, "reorder_ms": 300}, "disk": {"fsync_ms": 20}, "devices": {"dropout": 0.03}}
-BREAKS = {"unweighted_mean": "average_is_weighted", "stale_answers_count": "no_stale_answer", "budget_is_not_stored": "privacy_is_counted",
-          "test_data_in_training": "held_out_data_is_unseen", "answers_outlive_a_crash": "nobody_counts_twice",
-          "masks_of_dropouts_stay": "average_is_weighted"}
 
 
 @pytest.mark.parametrize("some", seeds(3, 200))
@@ -35,16 +31,6 @@ def test_whatever_breaks_the_training_ends_and_keeps_its_promises(kind, some):
             own = [client._proposed[1] if client._proposed and client._proposed[0] == found._counted_ns.get(client.id) else client._control
                    for client in world.of("client")]
             assert np.abs(np.mean([one.content for one in own], axis=0) - found._control.content).max() < 1e-12, seed
-
-
-@pytest.mark.parametrize("twin", TWINS)
-def test_a_hunt_with_the_usual_nemesis_finds_the_bug_and_nothing_without_it(twin):
-    config = SMALL | NEEDS.get(twin, {})
-    for seed in range(1, 31):
-        if BREAKS[twin] in search(hunted(document(config | {"faulty": twin}, 6)), [seed])["properties"]:
-            assert not search(hunted(document(config, 6)), [seed])["violations"]
-            return
-    raise AssertionError(f"nobody saw that {twin}")
 
 
 def test_a_server_that_sends_the_model_twice_is_caught_by_its_bytes(monkeypatch):

@@ -1,12 +1,9 @@
-"""Whatever breaks, the output is that of a single machine; and every missing rule shows."""
+"""Whatever breaks, the output is that of a single machine."""
 
 import pytest
 
 from simulator.engine.nemesis import PALETTE
-from simulator.scenarios.hunts.search import hunted, search
-from simulator.scenarios.library import builtin
 from simulator.systems.map_reduce import together
-from simulator.systems.map_reduce.config import TWINS
 from simulator.systems.map_reduce.plan import plan
 from tests.systems.map_reduce.running import document, output, played, rough
 
@@ -24,22 +21,12 @@ def test_a_job_that_everything_happens_to_ends_with_the_right_output():
     assert all(output(cluster) == whole(cluster) for cluster in done)
 
 
-@pytest.mark.proof(every=20)
+@pytest.mark.proof
 @pytest.mark.parametrize("seeds", [range(first, first + 50) for first in range(1, 1001, 50)], ids=lambda seeds: f"{seeds[0]}")
 @pytest.mark.parametrize("job", ["word_count", "inverted_index", "sort", "mean"])
 def test_a_thousand_seeds_of_everything_break_no_promise(job, seeds):
     for seed in seeds:
         played(rough(faults=tuple(PALETTE)) | {"job": job}, 40, seed=seed)
-
-
-@pytest.mark.parametrize("twin", TWINS)
-def test_a_hunt_finds_every_bug_within_two_hundred_seeds(twin):
-    """In the first scenario, with the nemesis that a Hunt takes."""
-    faulty = hunted(builtin()["mapreduce-word-count"], {"faulty": twin} | ({"job": "mean"} if twin == "averages_averages" else {}))
-    for first in range(1, 201, 20):
-        if search(faulty, range(first, first + 20))["violations"]:
-            return
-    raise AssertionError(f"nobody saw that {twin}")
 
 
 def test_pieces_copied_together_give_the_same_output(monkeypatch):

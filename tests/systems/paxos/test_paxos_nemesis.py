@@ -1,23 +1,16 @@
-"""Paxos with everything breaking: 1,000 seeds keep every promise, and no missing rule stays unnoticed."""
+"""Paxos with everything breaking: 1,000 seeds keep every promise."""
 
 import pytest
 
 from simulator.engine.system import registered
 from tests.proof import seeds
-from tests.systems.paxos.trying import first_caught, hunt
+from tests.systems.paxos.trying import hunt
 
 RESTLESS = {"proposers": 3, "clients": 3, "client_gap_ms": 20, "retry_ms": 60, "backoff_ms": 40, "ask_ms": 200}
 NETWORK = {"delay": {"law": "exponential", "minimum_ms": 1, "mean_ms": 10}, "loss": 0.05, "duplicate": 0.02}
 EVERYTHING = ["crash", "crash_at", "pause", "isolate", "partition", "cut", "slow", "slow_disk", "skew", "drift", "delay_link", "lose", "duplicate_link"]
 NEMESIS = {"rate_per_s": 10, "mean_duration_ms": 200, "faults": EVERYTHING, "spare": "nobody"}
 CRASHES = {"rate_per_s": 40, "mean_duration_ms": 20, "faults": ["crash"], "spare": "nobody"}
-LOSSY = {"delay": {"law": "exponential", "minimum_ms": 1, "mean_ms": 20}, "loss": 0.2}
-
-PROVOKED = {
-    "promise_is_not_persisted": {"nemesis": CRASHES, "network": {**LOSSY, "loss": 0.05}, "retry_ms": 100, "backoff_ms": 100},
-    "adopts_any_value": {"proposers": 4, "clients": 4, "acceptors": 5, "network": LOSSY},
-}
-"""What brings a twin's mistake to light; the others need nothing special."""
 
 
 @pytest.mark.parametrize("tried", seeds(50, 1000))
@@ -35,9 +28,3 @@ def test_every_promise_is_kept_and_everything_comes_about(tried):
 def test_every_shape_keeps_every_promise(shape):
     broken, reached = hunt("paxos", range(1, 101), 3, network=NETWORK, disk={"fsync_ms": 20}, nemesis=NEMESIS, **RESTLESS | shape)
     assert broken == {} and reached["all_have_learned"] == 100
-
-
-@pytest.mark.parametrize("twin", registered()["paxos"].twins)
-def test_every_bad_twin_is_caught_within_200_seeds(twin):
-    config = {"network": NETWORK, "nemesis": NEMESIS, **RESTLESS} | PROVOKED.get(twin, {})
-    assert first_caught("paxos", 200, 3, faulty=twin, **config) is not None

@@ -74,11 +74,3 @@ def searched(asked, seeds) -> tuple[dict[int, list[str]], Counter]:
             broken[seed] = list(run.cluster.telling.breaches)
         reached.update(list(run.cluster.telling.reached))
     return broken, reached
-
-
-def first_caught(system: str, most: int, duration_s: float, **config) -> int | None:
-    """The first seed in 1 to `most` with a broken promise."""
-    for seed in range(1, most + 1):
-        if hunt(system, [seed], duration_s, **config)[0]:
-            return seed
-    return None

@@ -14,6 +14,11 @@ RIGHT = [
 """Each leaves out what its kind of reading cannot bear: leases count on clocks that do not jump."""
 
 MEMBERSHIP = {"change_every_s": 0.06, "write_share": 0.9, "think_ms": 30}
+CHURN = RIGHT[2] | {
+    "election_timeout_min_ms": 40, "election_timeout_max_ms": 80, "heartbeat_ms": 35, "client_timeout_ms": 40, "retry_pause_ms": 10,
+    "network": {"loss": 0.4, "delay": {"law": "uniform", "minimum_ms": 1, "maximum_ms": 15}},
+    "nemesis": {"rate_per_s": 10, "mean_duration_ms": 80, "faults": ["isolate", "partition"], "spare": "nobody"}}
+"""Leaders change many times a second, so that logs often diverge."""
 
 TWINS = {
     "vote_is_not_persisted": {
@@ -21,10 +26,8 @@ TWINS = {
         "nemesis": {"rate_per_s": 15, "faults": ["crash", "crash_at"], "mean_duration_ms": 30, "spare": "nobody"}},
     "votes_for_shorter_logs": RIGHT[0],
     "counts_itself_twice": RIGHT[0],
-    "commits_entries_of_old_terms": RIGHT[2],
-    "takes_entries_without_checking": {
-        "servers": 3, "network": {"loss": 0.1, "delay": {"law": "uniform", "minimum_ms": 1, "maximum_ms": 20}},
-        "nemesis": {"rate_per_s": 6, "mean_duration_ms": 300}},
+    "commits_entries_of_old_terms": CHURN,
+    "takes_entries_without_checking": CHURN,
     "reads_without_asking": {
         "clients": 4, "write_share": 0.2, "keys": 1, "think_ms": 50, "nemesis": {"rate_per_s": 2, "faults": ["partition"], "mean_duration_ms": 1500}},
     "lease_is_too_long": {

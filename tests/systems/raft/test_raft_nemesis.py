@@ -1,4 +1,4 @@
-"""A thousand seeds with a nemesis: nothing is ever broken, everything that can come about does, and every bad twin is seen."""
+"""A thousand seeds with a nemesis: nothing is ever broken, and everything that can come about does."""
 
 import pytest
 
@@ -31,21 +31,6 @@ def test_nothing_is_broken_and_everything_comes_about(place, tried):
     if "change_every_s" not in RIGHT[place]:
         everything -= {"membership_changed", "snapshot_installed"}
     assert len(everything - reached) <= (len(tried) < 50), "one may be too rare for a few seeds"
-
-
-RARE = "commits_entries_of_old_terms"
-"""The scenario raft-figure-8-broken shows it at once; a nemesis hits upon it after many seeds."""
-
-
-@pytest.mark.parametrize("twin", [pytest.param(twin, marks=[pytest.mark.proof] * (twin == RARE)) for twin in registered()["raft"].twins])
-def test_every_bad_twin_is_caught_within_200_seeds(twin):
-    for seed in range(1, 201):
-        protocol = built(TWINS[twin] | {"faulty": twin}, seed, TWIN_SPAN_NS)
-        for until_ns in range(S // 4, TWIN_SPAN_NS + 1, S // 4):
-            protocol.advance(until_ns)
-            if protocol.cluster.telling.breaches:
-                return
-    raise AssertionError(f"nobody saw that {twin}")
 
 
 @pytest.mark.parametrize("twin", ["votes_for_shorter_logs", "takes_entries_without_checking", "counts_itself_twice"])

@@ -8,6 +8,7 @@ from simulator.engine.simulation import plan
 from simulator.engine.system import registered
 from simulator.judges.consistency.history import of_rows
 from simulator.judges.consistency.judging import judge
+from simulator.systems.replicated_store.transactions.workloads import WORKLOADS
 
 FACTS = registered()["replicated_store"]
 VIEWS = {"heartbeat_ms": 20, "failure_timeout_ms": 100, "lease_ms": 70, "resend_ms": 40}
@@ -46,6 +47,12 @@ SESSIONS = ("sticky", "failover", "roaming")
 def rough(design: str, seed: int, **more) -> dict:
     """A Config of the design in which much breaks; the kind of sessions goes round with the seed."""
     return {**ROUGH, "replication": DESIGNS[design], "sessions": SESSIONS[seed % 3], **more}
+
+
+def transactional(isolation: str, seed: int, **more) -> dict:
+    """The same for transactions; the workload rotates with the seed."""
+    workload = list(WORKLOADS)[seed % len(WORKLOADS)]
+    return rough(isolation, seed, think_ms=5, clients=4, replication=DESIGNS[isolation] | {"workload": workload}, **more)
 
 
 def built(config: dict, seed: int = 1, span_ns: int = S):

@@ -13,21 +13,19 @@ from simulator.scenarios.library import builtin
 from simulator.systems.replicated_store.transactions.workloads import OPENING, WORKLOADS, balance
 from tests.proof import seeds
 from tests.quick import played
-from tests.systems.replicated_store.stores import DESIGNS, breaches, built, history, outcomes, ran, rough
+from tests.systems.replicated_store.store_bugs import OF_TRANSACTIONS
+from tests.systems.replicated_store.stores import DESIGNS, breaches, built, history, outcomes, ran, rough, transactional
+from tests.systems.witnesses import stored
 
 LEVELS = {"serializable": "strict-serializable", "snapshot": "snapshot-isolation", "read_committed": "read-committed"}
 """What each isolation is called where histories are judged."""
-TWINS = [("lets_go_before_the_decision", "serializable"), ("reads_the_latest", "snapshot"), ("commits_without_checking", "snapshot"),
-         ("reads_before_the_decision", "read_committed")]
 SPAN_NS = 600 * MS
 PIECES = [range(first, first + 50) for first in range(1, 1001, 50)]
 
 
 def lived(isolation: str, seed: int, **more):
     """A run in which much breaks; the workload goes round with the seed."""
-    workload = list(WORKLOADS)[seed % len(WORKLOADS)]
-    config = rough(isolation, seed, think_ms=5, clients=4, replication=DESIGNS[isolation] | {"workload": workload}, **more)
-    return ran(config, seed, SPAN_NS)
+    return ran(transactional(isolation, seed, **more), seed, SPAN_NS)
 
 
 def verdict(protocol, level: str) -> str:
@@ -47,7 +45,7 @@ def test_whatever_breaks_the_isolation_level_is_kept(isolation, tried):
     assert committed > 3 * len(tried)
 
 
-@pytest.mark.proof(every=10)
+@pytest.mark.proof
 @pytest.mark.parametrize("tried", PIECES, ids=lambda tried: f"{tried[0]}-{tried[-1]}")
 @pytest.mark.parametrize("isolation", LEVELS)
 def test_a_thousand_seeds_with_the_nemesis_of_a_hunt_break_nothing(isolation, tried):
@@ -60,7 +58,14 @@ def test_a_thousand_seeds_with_the_nemesis_of_a_hunt_break_nothing(isolation, tr
         assert judge(of_rows(playing.told), (LEVELS[isolation],)).verdicts[0].verdict == "yes", seed
 
 
-@pytest.mark.parametrize(("twin", "isolation"), TWINS)
+@pytest.mark.parametrize(("bug", "isolation"), OF_TRANSACTIONS)
+def test_the_history_checker_rejects_the_witness_of_each_bug(bug, isolation):
+    protocol = lived(isolation, stored()[f"replicated_store-{bug}"]["seed"], faulty=bug)
+    assert verdict(protocol, LEVELS[isolation].removeprefix("strict-")) == "no"
+
+
+@pytest.mark.proof
+@pytest.mark.parametrize(("twin", "isolation"), OF_TRANSACTIONS)
 def test_a_twin_is_caught_by_its_promise_and_by_the_judge_and_they_agree(twin, isolation):
     level = LEVELS[isolation].removeprefix("strict-")
     caught = 0

@@ -13,9 +13,8 @@ from simulator.systems.sharded_files.gfs.regions import DEFINED, INCONSISTENT, P
 from simulator.systems.sharded_files.gfs.space import Entry, Space, applied, replayed
 from tests.proof import seeds
 from tests.quick import outcome
-from tests.systems.sharded_files.running import FACTS, breaches, built, metrics, played
+from tests.systems.sharded_files.running import breaches, built, metrics, played
 
-TWINS = ["lease_is_not_waited_out", "version_is_not_raised", "counts_without_an_answer", "acknowledges_before_it_stores"]
 EVERYTHING = ["crash", "pause", "isolate", "partition", "cut", "slow", "slow_disk", "delay_link", "lose", "duplicate_link"]
 QUIET = {"think_ms": None, "stagger_ms": 0, "network": {"delay": {"law": "constant", "delay_ms": 1.0}}, "files": 1, "size": {"law": "constant", "mb": 10.0}}
 
@@ -294,19 +293,6 @@ def test_runs_in_which_everything_breaks_keep_every_promise(tried):
         assert not breaches(run), (seed, run.cluster.telling.breaches)
         reached.update(list(run.cluster.telling.reached))
     assert min(reached[one] for one in ("a_record_twice", "a_chunk_is_padded", "a_stale_replica", "a_clone", "another_primary", "garbage_is_collected")) >= len(tried) / 50
-
-
-@pytest.mark.parametrize("twin", TWINS)
-def test_every_missing_rule_is_seen_within_100_seeds(twin):
-    assert twin in FACTS.twins
-    assert any(breaches(played(rough(seed, twin), seed, 0.4)) for seed in range(100))
-
-
-@pytest.mark.parametrize(("twin", "promise"), [
-    ("lease_is_not_waited_out", "one_primary"), ("version_is_not_raised", "no_stale_replica"),
-    ("counts_without_an_answer", "no_stale_replica"), ("acknowledges_before_it_stores", "no_stale_replica")])
-def test_the_damage_is_seen_and_not_only_the_missing_rule(twin, promise):
-    assert any(promise in breaches(played(rough(seed, twin), seed, 0.4)) for seed in range(100))
 
 
 def test_actions_that_use_the_names_of_earlier_versions_still_find_their_nodes():

@@ -7,9 +7,8 @@ import pytest
 from simulator.engine.action import Action
 from simulator.engine.clock import MS
 from tests.proof import seeds
-from tests.systems.sharded_files.running import FACTS, breaches, built, metrics, played
+from tests.systems.sharded_files.running import breaches, built, metrics, played
 
-TWINS = ["forgets_before_it_has_arrived", "goes_on_behind_the_fence", "acknowledges_before_the_replicas"]
 PLACEMENTS = ["modulo", "ring", "rendezvous", "range", "jump"]
 EVERYTHING = ["crash", "pause", "isolate", "partition", "cut", "slow", "slow_disk", "delay_link", "lose", "duplicate_link"]
 
@@ -115,16 +114,3 @@ def test_nothing_acknowledged_is_lost_whatever_breaks(tried):
         assert not breaches(run), (seed, run.cluster.telling.breaches)
         reached.update(list(run.cluster.telling.reached))
     assert set(reached) == {"a_shard_moved", "a_change_is_over", "a_write_during_a_move"} and min(reached.values()) > 0.75 * len(tried)
-
-
-@pytest.mark.parametrize("twin", TWINS)
-def test_every_missing_rule_is_seen_within_30_seeds(twin):
-    assert twin in FACTS.twins
-    assert any(breaches(played(rough(seed, twin), seed, 0.5, CHANGES)) for seed in range(30))
-
-
-@pytest.mark.parametrize(("twin", "promise"), [
-    ("forgets_before_it_has_arrived", "who_is_in_charge_has_everything"), ("goes_on_behind_the_fence", "who_is_in_charge_has_everything"),
-    ("acknowledges_before_the_replicas", "who_is_in_charge_has_everything")])
-def test_the_loss_itself_is_seen_and_not_only_the_missing_rule(twin, promise):
-    assert any(promise in breaches(played(rough(seed, twin), seed, 0.5, CHANGES)) for seed in range(30))

@@ -1,4 +1,4 @@
-"""Atomic commit with everything breaking: 1,000 seeds of each protocol keep every promise, and no missing rule stays unnoticed."""
+"""Atomic commit with everything breaking: 1,000 seeds of each protocol keep every promise."""
 
 import pytest
 
@@ -62,20 +62,6 @@ def test_every_shape_keeps_every_promise(protocol, locking, tried):
              "crashes": {"before_prepare": 0.05, "all_voted_yes": 0.05, "decision_logged": 0.05, "some_told": 0.05, "restart_after_ms": 20}}
     broken, reached = hunt({**PROTOCOLS[protocol], **shape}, tried, duration_s=0.5)
     assert broken == {} and reached["a_commit"] > 0.75 * len(tried)
-
-
-@pytest.mark.parametrize("twin", FACTS.twins)
-def test_every_bad_twin_is_caught_within_200_seeds(twin):
-    assert any(hunt({"faulty": twin, "participants": 3}, [seed])[0] for seed in range(1, 201))
-
-
-@pytest.mark.parametrize(("twin", "promise"), [
-    ("vote_is_not_forced", "promises_are_kept"), ("decision_is_not_forced", "atomicity"), ("decides_when_in_doubt", "atomicity"),
-    ("presumes_wrongly", "atomicity"), ("forgets_too_early", "atomicity"), ("majority_is_enough", "all_voted_yes"),
-    ("recovers_without_locks", "locks_are_exclusive")])
-def test_the_damage_is_seen_and_not_only_the_missing_rule(twin, promise):
-    """Within 200 seeds."""
-    assert any(promise in hunt({"faulty": twin, "participants": 3}, [seed])[0].get(seed, ()) for seed in range(1, 201))
 
 
 def test_all_faults_are_among_those_that_break_everything():

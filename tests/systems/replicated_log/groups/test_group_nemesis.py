@@ -1,4 +1,4 @@
-"""Seeds with a nemesis: a group of consumers keeps its promises, comes to rest, and each bad twin is seen."""
+"""Seeds with a nemesis: a group of consumers keeps its promises and comes to rest."""
 
 import pytest
 
@@ -11,11 +11,12 @@ ROUGH = {
     "short faults": {"network": {"duplicate": 0.05}, "nemesis": {
         "rate_per_s": 1.5, "mean_duration_ms": 800, "until_share": 0.375, "faults": ["crash", "crash_at", "pause", "isolate"]}},
 }
-TWINS = {
-    "commits_before_the_work": {"consumers": {"protocol": "none", "work": constant(20)}, "nemesis": {
-        "rate_per_s": 3, "faults": ["crash", "crash_at"], "mean_duration_ms": 300}},
-    "hands_partitions_over_early": {"consumers": NEW | BUSY, "nemesis": {"rate_per_s": 1, "faults": ["crash"], "mean_duration_ms": 1000}},
+EXPOSING = {
+    "commits_before_the_work": config({"protocol": "none", "work": constant(20)}, nemesis={
+        "rate_per_s": 3, "faults": ["crash", "crash_at"], "mean_duration_ms": 300}),
+    "hands_partitions_over_early": config(NEW | BUSY, nemesis={"rate_per_s": 1, "faults": ["crash"], "mean_duration_ms": 1000}),
 }
+"""Configs that expose the planted bugs of consumer groups, for tests/systems/planted_bugs.py."""
 
 
 @pytest.mark.parametrize("tried", seeds(2, 170))
@@ -30,13 +31,3 @@ def test_no_partition_has_two_readers_no_record_is_passed_over_and_the_group_com
         assert group(run).phase == "Stable", seed
         assert sorted(partition for one in consumers(run) for partition in one.owned) == [f"t0-{number}" for number in range(6)], seed
         assert measured(run)["passed_over"] == 0, seed
-
-
-@pytest.mark.parametrize("twin", TWINS)
-def test_each_bad_twin_is_caught_within_200_seeds(twin):
-    settings = {name: value for name, value in TWINS[twin].items() if name != "consumers"}
-    for seed in range(1, 201):
-        run = go(built(config(TWINS[twin]["consumers"], faulty=twin, **settings), seed, 10), 10)
-        if run.summary()["breaches"]:
-            return
-    raise AssertionError(f"nobody saw that {twin}")

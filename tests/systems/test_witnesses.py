@@ -1,0 +1,67 @@
+"""Every planted bug of a built-in system violates its invariant under the seed stored in witnesses.json."""
+
+from dataclasses import replace
+
+import pytest
+
+from simulator.engine.system import registered
+from simulator.scenarios.hunts.search import search as hunt
+from simulator.scenarios.play import prepare
+from tests.builtin import systems
+from tests.quick import played
+from tests.systems import witnesses
+from tests.systems.planted_bugs import setups
+from tests.systems.witnesses import history_verdict, replay, stored
+
+every_witness = pytest.mark.parametrize(("system", "setup"), [pytest.param(one.system, one, id=name) for name, one in setups().items()])
+SAMPLE = setups()["paxos-ignores_accepted"]
+
+
+@pytest.mark.parametrize("system", systems())
+def test_every_planted_bug_has_a_setup_and_every_setup_a_planted_bug(system):
+    listed = {setup.bug for setup in setups().values() if setup.system == system and not setup.variant}
+    assert listed == set(registered()[system].twins), "list each planted bug in tests/systems/planted_bugs.py, then run `make witnesses`"
+
+
+def test_the_table_has_a_witness_for_each_setup_and_nothing_else():
+    expected = {name: setup.invariant for name, setup in setups().items()}
+    assert {name: witness["invariant"] for name, witness in stored().items()} == expected, "run `make witnesses`"
+    assert [name for name, witness in stored().items() if witness["seed"] not in setups()[name].seeds] == []
+
+
+@every_witness
+def test_the_witness_violates_its_invariant_only_with_the_bug(system, setup):
+    """The run without the bug goes as far as the run with it."""
+    seed = stored()[setup.name]["seed"]
+    run = replay(setup, seed)
+    assert setup.invariant in run.violated, f"if the random draws have changed, run `make witnesses ONLY={system}`"
+    correct = prepare(setup.scenario("none", seed), seed, keep=False)
+    correct.rush(lambda: correct.now_ns >= run.until_ns)
+    assert correct.breaches == {}
+    assert not setup.in_history or history_verdict(correct, setup.invariant) == "yes"
+
+
+@pytest.mark.proof
+@every_witness
+def test_a_hunt_reports_the_witness_and_the_whole_run_without_the_bug_violates_nothing(system, setup):
+    seed = stored()[setup.name]["seed"]
+    found = hunt(setup.scenario(setup.bug, seed), [seed], model=setup.invariant if setup.in_history else "")
+    assert setup.invariant in found["properties"]
+    assert played(setup.scenario("none", seed), seed).breaches == {}
+
+
+def test_the_search_keeps_a_witness_that_holds_and_replaces_one_that_does_not(monkeypatch):
+    monkeypatch.setattr(witnesses, "search", lambda _setup: 77)
+    valid = {SAMPLE.name: stored()[SAMPLE.name]}
+    assert witnesses.updated(valid, [SAMPLE]) == (valid, [])
+    fixed = replace(SAMPLE, scenario=lambda _faulty, seed: SAMPLE.scenario("none", seed))
+    assert witnesses.updated(valid, [fixed]) == ({SAMPLE.name: {"seed": 77, "invariant": "agreement"}}, [])
+
+
+def test_the_search_accepts_only_the_named_invariant():
+    seed = stored()[SAMPLE.name]["seed"]
+    setup = replace(SAMPLE, seeds=range(seed, seed + 1))
+    assert witnesses.search(setup) == seed
+    table, (message,) = witnesses.updated({}, [replace(setup, invariant="validity")])
+    assert table == {}
+    assert message.startswith(f"paxos-ignores_accepted: no seed from {seed} to {seed} violates validity") and "agreement" in message
