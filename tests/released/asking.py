@@ -1,46 +1,56 @@
-"""Asks a copy of the data for all that it offers: every GET operation and every page, for every thing in it."""
+"""Requests all that a copy of the data offers: every GET operation and every page, for every object in it."""
 
 import json
 import re
 from collections.abc import Iterator
+from io import BytesIO
 from urllib.parse import parse_qs, urlencode, urlsplit
 
 from django.urls import resolve
 
 PAGES = {"runs": "/runs/{}/", "comparisons": "/compare/{}/", "hunts": "/hunts/{}/", "experiments": "/experiments/{}/",
-         "recordings": "/recordings/{}/", "scenarios": "/scenarios/{}/", "systems": "/systems/{}/"}
+         "recordings": "/recordings/{}/", "scenarios": "/scenarios/{}/", "systems": "/systems/{}/",
+         "challenges": "/challenges/{}/", "assignments": "/assignments/{}/"}
 LINK = re.compile(r'href="(/[^"#]*)"')
 LEFT_OUT = re.compile(r"^/(static|admin|accounts|jsi18n)/")
-"""Files of a version's own, and who comes in."""
+"""Links that do not depend on stored data."""
 
 
 def post(client, address: str, body: dict, form: bool = False) -> dict:
-    """What a POST answers; it must succeed."""
+    """The response to a POST, which must succeed."""
     answer = client.post(address, body) if form else client.post(address, json.dumps(body), content_type="application/json")
     assert answer.status_code < 300, (address, answer.status_code, answer.content)
     return answer.json()
 
 
-def things(client) -> dict[str, list[str]]:
-    """{noun: ids or keys} of all that the client made, and of two systems with a built-in scenario each."""
-    found = {noun: [row.get("id") or row["key"] for row in client.get(f"/api/{noun}/?limit=100").json()["results"]]
-             for noun in ("runs", "comparisons", "hunts", "experiments", "recordings")}
-    scenarios = [row for offset in (0, 100) for row in client.get(f"/api/scenarios/?limit=100&offset={offset}").json()["results"]]
-    builtin = {row["system"]: row["key"] for row in scenarios if row["builtin"]}
-    found["systems"] = ["load_balancer", "paxos"]
-    found["scenarios"] = [builtin[system] for system in found["systems"]] + [row["key"] for row in scenarios if not row["builtin"]]
-    return found
+def upload(client, address: str, name: str, content: bytes) -> dict:
+    """The response to the upload of a file, which must succeed."""
+    file = BytesIO(content)
+    file.name = name
+    return post(client, address, {"file": file}, form=True)
+
+
+def download(client, address: str) -> bytes:
+    """The body of the response to a GET, which must succeed."""
+    response = client.get(address)
+    assert response.status_code == 200, (address, response.status_code, response.content[:300])
+    return _body(response)
+
+
+def _body(response) -> bytes:
+    """Exports are streamed: they are computed only while they are read."""
+    return b"".join(response) if response.streaming else response.content
 
 
 def operations(openapi: dict, known: dict[str, list[str]]) -> Iterator[tuple[str, str]]:
-    """(path in the OpenAPI document, address) of every GET operation, for each thing that it can be about."""
-    asked = {"event": "0", "scenario": known["scenarios"][0]}
+    """(path in the OpenAPI document, address) of every GET operation, for each object in `known` that it applies to."""
+    asked = {"event": "0", "scenario": "one-slow-server"}
     for path, methods in openapi["paths"].items():
         if "get" in methods:
             needed = [one["name"] for one in methods["get"].get("parameters", ()) if one["in"] == "query" and one.get("required")]
-            query = "?" + urlencode({name: asked[name] for name in needed}) if needed else ""
-            for one in known[path.split("/")[2]] if "{" in path else [""]:
-                yield path, re.sub(r"\{\w+\}", one, path.replace("{number}", "0")) + query
+            query = {name: asked[name] for name in needed} | ({"confirm": "true"} if path.endswith("file.html") else {})
+            for one in known.get(path.split("/")[2], ()) if "{" in path else [""]:
+                yield path, re.sub(r"\{\w+\}", one, path.replace("{number}", "0")) + ("?" + urlencode(query) if query else "")
 
 
 def pages(client, addresses: list[str]) -> dict[str, str]:
@@ -62,6 +72,7 @@ def answer(client, address: str) -> str:
 
 
 def _told(response) -> str:
+    _body(response)
     return f"{response.status_code} {response.headers.get('Content-Type', '').split(';')[0]}"
 
 

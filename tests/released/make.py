@@ -1,99 +1,82 @@
-"""Keeps a small copy of what this version stores and offers, for the tests beside this file.
+"""Writes a small copy of what this version stores and offers, for the tests in this folder.
 
     .venv/bin/python -m tests.released.make tests/released/NAME
 
-One visitor asks for everything over REST, and it is computed at once in this process: no worker, no Redis. For a copy of an
-older version, put this folder into a clone of it. What its manual shows of a user's own code goes into NAME/extensions by hand.
+Everything is requested over REST and computed in this process, without a worker or Redis. The result is `kept.json`, with ids,
+accounts and the secret key, and `files.tar.xz`, with the layout of the large archives:
+
+    var/db.sqlite3      the database; its segments are stored uncompressed here and compressed again when it is unpacked
+    runs.json           id, digest and system of the visitor's runs
+    NAME.KIND.json      runs, scenarios, experiments and a challenge as documents
+    openapi.json, help/, inputs/, exports/, extensions/
+    responses.json      {owner: {address: response}} of the REST API (small copies only)
+    segments.json       {run id: SHA-256 of its segments in version 1, uncompressed} (small copies only)
+    home.playback       the beginning of the playback of the home page (small copies only)
+
+Add NAME to RELEASES in release.py afterwards. The key, passwords and tokens in a copy open nothing but that copy.
 """
 
+import io
 import json
 import lzma
 import os
 import sqlite3
 import sys
+import tarfile
+import zlib
 from contextlib import closing
-from functools import partial
-from io import BytesIO, StringIO
 from pathlib import Path
 from tempfile import TemporaryDirectory
-from unittest.mock import patch
 
-from tests.released.asking import commands, post
+import django
 
-# Both last a little more than 50 windows of a round length, the fewest that a Run is cut into.
-TRAFFIC = {
-    "format": "distviz-scenario/1", "system": "load_balancer", "title": "Two servers", "duration_s": 1.02, "seed": 7,
-    "config": {"arrivals": {"law": "poisson", "rate_per_s": 20}, "service": {"law": "exponential", "mean_ms": 20},
-               "servers": [{"count": 2}]},
-}
-PROTOCOL = {
-    "format": "distviz-scenario/1", "system": "paxos", "title": "Two proposers", "duration_s": 0.51, "seed": 7,
-    "config": {"nemesis": {"rate_per_s": 20, "mean_duration_ms": 50, "faults": ["crash", "cut", "partition"]}},
-}
-CRASH = {"kind": "crash", "target": "server-1", "params": {}}
-LOG = b"time,work\n" + b"".join(b"%.2f,%d\n" % (number / 20, 1 + number % 3) for number in range(20))
+from tests.released.release import HERE, compress_segment, convert_segments, rows
+
+SECRET_KEY = "public-key-of-a-small-released-copy-never-use-it-elsewhere"
 
 
-def main(folder: Path) -> None:
-    """Write data.sqlite3.xz, openapi.json.xz, documents and kept.json, which says what is where."""
-    with TemporaryDirectory() as var:
-        os.environ |= {"DISTVIZ_VAR": var, "DJANGO_SETTINGS_MODULE": "tests.settings"}
-        import django
-
+def main(target: Path) -> None:
+    with TemporaryDirectory() as scratch:
+        var, folder = Path(scratch, "var"), Path(scratch, "copy")
+        var.mkdir()
+        (folder / "var").mkdir(parents=True)
+        os.environ |= {"DISTVIZ_VAR": str(var), "DJANGO_SETTINGS_MODULE": "tests.settings", "COLUMNS": "120"}
         django.setup()
-        from tests.released.conftest import tasks_at_once
+        from django.test import override_settings
 
-        folder.mkdir(parents=True, exist_ok=True)
-        with tasks_at_once():
-            kept = fill(folder)
-        (folder / "kept.json").write_text(json.dumps(kept, indent=1, ensure_ascii=False) + "\n", encoding="utf-8")
-        (folder / "data.sqlite3.xz").write_bytes(lzma.compress(one_file(Path(var) / "db.sqlite3"), preset=9 | lzma.PRESET_EXTREME))
+        from tests.released import make_data, make_files, server
 
-
-def fill(folder: Path) -> dict:
-    """Make one thing of each kind and write the documents; what kept.json holds of it, `waiting` being the id of a Run that is queued."""
-    from django.core.management import call_command
-    from django.test import Client
-
-    from distviz.celery import app
-    from simulator.runs import tasks
-
-    call_command("prepare", stdout=StringIO())
-    visitor = Client(SERVER_NAME="localhost")
-    visitor.get("/runs/")
-    ask = partial(post, visitor)
-    own = ask("/api/scenarios/", {"document": TRAFFIC})["key"]
-    file = BytesIO(LOG)
-    file.name = "log.csv"
-    recording = ask("/api/recordings/", {"file": file, "name": "A log"}, form=True)["key"]
-    replayed = TRAFFIC["config"] | {"arrivals": {"law": "recorded", "recording": recording}}
-    ids = {"traffic": ask("/api/runs/", {"scenario": own})["id"],
-           "recording": ask("/api/runs/", {"document": TRAFFIC | {"config": replayed}})["id"],
-           "protocol": ask("/api/runs/", {"document": PROTOCOL})["id"]}
-    ids["branch"] = ask(f"/api/runs/{ids['traffic']}/branch/", {"at_ns": 900_000_000, "action": CRASH})["id"]
-    lanes = [{"title": name, "config": {"strategy": {"name": name}}} for name in ("round_robin", "least_connections")]
-    ask("/api/comparisons/", {"scenario": own, "lanes": lanes})
-    axes = [{"path": "servers.0.count", "values": [2, 3]}]
-    experiment = ask("/api/experiments/", {"scenario": own, "axes": axes, "seeds": 2})["id"]
-    ask("/api/hunts/", {"document": PROTOCOL, "seeds": 10, "config": {"faulty": "accepts_below_promise"}})
-    documents = {f"{name}.run": f"/api/runs/{id}/document.json" for name, id in ids.items()}
-    documents |= {"one.scenario": f"/api/scenarios/{own}/", "one.experiment": f"/api/experiments/{experiment}/results.json",
-                  "openapi": "/api/schema/"}
-    for name, address in documents.items():
-        (folder / f"{name}.json.xz").write_bytes(lzma.compress(visitor.get(address).content, preset=9))
-    runs = {name: {"id": id, "digest": visitor.get(f"/api/runs/{id}/").json()["digest"]} for name, id in ids.items()}
-    tasks.queue = lambda run_id: None  # no worker comes: this Run waits for the next version
-    with patch.object(app, "send_task"):  # by which tasks are queued since 0.1.0
-        waiting = ask("/api/runs/", {"scenario": own})["id"]
-    return {"session": visitor.session.session_key, "runs": runs, "waiting": waiting, "commands": commands()}
+        with server.tasks_at_once(), override_settings(**server.SETTINGS, SECRET_KEY=SECRET_KEY, ALLOWED_HOSTS=["testserver"]):
+            sources = make_data.write_extensions(folder / "extensions")
+            with server.extensions(sources, Path(scratch, "systems")):
+                kept, clients = make_data.fill()
+                make_files.write(folder, kept, clients)
+        copy_database(var / "db.sqlite3", folder / "var" / "db.sqlite3")
+        del kept["runs"]  # they are in runs.json
+        target.mkdir(parents=True, exist_ok=True)
+        (target / "files.tar.xz").write_bytes(archive(folder, forbidden=[scratch, str(HERE.parents[1])]))
+        (target / "kept.json").write_text(json.dumps(kept | {"secret_key": SECRET_KEY}, indent=1) + "\n", encoding="utf-8")
 
 
-def one_file(database: Path) -> bytes:
-    """The database without its log and without gaps."""
-    whole = database.with_name("whole.sqlite3")
+def copy_database(database: Path, target: Path) -> None:
+    """Copy the database into one file without free pages, with uncompressed segments."""
+    stored = [row["payload"] for row in rows(database, "SELECT payload FROM runs_segment")]
+    assert all(compress_segment(zlib.decompress(payload)) == payload for payload in stored), "unpacking would not restore the segments"
+    convert_segments(database, zlib.decompress)
     with closing(sqlite3.connect(database)) as connection:
-        connection.execute("VACUUM INTO ?", [str(whole)])
-    return whole.read_bytes()
+        connection.execute("VACUUM INTO ?", [str(target)])
+
+
+def archive(folder: Path, forbidden: list[str]) -> bytes:
+    """The files below `folder` as tar.xz, without owners and times. None may contain a path in `forbidden`."""
+    buffer = io.BytesIO()
+    with tarfile.open(fileobj=buffer, mode="w") as packed:
+        for file in sorted(path for path in folder.rglob("*") if path.is_file() and "__pycache__" not in path.parts):
+            content, entry = file.read_bytes(), tarfile.TarInfo(file.relative_to(folder).as_posix())
+            assert not [path for path in forbidden if path.encode() in content], f"{entry.name} contains a path of this machine"
+            entry.size = len(content)
+            packed.addfile(entry, io.BytesIO(content))
+    return lzma.compress(buffer.getvalue(), preset=7 | lzma.PRESET_EXTREME)
 
 
 if __name__ == "__main__":

@@ -1,152 +1,190 @@
-"""What released versions stored opens whole: pages, links, REST, exports, branches; and what was waiting is done."""
+"""A database of a release opens whole: every row survives the upgrade, and every object can be read over REST and has its page."""
 
+import zlib
+from hashlib import sha256
+
+import msgpack
 import pytest
 
-from distviz.celery import app
-from simulator.engine import ENGINE_VERSION
+from simulator.engine.system import registered
 from simulator.runs import home_choice
-from simulator.runs.access import Who
-from simulator.runs.models import Scenario
-from simulator.runs.shelf import change_scenario
-from simulator.scenarios.document import parse
-from tests.released.asking import PAGES, answer, operations, pages, post, things
+from tests.released.asking import PAGES, answer, download, operations, pages
+from tests.released.compare import differences
+from tests.released.conftest import copies
+from tests.released.release import TABLES, VISITOR, rows
 
-LISTS = ["/", "/runs/", "/hunts/", "/experiments/", "/recordings/", "/judge/", "/compare/new/"]
+LISTS = ["/", "/runs/", "/hunts/", "/experiments/", "/recordings/", "/judge/", "/compare/new/", "/challenges/"]
+REBUILT = ("django_migrations", "django_content_type", "auth_permission", "sqlite_sequence")
+"""Tables of Django and SQLite that hold nobody's work."""
 
+SIMULATED_AGAIN = ("requests.", "messages.", "shiviz.", "chrome-trace.", "why/", "file.html")
+"""Operations that simulate a run again instead of reading what is stored."""
 
-@pytest.fixture(scope="module")
-def known(opened):
-    """{noun: ids or keys} of what is in the copy, without what waits for a worker."""
-    found = things(opened.client)
-    return found | {"runs": [id for id in found["runs"] if id != opened.copy.waiting]}
-
-
-def finished(opened, id: str) -> dict:
-    """The Run as REST gives it, once it is done."""
-    run = opened.client.get(f"/api/runs/{id}/").json()
-    assert run["state"] == "done", run
-    return run
+WITH_LOGS = ["multi_paxos", "replicated_log", "two_phase_commit", "protocol-branch"]
+"""Runs of a small copy whose nodes keep a log, which version 2 of a segment stores as edits."""
 
 
-def same(opened, digest: str, name: str) -> bool:
-    """Whether `digest` is that of the Run `name`. Only the same engine computes the same Trace: of another one any will do."""
-    return digest == opened.copy.runs[name]["digest"] or opened.copy.document(f"{name}.run")["engine_version"] != ENGINE_VERSION
+def objects(release, owner: str) -> dict[str, list[str]]:
+    """{collection: ids or keys} according to the released database; without unfinished runs and those of extensions."""
+    found = {collection: list(release.owned(owner, collection)) for collection in TABLES}
+    return found | {"runs": list(release.finished_runs(owner)), "systems": ["load_balancer", "paxos"] if owner == VISITOR else []}
 
 
-def differing(before, now, path: str = "") -> list[str]:
-    """Where `now` lacks something of `before` or has another value; what is new beside it does no harm."""
-    if isinstance(before, dict) and isinstance(now, dict):
-        return [one for name, value in before.items() for one in differing(value, now.get(name, differing), f"{path}.{name}".lstrip("."))]
-    if isinstance(before, list) and isinstance(now, list) and len(before) == len(now):
-        return [one for place, pair in enumerate(zip(before, now, strict=True)) for one in differing(*pair, f"{path}.{place}")]
-    return [] if before == now else [path]
+def cheapest_runs(release) -> list[str]:
+    """The visitor's load balancer run and Paxos run with the fewest events."""
+    runs = release.rows("SELECT id, json_extract(document, '$.system') AS system FROM runs_run WHERE system IN ('load_balancer', 'paxos') "
+                        "ORDER BY json_extract(summary, '$.events') DESC, id")
+    ids = {id.replace("-", ""): id for id in release.finished_runs(VISITOR)}
+    return list({run["system"]: ids[run["id"]] for run in runs if run["id"] in ids}.values())
 
 
-def test_every_run_is_there_with_its_digest(opened):
-    assert {name: finished(opened, one["id"])["digest"] for name, one in opened.copy.runs.items()} == {
-        name: one["digest"] for name, one in opened.copy.runs.items()}
+def one_of_each(release, owner: str) -> dict[str, list[str]]:
+    found = {collection: ids[:1] for collection, ids in objects(release, owner).items()}
+    return found | {"runs": cheapest_runs(release) if owner == VISITOR else [], "systems": ["paxos"] if owner == VISITOR else []}
 
 
-def test_every_operation_answers_for_everything_that_is_stored(opened, known):
-    """Exports of another kind of system refuse with 409, as ever; none of them refuses all."""
-    answers = {}
-    for path, address in operations(opened.copy.document("openapi"), known):
-        answers.setdefault(path, set()).add(answer(opened.client, address))
-    allowed = {"200", "409"}
-    assert {path: said for path, said in answers.items() if {one.split()[0] for one in said} - allowed} == {}
-    assert [path for path, said in answers.items() if not any(one.startswith("200") for one in said)] == []
+def lasting_columns(table: str, row: dict, reloaded: set[int]) -> dict:
+    """Built-in scenarios and challenges are replaced by the current ones, but their keys are part of links.
+
+    `reloaded` are the scenarios of extensions. `prepare` deletes them, and with them the reference from a run; the next request adds them.
+    """
+    if table == "runs_scenario" and row["id"] in reloaded:
+        return {}
+    if row.get("builtin"):
+        return {"key": row["key"]}
+    return {column: value for column, value in row.items() if not (column == "scenario_id" and value in reloaded)}
 
 
-def test_every_page_opens_and_all_that_it_links_to(opened, known):
-    answers = pages(opened.client, LISTS + [PAGES[noun].format(one) for noun, ones in known.items() for one in ones])
-    assert {link: said for link, said in answers.items() if not said.startswith("200")} == {}
+@copies()
+def test_every_stored_row_survives_the_upgrade(release, upgraded):
+    tables = [row["name"] for row in release.rows("SELECT name FROM sqlite_master WHERE type = 'table'") if row["name"] not in REBUILT]
+    assert "runs_segment" in tables
+    own_systems = {file.stem for file in (release.folder / "extensions").glob("*.py")}
+    scenarios = release.rows("SELECT id, json_extract(document, '$.system') AS system FROM runs_scenario WHERE builtin")
+    reloaded = {row["id"] for row in scenarios if row["system"] in own_systems}
+    for table in tables:
+        key = release.rows("SELECT name FROM pragma_table_info(?) WHERE pk", table)[0]["name"]
+        before, now = ({row[key]: row for row in rows(database, f"SELECT * FROM {table}")} for database in (release.database, upgraded))
+        expected = {id: lasting_columns(table, row, reloaded) for id, row in before.items()}
+        changed = [(id, column) for id, row in expected.items() for column in row if now.get(id, {}).get(column, ...) != row[column]]
+        assert changed == [], table
 
 
-def test_a_run_is_exported_as_it_was(opened):
-    for name, one in opened.copy.runs.items():
-        before, now = opened.copy.document(f"{name}.run"), opened.client.get(f"/api/runs/{one['id']}/document.json").json()
-        assert {part: now[part] for part in before} == before, name
+@copies(quick=[])
+def test_every_object_is_listed_for_its_owner(server):
+    """Lanes are reached through their comparison."""
+    for owner in server.release.owners():
+        for collection in TABLES:
+            expected = {id for id, row in server.release.owned(owner, collection).items() if not row.get("comparison_id")}
+            listed, offset = set(), 0
+            while expected - listed:
+                page = server.client(owner).get(f"/api/{collection}/?limit=100&offset={offset}").json()["results"]
+                assert page, (owner, collection, expected - listed)
+                listed, offset = listed | {row.get("id") or row["key"] for row in page}, offset + 100
 
 
-def test_a_run_that_is_read_back_ends_with_the_same_digest_or_tells_both(opened):
-    """Another engine computes another Trace."""
-    for name, one in opened.copy.runs.items():
-        document = opened.copy.document(f"{name}.run")
-        again = finished(opened, post(opened.client, "/api/runs/import/", document)["id"])
-        if document["engine_version"] == ENGINE_VERSION:
-            assert (again["digest"], again["older"]) == (one["digest"], None), name
-        else:
-            older = again["older"]
-            assert (older["engine_version"], older["digest"]) == (document["engine_version"], one["digest"]), name
-            assert again["digest"] != one["digest"] and any(row["before"] is not None for row in older["measures"]), name
+@copies()
+def test_every_run_keeps_its_digest(server):
+    assert {name: server.finished(run["id"])["digest"] for name, run in server.release.runs.items()} == {
+        name: run["digest"] for name, run in server.release.runs.items()}
 
 
-def test_a_scenario_that_is_read_back_is_the_same(opened):
-    before = opened.copy.document(f"{opened.copy.scenario}.scenario")
-    assert post(opened.client, "/api/scenarios/", {"document": before["document"]})["document"] == before["document"]
+@copies(since="fccde2f", quick=[])
+def test_the_copy_has_twelve_systems_and_both_segment_versions(release):
+    systems = {run["system"] for run in release.runs.values()}
+    assert len(systems) >= 12 and systems <= registered().keys()
+    versions = {msgpack.unpackb(zlib.decompress(row["payload"]))["v"] for row in release.rows("SELECT payload FROM runs_segment")}
+    assert versions == {1, 2}
 
 
-def test_an_experiment_gives_the_same_results(opened, known):
-    if not opened.copy.experiment:
-        pytest.skip("this copy has no document of an experiment")
-    before = opened.copy.document(f"{opened.copy.experiment}.experiment")
-    assert before.pop("assumptions"), "these are sentences, too"
-    now = opened.client.get(f"/api/experiments/{known['experiments'][0]}/results.json").json()
-    assert isinstance(now["answer"].pop("sentence"), str) and before["answer"].pop("sentence"), "a sentence may be put better"
-    assert differing(before, now) == []
+@copies(since="fccde2f", large=False)
+def test_rest_responses_are_those_of_the_release(server):
+    for owner, responses in server.release.document("responses").items():
+        for address, before in responses.items():
+            found = differences(before, server.client(owner).get(address).json())
+            changing = ("outdated", "due") if not server.same_engine else ("due",)  # the deadline is moved when a copy is unpacked
+            assert [path for path in found if path.rpartition(".")[2] not in changing] == [], address
 
 
-def test_what_differs_from_a_released_answer_is_found():
-    before = {"cells": [{"number": 1, "stable": True}], "seeds": 2}
-    assert differing(before, {"cells": [{"number": 1, "stable": True, "served": True}], "seeds": 2, "more": 1}) == []
-    assert differing(before, {"cells": [{"number": 1}]}) == ["cells.0.stable", "seeds"]
-    assert differing(before, {"cells": [{"number": 1, "stable": False}, {}], "seeds": 2}) == ["cells"]
+def check_segments(server, owner: str, id: str, run: dict) -> None:
+    client, stored = server.client(owner), server.release.segments(run)
+    listed = client.get(f"/api/runs/{id}/segments/").json()
+    assert len(listed) == len(stored) > 0
+    for number in (0, len(stored) - 1):
+        assert zlib.decompress(download(client, f"{listed[number]['url']}?v=2")) == zlib.decompress(stored[number]), (id, number)
 
 
-def segments(opened, id: str) -> list[bytes]:
-    """Every Segment of a Run."""
-    return [opened.client.get(one["url"]).content for one in opened.client.get(f"/api/runs/{id}/segments/").json()]
+@copies(quick=["fccde2f"])
+def test_segments_are_served_as_they_were_stored(server):
+    """The first and last of every run: those of a branch are its parent's and its own."""
+    for owner in server.release.owners():
+        for id, run in server.release.finished_runs(owner).items():
+            check_segments(server, owner, id, run)
 
 
-def test_a_branch_leaves_its_parent_as_it_is(opened):
-    """The same Action at the same moment: the same Branch. Its past is the stored one, where today's engine computed that too."""
-    branch = opened.copy.runs["branch"]
-    parent = finished(opened, branch["id"])["parent"]
-    stored = segments(opened, parent)
-    again = {**opened.copy.document("branch.run")["journal"][-1]}
-    made = finished(opened, post(opened.client, f"/api/runs/{parent}/branch/", {"at_ns": again.pop("at_ns"), "action": again})["id"])
-    assert same(opened, made["digest"], "branch")
-    assert segments(opened, parent) == stored
-    older = finished(opened, parent)["engine_version"]
-    if older == ENGINE_VERSION:
-        assert segments(opened, made["id"])[0] == stored[0]
-    else:
-        assert made["older"]["engine_version"] == older
+@copies(since="fccde2f", large=False)
+@pytest.mark.parametrize("names", [pytest.param(["raft"], id="raft"), pytest.param(WITH_LOGS, id="others", marks=pytest.mark.proof)])
+def test_segments_are_converted_to_version_1_as_the_release_did(server, names):
+    for run in (server.release.runs[name] for name in names):
+        listed = server.client().get(f"/api/runs/{run['id']}/segments/").json()
+        served = b"".join(zlib.decompress(download(server.client(), segment["url"])) for segment in listed)
+        assert sha256(served).hexdigest() == server.release.document("segments")[run["id"]], run
 
 
-def test_a_cell_of_a_stored_experiment_becomes_a_run(opened, known):
-    for id in known["experiments"]:
-        assert finished(opened, post(opened.client, f"/api/experiments/{id}/cells/0/run/", {})["run"]["id"])
+def check_operations(server, known: dict[str, dict], wanted=lambda address: True) -> None:
+    """Exports for another kind of system are refused with 409, but each operation succeeds for some object."""
+    statuses, openapi = {}, server.release.document("openapi")
+    for owner, ids in known.items():
+        for path, address in operations(openapi, ids):
+            if wanted(address) and (owner == VISITOR or "{" in path):
+                statuses.setdefault(path, set()).add(answer(server.client(owner), address).split()[0])
+    assert {path: found for path, found in statuses.items() if found - {"200", "409"}} == {}
+    may_refuse = [] if server.same_engine else ["/api/runs/{id}/why/"]  # another engine explains only a trace that it reproduces
+    assert [path for path, found in statuses.items() if "200" not in found and path not in may_refuse] == []
+    assert len(statuses) > 30
 
 
-def test_a_task_that_an_older_version_queued_is_done(opened):
-    """What lies in Redis is a task's name and a Run's id."""
-    if not opened.copy.waiting:
-        pytest.skip("nothing was waiting in this copy")
-    app.tasks["simulator.runs.simulate"].apply([opened.copy.waiting])
-    assert same(opened, finished(opened, opened.copy.waiting)["digest"], "traffic")
+@copies(since="fccde2f", large=False)
+def test_every_operation_answers_for_one_object_of_each_kind(server):
+    """The slow ones are left to the next test and to test_exports.py."""
+    known = {owner: one_of_each(server.release, owner) for owner in server.release.owners()}
+    check_operations(server, known, lambda address: address != "/api/scenarios/" and not any(name in address for name in SIMULATED_AGAIN))
 
 
-def test_a_kept_scenario_can_be_changed_and_taken_back(opened):
-    scenario = Scenario.objects.filter(builtin=False).first() or pytest.skip("this copy has none")
-    before, author = scenario.document, Who(scenario.owner, scenario.session_key, open_mode=True)
-    change_scenario(scenario, author, {**before, "title": "Another"})
-    changed, first = scenario.versions.all()
-    assert (changed.document["title"], first.document, scenario.origin) == ("Another", before, None)
-    change_scenario(scenario, author, first.document)
-    assert Scenario.objects.get(pk=scenario.pk).document == parse(before).document()
+@copies(quick=[])
+def test_every_operation_answers_for_every_object(server):
+    """Only two runs are simulated again, and a stored run is exported in test_documents.py."""
+    cheap = cheapest_runs(server.release)
+    as_html = [cheap[0], *list(server.release.owned(VISITOR, "comparisons"))[:1]]
+
+    def wanted(address: str) -> bool:
+        if "file.html" in address:
+            return any(id in address for id in as_html)
+        costly = any(name in address for name in (*SIMULATED_AGAIN, "series.", "history.json", "document.json"))
+        return not (costly and address.startswith("/api/runs/")) or any(id in address for id in cheap)
+
+    check_operations(server, {owner: objects(server.release, owner) for owner in server.release.owners()}, wanted)
 
 
-def test_the_home_page_has_the_usual_questions(opened):
+def addresses_of(known: dict[str, list[str]]) -> list[str]:
+    return [PAGES[collection].format(id) for collection, ids in known.items() for id in ids]
+
+
+@copies(since="fccde2f", large=False)
+def test_the_page_of_one_object_of_each_kind_opens(server):
+    for owner in server.release.owners():
+        for address in addresses_of(one_of_each(server.release, owner)):
+            assert answer(server.client(owner), address) == "200 text/html", address
+
+
+@copies(quick=[])
+def test_every_page_opens_and_all_that_it_links_to(server):
+    for owner in server.release.owners():
+        answers = pages(server.client(owner), (LISTS if owner == VISITOR else ["/runs/"]) + addresses_of(objects(server.release, owner)))
+        assert {link: said for link, said in answers.items() if not said.startswith("200")} == {}
+
+
+@copies(quick=[], large=False)
+def test_the_home_page_has_the_usual_questions(server):
     assert home_choice.choice() == home_choice.usual()
-    assert len(opened.client.get("/").context["home"]["featured"]) == len(home_choice.usual().featured)
+    assert len(server.client().get("/").context["home"]["featured"]) == len(home_choice.usual().featured)

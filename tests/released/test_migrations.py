@@ -5,7 +5,8 @@ from django.core.management import call_command
 from django.db import connection
 
 from simulator.runs.models import Loan, Run
-from tests.released.conftest import SMALL, data_of, small
+from tests.released.release import HERE, unpack
+from tests.released.server import data_of
 
 TABLES = ("runs_run", "runs_segment")
 
@@ -17,13 +18,14 @@ def places() -> dict[str, int]:
         return {name: page for name, page in cursor.fetchall() if name in TABLES}
 
 
-@pytest.fixture(params=SMALL, ids=lambda folder: folder.name)
-def unopened(request, tmp_path, django_db_blocker):
-    """The data of a released version, as it was."""
-    with django_db_blocker.unblock(), data_of(small(request.param, tmp_path).database):
+@pytest.fixture
+def unopened(tmp_path, django_db_blocker):
+    """The data of the first release, from before segments could be shared."""
+    with django_db_blocker.unblock(), data_of(unpack(HERE / "dea996b", tmp_path).database):
         yield
 
 
+@pytest.mark.proof
 def test_tables_stay_where_they_are_and_branches_say_whose_segments_they_show(unopened):
     call_command("migrate", "runs", "0005", verbosity=0)
     before = places()

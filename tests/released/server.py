@@ -1,0 +1,111 @@
+"""Runs the current code on the database of a release, in this process and without a worker or Redis."""
+
+import shutil
+from collections.abc import Iterator
+from contextlib import contextmanager
+from dataclasses import dataclass, field
+from pathlib import Path
+from unittest.mock import patch
+
+from django.conf import global_settings
+from django.contrib.auth import get_user_model
+from django.contrib.contenttypes.models import ContentType
+from django.contrib.sessions.backends.db import SessionStore
+from django.core.cache import cache
+from django.db import connections
+from django.db.utils import load_backend
+from django.test import Client, override_settings
+
+from distviz import settings as product_settings
+from distviz.celery import app
+from simulator.engine import ENGINE_VERSION
+from simulator.runs.own_systems import folder
+from tests.own_folder import opened
+from tests.released.release import VISITOR, Release
+
+SETTINGS = {
+    "DISTVIZ_TASK_S": 100_000,  # a slow machine must not change a result
+    "DISTVIZ_THROTTLES": {},
+    "PASSWORD_HASHERS": getattr(product_settings, "PASSWORD_HASHERS", global_settings.PASSWORD_HASHERS),  # not the quick one of the tests
+}
+
+
+@dataclass(frozen=True)
+class Server:
+    """The current code on an upgraded copy of the database of `release`."""
+
+    release: Release
+    clients: dict[str, Client] = field(default_factory=dict)
+
+    @property
+    def same_engine(self) -> bool:
+        """Whether what is computed again must equal what the release computed."""
+        return self.release.engine == ENGINE_VERSION
+
+    def client(self, owner: str = VISITOR) -> Client:
+        """The browser of the stored session, or one that is signed in to an account."""
+        if owner not in self.clients:
+            client = self.clients[owner] = Client()
+            if owner != VISITOR:
+                client.force_login(get_user_model().objects.get(username=owner))
+                return client
+            client.cookies["sessionid"] = self.release.kept["session"]
+            if "secret_key" not in self.release.kept:
+                SessionStore(self.release.kept["session"]).save()  # sign it again: the key of the first release was not kept
+        return self.clients[owner]
+
+    def finished(self, id: str, owner: str = VISITOR) -> dict:
+        """A run as the REST API returns it; it must be done."""
+        run = self.client(owner).get(f"/api/runs/{id}/").json()
+        assert run.get("state") == "done", run
+        return run
+
+
+@contextmanager
+def serving(release: Release, database: Path) -> Iterator[Server]:
+    """Serve `database` with the secret key of the release."""
+    key = {"SECRET_KEY": release.kept["secret_key"]} if "secret_key" in release.kept else {}
+    with data_of(database), tasks_at_once(), override_settings(**SETTINGS, **key):
+        try:
+            yield Server(release)
+        finally:
+            cache.clear()
+
+
+@contextmanager
+def extensions(files: list[Path], scratch: Path) -> Iterator[None]:
+    """As `distviz run --systems DIR` with copies of `files` in DIR. Clients must be created inside the block."""
+    scratch.mkdir()
+    with override_settings(DISTVIZ_SYSTEMS=str(scratch)), opened(scratch):
+        for file in files:
+            shutil.copy(file, scratch)
+        folder.refresh()
+        assert [slip.sentence() for slip in folder.slips()] == []
+        yield
+
+
+@contextmanager
+def data_of(database: Path) -> Iterator[None]:
+    """Let Django work on `database` instead of that of the other tests."""
+    before = connections["default"]
+    settings = before.settings_dict | {"NAME": str(database)}
+    connections["default"] = load_backend(settings["ENGINE"]).DatabaseWrapper(settings, "default")
+    ContentType.objects.clear_cache()
+    try:
+        yield
+    finally:
+        connections["default"].close()
+        connections["default"] = before
+        ContentType.objects.clear_cache()
+
+
+@contextmanager
+def tasks_at_once() -> Iterator[None]:
+    """Run each task when it is queued, in the thread that queues it."""
+    import simulator.runs.tasks  # noqa: F401  (tasks are queued by their names)
+
+    def do(name: str, arguments: list, **_options) -> None:
+        app.tasks[name].apply(arguments, throw=True)
+
+    with patch.object(app, "send_task", do):
+        yield

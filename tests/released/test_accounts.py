@@ -1,0 +1,54 @@
+"""Passwords, sessions and API tokens of a release are still valid, and give no more access than they did."""
+
+import pytest
+from django.contrib.auth.hashers import identify_hasher
+from django.contrib.sessions.backends.db import SessionStore
+from django.test import Client
+
+from tests.released.conftest import copies
+
+pytestmark = copies(since="fccde2f")
+
+
+def test_the_algorithm_of_every_stored_password_is_supported(server):
+    stored = server.release.rows("SELECT password FROM auth_user")
+    assert len(stored) == 3 and all(identify_hasher(row["password"]) for row in stored)
+
+
+@pytest.mark.proof
+@pytest.mark.parametrize("name", ["teacher", "student", "admin"])
+def test_an_account_signs_in_with_its_password(server, name):
+    client, password = Client(), server.release.kept["accounts"][name]["password"]
+    assert client.post("/accounts/login/", {"username": name, "password": password}).status_code == 302
+    assert client.get("/accounts/").context["user"].get_username() == name
+    assert (client.get("/admin/").status_code == 200) == (name == "admin")
+
+
+def test_a_browser_that_was_signed_in_still_is(server):
+    sessions = {row["session_key"]: SessionStore().decode(row["session_data"]).get("_auth_user_id")
+                for row in server.release.rows("SELECT * FROM django_session")}
+    signed_in = {key: user for key, user in sessions.items() if user}
+    assert signed_in
+    for key, user in signed_in.items():
+        client = Client()
+        client.cookies["sessionid"] = key
+        page = client.get("/accounts/")
+        assert page.status_code == 200 and str(page.context["user"].pk) == user
+
+
+def test_a_token_keeps_its_account_and_scope(server):
+    kept, document = server.release.kept, {"format": "distviz-scenario/1", "system": "paxos", "duration_s": 1}
+    teacher, student = (Client(headers={"Authorization": f"Bearer {kept['accounts'][name]['token']}"}) for name in ("teacher", "student"))
+    results, private = f"/api/assignments/{kept['assignment']}/results.csv", f"/api/runs/{kept['runs_of_student']['shared-trace']['id']}/"
+    assert [client.get(results).status_code for client in (teacher, student)] == [200, 403]
+    assert [client.get(private).status_code for client in (teacher, student, Client())] == [404, 200, 404]
+    written = [client.post("/api/scenarios/", {"document": document}, "application/json") for client in (teacher, student)]
+    assert [response.status_code for response in written] == [403, 201]
+
+
+def test_runs_keep_their_visibility(server):
+    stranger, runs = Client(), server.release.finished_runs("visitor")
+    examples = {run["visibility"]: id for id, run in runs.items()}
+    assert {"public", "private"} <= examples.keys()
+    assert {kind: stranger.get(f"/api/runs/{id}/").status_code for kind, id in examples.items()} == {
+        kind: 404 if kind == "private" else 200 for kind in examples}

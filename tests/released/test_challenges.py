@@ -1,0 +1,61 @@
+"""Challenges, assignments and hand-ins of a release keep their verdicts, and a class can go on working with them."""
+
+from uuid import UUID
+
+import pytest
+
+from simulator.scenarios.challenges.document import parse
+from tests.released.asking import post
+from tests.released.compare import differences
+from tests.released.conftest import copies
+
+FACTS = ("name", "met", "faults", "tries", "late")
+
+
+def hand_ins(server, owner: str) -> list[dict]:
+    return server.client(owner).get(f"/api/assignments/{server.release.kept['assignment']}/").json()["hand_ins"]
+
+
+@copies(since="fccde2f")
+def test_the_teacher_sees_every_hand_in_and_the_student_only_their_own(server):
+    stored = server.release.rows("SELECT * FROM runs_handin ORDER BY created")
+    assert sorted(row["met"] for row in stored) == [0, 1]
+    shown = hand_ins(server, "teacher")
+    assert [[UUID(one["run"]), *(one[name] for name in FACTS)] for one in shown] == [
+        [UUID(row["run_id"]), *(row[name] for name in FACTS)] for row in stored]
+    assert [bool(one["missing"]) for one in shown] == [not row["met"] for row in stored]
+    assert [server.finished(one["run"], "teacher")["digest"] for one in shown] == [row["digest"] for row in stored]
+    assert [one["run"] for one in hand_ins(server, "student")] == [server.release.kept["runs_of_student"]["hand-in"]["id"]]
+
+
+@copies(since="fccde2f", quick=[])
+def test_stored_runs_get_the_same_verdict_again(server):
+    for one in hand_ins(server, "teacher"):
+        verdict = post(server.client("teacher"), f"/api/challenges/{one['challenge']}/judge/", {"run": one["run"]})
+        assert (verdict["met"], verdict["faults"]) == (one["met"], one["faults"])
+
+
+@copies(since="fccde2f")
+def test_a_stored_assignment_takes_another_hand_in(server):
+    kept, student = server.release.kept, server.client("student")
+    begun = post(student, f"/api/challenges/{kept['challenge']}/runs/", {"assignment": kept["assignment"]})
+    made = post(student, f"/api/assignments/{kept['assignment']}/hand-ins/", {"challenge": kept["challenge"], "run": begun["id"]})
+    assert (made["met"], made["late"]) == (False, False)
+    assert len(hand_ins(server, "teacher")) == 3
+
+
+@copies(since="fccde2f")
+def test_a_challenge_is_exported_and_read_unchanged(server):
+    for key, before in server.release.documents("challenge").items():
+        assert differences(before, server.client("teacher").get(f"/api/challenges/{key}/document.json").json(), verbatim=True) == []
+        assert differences(before, parse(before).document(), verbatim=True) == []
+
+
+@copies(since="fccde2f", quick=[])
+def test_an_exported_challenge_is_imported(server):
+    """The import runs the solution. With another engine, the same actions need not solve the challenge any more."""
+    for document in server.release.documents("challenge").values():
+        response = server.client("student").post("/api/challenges/", {"document": document}, "application/json")
+        if not server.same_engine and response.status_code == 400 and response.json()["field"].startswith("solution"):
+            pytest.skip("the stored solution does not solve the challenge with the current engine")
+        assert response.status_code == 201, response.content

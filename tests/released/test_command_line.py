@@ -1,0 +1,63 @@
+"""The commands, options and exit codes of a release still work."""
+
+import json
+from io import StringIO
+
+import pytest
+from django.core.management import CommandError, call_command, get_commands, load_command_class
+
+from simulator.engine import ENGINE_VERSION
+from tests.released.asking import commands
+from tests.released.conftest import copies
+from tests.released.help_texts import help_text, listed_commands, lost_arguments
+from tests.released.release import HERE
+
+LINES = [
+    "hunt store-sequential --seeds 20 --model linearizable", "judge history.edn", "prepare", "reconcile --every 2",
+    "simulate --recording access.log.gz --set strategy.name=least_connections",
+    "simulate one-slow-server --seed 7 --set strategy.name=peak_ewma --json",
+]
+"""Of the released README."""
+
+
+def test_every_option_of_the_first_release_is_there():
+    before, now = json.loads((HERE / "dea996b" / "kept.json").read_bytes())["commands"], commands()
+    assert before.keys() <= now.keys()
+    assert [(name, word) for name, flags in before.items() for word, words in flags.items() if now[name].get(word) != words] == []
+
+
+@copies(since="fccde2f")
+def test_every_command_and_option_of_the_help_is_there(release):
+    before = {file.stem: file.read_text(encoding="utf-8") for file in (release.folder / "help").glob("*.txt")}
+    listed = listed_commands(before.pop("distviz"))
+    assert "run" in listed and listed <= before.keys() and listed <= listed_commands(help_text("distviz"))
+    assert {command: lost_arguments(text, help_text(command)) for command, text in before.items()} == {command: [] for command in before}
+
+
+def test_the_lines_of_the_manual_are_understood():
+    for name, *words in (line.split() for line in LINES):
+        assert load_command_class(get_commands()[name], name).create_parser("manage.py", name).parse_args(words)
+
+
+def exit_code(*words: str) -> int:
+    try:
+        call_command(*words, stdout=StringIO(), stderr=StringIO())
+    except CommandError as error:
+        return error.returncode
+    except SystemExit as error:
+        return error.code
+    return 0
+
+
+@copies(since="fccde2f")
+@pytest.mark.parametrize(("file", "model", "expected"), [
+    ("history.edn", "sequential", 0), ("history.edn", "linearizable", 1), ("compose.yaml", "linearizable", 2)])
+def test_judge_keeps_its_exit_codes(release, file, model, expected):
+    assert exit_code("judge", str(release.folder / "inputs" / file), "--model", model) == expected
+
+
+@copies(quick=[], large=False)
+def test_simulate_reads_an_exported_run(release):
+    output = StringIO()
+    call_command("simulate", str(release.folder / "branch.run.json"), "--json", stdout=output, stderr=StringIO())
+    assert (json.loads(output.getvalue())["digest"] == release.runs["branch"]["digest"]) == (release.engine == ENGINE_VERSION)

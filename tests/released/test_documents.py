@@ -1,0 +1,134 @@
+"""The documents of a release are exported as they were, and are read: runs, scenarios, diagrams, experiments and the playback."""
+
+import json
+import re
+from importlib import import_module
+
+import pytest
+
+from simulator.runs import codec, playback
+from simulator.runs.access import Who
+from simulator.runs.models import Run, Scenario
+from simulator.runs.shelf import change_scenario
+from simulator.scenarios.document import parse
+from tests.released.asking import post, upload
+from tests.released.compare import differences
+from tests.released.conftest import copies
+from tests.released.release import VISITOR
+
+
+def check_export(server, name: str) -> None:
+    now = server.client().get(f"/api/runs/{server.release.runs[name]['id']}/document.json").json()
+    assert differences(server.release.document(f"{name}.run"), now) == [], name
+
+
+@copies(quick=["dea996b"], large=False)
+def test_a_run_with_a_recording_is_exported_as_it_was(server):
+    check_export(server, "recording")
+
+
+@copies(quick=[])
+def test_every_run_is_exported_as_it_was(server):
+    for name in server.release.runs:
+        check_export(server, name)
+
+
+@copies()
+def test_the_scenario_of_every_exported_run_is_read_unchanged(release):
+    """Only the targets of actions may change: the former names of nodes, such as `data_node` in GFS, are translated."""
+    for name, document in release.documents("run").items():
+        found = differences(document["scenario"], parse(document["scenario"]).document(), verbatim=True)
+        assert [path for path in found if not re.fullmatch(r"actions\.\d+\.target", path)] == [], name
+
+
+def check_import(server, name: str) -> None:
+    document = server.release.document(f"{name}.run")
+    again = server.finished(post(server.client(), "/api/runs/import/", document)["id"])
+    if server.same_engine:
+        assert (again["digest"], again["older"]) == (document["digest"], None), name
+    else:
+        older = again["older"]
+        assert (older["engine_version"], older["digest"]) == (document["engine_version"], document["digest"]), name
+        assert again["digest"] != document["digest"] and any(row["before"] is not None for row in older["measures"]), name
+
+
+@pytest.fixture
+def unshared(server):
+    """A server that simulates an imported run instead of sharing the stored trace."""
+    Run.objects.update(trace_key=None)
+    return server
+
+
+@copies(quick=["dea996b"], large=False)
+def test_an_imported_run_with_a_recording_ends_with_the_same_digest_or_reports_both(unshared):
+    check_import(unshared, "recording")
+
+
+@copies(quick=[])
+def test_every_imported_run_ends_with_the_same_digest_or_reports_both(unshared):
+    for name in unshared.release.runs:
+        check_import(unshared, name)
+
+
+@copies()
+def test_scenarios_and_diagrams_are_served_and_imported_unchanged(server):
+    for name, before in server.release.documents("scenario").items():
+        if not before["builtin"]:
+            assert differences(before, server.client().get(f"/api/scenarios/{before['key']}/").json()) == [], name
+        imported = post(server.client(), "/api/scenarios/", {"document": before["document"]})
+        assert differences(before["document"], imported["document"], verbatim=True) == [], name
+
+
+@copies(since="fccde2f", quick=[])
+def test_the_uploads_of_the_release_give_the_same_requests_and_components(server):
+    """What is estimated from an upload may improve, so it is not compared."""
+    def send(address: str, file) -> dict:
+        return upload(server.client("student"), address, file.name, file.read_bytes())
+
+    def components(scenario: dict) -> list[tuple[str, str]]:
+        return sorted((part["name"], part["kind"]) for part in scenario["document"]["config"]["parts"])
+
+    inputs = server.release.folder / "inputs"
+    for name, file in (("compose", "compose.yaml"), ("traces", "traces.json")):
+        assert components(send("/api/recordings/architecture/", inputs / file)) == components(server.release.document(f"{name}.scenario"))
+    log, = inputs.glob("*log*")
+    stored, read = server.release.owned(VISITOR, "recordings")[server.release.kept["recording"]], send("/api/recordings/", log)
+    assert (read["rows"], read["refused_total"]) == (stored["rows"], stored["refused_total"])
+
+
+@copies()
+def test_every_experiment_gives_the_same_results(server):
+    if not any(server.release.folder.glob("*.experiment.json")):
+        pytest.skip("this archive has no exported experiment")
+    for name, before in server.release.documents("experiment").items():
+        assert differences(before, server.client().get(f"/api/experiments/{before['id']}/results.json").json()) == [], name
+
+
+@copies(quick=["dea996b"], large=False)
+def test_a_stored_scenario_can_be_changed_and_reverted(server):
+    scenario = Scenario.objects.filter(builtin=False).first()
+    before, author = scenario.document, Who(scenario.owner, scenario.session_key, open_mode=True)
+    change_scenario(scenario, author, {**before, "title": "Another"})
+    changed, first = scenario.versions.all()
+    assert (changed.document["title"], first.document, scenario.origin) == ("Another", before, None)
+    change_scenario(scenario, author, first.document)
+    assert Scenario.objects.get(pk=scenario.pk).document == parse(before).document()
+
+
+def playback_fields(content: bytes) -> set[str]:
+    """The format, and the names of all that the player in the browser finds in a playback file."""
+    document = playback.unpack(content)
+    found = {json.dumps(document["format"]), *document}
+    for lane in document["lanes"]:
+        found |= {f"lane.{name}" for name in lane} | {f"summary.{name}" for name in lane["summary"]}
+        for payload in lane["segments"][:2]:
+            found |= {f"{table}.{column}" for table, columns in codec.unpack(payload)["tables"].items() if isinstance(columns, dict)
+                      for column in columns}
+    return found
+
+
+@copies(since="fccde2f", large=False)
+def test_a_playback_is_read_and_the_current_one_has_all_its_fields(release):
+    before = playback_fields((release.folder / "home.playback").read_bytes())
+    assert {json.dumps(playback.FORMAT), "samples.t_ns"} <= before
+    assert before - playback_fields(import_module("simulator.runs.management.commands.record-demonstration").FILE.read_bytes()) == set()

@@ -1,0 +1,86 @@
+"""Work on the data of a release goes on: branches, runs from experiment cells, and runs that were unfinished."""
+
+from unittest.mock import patch
+
+from distviz.celery import app
+from simulator.engine import ENGINE_VERSION
+from simulator.runs import task_queue
+from simulator.runs.models import Run
+from simulator.runs.reconcile import reconcile
+from tests.released.asking import download, post
+from tests.released.conftest import copies
+from tests.released.release import VISITOR
+
+
+def ends_of(server, id: str) -> list[bytes]:
+    """The first and the last segment of a run."""
+    listed = server.client().get(f"/api/runs/{id}/segments/").json()
+    return [download(server.client(), segment["url"]) for segment in (listed[0], listed[-1])]
+
+
+def last_action(journal: list[dict]) -> dict:
+    """The body of the request that made a branch."""
+    action = dict(journal[-1])
+    return {"at_ns": action.pop("at_ns"), "action": action}
+
+
+@copies(quick=["fccde2f"])
+def test_a_branch_is_made_again_and_leaves_its_parent_unchanged(server):
+    """With the same engine, it has the same digest and shares the stored past. With another one, it says so."""
+    Run.objects.update(trace_key=None)  # simulate it, instead of sharing the trace of the stored branch
+    for name in (name for name in ("branch", "protocol-branch") if name in server.release.runs):
+        branch = server.finished(server.release.runs[name]["id"])
+        parent, segments = server.finished(branch["parent"]), ends_of(server, branch["parent"])
+        made = server.finished(post(server.client(), f"/api/runs/{parent['id']}/branch/", last_action(branch["journal"]))["id"])
+        assert (server.finished(parent["id"]), ends_of(server, parent["id"])) == (parent, segments)
+        if server.same_engine:
+            assert (made["digest"], ends_of(server, made["id"])[0]) == (branch["digest"], segments[0])
+        else:
+            assert made["older"]["engine_version"] == server.release.engine
+
+
+@copies(since="fccde2f", quick=[])
+def test_a_comparison_is_branched_again(server):
+    Run.objects.update(trace_key=None)
+    ids = server.release.kept["comparisons"]
+    stored = server.release.rows("SELECT * FROM runs_run WHERE comparison_id = ? ORDER BY lane", ids["branch"].replace("-", ""))
+    made = post(server.client(), f"/api/comparisons/{ids['comparison']}/branch/", last_action(Run.objects.get(pk=stored[0]["id"]).journal))
+    lanes = Run.objects.filter(comparison=made["id"]).order_by("lane")
+    assert [lane.state for lane in lanes] == ["done"] * len(stored)
+    assert not server.same_engine or [lane.digest for lane in lanes] == [row["digest"] for row in stored]
+
+
+@copies(quick=[])
+def test_a_cell_of_every_stored_experiment_becomes_a_run(server):
+    for id in server.release.owned(VISITOR, "experiments"):
+        server.finished(post(server.client(), f"/api/experiments/{id}/cells/0/run/", {})["run"]["id"])
+
+
+def check_completed(server, id: str) -> None:
+    run = Run.objects.get(pk=id)
+    assert (run.state, run.engine_version) == ("done", ENGINE_VERSION)
+    assert run.digest.startswith(server.release.unfinished[id]) == server.same_engine
+    assert list(run.segments.order_by("number").values_list("number", flat=True)) == list(range(run.segment_count))
+
+
+@copies(large=False)
+def test_the_reconciler_completes_queued_and_half_done_runs(server):
+    with patch.object(task_queue, "waiting", return_value=0):  # the queue in Redis was lost
+        assert reconcile() == len(server.release.unfinished) > 0
+    for id in server.release.unfinished:
+        check_completed(server, id)
+
+
+@copies(since="fccde2f", quick=[])
+def test_a_task_that_the_release_queued_completes_its_half_done_run(server):
+    """What Redis holds is the name of a task and the id of a run."""
+    id = next(iter(server.release.unfinished))
+    assert Run.objects.get(pk=id).segment_count > 0
+    app.tasks["simulator.runs.simulate"].apply([id], throw=True)
+    check_completed(server, id)
+
+
+def test_the_names_of_queued_tasks_are_still_known():
+    import simulator.runs.tasks  # noqa: F401  (registers the tasks)
+
+    assert {"simulator.runs.simulate", "simulator.runs.hunt", "simulator.runs.experiment"} <= app.tasks.keys()
