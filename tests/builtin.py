@@ -5,6 +5,8 @@
 
 A built-in system has recorded digests, a built-in strategy has texts in the Chinese catalogue. Of built-in ones the tests ask what
 everybody who opens distviz relies upon: both languages and, of a system, six scenarios, three bugs and digests that never change.
+Each planted bug needs a setup in tests/systems/planted_bugs.py and a witness (`make witnesses ONLY=KEY`), and each scenario that
+violates an invariant needs an entry in tests/scenarios/expected_violations.py. This command writes neither.
 What is somebody's own is held to what makes it run, and to nothing of this.
 """
 

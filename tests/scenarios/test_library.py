@@ -6,15 +6,17 @@ import re
 import subprocess
 import sys
 from collections.abc import Sequence
+from functools import cache
 from pathlib import Path
 
 import pytest
 
 from simulator.engine import ENGINE_VERSION
 from simulator.scenarios.document import parse
+from simulator.scenarios.play import simulate
 from tests.builtin import builtin, systems
-from tests.proof import share
 from tests.scenarios import digests
+from tests.scenarios.expected_violations import EXPECTED, expected
 
 ROOT = Path(__file__).resolve().parents[2]
 
@@ -60,9 +62,30 @@ def test_the_recorded_digests_are_of_this_engine_and_these_scenarios():
     assert list(golden["digests"]) == list(builtin()), "run `python -m tests.builtin`: it records the digests of new scenarios"
 
 
+@cache
+def outcome_of(key: str, seed: int) -> tuple[str, set[str]]:
+    """The digest of a run and the invariants that it violates. The next two tests share it."""
+    summary = simulate(builtin()[key], seed)
+    return summary["digest"], {violation["property"] for violation in summary.get("breaches", ())}
+
+
 @pytest.mark.parametrize("key", builtin())
 def test_the_digest_is_frozen(key):
-    assert digests.changed(digests.computed([key], seeds=[1]), digests.frozen()["digests"]) == []
+    """Under the scenario's own seed if a digest is recorded for that, otherwise under seed 1."""
+    seed = builtin()[key].seed if builtin()[key].seed in digests.SEEDS else 1
+    digest, _violated = outcome_of(key, seed)
+    assert digest == digests.frozen()["digests"][key][str(seed)]
+
+
+@pytest.mark.parametrize("key", builtin())
+def test_a_scenario_violates_exactly_what_it_declares(key):
+    _digest, violated = outcome_of(key, builtin()[key].seed)
+    assert violated == expected(key), "tests/scenarios/expected_violations.py lists the violations that a scenario is meant to show"
+
+
+def test_each_declared_violation_belongs_to_a_scenario_and_has_a_reason():
+    assert set(EXPECTED) <= set(builtin())
+    assert [key for key, (invariants, reason) in EXPECTED.items() if not invariants or not reason] == []
 
 
 def test_the_order_of_hashes_changes_no_digest():
@@ -76,7 +99,7 @@ def test_the_order_of_hashes_changes_no_digest():
 @pytest.mark.parametrize("system", systems())
 def test_all_digests_are_frozen_in_every_process(system, hash_seed):
     keys = [key for key, document in builtin().items() if document.system == system]
-    assert digests.changed(_elsewhere(hash_seed, keys, share(digests.SEEDS)), digests.frozen()["digests"]) == []
+    assert digests.changed(_elsewhere(hash_seed, keys, digests.SEEDS), digests.frozen()["digests"]) == []
 
 
 def _elsewhere(hash_seed: str, keys: list[str], seeds: Sequence[int]) -> dict:

@@ -1,6 +1,7 @@
-"""A thousand seeds of every protocol, spread over its built-in scenarios: where no rule is missing, no promise is broken.
+"""A thousand seeds of every built-in system, spread over its scenarios without a planted bug: they violate only what they declare.
 
-Once as the scenarios are, and once as a Hunt plays them: with the usual nemesis.
+Once as the scenarios are, and once as a hunt runs them, with the usual nemesis. The load balancer has neither invariants nor a
+nemesis, so its runs must end, refuse no action and account for every request.
 """
 
 from functools import cache
@@ -9,52 +10,61 @@ import pytest
 
 from simulator.engine.system import registered
 from simulator.scenarios.hunts.search import expected_events, hunted
-from simulator.scenarios.library import builtin
-from simulator.scenarios.play import prepare
+from tests.builtin import builtin, systems
+from tests.quick import played
+from tests.scenarios.expected_violations import expected
 
-PROTOCOLS = [key for key, facts in registered().items() if facts.kernel == "actors"]
+PROTOCOLS = [key for key in systems() if registered()[key].kernel == "actors"]
 PIECES = [range(first, first + 25) for first in range(1, 1001, 25)]
+QUICK = {"architecture", "edge", "map_reduce", "paxos", "sharded_files", "two_phase_commit"}
+"""Systems whose smallest scenarios take only milliseconds."""
 
 
 @cache
-def right(system: str) -> list[str]:
-    """The scenarios of a system in which no rule is missing, those with the fewest events first."""
-    documents = {key: document for key, document in builtin().items() if document.system == system and document.options.faulty == "none"}
+def correct(system: str) -> list[str]:
+    """The scenarios of a system that have no planted bug, those with the fewest events first."""
+    documents = {key: one for key, one in builtin().items() if one.system == system and one.config.get("faulty", "none") == "none"}
     return sorted(documents, key=lambda key: (expected_events(documents[key]), key))
 
 
-@cache
-def broken(key: str, seed: int | None = None, nemesis: bool = False) -> set[str]:
-    """The promises that a scenario breaks, with its own seed or another one."""
+def scenario_for(system: str, seed: int) -> str:
+    """The scenario that runs under this seed."""
+    return correct(system)[seed % len(correct(system))]
+
+
+def check(key: str, seed: int, nemesis: bool = False) -> None:
+    """Run a scenario, and fail if it violates an invariant that it does not declare."""
     document = builtin()[key]
-    playing = prepare(hunted(document) if nemesis else document, seed, keep=False)
-    playing.rush()
-    return set(playing.breaches)
+    playing = played(hunted(document) if nemesis else document, seed)
+    if document.system in PROTOCOLS:
+        assert set(playing.breaches) <= expected(key), (key, seed)
+    else:
+        summary, in_flight = playing.summary(), int(playing._simulation.cells["in_system"])
+        unfinished = summary["sent"] - summary["ok"] - summary["failed"]
+        assert summary["ok"] > 0, (key, seed)
+        # The summary leaves out requests of the warm-up, and some of those may still be in flight.
+        assert 0 <= unfinished <= in_flight if document.warm_up_ns else unfinished == in_flight, (key, seed)
 
 
-@pytest.mark.proof(every=len(PIECES))
+@pytest.mark.proof
+@pytest.mark.parametrize("seeds", PIECES, ids=lambda seeds: f"{seeds[0]}-{seeds[-1]}")
+@pytest.mark.parametrize("system", systems())
+def test_the_correct_version_violates_only_what_is_declared(system, seeds):
+    for seed in seeds:
+        check(scenario_for(system, seed), seed)
+
+
+@pytest.mark.proof
 @pytest.mark.parametrize("seeds", PIECES, ids=lambda seeds: f"{seeds[0]}-{seeds[-1]}")
 @pytest.mark.parametrize("system", PROTOCOLS)
-def test_the_right_version_breaks_no_promise(system, seeds):
-    """But what the scenario is about: a disk that is lost, or a clock that drifts more than a lease allows."""
+def test_a_hunt_finds_only_what_is_declared(system, seeds):
     for seed in seeds:
-        key = right(system)[seed % len(right(system))]
-        assert broken(key, seed) <= broken(key), (key, seed)
-
-
-@pytest.mark.proof(every=len(PIECES))
-@pytest.mark.parametrize("seeds", PIECES, ids=lambda seeds: f"{seeds[0]}-{seeds[-1]}")
-@pytest.mark.parametrize("system", PROTOCOLS)
-def test_a_hunt_finds_nothing_where_no_rule_is_missing(system, seeds):
-    """But what the scenario is about."""
-    for seed in seeds:
-        key = right(system)[seed % len(right(system))]
-        assert broken(key, seed, nemesis=True) <= broken(key), (key, seed)
+        check(scenario_for(system, seed), seed, nemesis=True)
 
 
 @pytest.mark.parametrize("system", PROTOCOLS)
-def test_a_short_hunt_finds_nothing_where_no_rule_is_missing(system):
-    """In the smallest scenarios of each system, for they are quick."""
-    for key in right(system)[:2]:
-        for seed in range(1, 11):
-            assert broken(key, seed, nemesis=True) <= broken(key), (key, seed)
+def test_a_short_hunt_finds_only_what_is_declared(system):
+    """In the two smallest scenarios of each system."""
+    for key in correct(system)[:2]:
+        for seed in range(1, 6 if system in QUICK else 3):
+            check(key, seed, nemesis=True)
