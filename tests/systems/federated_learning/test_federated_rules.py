@@ -134,11 +134,13 @@ def test_a_liar_points_the_other_way_and_the_median_ignores_it():
 
 @pytest.mark.parametrize("how", ["reverse", "noise", "labels"])
 def test_a_client_can_be_made_to_lie_and_remembers_the_model_before(how):
+    # Forged updates are scaled by 50 and cost over 0.7 of accuracy. Training on wrong labels is not scaled, and costs 0.11 here.
+    harm = 0.1 if how == "labels" else 0.5
     lies = [(2, "attack", f"client-{number}", {"how": how, "scale": 50}) for number in range(3)]
     world, honest = played(SMALL, actions=[*lies, (20, "crash", "client-0"), (21, "restart", "client-0")]), server(SMALL)
     liar, found = world.nodes["client-0"], world.nodes["server-0"]
     assert (liar.attack, liar.lied_from, liar.before_attack) == (how, 3, server(SMALL | {"rounds": 2}).model)
-    assert found.curve[:3] == honest.curve[:3] and found.accuracy < honest.accuracy - 0.1
+    assert found.curve[:3] == honest.curve[:3] and found.accuracy < honest.accuracy - harm
 
 
 def test_a_liar_can_be_made_honest_before_its_first_lie():
