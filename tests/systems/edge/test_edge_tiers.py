@@ -141,7 +141,9 @@ def test_what_is_done_before_a_node_has_started_takes_effect(writer):
 def test_the_region_shows_the_ages_of_a_batch_in_steps_and_of_a_single_device_as_it_is():
     nodes = played({"devices": {"count": 200, "nodes": 2}, "readings": {"every_s": 80}}, 200)
     ages_s = [(200 * S - at_ns) / S for at_ns in nodes["region-0"].heard["device-0"]]
-    assert [age_s - ages_s[-1] for age_s in ages_s] == pytest.approx(range(80, -1, -10), abs=1.5) and ages_s[-1] <= 11
+    # The 100 devices of a batch report 0.8 s apart, so their ages span 79.2 s, and each of the 8 steps is rounded to a device.
+    even_s = [79.2 * step / 8 for step in range(8, -1, -1)]
+    assert [age_s - ages_s[-1] for age_s in ages_s] == pytest.approx(even_s, abs=0.8) and ages_s[-1] <= 11
     (single,) = played({}, 200)["region-0"].heard["device-0"]
     assert 190 * S < single <= 200 * S
 
