@@ -13,7 +13,9 @@ from simulator.scenarios.library import builtin
 from tests.web.conftest import who_of
 
 pytestmark = pytest.mark.django_db
-BYTES_AT_MOST = 72_000
+BYTES_AT_MOST = 70_500
+"""The page has 70.0 kB in Chinese (16 kB compressed): 56 kB for the catalogue, which lists all 162 scenarios at about 350 bytes each,
+7 kB for the head and the navigation, 7 kB for the rest. The aim of 60 kB needs a catalogue that does not list them all."""
 
 
 @pytest.mark.parametrize("language", ["en", "zh-hans"])
