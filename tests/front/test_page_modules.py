@@ -38,7 +38,9 @@ SHOWN = {
     "experiment/experiment.js": (47, 275, {"controls", "experiment", "lib", "recordings", "results", "setup", "vendor"}),
     "history/judge.js": (60, 250, {"controls", "history", "inspector", "lib", "marks", "spacetime", "stage", "trace", "vendor"}),
     "stage/stage_traffic.js": (148, 610, BALANCER | {"recordings"}),
-    "stage/stage_actors.js": (210, 900, BALANCER | {"history", "spacetime"}),
+    # 891 kB: stage 163, trace 131, vendor 105, space-time diagram 88, marks 84, results 79, inspector 47, history 41, the rest 153.
+    # One stage serves every system of actors. What only one system needs belongs in its file under systems/, which is not counted.
+    "stage/stage_actors.js": (210, 895, BALANCER | {"history", "spacetime"}),
 }
 """For the module of each page: how many modules it may load, how many kB, and from which folders."""
 
