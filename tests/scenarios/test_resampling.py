@@ -203,7 +203,9 @@ def test_a_number_of_servers_that_is_enough_is_enough_on_fresh_days():
         asked = [document(day, servers=servers) for day in fresh]
         missed.append(sum(record(one, 1, 0, {day.key: day}, 450)[0]["within"] < 0.985 for one, day in zip(asked, fresh, strict=True)))
     print("servers:", sizes, "days of twenty on which the limit was missed:", missed)
-    assert np.mean(missed) <= 1.5 and max(sizes) <= 19, "enough, and not many more than needed"
+    # 16 servers are enough for these fresh days, but a sizing allows for days with a tenth more load (DIFFERING): 17.6, so 18.
+    # It works from one recorded day and 30 samples of it, which moves the result by one server either way.
+    assert np.mean(missed) <= 1.5 and np.median(sizes) <= 18 and max(sizes) <= 19, "enough, and not many more than needed"
 
 
 def wandering(seed: int, seconds: int = 300, memory_s: float = 5.0, step_s: float = 0.5) -> Recording:
