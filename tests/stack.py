@@ -19,11 +19,19 @@ from urllib.request import HTTPCookieProcessor, Request, build_opener
 from distviz.house import free_port
 
 ROOT = Path(__file__).resolve().parent.parent
-START_S = 600
-STOP_S = 120
+START_S = 90
+"""Until the first page. The product does not wait for its kernel to be compiled."""
+STOP_S = 30
+"""Longer than the supervisor waits for its children before it kills them."""
+WAIT_S = 90
+"""For a state or a response. Not less than a start: many tests wait for a new worker process, or for the run that it takes over."""
+UPLOAD_S = 900
+"""For a streamed upload: the server reads two large logs at a time, and a test queues ten of the largest."""
+COMPILE_S = 300
+"""For work that may need the traffic kernel to be compiled first: 74 CPU-seconds, on a core that may be shared."""
 
 
-def wait_until(true: Callable, seconds: float = 300, what: str = "", every_s: float = 0.02):
+def wait_until(true: Callable, seconds: float = WAIT_S, what: str = "", every_s: float = 0.02):
     """The first truthy answer of `true()`, asked every so often; AssertionError after `seconds`."""
     deadline = time.monotonic() + seconds
     while time.monotonic() < deadline:
@@ -206,7 +214,7 @@ class Visitor:
 
     def get(self, path: str) -> bytes:
         """The body at `path`; HTTPError for an error status."""
-        with self._opener.open(self.stack.url + path, timeout=300) as answer:
+        with self._opener.open(self.stack.url + path, timeout=WAIT_S) as answer:
             return answer.read()
 
     def json(self, path: str):
@@ -221,7 +229,7 @@ class Visitor:
         """Post `body`, bytes or an iterable of them; the body that comes back."""
         token = next(cookie.value for cookie in self.cookies if cookie.name == "csrftoken")
         request = Request(self.stack.url + path, body, {"Content-Type": media, "X-CSRFToken": token} | headers, method=method)
-        with self._opener.open(request, timeout=900) as answer:
+        with self._opener.open(request, timeout=WAIT_S if isinstance(body, bytes) else UPLOAD_S) as answer:
             return answer.read()
 
     def become_administrator(self) -> "Visitor":
