@@ -22,7 +22,6 @@ from simulator.scenarios.recordings import Recording
 from simulator.scenarios.recordings.resampling import DIFFERING, HOUR, taken
 from simulator.scenarios.replayed import resampled
 from simulator.scenarios.size import expected_work
-from tests.proof import share
 
 ALL = 10**18
 
@@ -177,7 +176,7 @@ def test_the_interval_holds_for_fresh_days():
     """Of the mean and the 99th percentile, where the servers are busy: of a hundred days that nobody recorded, about 95 lie in it."""
     fresh = [record(document(made), 1, 0, {made.key: made})[0] for made in map(differing, range(1000, 1040))]
     held = []
-    for seed in share(range(1, 61)):
+    for seed in range(1, 61):
         found = measured(differing(seed), 10)
         tail = found[0][1]
         for _record, more in found[1:]:
@@ -192,7 +191,7 @@ def test_the_interval_holds_for_fresh_days():
 def test_a_number_of_servers_that_is_enough_is_enough_on_fresh_days():
     """Exact replays said "enough" of a number that missed the limit on most of twenty fresh days."""
     fresh, missed, sizes = [traffic(seed) for seed in range(2000, 2020)], [], []
-    for seed in share(range(1, 31)):
+    for seed in range(1, 31):
         made = traffic(seed)
         plan = planned(document(made), {"kind": "sizing", "sizing": {"below_ms": 450, "percentile": 0.985, "high": 32}})
         for servers in range(13, 33):
@@ -237,7 +236,7 @@ def sized(made: Recording, plan: dict, limit_ms: float, first: int) -> int:
 def test_the_promise_of_a_sizing_holds_on_days_that_come_in_waves_and_differ():
     """99 % within the limit, said with 95 % confidence, of one day; then twenty others come."""
     fresh, missed = [wandering(seed) for seed in range(2000, 2020)], []
-    for seed in share(range(1, 13)):
+    for seed in range(1, 13):
         made = wandering(seed)
         plan = planned(document(made, 300), {"kind": "sizing", "sizing": {"below_ms": 450, "percentile": 0.99, "high": 40}})
         servers = sized(made, plan, 450, 17)

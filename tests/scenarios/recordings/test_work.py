@@ -76,7 +76,7 @@ def test_few_requests_are_taken_as_they_are():
     assert work_of(truth.log()).source == "few"
 
 
-@pytest.mark.proof(every=10)
+@pytest.mark.proof
 @pytest.mark.parametrize("first", range(1, 1001, 25))
 def test_a_thousand_logs_of_servers_are_trusted_and_their_twins_are_not(first):
     """The log does not tell the strategy; the mean work is met but for a third all the same."""
