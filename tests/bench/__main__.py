@@ -1,4 +1,4 @@
-"""`python -m tests.bench [name ...]`: runs the benches of this folder, or the named ones, one after the other."""
+"""`python -m tests.bench [name ...]`: runs the named benchmarks of this folder, or all that need no browser."""
 
 import sys
 from importlib import import_module
@@ -14,7 +14,7 @@ def main(names: list[str]) -> int:
     if unknown:
         print(f"There is no bench {', '.join(unknown)}; there are: {', '.join(found)}.")
         return 1
-    for name in names or found:
+    for name in names or [name for name in found if not name.startswith("browser")]:
         module = import_module(f"tests.bench.{name}")
         if hasattr(module, "main"):
             print(f"\n{name}: {module.__doc__.splitlines()[0]}", flush=True)

@@ -7,7 +7,7 @@ import pytest
 from playwright.sync_api import expect
 
 from tests.browser.conftest import run_id, wait_until_done
-from tests.browser.test_speed import mark, post
+from tests.browser.page_api import mark, post
 from tests.conftest import PATIENCE_MS
 from tests.stack import wait_until
 

@@ -1,0 +1,27 @@
+"""Calls to the API from a page, and the page's performance entries. Shared by tests and benchmarks."""
+
+from playwright.sync_api import Page
+
+
+def post(page: Page, path: str, body: dict, home: str = "/") -> dict:
+    """Post JSON as a page of the product would."""
+    page.goto(home)
+    token = next(cookie["value"] for cookie in page.context.cookies() if cookie["name"] == "csrftoken")
+    answer = page.request.post(path, data=body, headers={"X-CSRFToken": token})
+    assert answer.ok, answer.text()
+    return answer.json()
+
+
+def mark(page: Page, name: str) -> float:
+    """When the page set a mark, in ms of the wall clock; waits for it."""
+    return page.evaluate("performance.timeOrigin") + entry(page, name)["startTime"]
+
+
+def entry(page: Page, name: str) -> dict:
+    """The first performance entry `name` of the page; waits for it."""
+    for _ in range(15_000):
+        found = page.evaluate("name => performance.getEntriesByName(name).map((each) => each.toJSON())", name)
+        if found:
+            return found[0]
+        page.wait_for_timeout(20)
+    raise AssertionError(f"the page never made the entry {name!r}")
