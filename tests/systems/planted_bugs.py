@@ -167,15 +167,15 @@ def _replicated_log() -> Iterator[Setup]:
 
 def _replicated_store() -> Iterator[Setup]:
     seen = set()
-    for bug, design, more, invariant, model in store_bugs.CAUGHT:
-        scenario = custom("replicated_store", partial(store_bugs.config, design, more), store_bugs.duration_s(more))
+    for bug, design, conditions, invariant, model in store_bugs.CAUGHT:
+        scenario = custom("replicated_store", partial(conditions.config, design), conditions.duration_s, conditions.actions)
         setup = Setup("replicated_store", bug, invariant, scenario, store_bugs.SEEDS, variant=design if bug in seen else "")
         seen.add(bug)
         yield setup
         if model:
             yield replace(setup, invariant=model, variant=f"{design}-history", in_history=True)
     for bug, isolation in store_bugs.OF_TRANSACTIONS:
-        scenario = custom("replicated_store", partial(stores.transactional, isolation), 0.6)
+        scenario = custom("replicated_store", partial(stores.transactional, isolation), 1.2)
         yield Setup("replicated_store", bug, "isolation_is_kept", scenario, range(1, 21))
 
 
@@ -201,12 +201,13 @@ def _sharded_files() -> Iterator[Setup]:
 
 def _two_phase_commit() -> Iterator[Setup]:
     config = {**commit.RESTLESS, "nemesis": commit.nemesis(commit.EVERYTHING), "participants": 3}
+    special = {"decision_is_not_forced": {"crashes": {"some_told": 0.5, "restart_after_ms": 5}}}
     for bug, invariant in {
         "vote_is_not_forced": "promises_are_kept", "decision_is_not_forced": "atomicity", "decides_when_in_doubt": "atomicity",
         "presumes_wrongly": "atomicity", "forgets_too_early": "atomicity", "majority_is_enough": "all_voted_yes",
         "recovers_without_locks": "locks_are_exclusive",
     }.items():
-        yield Setup("two_phase_commit", bug, invariant, custom("two_phase_commit", config, commit.SHORT_S))
+        yield Setup("two_phase_commit", bug, invariant, custom("two_phase_commit", config | special.get(bug, {}), commit.SHORT_S))
 
 
 @cache

@@ -49,10 +49,10 @@ def rough(design: str, seed: int, **more) -> dict:
     return {**ROUGH, "replication": DESIGNS[design], "sessions": SESSIONS[seed % 3], **more}
 
 
-def transactional(isolation: str, seed: int, **more) -> dict:
+def transactional(isolation: str, seed: int) -> dict:
     """The same for transactions; the workload rotates with the seed."""
     workload = list(WORKLOADS)[seed % len(WORKLOADS)]
-    return rough(isolation, seed, think_ms=5, clients=4, replication=DESIGNS[isolation] | {"workload": workload}, **more)
+    return rough(isolation, seed, think_ms=5, clients=4, replication=DESIGNS[isolation] | {"workload": workload})
 
 
 def built(config: dict, seed: int = 1, span_ns: int = S):

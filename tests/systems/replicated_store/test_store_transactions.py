@@ -13,6 +13,7 @@ from simulator.scenarios.library import builtin
 from simulator.systems.replicated_store.transactions.workloads import OPENING, WORKLOADS, balance
 from tests.proof import seeds
 from tests.quick import played
+from tests.systems.planted_bugs import setups
 from tests.systems.replicated_store.store_bugs import OF_TRANSACTIONS
 from tests.systems.replicated_store.stores import DESIGNS, breaches, built, history, outcomes, ran, rough, transactional
 from tests.systems.witnesses import stored
@@ -23,9 +24,14 @@ SPAN_NS = 600 * MS
 PIECES = [range(first, first + 50) for first in range(1, 1001, 50)]
 
 
-def lived(isolation: str, seed: int, **more):
+def lived(isolation: str, seed: int):
     """A run in which much breaks; the workload goes round with the seed."""
-    return ran(transactional(isolation, seed, **more), seed, SPAN_NS)
+    return ran(transactional(isolation, seed), seed, SPAN_NS)
+
+
+def with_bug(bug: str, seed: int):
+    """A run in the setup that exposes this planted bug."""
+    return played(setups()[f"replicated_store-{bug}"].scenario(bug, seed), seed)
 
 
 def verdict(protocol, level: str) -> str:
@@ -60,8 +66,8 @@ def test_a_thousand_seeds_with_the_nemesis_of_a_hunt_break_nothing(isolation, tr
 
 @pytest.mark.parametrize(("bug", "isolation"), OF_TRANSACTIONS)
 def test_the_history_checker_rejects_the_witness_of_each_bug(bug, isolation):
-    protocol = lived(isolation, stored()[f"replicated_store-{bug}"]["seed"], faulty=bug)
-    assert verdict(protocol, LEVELS[isolation].removeprefix("strict-")) == "no"
+    playing = with_bug(bug, stored()[f"replicated_store-{bug}"]["seed"])
+    assert verdict(playing._simulation, LEVELS[isolation].removeprefix("strict-")) == "no"
 
 
 @pytest.mark.proof
@@ -70,9 +76,9 @@ def test_a_twin_is_caught_by_its_promise_and_by_the_judge_and_they_agree(twin, i
     level = LEVELS[isolation].removeprefix("strict-")
     caught = 0
     for seed in range(1, 21):
-        protocol = lived(isolation, seed, faulty=twin)
-        broken = "isolation_is_kept" in breaches(protocol)
-        assert not broken or verdict(protocol, level) == "no", seed
+        playing = with_bug(twin, seed)
+        broken = "isolation_is_kept" in playing.breaches
+        assert not broken or verdict(playing._simulation, level) == "no", seed
         caught += broken
     assert caught >= 2
 

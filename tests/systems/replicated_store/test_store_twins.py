@@ -5,16 +5,19 @@ That each bug violates them is shown by tests/systems/test_witnesses.py.
 
 import pytest
 
-from simulator.engine.clock import S
-from tests.systems.replicated_store.store_bugs import CAUGHT, SEEDS, config, duration_s
-from tests.systems.replicated_store.stores import breaches, ran, verdicts
+from tests.quick import played
+from tests.systems.planted_bugs import setups
+from tests.systems.witnesses import history_verdict
+
+OF_STORE = {name: setup for name, setup in setups().items() if setup.system == "replicated_store"}
+MODELS = {setup.scenario: setup.invariant for setup in OF_STORE.values() if setup.in_history}
 
 
 @pytest.mark.proof
-@pytest.mark.parametrize(("design", "more", "model"), [
-    pytest.param(design, more, model, id=f"{bug}-{design}") for bug, design, more, _invariant, model in CAUGHT])
-def test_the_correct_version_violates_nothing_under_all_searched_seeds(design, more, model):
-    for seed in SEEDS:
-        run = ran(config(design, more, seed), seed, round(duration_s(more) * S))
-        assert not breaches(run), (seed, breaches(run))
-        assert model is None or verdicts(run, model) == {model: "yes"}, seed
+@pytest.mark.parametrize("setup", [pytest.param(setup, id=name) for name, setup in OF_STORE.items() if not setup.in_history])
+def test_the_correct_version_violates_nothing_under_all_searched_seeds(setup):
+    model = MODELS.get(setup.scenario)
+    for seed in setup.seeds:
+        playing = played(setup.scenario("none", seed), seed)
+        assert playing.breaches == {}, seed
+        assert model is None or history_verdict(playing, model) == "yes", seed
