@@ -13,9 +13,10 @@ from simulator.scenarios.hunts.search import expected_events, hunted
 from tests.builtin import builtin, systems
 from tests.quick import played
 from tests.scenarios.expected_violations import expected
+from tests.scenarios.seed_shares import SEEDS, WEIGHTS, schedule
 
 PROTOCOLS = [key for key in systems() if registered()[key].kernel == "actors"]
-PIECES = [range(first, first + 25) for first in range(1, 1001, 25)]
+PIECES = [range(first, first + 25) for first in range(1, SEEDS + 1, 25)]
 QUICK = {"architecture", "edge", "map_reduce", "paxos", "sharded_files", "two_phase_commit"}
 """Systems whose smallest scenarios take only milliseconds."""
 
@@ -27,9 +28,10 @@ def correct(system: str) -> list[str]:
     return sorted(documents, key=lambda key: (expected_events(documents[key]), key))
 
 
-def scenario_for(system: str, seed: int) -> str:
-    """The scenario that runs under this seed."""
-    return correct(system)[seed % len(correct(system))]
+@cache
+def scenarios_by_seed(system: str) -> dict[int, str]:
+    """The scenario that runs under each seed."""
+    return schedule(correct(system))
 
 
 def check(key: str, seed: int, nemesis: bool = False) -> None:
@@ -51,7 +53,7 @@ def check(key: str, seed: int, nemesis: bool = False) -> None:
 @pytest.mark.parametrize("system", systems())
 def test_the_correct_version_violates_only_what_is_declared(system, seeds):
     for seed in seeds:
-        check(scenario_for(system, seed), seed)
+        check(scenarios_by_seed(system)[seed], seed)
 
 
 @pytest.mark.proof
@@ -59,7 +61,7 @@ def test_the_correct_version_violates_only_what_is_declared(system, seeds):
 @pytest.mark.parametrize("system", PROTOCOLS)
 def test_a_hunt_finds_only_what_is_declared(system, seeds):
     for seed in seeds:
-        check(scenario_for(system, seed), seed, nemesis=True)
+        check(scenarios_by_seed(system)[seed], seed, nemesis=True)
 
 
 @pytest.mark.parametrize("system", PROTOCOLS)
@@ -68,3 +70,14 @@ def test_a_short_hunt_finds_only_what_is_declared(system):
     for key in correct(system)[:2]:
         for seed in range(1, 6 if system in QUICK else 3):
             check(key, seed, nemesis=True)
+
+
+@pytest.mark.parametrize("system", systems())
+def test_every_scenario_gets_seeds_and_they_are_spread_evenly(system):
+    for key in correct(system):
+        counts = [sum(scenarios_by_seed(system)[seed] == key for seed in piece) for piece in PIECES]
+        assert sum(counts) >= 4 and max(counts) - min(counts) <= 2, key
+
+
+def test_only_existing_scenarios_have_a_weight():
+    assert set(WEIGHTS) <= {key for system in systems() for key in correct(system)}
