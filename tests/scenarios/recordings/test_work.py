@@ -79,13 +79,13 @@ def test_few_requests_are_taken_as_they_are():
 @pytest.mark.proof
 @pytest.mark.parametrize("first", range(1, 1001, 25))
 def test_a_thousand_logs_of_servers_are_trusted_and_their_twins_are_not(first):
-    """The log does not tell the strategy; the mean work is met but for a third all the same."""
+    """The log does not name the strategy, so the mean work is only within a factor of 1.5: these seeds give 0.75 to 1.33."""
     for seed in range(first, first + 25):
         draw = random.Random(seed)
         servers, strategy = draw.choice((4, 8, 15, 30)), draw.choice(("power_of_two", "round_robin", "least_connections"))
         truth = played(strategy, servers, draw.uniform(0.4, 0.8), seed)
         found = work_of(truth.log(), servers)
-        assert found.calibration.trusted and 0.67 < off(found, truth) < 1.6, (seed, strategy, servers, off(found, truth))
+        assert found.calibration.trusted and 0.67 < off(found, truth) < 1.5, (seed, strategy, servers, off(found, truth))
         if seed % 5 == 0:
             busy = played("power_of_two", 8, 0.85, seed, count=6000)
             assert not work_of(busy.log(duration_ns=dealt(busy, seed)), 8).calibration.trusted, (seed, "the twin")
