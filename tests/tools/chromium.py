@@ -6,9 +6,16 @@ import subprocess
 import sys
 from pathlib import Path
 
-NAMES = ("chromium", "chromium-browser", "google-chrome", "google-chrome-stable")
+NAMES = ("chromium-headless-shell", "chromium", "chromium-browser", "google-chrome", "google-chrome-stable")
+"""The headless shell comes first: it loads a page in half the CPU time."""
+
 SENTENCE = ("The browser tests need Chromium: install your distribution's package `chromium`, "
             "or set CHROMIUM=/path/to/it.")
+
+
+def required() -> bool:
+    """Whether a missing Chromium is a failure, as in CI. Elsewhere the browser tests are skipped."""
+    return bool(os.environ.get("REQUIRE_CHROMIUM") or os.environ.get("CI"))
 
 
 def find() -> str | None:
@@ -34,16 +41,18 @@ def get() -> str | None:
     if os.geteuid() == 0 and shutil.which("apt-get"):
         print("Playwright has none for this machine; asking the distribution ...", flush=True)
         subprocess.run(["apt-get", "update", "-qq"])
-        subprocess.run(["apt-get", "install", "-y", "-qq", "--no-install-recommends", "chromium"])
+        for package in NAMES[:2]:
+            if subprocess.run(["apt-get", "install", "-y", "-qq", "--no-install-recommends", package]).returncode == 0:
+                break
     return find()
 
 
 def main() -> int:
-    """Say in one sentence what to install where nothing helped; the other tests can run all the same."""
+    """Say in one sentence what to install where nothing helped; outside CI the other tests can run all the same."""
     if find() or get():
         return 0
     print(SENTENCE, file=sys.stderr)
-    return 0
+    return int(required())
 
 
 if __name__ == "__main__":
