@@ -32,7 +32,8 @@ class KeptPage:
         page = self.page
         page.unroute_all(behavior="ignoreErrors")
         page.mouse.move(0, 0)
-        page.goto(self.home)
+        if page.url != self.home:
+            page.goto(self.home)
         page.evaluate(STILL)
         page.context.clear_cookies()
         page.context.clear_permissions()

@@ -24,7 +24,6 @@ from simulator.judges.records.judging import PROMISES
 from simulator.parts.balancing import strategies as balancing
 from simulator.runs.access import BUDGETS, MB
 from simulator.runs.models import Recording
-from simulator.runs.shelf import load_builtin
 from simulator.scenarios.challenges.document import parse as parse_challenge
 from simulator.scenarios.challenges.judging import prove
 from simulator.scenarios.document import parse
@@ -33,6 +32,7 @@ from simulator.scenarios.play import simulate
 from simulator.scenarios.recordings.mapping import parse_mapping
 from simulator.web.accounts.models import Scope, Token
 from simulator.web.api.docs import document as openapi
+from tests.builtin_rows import load_builtin
 from tests.released.asking import commands
 from tests.released.conftest import tasks_at_once
 from tests.released.test_interfaces import OFFERED

@@ -1,6 +1,7 @@
 """Every visible text goes through translation, and both languages are complete."""
 
 import re
+from functools import cache
 
 import polib
 import pytest
@@ -24,6 +25,7 @@ SHOWN = {"title", "description"}
 CATALOGUES = [("django", messages.server_texts), ("djangojs", messages.browser_texts)]
 
 
+@cache
 def catalogue(name):
     return polib.pofile(str(messages.CATALOGUES / f"{name}.po"))
 
@@ -65,22 +67,24 @@ def test_the_compiled_catalogue_is_that_of_the_text(name):
     assert compiled == catalogue(name).to_binary(), f"{name}.mo is older than {name}.po: run `python -m tests.tools.messages`"
 
 
-@pytest.mark.parametrize("path", messages.template_files(), ids=lambda path: path.name)
-def test_no_template_shows_a_bare_text(path):
-    assert bare_texts(path) == [], "wrap it in {% translate %}"
+def findings(look, paths):
+    """{file: what `look` finds there}, without the files in which it finds nothing."""
+    return {str(path.relative_to(messages.ROOT)): found for path in paths if (found := look(path))}
 
 
-@pytest.mark.parametrize("path", messages.module_files(), ids=lambda path: path.name)
-def test_no_module_shows_a_bare_text(path):
-    assert bare_js_texts(path) == [], "wrap it in t(...)"
-    if path.name != "text.js":
-        assert calls_without_literal(path) == [], "t(...) takes a literal first, or the catalogue cannot find it"
+def test_no_template_shows_a_bare_text():
+    assert findings(bare_texts, messages.template_files()) == {}, "wrap it in {% translate %}"
 
 
-@pytest.mark.parametrize("path", messages.python_files(), ids=lambda path: str(path.relative_to(messages.ROOT)))
-def test_no_sentence_for_a_person_escapes_translation(path):
-    assert unmarked_sentences(path) == [], "mark the sentence with N_ and give its values by name"
-    assert marked_without_literal(path) == [], "N_ takes a literal, or the catalogue cannot find it"
+def test_no_module_shows_a_bare_text():
+    assert findings(bare_js_texts, messages.module_files()) == {}, "wrap it in t(...)"
+    callers = [path for path in messages.module_files() if path.name != "text.js"]
+    assert findings(calls_without_literal, callers) == {}, "t(...) takes a literal first, or the catalogue cannot find it"
+
+
+def test_no_sentence_for_a_person_escapes_translation():
+    assert findings(unmarked_sentences, messages.python_files()) == {}, "mark the sentence with N_ and give its values by name"
+    assert findings(marked_without_literal, messages.python_files()) == {}, "N_ takes a literal, or the catalogue cannot find it"
 
 
 def schema_texts(schema):

@@ -11,6 +11,8 @@ from pathlib import Path
 
 import pytest
 
+from tests.tools.syntax import walk
+
 ROOT = Path(__file__).resolve().parent.parent
 FUNCTION_AT_MOST = 60
 FILE_AT_MOST = 400
@@ -66,7 +68,7 @@ def parsed(source: str) -> ast.Module:
 @lru_cache(maxsize=1)
 def nodes(source: str) -> tuple[ast.AST, ...]:
     """Every node of that tree."""
-    return tuple(ast.walk(parsed(source)))
+    return tuple(walk(parsed(source)))
 
 
 def not_compiled(source: str) -> list[str]:
@@ -217,7 +219,7 @@ def python() -> dict[Callable, dict[str, list[str]]]:
     for file in ours(".py"):
         source = file.read_text(encoding="utf-8")
         for look in looks:
-            if findings := look(source):
+            if (look is not undocumented or not name(file).startswith("tests/")) and (findings := look(source)):
                 found[look][name(file)] = findings
     return found
 
@@ -233,8 +235,7 @@ def test_files_stop_at_400_lines():
 
 
 def test_everything_public_says_what_may_be_relied_upon():
-    found = python()[undocumented]
-    assert {file: findings for file, findings in found.items() if not file.startswith("tests/")} == {}
+    assert python()[undocumented] == {}
 
 
 def test_no_error_is_swallowed():

@@ -7,7 +7,7 @@ import pytest
 
 from simulator.runs import demonstration, playback
 from simulator.runs.access import Who
-from simulator.runs.shelf import load_builtin
+from tests.builtin_rows import load_builtin
 
 FILE = importlib.import_module("simulator.runs.management.commands.record-demonstration").FILE
 

@@ -4,6 +4,8 @@ import ast
 from graphlib import CycleError, TopologicalSorter
 from pathlib import Path
 
+from tests.tools.syntax import walk
+
 
 def circle(package: Path) -> list[str]:
     """The modules of one import circle in `package`, its first one again at the end; [] where there is none."""
@@ -23,7 +25,7 @@ def _name(file: Path, root: Path) -> str:
 def _imported(file: Path, known: dict[str, Path]) -> set[str]:
     """The modules that `file` imports; of `from package import name` the module `name`, where there is one, else the package."""
     found = set()
-    for node in ast.walk(ast.parse(file.read_text(encoding="utf-8"))):
+    for node in walk(ast.parse(file.read_text(encoding="utf-8"))):
         if isinstance(node, ast.Import):
             found |= {one.name for one in node.names}
         elif isinstance(node, ast.ImportFrom) and node.module:

@@ -7,6 +7,8 @@ made or annotated, in the same file; that is as far as reading without running g
 
 import ast
 
+from tests.tools.syntax import walk
+
 FORBIDDEN_CALLS = {"hash", "id", "print", "open", "input", "eval", "exec", "__import__", "breakpoint"}
 ORDERED_BY_ITERATION = {
     "list", "tuple", "enumerate", "iter", "map", "zip", "filter", "reversed", "sum", "dict", "array", "fromiter",
@@ -21,7 +23,7 @@ def impurities(source: str) -> list[tuple[int, str]]:
     tree = ast.parse(source)
     sets = _SetNames(tree)
     found = []
-    for node in ast.walk(tree):
+    for node in walk(tree):
         found.extend((node.lineno, wrong) for wrong in _wrongs(node, sets))
     return sorted(set(found))
 
@@ -65,7 +67,7 @@ class _SetNames:
         before = -1
         while len(self.names) != before:  # `a = {1}; b = a | c` needs a second look
             before = len(self.names)
-            for node in ast.walk(tree):
+            for node in walk(tree):
                 self._learn(node)
 
     def _learn(self, node):

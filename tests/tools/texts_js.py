@@ -7,6 +7,7 @@ and regular expressions well enough for this code.
 import json
 import re
 from dataclasses import dataclass, field
+from functools import cache
 from pathlib import Path
 
 from tests.tools.texts_templates import VISIBLE_ATTRIBUTES, has_words
@@ -75,6 +76,7 @@ def _line(source: str, place: int) -> int:
     return source.count("\n", 0, place) + 1
 
 
+@cache
 def scan(source: str) -> Scanned:
     """The source taken apart."""
     scanned = Scanned(list(source))

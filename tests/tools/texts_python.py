@@ -2,7 +2,10 @@
 
 import ast
 import re
+from functools import cache
 from pathlib import Path
+
+from tests.tools.syntax import walk
 
 SINGULAR = {"gettext", "gettext_lazy", "gettext_noop", "N_"}
 PLURAL = {"ngettext", "ngettext_lazy"}
@@ -14,10 +17,9 @@ SENTENCES = {"Mistake": 1, "Phrase": 0, "Forbidden": 0, "ActionRefused": 1, "Inp
 
 def python_texts(path: Path) -> list[tuple[str, str | None, int]]:
     """(text, plural or None, line) of every marked literal, in order. What is not a literal is left out."""
-    found, tree = [], ast.parse(path.read_text(encoding="utf-8"), str(path))
-    names = _names(tree)
-    for node in ast.walk(tree):
-        if not isinstance(node, ast.Call) or not node.args:
+    found, (calls, names) = [], _read(path.read_text(encoding="utf-8"), path)
+    for node in calls:
+        if not node.args:
             continue
         name = names.get(node.func.id, "") if isinstance(node.func, ast.Name) else getattr(node.func, "attr", "")
         if name in SINGULAR and (text := _literal(node.args[0])):
@@ -29,22 +31,25 @@ def python_texts(path: Path) -> list[tuple[str, str | None, int]]:
     return sorted(found, key=lambda row: row[2])
 
 
-def _names(tree: ast.Module) -> dict[str, str]:
-    """What the file calls the markers -> what they are called where they come from."""
-    imports = (node for node in ast.walk(tree) if isinstance(node, ast.ImportFrom) and node.module in MARKERS)
-    return {alias.asname or alias.name: alias.name for node in imports for alias in node.names}
+@cache
+def _read(source: str, path: Path) -> tuple[list[ast.Call], dict[str, str]]:
+    """The calls in a file, and what it calls the markers -> what they are called where they come from."""
+    nodes = list(walk(ast.parse(source, str(path))))
+    imports = (node for node in nodes if isinstance(node, ast.ImportFrom) and node.module in MARKERS)
+    names = {alias.asname or alias.name: alias.name for node in imports for alias in node.names}
+    return [node for node in nodes if isinstance(node, ast.Call)], names
 
 
 def marked_without_literal(path: Path) -> list[int]:
     """Lines where N_ (which marks, and translates nothing) is given something else than a literal."""
-    calls = (node for node in ast.walk(ast.parse(path.read_text(encoding="utf-8"))) if isinstance(node, ast.Call))
+    calls, _names = _read(path.read_text(encoding="utf-8"), path)
     return [call.lineno for call in calls
             if isinstance(call.func, ast.Name) and call.func.id == "N_" and not (call.args and _literal(call.args[0]))]
 
 
 def unmarked_sentences(path: Path) -> list[int]:
     """Lines where a person is told something in a bare literal or an f-string, which nothing can translate."""
-    calls = (node for node in ast.walk(ast.parse(path.read_text(encoding="utf-8"))) if isinstance(node, ast.Call))
+    calls, _names = _read(path.read_text(encoding="utf-8"), path)
     return [call.lineno for call in calls if isinstance(call.func, ast.Name) and call.func.id in SENTENCES
             and len(call.args) > SENTENCES[call.func.id] and _bare(call.args[SENTENCES[call.func.id]])]
 

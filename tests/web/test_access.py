@@ -2,16 +2,18 @@
 
 import asyncio
 import json
+from itertools import product
 
 import pytest
 
 from simulator.runs import service
 from simulator.runs.access import Who
-from simulator.runs.models import State
+from simulator.runs.models import Run, State
 from tests.web.browser import Browser, opened
 from tests.web.conftest import DOCUMENT, who_of
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = pytest.mark.django_db
+over_the_socket = pytest.mark.django_db(transaction=True)  # the consumer reads in another thread
 VISIBILITIES = ("private", "unlisted", "public")
 SEES = {  # who asks -> visibilities of another person's things they may see
     "owner": set(VISIBILITIES), "staff": set(VISIBILITIES), "other": {"unlisted", "public"}, "visitor": {"unlisted", "public"},
@@ -56,17 +58,16 @@ def addresses(kind: str, thing) -> list[str]:
     return [page, f"/api/{rest}/{key}/", *more.get(kind, [])]
 
 
-@pytest.mark.parametrize("role", list(SEES))
-def test_who_sees_what_on_pages_and_rest(mode, people, things, role):
-    client, _user = people[role]
-    for visibility, kinds in things.items():
+def test_who_sees_what_on_pages_and_rest(mode, people, things):
+    for (role, (client, _user)), (visibility, kinds) in product(people.items(), things.items()):
         for kind, thing in kinds.items():
             for url in addresses(kind, thing):
                 wanted = 200 if visibility in SEES[role] else 404
-                assert client.get(url).status_code == wanted, (url, visibility)
+                assert client.get(url).status_code == wanted, (role, url, visibility)
 
 
 @pytest.mark.parametrize("role", list(SEES))
+@over_the_socket
 def test_who_sees_what_over_the_socket(mode, people, things, role):
     client, _user = people[role]
 
@@ -100,15 +101,13 @@ CHANGES = [
 ]
 
 
-@pytest.mark.parametrize("role", ["other", "visitor"])
-@pytest.mark.parametrize(("kind", "method", "tail", "body"), CHANGES)
-def test_other_people_change_nothing(mode, people, things, role, kind, method, tail, body):
-    client, _user = people[role]
-    for visibility in VISIBILITIES:
+def test_other_people_change_nothing(mode, people, things):
+    for role, (kind, method, tail, body), visibility in product(("other", "visitor"), CHANGES, VISIBILITIES):
+        client, _user = people[role]
         thing = things[visibility][kind]
         url = f"/api/{kind}s/{getattr(thing, 'key', thing.pk)}/{tail}"
         answer = client.generic(method.upper(), url, json.dumps(body), "application/json")
-        assert answer.status_code == (404 if visibility == "private" else 403), (url, answer.content)
+        assert answer.status_code == (404 if visibility == "private" else 403), (role, method, url, answer.content)
 
 
 MAKING = [
@@ -119,19 +118,20 @@ MAKING = [
 ]
 
 
-@pytest.mark.parametrize("role", ["other", "visitor"])
-@pytest.mark.parametrize(("url", "body"), MAKING)
-def test_who_may_make_something(mode, people, things, role, url, body):
-    client, _user = people[role]
+def test_who_may_make_something(mode, people, things):
     public = things["public"]
-    url = url.format(run=public["run"].pk, comparison=public["comparison"].pk)
-    answer = client.post(url, json.dumps(body), content_type="application/json")
-    allowed = role != "visitor" or mode == "open"
-    assert answer.status_code == (201 if allowed else 403), answer.content
-    if allowed:
-        assert client.get(answer.json()["url"]).status_code == 200
+    for role, (url, body) in product(("other", "visitor"), MAKING):
+        client, _user = people[role]
+        url = url.format(run=public["run"].pk, comparison=public["comparison"].pk)
+        answer = client.post(url, json.dumps(body), content_type="application/json")
+        allowed = role != "visitor" or mode == "open"
+        assert answer.status_code == (201 if allowed else 403), (role, url, answer.content)
+        if allowed:
+            assert client.get(answer.json()["url"]).status_code == 200
+        Run.objects.update(state=State.DONE)  # only so many runs may be unfinished at a time
 
 
+@over_the_socket
 def test_who_may_branch_over_the_socket(mode, people, things):
     for role in ("other", "visitor"):
         client, _user = people[role]
@@ -153,6 +153,7 @@ async def _act(client, run) -> dict:
     return heard
 
 
+@over_the_socket
 def test_cancelling_over_the_socket_is_for_the_owner(mode, people, things):
     run = things["public"]["run"]
 

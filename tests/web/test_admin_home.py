@@ -7,8 +7,8 @@ import pytest
 from simulator.runs import home_choice
 from simulator.runs.access import Who
 from simulator.runs.models import Version
-from simulator.runs.shelf import load_builtin
 from simulator.scenarios.home import home
+from tests.builtin_rows import load_builtin
 
 pytestmark = pytest.mark.django_db
 URL = "/admin/runs/scenario/home/"

@@ -7,7 +7,7 @@ import pytest
 from simulator.runs import service
 from simulator.runs.access import Who
 from simulator.runs.models import Run, Scenario
-from simulator.runs.shelf import load_builtin
+from tests.builtin_rows import load_builtin
 from tests.web.conftest import DOCUMENT
 
 pytestmark = pytest.mark.django_db

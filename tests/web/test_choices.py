@@ -8,8 +8,8 @@ from django.test.utils import CaptureQueriesContext
 
 from simulator.engine.system import registered
 from simulator.runs import service, task_queue
-from simulator.runs.shelf import load_builtin
 from simulator.scenarios.library import builtin
+from tests.builtin_rows import load_builtin
 from tests.runs.conftest import PROTOCOL
 from tests.web.conftest import DOCUMENT, who_of
 

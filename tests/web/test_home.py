@@ -7,9 +7,9 @@ from django.db import connection
 from django.test.utils import CaptureQueriesContext
 
 from simulator.runs.models import Run
-from simulator.runs.shelf import load_builtin
 from simulator.scenarios.home import home
 from simulator.scenarios.library import builtin
+from tests.builtin_rows import load_builtin
 from tests.web.conftest import who_of
 
 pytestmark = pytest.mark.django_db

@@ -7,6 +7,7 @@ from base64 import b64decode
 
 import msgpack
 import pytest
+from django.utils.translation import get_language
 
 from simulator.runs import codec, service
 from simulator.runs.models import Run, State
@@ -20,6 +21,21 @@ pytestmark = pytest.mark.django_db
 MOST = 3_000_000
 BLOCK = re.compile(r'<script type="application/octet-stream">([^<]*)</script>')
 END = "</script><script>alert(1)</script>"
+TEXTS = {}
+
+
+@pytest.fixture(autouse=True)
+def texts_once(monkeypatch):
+    """Finding the translations that the modules use takes most of a file's time, and gives the same for the same modules."""
+    find = html_file._texts
+
+    def texts(modules: str) -> dict:
+        key = get_language(), modules
+        if key not in TEXTS:
+            TEXTS[key] = find(modules)
+        return TEXTS[key]
+
+    monkeypatch.setattr(html_file, "_texts", texts)
 
 
 @pytest.fixture
@@ -153,7 +169,7 @@ def test_only_a_file_that_others_can_follow_leads_back(visitor, run_of, address,
     assert content_of(file_of(visitor, run, headers={"host": address}))["languages"]["en"]["page_data"]["original"] is None
 
 
-@pytest.mark.proof(every=10)
+@pytest.mark.proof
 @pytest.mark.parametrize("key", built_in())
 def test_every_built_in_scenario_stays_below_3_mb(visitor, played, key):
     page = file_of(visitor, played(built_in()[key].document()))
