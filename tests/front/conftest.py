@@ -1,27 +1,9 @@
 """For the tests of the browser's modules: a server of the repository's files, and a page on it."""
 
-from collections import Counter
-from pathlib import Path
-
 import pytest
 
 from tests.front.site import serving
 from tests.kept_page import KeptPage, lent
-
-ROWS = 1
-"""Of a test with many rows of parameters, `make test` plays so many; `make proof` plays the others."""
-
-
-@pytest.hookimpl(tryfirst=True)
-def pytest_collection_modifyitems(items):
-    """Each row opens a page of its own."""
-    seen = Counter()
-    for item in items:
-        if item.path.is_relative_to(Path(__file__).parent):
-            family = item.nodeid.partition("[")[0]
-            seen[family] += 1
-            if seen[family] > ROWS:
-                item.add_marker(pytest.mark.proof)
 
 
 @pytest.fixture(scope="session")

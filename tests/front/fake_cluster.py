@@ -2,23 +2,14 @@
 
 import json
 import uuid
-from functools import cache
 
-from simulator.runs.codec import pack
 from simulator.runs.systems import nodes_of, systems
 from simulator.scenarios import library, play
 from simulator.scenarios.document import parse
 from simulator.scenarios.mistake import Mistake
+from tests.computed_runs import computed
 from tests.front.fake_stage import FakeStage
 from tests.front.site import told
-
-
-@cache
-def _played(document: str, journal: str) -> tuple[list[bytes], str]:
-    """The Segments and the summary of a document with what was done to it; all three are JSON texts."""
-    scenario = parse(json.loads(document))
-    playing = play.prepare(scenario, journal=[play.act(scenario, action, field="journal") for action in json.loads(journal)])
-    return [pack(segment) for segment in playing.segments()], json.dumps(playing.summary())
 
 
 class FakeCluster(FakeStage):
@@ -48,7 +39,7 @@ class FakeCluster(FakeStage):
 
     def _add(self, run, options):
         self.runs[run["id"]], self.options[run["id"]] = run, options
-        self.payloads[run["id"]], told = _played(json.dumps(self.documents[run["id"]].document()), json.dumps(run["journal"]))
+        self.payloads[run["id"]], told = computed(self.documents[run["id"]].document(), run["journal"])
         summary = json.loads(told)
         run |= {"summary": summary, "digest": summary["digest"]}
 

@@ -4,9 +4,9 @@ import json
 
 import pytest
 
-from simulator.runs.codec import pack
 from simulator.scenarios import library, play
 from simulator.scenarios.document import parse
+from tests.computed_runs import computed
 from tests.front.site import Answer
 
 WATCHED_S = (45, 90)
@@ -47,9 +47,8 @@ MEASURE = """async (run) => {
 @pytest.mark.parametrize("key", sorted(library.builtin(), key=lambda key: (key != "raft-figure-8-broken", key)))
 def test_every_scenario_is_seen_in_a_minute_and_its_first_event_soon(page, site, key):
     document = parse(library.builtin()[key].document())
-    playing = play.prepare(document)
-    payloads = [pack(segment) for segment in playing.segments()]
-    run = {"duration_ns": document.duration_ns, "window_ns": playing.plan.window_ns, "sample_ns": playing.plan.sample_ns,
+    plan, payloads = play.prepare(document).plan, computed(document.document()).payloads
+    run = {"duration_ns": document.duration_ns, "window_ns": plan.window_ns, "sample_ns": plan.sample_ns,
            "segments": len(payloads), "actions": [action.document() for action in document.deeds()], "kernel": document.facts.kernel}
     site.answer("/segments/", lambda asked: Answer(payloads[int(asked.path[10:])], "application/octet-stream"))
     page.goto(f"{site}/tests/front/charts/blank.html")

@@ -107,7 +107,7 @@ def kill(victims: Iterable[int | None]) -> bool:
     return hit
 
 
-@pytest.mark.proof(every=10)
+@pytest.mark.proof
 @pytest.mark.parametrize("number", range(ROUNDS))
 def test_nothing_is_lost_doubled_stuck_or_different(own, postgres, expected, number):
     chance = random.Random(number)

@@ -11,6 +11,7 @@ from simulator.engine.simulation import Segment
 from simulator.runs import Mistake, codec
 from simulator.scenarios import library, play
 from simulator.scenarios.document import parse
+from tests.computed_runs import computed
 
 SCENARIOS = ("raft-membership", "commit-crash-all-voted-yes", "store-sequential", "store-write-skew")
 
@@ -56,7 +57,7 @@ def test_version_1_has_the_values_that_fields_had(key):
 
 @pytest.mark.parametrize("key", SCENARIOS)
 def test_both_versions_are_read_as_the_same(key):
-    for payload in map(codec.pack, played(key)):
+    for payload in computed(library.builtin()[key].document()).payloads:
         np.testing.assert_equal(codec.unpack(payload) | {"v": 1}, codec.unpack(codec.written_out(payload)))
 
 
@@ -71,7 +72,7 @@ def test_a_segment_without_edits_is_what_it_was_in_version_1():
 
 
 def test_what_would_be_endless_in_version_1_is_refused(monkeypatch):
-    payload = next(one for one in map(codec.pack, played("raft-membership")) if codec.version(one) == 2)
+    payload = next(one for one in computed(library.builtin()["raft-membership"].document()).payloads if codec.version(one) == 2)
     monkeypatch.setattr(codec, "WRITTEN_OUT_AT_MOST", 100)
     with pytest.raises(Mistake) as refused:
         codec.written_out(payload)

@@ -77,8 +77,9 @@ def noun_of(path: str) -> str:
 
 
 @pytest.mark.parametrize(("method", "path"), [pytest.param(*one, id=" ".join(one)) for one in operations()])
-@pytest.mark.parametrize("examples", [1, pytest.param(20, marks=pytest.mark.proof)])
-@pytest.mark.parametrize("mode", list(GenerationMode), ids=lambda mode: mode.value)
+@pytest.mark.parametrize(("mode", "examples"), [
+    pytest.param(GenerationMode.POSITIVE, 1, id="positive-1"),
+    *(pytest.param(mode, 20, id=f"{mode.value}-20", marks=pytest.mark.proof) for mode in GenerationMode)])
 def test_invented_requests(visitor, known, method, path, mode, examples):
     operation = loaded()[path][method]
     cookies = {name: cookie.value for name, cookie in visitor.cookies.items()}

@@ -6,7 +6,7 @@ import pytest
 
 from tests.systems.edge.running import AT_ONCE, ONE, laid, outage, packets, summary
 
-proof = pytest.mark.proof(every=1)
+proof = pytest.mark.proof
 
 # One packet is lost, and the connection breaks
 
@@ -35,7 +35,7 @@ def test_a_lost_packet_gives_so_many_deliveries(qos, kind, forgets, deliveries):
 
 
 @pytest.mark.parametrize(("loss", "readings", "within"), [
-    (0.2, 100, 0.06), *(pytest.param(loss, 1500, 0.01, marks=pytest.mark.proof(every=3)) for loss in (0.1, 0.3, 0.2))])
+    (0.2, 100, 0.06), *(pytest.param(loss, 1500, 0.01, marks=pytest.mark.proof) for loss in (0.1, 0.3, 0.2))])
 @pytest.mark.parametrize("qos", [1, 2])
 def test_timed_resending_costs_what_the_geometric_law_says(qos, loss, readings, within):
     config = laid(ONE, AT_ONCE, {

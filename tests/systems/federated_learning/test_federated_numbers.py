@@ -38,7 +38,7 @@ def test_the_first_rounds_of_scaffold_are_those_of_the_reference():
     holds("5 of 20, SCAFFOLD", 5)
 
 
-@pytest.mark.proof(every=4)
+@pytest.mark.proof
 @pytest.mark.parametrize("name", CURVES)
 def test_fifty_rounds_are_those_of_the_reference(name):
     holds(name, 50)

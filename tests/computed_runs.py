@@ -1,0 +1,48 @@
+"""Runs that several tests read. Each is computed once in a session, whichever process of xdist asks first."""
+
+import json
+import os
+import pickle
+from collections.abc import Sequence
+from functools import lru_cache
+from hashlib import sha256
+from pathlib import Path
+from typing import NamedTuple
+
+folder: list[Path] = []
+"""Where the processes of this session keep their runs; empty outside pytest."""
+
+
+class ComputedRun(NamedTuple):
+    """The segments as a worker stores them, and the summary as JSON."""
+
+    payloads: list[bytes]
+    summary: str
+
+
+def computed(document: dict, journal: Sequence[dict] = ()) -> ComputedRun:
+    """The run of a scenario document with these actions. Not for a test that patches the engine or a system."""
+    return _kept(json.dumps([document, journal]))
+
+
+@lru_cache(maxsize=64)
+def _kept(request: str) -> ComputedRun:
+    if not folder:
+        return _compute(request)
+    file = folder[0] / f"{sha256(request.encode()).hexdigest()}.run"
+    if not file.exists():
+        draft = file.with_suffix(f".{os.getpid()}")
+        draft.write_bytes(pickle.dumps(_compute(request)))
+        draft.replace(file)
+    return pickle.loads(file.read_bytes())
+
+
+def _compute(request: str) -> ComputedRun:
+    from simulator.runs.codec import pack  # late: the process that only starts the workers need not load the systems
+    from simulator.scenarios import play
+    from simulator.scenarios.document import parse
+
+    document, journal = json.loads(request)
+    scenario = parse(document)
+    playing = play.prepare(scenario, journal=[play.act(scenario, action, field="journal") for action in journal])
+    return ComputedRun([pack(segment) for segment in playing.segments()], json.dumps(playing.summary()))

@@ -1,0 +1,66 @@
+"""The tier and the subject of a test case, and the row of the cost table that it belongs to."""
+
+import re
+from functools import cache
+from typing import NamedTuple
+
+import pytest
+
+QUICK, PROOF = "quick", "proof"
+
+SUBJECT_OF_FILE = {
+    "tests/systems/test_truth_commit.py": "two_phase_commit",
+    "tests/systems/test_truth_experiments.py": "load_balancer",
+    "tests/systems/test_truth_files.py": "sharded_files",
+    "tests/systems/test_truth_paxos.py": "paxos",
+    "tests/systems/test_truth_queues.py": "load_balancer",
+    "tests/systems/test_truth_raft.py": "raft",
+    "tests/systems/test_truth_storage.py": "replicated_store",
+    "tests/systems/test_truth_strategies.py": "load_balancer",
+    "tests/front/test_stage_edge.py": "edge",
+    "tests/front/test_stage_federation.py": "federated_learning",
+}
+"""Files about one system that are not in its folder."""
+
+
+class Group(NamedTuple):
+    """Cases that share a row of the cost table: the quick ones of a file, or the proofs of one function about one subject."""
+
+    tier: str
+    test: str
+    subject: str = ""
+
+
+def name_of(nodeid: str) -> str:
+    """The name by which pytest selects a case: without the suffix that xdist gives to those of an `xdist_group`."""
+    return re.sub(r"@\w+$", "", nodeid)
+
+
+def group_of(item: pytest.Item) -> Group:
+    """The Group of a case."""
+    function = name_of(item.nodeid).partition("[")[0]
+    file = function.partition("::")[0]
+    if item.get_closest_marker("proof") is None:
+        return Group(QUICK, file)
+    parameters = item.callspec.params.values() if hasattr(item, "callspec") else ()
+    return Group(PROOF, function, subject_of(file, [value for value in parameters if isinstance(value, str)]))
+
+
+def subject_of(file: str, parameters: list[str]) -> str:
+    """The system that a case is about, by its file or by a parameter that names a system or a scenario; else its folder below tests/."""
+    folders = file.split("/")[1:-1]
+    if file in SUBJECT_OF_FILE:
+        return SUBJECT_OF_FILE[file]
+    if len(folders) > 1 and folders[0] == "systems":
+        return folders[1]
+    named = (systems()[value] for value in parameters if value in systems())
+    return next(named, folders[0] if folders else "project")
+
+
+@cache
+def systems() -> dict[str, str]:
+    """The key of a system, by itself and by the key of each of its scenarios."""
+    from simulator.engine.system import registered  # late: the process that only starts the workers need not load the systems
+    from simulator.scenarios.library import builtin
+
+    return {key: document.system for key, document in builtin().items()} | {key: key for key in registered()}

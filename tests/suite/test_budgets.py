@@ -1,0 +1,41 @@
+"""The recorded costs fit their budgets. These tests read a table, so a slow machine cannot fail them."""
+
+import pytest
+
+from tests.suite import rotation, table
+from tests.suite.selection import COLLECTED, MISSING_ROWS
+
+ADVICE = "run `make costs`; if that is not enough, make tests cheaper (docs/testing.md)"
+
+
+@pytest.fixture
+def costs(pytestconfig):
+    """The committed table, with a charge for each collected case that it does not know."""
+    return table.estimated(table.read(pytestconfig.rootpath), pytestconfig.stash[COLLECTED])
+
+
+def test_the_quick_tests_fit_their_budget(costs):
+    assert 0 < table.quick_total(costs) <= table.QUICK_BUDGET_S, ADVICE
+
+
+def test_every_share_of_the_proofs_fits_its_budget(costs):
+    assert 0 < max(rotation.share_totals(costs)) <= table.SHARE_BUDGET_S, ADVICE
+
+
+def test_the_proofs_of_every_subject_fit_their_budget(costs):
+    assert {subject: total for subject, total in table.subject_totals(costs).items() if total > table.SUBJECT_BUDGET_S} == {}, ADVICE
+
+
+def test_forty_commits_run_every_case(costs):
+    missed = [group for group, cost in costs.items()
+              if {case for share in range(rotation.SHARES) for case in rotation.due(cost, share)} != set(range(cost.cases))]
+    assert missed == []
+
+
+def test_every_recorded_file_exists(pytestconfig):
+    files = {group.test.partition("::")[0] for group in table.read(pytestconfig.rootpath)}
+    assert [file for file in files if not (pytestconfig.rootpath / file).is_file()] == [], "run `make costs`"
+
+
+def test_every_row_that_is_named_as_quick_exists(pytestconfig):
+    assert pytestconfig.stash[MISSING_ROWS] == []

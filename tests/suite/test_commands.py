@@ -1,0 +1,93 @@
+"""The plugins as `make test`, `make proof` and `make costs` use them, on a small project with a table of its own."""
+
+import os
+import re
+import subprocess
+import sys
+from pathlib import Path
+
+import pytest
+
+from tests.suite import table
+from tests.suite.cases import PROOF, QUICK, Group
+from tests.tools import chromium
+
+ROOT = Path(__file__).resolve().parents[2]
+PLUGINS = ["xdist", "tests.suite.selection", "tests.suite.scheduling", "tests.suite.recording"]
+TESTS = """
+import subprocess, sys
+import pytest
+
+@pytest.mark.quick_rows("b")
+@pytest.mark.parametrize("row", "abc")
+def test_rows(row): pass
+
+@pytest.mark.proof
+@pytest.mark.parametrize("system", ["raft", "paxos"])
+@pytest.mark.parametrize("number", range(40))
+def test_seeds(system, number): assert (system, number) != ("raft", 7)
+
+@pytest.mark.proof
+def test_a_child_works(): subprocess.run([sys.executable, "-c", "import time\\nwhile time.process_time() < 1: pass"])
+"""
+
+
+@pytest.fixture
+def run(tmp_path):
+    """run(*options) -> what pytest prints in the small project."""
+    (tmp_path / "pytest.ini").write_text("[pytest]\ntestpaths = tests\nmarkers =\n  proof\n  quick_rows\n")
+    (tmp_path / "tests").mkdir()
+    (tmp_path / "tests/test_small.py").write_text(TESTS)
+    table.write(tmp_path, {Group(PROOF, "tests/test_small.py::test_a_child_works", "project"): table.Cost(1, 100, 20)})
+
+    def output_of(*options: str) -> str:
+        command = [sys.executable, "-m", "pytest", *(f"-p{plugin}" for plugin in PLUGINS), "-v", *options]
+        environment = os.environ | {"PYTHONPATH": str(ROOT), "PYTEST_DISABLE_PLUGIN_AUTOLOAD": "1"}
+        done = subprocess.run(command, cwd=tmp_path, capture_output=True, text=True, check=False, env=environment)
+        return done.stdout + done.stderr
+
+    return output_of
+
+
+def ran(output: str) -> list[str]:
+    return re.findall(r"^tests/test_small.py::(\S+) (?:PASSED|FAILED)", output, re.MULTILINE)
+
+
+def test_a_share_runs_its_cases_and_says_how_to_repeat_a_failure(run):
+    output = run("-m", "proof", "--share=7")
+    assert ran(output) == ["test_seeds[7-raft]", "test_seeds[7-paxos]"]
+    assert "\n.venv/bin/python -m pytest 'tests/test_small.py::test_seeds[7-raft]'\nmake proof SHARE=7\n" in output
+
+
+@pytest.mark.proof
+def test_a_subject_runs_all_of_its_proofs_and_nothing_else(run):
+    assert ran(run("-m", "proof", "--only=paxos")) == [f"test_seeds[{number}-paxos]" for number in range(40)]
+    assert "neither a path below tests/ nor a subject" in run("--only=rafts")
+    assert "There is no share 40" in run("--share=40")
+
+
+@pytest.mark.proof
+def test_only_the_named_rows_are_quick(run):
+    assert ran(run("-m", "not proof")) == ["test_rows[b]"]
+
+
+@pytest.mark.proof
+def test_costs_are_recorded_with_those_of_child_processes_and_not_for_what_fails(run, tmp_path):
+    run("--record-costs=all")
+    costs = {(group.tier, group.test.rpartition("::")[2], group.subject): cost for group, cost in table.read(tmp_path).items()}
+    assert {group: cost.cases for group, cost in costs.items()} == {
+        (QUICK, "tests/test_small.py", ""): 1, (PROOF, "test_rows", "project"): 2, (PROOF, "test_seeds", "paxos"): 40,
+        (PROOF, "test_a_child_works", "project"): 1}
+    assert 100 > costs[PROOF, "test_a_child_works", "project"].seconds > costs[PROOF, "test_rows", "project"].seconds
+    assert {name.partition("[")[0] for name in ran(run("--record-costs=changed"))} == {"test_seeds"}
+
+
+@pytest.mark.parametrize(("variable", "status"), [("REQUIRE_CHROMIUM", 1), ("CI", 1), ("UNRELATED", 0)])
+def test_a_missing_chromium_fails_in_ci(monkeypatch, variable, status):
+    for name in ("REQUIRE_CHROMIUM", "CI"):
+        monkeypatch.delenv(name, raising=False)
+    monkeypatch.setenv(variable, "1")
+    monkeypatch.setattr(chromium, "find", lambda: None)
+    monkeypatch.setattr(chromium, "get", lambda: None)
+    assert chromium.main() == status
+    assert "export REQUIRE_CHROMIUM=1" in (ROOT / ".ci/run").read_text(encoding="utf-8")
