@@ -75,6 +75,7 @@ print("there are", *sorted(user.username for user in User.objects.all()))
 """
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("database", ["SQLite", pytest.param("PostgreSQL", marks=pytest.mark.proof)])
 def test_a_backup_brings_everything_back(database, tmp_path):
     server = Postgres().start() if database == "PostgreSQL" else None

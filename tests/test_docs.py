@@ -146,6 +146,7 @@ def files(tmp_path, monkeypatch):
     return tmp_path
 
 
+@pytest.mark.proof
 def test_commands_of_the_manual_run(files):
     """Those that need no service; of the others, and of those about the reader's own code, the arguments are read."""
     asked = [shlex.split(line) for line in lines(".venv/bin/python manage.py ")]
@@ -170,6 +171,7 @@ def test_programs_of_the_manual_are_there():
     assert {"run", "test"} <= targets and [target for target in targets if f"\n{target}:" not in makefile] == []
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("mode", ["deployed", "open"])
 def test_rest_calls_of_the_manual_succeed(files, live_server, settings, mode):
     """All of them as one script: with a token where people sign in, in a session elsewhere. Tasks are done at once, by the server."""
@@ -191,6 +193,7 @@ def test_rest_calls_of_the_manual_succeed(files, live_server, settings, mode):
     assert Recording.objects.get().owner == (None if mode == "open" else ada)
 
 
+@pytest.mark.proof
 def test_json_of_the_manual_is_read():
     scenarios, challenges, mappings = [], [], []
     for text in (text for whole in TEXTS.values() for text in blocks(whole, "json")):

@@ -34,6 +34,7 @@ def play(tmp_path):
     return played
 
 
+@pytest.mark.proof
 def test_what_passed_is_not_played_again_until_the_code_changes(play, tmp_path):
     assert play("--exitfirst", BROKEN="1") == ({"passed": 1, "failed": 1}, 1)
     assert play() == ({"passed": 2, "deselected": 1}, 0)
@@ -42,6 +43,7 @@ def test_what_passed_is_not_played_again_until_the_code_changes(play, tmp_path):
     assert play() == ({"passed": 3}, 0)
 
 
+@pytest.mark.proof
 def test_several_processes_share_it(play):
     assert play("--numprocesses=2", BROKEN="1") == ({"passed": 2, "failed": 1}, 1)
     assert play("--numprocesses=2") == ({"passed": 1}, 0)

@@ -22,6 +22,7 @@ def wheel(tmp_path_factory):
     return next(folder.glob("*.whl"))
 
 
+@pytest.mark.proof
 def test_the_wheel_has_every_file_that_runs_and_names_what_it_needs(wheel):
     with ZipFile(wheel) as packed:
         names = set(packed.namelist())
@@ -68,6 +69,7 @@ def test_the_overview_names_commands_that_are_there(capsys):
     assert all(f"  {command} " in told for command in COMMANDS) and set(COMMANDS) - {"run"} <= set(get_commands())
 
 
+@pytest.mark.proof
 def test_a_command_that_judges_loads_no_system_and_no_page():
     program = """
 import sys

@@ -30,6 +30,7 @@ def examples():
     return {placed(source).rpartition("/")[2]: source for source in EXAMPLES}
 
 
+@pytest.mark.proof
 def test_a_protocol_of_a_package_runs_with_its_own_scenario(tmp_path, examples):
     (tmp_path / "token_ring" / "scenarios").mkdir(parents=True)
     (tmp_path / "token_ring" / "__init__.py").write_text(examples["token_ring.py"])
@@ -40,6 +41,7 @@ def test_a_protocol_of_a_package_runs_with_its_own_scenario(tmp_path, examples):
     assert done.returncode == 0 and "digest: " in done.stdout, done.stderr
 
 
+@pytest.mark.proof
 def test_a_strategy_of_a_package_balances(tmp_path, examples):
     (tmp_path / "shortest_expected_delay.py").write_text(examples["shortest_expected_delay.py"])
     plugin(tmp_path, "shortest", "distviz.strategies", "shortest_expected_delay")
@@ -48,6 +50,7 @@ def test_a_strategy_of_a_package_balances(tmp_path, examples):
     assert done.returncode == 0 and "served: True" in done.stdout, done.stderr
 
 
+@pytest.mark.proof
 def test_a_package_that_cannot_be_used_is_named(tmp_path):
     (tmp_path / "broken.py").write_text("import nothing_of_the_kind\n")
     plugin(tmp_path, "broken-ring", "distviz.systems", "broken")

@@ -2,11 +2,13 @@
 
 import re
 
+import pytest
 from playwright.sync_api import expect
 
 from tests.browser.conftest import run_id, wait_until_done
 
 
+@pytest.mark.proof
 def test_staff_write_a_scenario_run_it_and_put_it_on_the_home_page(staff):
     page = staff
     page.get_by_role("navigation", name="Administration").get_by_role("link", name="Scenarios").click()

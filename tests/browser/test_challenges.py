@@ -35,6 +35,7 @@ def begin(page: Page, link: str) -> None:
     page.wait_for_url(re.compile("/runs/[0-9a-f-]{36}/"))
 
 
+@pytest.mark.proof
 def test_a_challenge_is_solved_by_keyboard_handed_in_and_in_the_teachers_list(page, teacher):
     begin(page, teacher.url)
     panel = page.get_by_role("region", name="Challenge")

@@ -8,6 +8,7 @@ from playwright.sync_api import expect
 from tests.browser.conftest import run_id, wait_until_done
 
 
+@pytest.mark.proof
 def test_a_stranger_crashes_a_server_on_the_home_page_and_watches_what_follows(page):
     page.goto("/")
     page.get_by_role("region", name="Round robin").get_by_role("button", name="Crash server-4").click()
@@ -19,6 +20,7 @@ def test_a_stranger_crashes_a_server_on_the_home_page_and_watches_what_follows(p
     assert journals == [[("crash", "server-4")], [("crash", "server-4")]] and branch["parent"]
 
 
+@pytest.mark.proof
 def test_a_question_runs_its_scenario(page):
     page.goto("/")
     expect(page.locator(".player")).to_be_visible()
@@ -27,6 +29,7 @@ def test_a_question_runs_its_scenario(page):
     expect(page.get_by_role("heading", level=1)).to_have_text("Raft: the isolated leader")
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("size", [{"width": 1440, "height": 900}, {"width": 390, "height": 844}])
 def test_the_tools_are_a_menu_for_the_mouse_and_the_keyboard(page, size):
     page.set_viewport_size(size)
@@ -44,6 +47,7 @@ def test_the_tools_are_a_menu_for_the_mouse_and_the_keyboard(page, size):
     expect(page).to_have_url(re.compile("/judge/"))
 
 
+@pytest.mark.proof
 def test_on_a_phone_run_is_under_the_title(page):
     page.set_viewport_size({"width": 390, "height": 844})
     page.goto("/scenarios/raft-isolated-leader/")

@@ -45,6 +45,7 @@ def reached_by_tab(page, target, most=60):
     raise AssertionError("Tab does not lead there")
 
 
+@pytest.mark.proof
 def test_a_file_is_dropped_its_verdicts_are_read_and_the_smallest_part_is_shown_in_the_history(page):
     page.goto("/judge/")
     page.evaluate(DROP, [page.locator(".drop").element_handle(), "history.edn", STALE])

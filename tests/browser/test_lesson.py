@@ -44,6 +44,7 @@ def crash_a_server(page: Page) -> None:
     page.keyboard.press("c")
 
 
+@pytest.mark.proof
 def test_a_class_follows_one_breaks_away_and_one_comes_back(page, others):
     curious, unlucky = others
     run = run_scenario(page, "Raft: figure 8 without the rule")

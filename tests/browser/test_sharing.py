@@ -58,6 +58,7 @@ def leads_through_the_run(stage) -> None:
     expect(stage.get_by_role("button", name="server-4, Server")).to_be_visible()
 
 
+@pytest.mark.proof
 def test_a_run_plays_from_a_file_with_the_network_off(page, quiet, tmp_path):
     run_scenario(page, SCENARIO)
     wait_until_done(page, f"/api/runs/{run_id(page)}/")
@@ -81,6 +82,7 @@ def test_a_run_plays_from_a_file_with_the_network_off(page, quiet, tmp_path):
     assert {url.partition(":")[0] for url in alone.asked} <= {"file", "blob", "data"}
 
 
+@pytest.mark.proof
 def test_a_run_is_framed_by_a_foreign_page(page, quiet, stack, elsewhere):
     run_scenario(page, SCENARIO)
     run = run_id(page)

@@ -1,10 +1,12 @@
 """A story played to its end in the running product: what it asks for at last makes a branch."""
 
+import pytest
 from playwright.sync_api import expect
 
 from tests.browser.conftest import run_scenario, wait_until_done
 
 
+@pytest.mark.proof
 def test_a_visitor_plays_the_story_of_the_slow_server_to_its_end(page):
     told = run_scenario(page, "One slow server")
     panel = page.get_by_role("region", name="What is going on")

@@ -1,8 +1,10 @@
 """A history of transactions is dropped, and the page says which level is broken, by what, and shows it."""
 
+import pytest
 from playwright.sync_api import expect
 
 
+@pytest.mark.proof
 def test_write_skew_is_named_drawn_told_and_shown_in_time(page):
     page.goto("/judge/")
     page.get_by_role("button", name="An example with transactions").click()

@@ -35,6 +35,7 @@ def digest(stops=(), seed=1, tables=False):
     return run.summary()["digest"]
 
 
+@pytest.mark.proof
 def test_sliced_at_random_it_is_the_same_run():
     draw = random.Random(4)
     whole = digest()
@@ -48,6 +49,7 @@ def test_another_seed_is_another_run():
     assert len({digest(seed=seed) for seed in range(5)}) == 5
 
 
+@pytest.mark.proof
 def test_every_process_computes_the_same_run():
     command = "from tests.engine.test_actors import digest; import sys; sys.stdout.write(digest())"
     found = [subprocess.run([sys.executable, "-c", command], cwd=ROOT, capture_output=True, text=True, check=True, timeout=600,

@@ -24,12 +24,14 @@ def card(page, site):
     return ask
 
 
+@pytest.mark.proof
 def test_the_declared_fields_give_the_status_word_and_the_committed_log(card):
     status, rows = card(status=["nothing_yet", "role_now"], committed=["safe"])
     assert status == "leader" and set(rows.values()) == {2}
     assert "role_now" not in rows and "mode" in rows, json.dumps(rows)
 
 
+@pytest.mark.proof
 def test_a_system_that_declares_nothing_is_read_by_the_usual_names(card):
     for declared in ({}, {"status": None, "committed": None}):
         status, rows = card(**declared)

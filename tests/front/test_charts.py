@@ -24,6 +24,7 @@ def legend(page, number):
     return page.locator(".chart").nth(number).locator(".chart-legend")
 
 
+@pytest.mark.proof
 def test_four_charts_say_their_values_at_the_cursor(charts):
     page = charts()
     expect(legend(page, 0)).to_contain_text("answered 100/s")
@@ -35,6 +36,7 @@ def test_four_charts_say_their_values_at_the_cursor(charts):
     expect(page.get_by_role("slider", name="Requests")).to_have_attribute("aria-valuetext", "Requests at 25.00 s: answered 80/s, sent 100/s, failed 20/s")
 
 
+@pytest.mark.proof
 def test_a_click_a_drag_and_the_keys_seek(charts):
     page = charts()
     area = page.locator(".chart .u-over").first
@@ -58,6 +60,7 @@ def test_a_click_a_drag_and_the_keys_seek(charts):
     assert page.evaluate("cursor.value") == 60e9
 
 
+@pytest.mark.proof
 def test_the_cursor_line_stands_at_its_time_in_every_chart(charts):
     page = charts()
     page.evaluate("cursor.value = 15e9")
@@ -98,6 +101,7 @@ def test_a_growing_run_keeps_its_plots(charts):
     expect(page.get_by_role("button", name="Cancel")).to_be_visible()
 
 
+@pytest.mark.proof
 def test_the_results_name_every_number(charts):
     page = charts()
     results = page.get_by_role("region", name="Results")
@@ -117,6 +121,7 @@ def test_servers_sort_by_any_column(charts):
     expect(table.get_by_role("columnheader", name="sent")).to_have_attribute("aria-sort", "descending")
 
 
+@pytest.mark.proof
 def test_a_comparison_is_summed_up_and_unstable_lanes_get_no_latency(charts):
     page = charts("?lanes=3")
     expect(page.locator(".comparison-verdict")).to_have_text(
@@ -141,6 +146,7 @@ def test_the_table_of_differences_is_exported(charts, tmp_path: Path):
     assert float(rows["utilisation"][1]) == 0.7223
 
 
+@pytest.mark.quick_rows("390")
 @pytest.mark.parametrize("width", [390, 900, 2560])
 def test_nothing_is_wider_than_the_page(charts, width):
     page = charts("?lanes=4", width=width)

@@ -76,6 +76,7 @@ def same(told, truth):
         assert told[name] == truth[name], name
 
 
+@pytest.mark.proof
 def test_the_fold_to_a_window_s_end_is_the_next_keyframe(run):
     page, keyframes, _ = run
     told = page.evaluate("""async (count) => {
@@ -90,6 +91,7 @@ def test_the_fold_to_a_window_s_end_is_the_next_keyframe(run):
         same(mine, json.loads(json.dumps(truth)))
 
 
+@pytest.mark.proof
 def test_the_fold_to_any_moment_is_what_the_kernel_says_then(run):
     page, _, moments = run
     order = random.Random(1).sample(sorted(moments), len(moments))  # back and forth, as one scrubs
@@ -116,6 +118,7 @@ def under_way(t_ns):
     return sorted(row["id"] for row in ACTORS.messages if round(row["sent_ns"]) <= t_ns < round(row["arrive_ns"]))
 
 
+@pytest.mark.quick_rows("0.31", "2.7")
 @pytest.mark.parametrize("t_s", [0.31, 0.998, 1.0, 1.51, 2.7])
 def test_what_is_under_way_is_exactly_that(trace, t_s):
     told = trace.evaluate("(t) => { const { messages, in_flight } = clusterFrame(store, t); return [messages.map(({ id }) => id).sort((a, b) => a - b), in_flight] }", t_s * S)
@@ -208,6 +211,7 @@ PICTURE = """async ([width, height]) => {
 }"""
 
 
+@pytest.mark.quick_rows("size0")
 @pytest.mark.parametrize("size", [[1040, 560], [390, 420], [500, 240]])
 def test_every_node_has_a_place_of_its_own_and_is_found_there(trace, size):
     trace.evaluate(PICTURE, size)

@@ -62,6 +62,7 @@ def drag(page, source, target):
     expect(page.get_by_role("status").filter(has_text=f"“{source}” now asks “{target}”.")).to_be_visible()
 
 
+@pytest.mark.proof
 def test_a_whole_architecture_is_drawn_from_an_empty_sheet(sheet):
     page, posted = sheet()
     page.get_by_role("button", name="Draw anew").click()
@@ -104,6 +105,7 @@ def test_the_keyboard_connects_removes_and_takes_back(sheet):
     expect(page.locator("[data-part]")).to_have_count(len(names) + 1)
 
 
+@pytest.mark.proof
 def test_a_connection_has_numbers_of_its_own_once_they_are_changed(sheet):
     page, posted = sheet()
     page.get_by_role("button", name="Draw anew").click()
@@ -118,6 +120,7 @@ def test_a_connection_has_numbers_of_its_own_once_they_are_changed(sheet):
     assert (link["source"], link["target"], link["timeout_ms"], link["tries"]) == ("clients", "store", 300, 1)
 
 
+@pytest.mark.proof
 def test_a_threat_is_chosen_beside_the_drawing(sheet):
     page, posted = sheet()
     stolen = page.locator("fieldset", has=page.locator("legend", has_text="Stolen tokens")).last
@@ -125,6 +128,7 @@ def test_a_threat_is_chosen_beside_the_drawing(sheet):
     assert sent(page, posted)["threats"]["stolen"]["thieves"] == "customers"
 
 
+@pytest.mark.proof
 def test_a_threat_follows_the_name_of_its_part_and_undo_takes_back_only_the_name(sheet):
     page, posted = sheet(threats={"stolen": {"thieves": "customers"}})
     thieves = page.get_by_label("Clients who use them", exact=True)
@@ -142,6 +146,7 @@ def test_a_threat_follows_the_name_of_its_part_and_undo_takes_back_only_the_name
     assert (stolen["thieves"], stolen["at_s"]) == ("buyers", 7)
 
 
+@pytest.mark.proof
 def test_a_lane_of_a_comparison_sends_the_threat_that_followed_a_new_name(sheet):
     parts = library.builtin()["architecture-shop-checkout"].document()["config"]["parts"]
     lanes = [{"title": name, "config": {"parts": parts}} for name in "AB"]
@@ -155,6 +160,7 @@ def test_a_lane_of_a_comparison_sends_the_threat_that_followed_a_new_name(sheet)
     assert "threats" not in first and second["threats"]["stolen"]["thieves"] == "buyers"
 
 
+@pytest.mark.proof
 def test_steps_are_nested_and_a_slip_is_named_wherever_it_is(sheet):
     page, posted = sheet()
     part(page, "mailer").click()
@@ -177,6 +183,7 @@ def test_steps_are_nested_and_a_slip_is_named_wherever_it_is(sheet):
     assert (call["part"], call["endpoint"], mailer["instances"]) == ("products", "write", 2)
 
 
+@pytest.mark.proof
 def test_a_lane_of_a_comparison_is_drawn_otherwise_with_its_links(sheet):
     parts = library.builtin()["architecture-shop-checkout"].document()["config"]["parts"]
     page, posted = sheet(panel="compare_new", lanes=[{"title": name, "config": {"parts": parts}} for name in "AB"], lanes_at_most=4)
@@ -269,6 +276,7 @@ def test_a_connection_is_made_as_its_part_asks_and_goes_without_a_trace(edit):
     assert edit("connect", "shop", "store") == SMALL
 
 
+@pytest.mark.quick_rows("shop-shop-itself")
 @pytest.mark.parametrize(("source", "target", "why"), [
     ("shop", "shop", "itself"), ("store", "shop", "asks nobody"), ("shop", "people", "Nobody asks clients"), ("bank", "door", "for ever"),
     ("shop", "store", "^$")])
@@ -276,6 +284,7 @@ def test_what_cannot_be_connected_says_why(edit, source, target, why):
     assert re.search(why, edit("refusal", source, target))
 
 
+@pytest.mark.proof
 def test_a_function_takes_the_limits_of_a_provider_with_one_choice(sheet):
     page, posted = sheet("architecture-cold-starts")
     part(page, "thumbnails").click()

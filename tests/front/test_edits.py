@@ -25,6 +25,7 @@ WHOLE = """async () => {
 }"""
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("system", RUNS)
 def test_the_end_of_a_window_is_as_the_next_keyframe_has_it(page, site, system):
     document = parse({"format": "distviz-scenario/1", "system": system, "duration_s": 1, "config": RUNS[system]})

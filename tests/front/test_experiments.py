@@ -53,6 +53,7 @@ def result(shown, experiment):
 # The form
 
 
+@pytest.mark.proof
 def test_the_form_says_how_much_it_is_and_asks_for_what_was_picked(shown):
     page, asked = form(shown)
     choices = page.get_by_role("group", name="Strategy")
@@ -74,6 +75,7 @@ def test_the_form_says_how_much_it_is_and_asks_for_what_was_picked(shown):
         "axes": [{"path": "strategy", "values": [{"name": "random"}, {"name": "power_of_two", "choices": 2, "replacement": False}]}, {"path": "arrivals.rate_per_s", "values": [600, 700, 800, 900]}]})]
 
 
+@pytest.mark.proof
 def test_starting_again_after_a_lost_answer_makes_no_second_experiment(shown):
     late = told({"error": "Gateway Time-out", "field": ""}, 504)
     answers = iter([late, late, told({"url": "/experiments/1/"})])
@@ -94,6 +96,7 @@ def test_starting_again_after_a_lost_answer_makes_no_second_experiment(shown):
     page.troubles.clear()  # that the answers were late
 
 
+@pytest.mark.proof
 def test_the_strategies_to_tick_stand_in_their_families(shown):
     page, _asked = form(shown)
     hashes = page.get_by_role("group", name="Strategy").get_by_role("group", name="By client")
@@ -101,6 +104,7 @@ def test_the_strategies_to_tick_stand_in_their_families(shown):
     expect(hashes.get_by_role("checkbox", name="Random")).to_have_count(0)
 
 
+@pytest.mark.proof
 def test_a_strategy_can_stand_there_twice_with_other_options(shown):
     page, asked = form(shown)
     choices = page.get_by_role("group", name="Strategy")
@@ -120,6 +124,7 @@ def test_a_strategy_can_stand_there_twice_with_other_options(shown):
     assert [value["choices"] for value in values] == [5, 2] and len(asked[-1][2]["axes"]) == 1
 
 
+@pytest.mark.proof
 def test_any_other_field_can_be_varied_by_its_title(shown):
     page, asked = form(shown)
     more = page.get_by_label("Vary something else too")
@@ -135,12 +140,14 @@ def test_any_other_field_can_be_varied_by_its_title(shown):
     assert asked[-1][2]["axes"][2] == {"path": "timeout_ms", "values": [100, 400]}
 
 
+@pytest.mark.proof
 def test_what_is_over_budget_is_said_before_it_is_asked(shown):
     page, _asked = form(shown)
     page.get_by_label("Seeds", exact=True).fill("900")
     expect(page.get_by_text("Over budget")).to_contain_text("at most 2,000 are allowed")
 
 
+@pytest.mark.proof
 def test_the_question_of_a_sizing_is_a_sentence(shown):
     page, asked = form(shown)
     page.get_by_role("tab", name="Sizing").click()
@@ -165,6 +172,7 @@ def test_the_tabs_turn_with_the_arrow_keys(shown):
     expect(page.get_by_role("tab", name="Compare over a grid")).to_have_attribute("aria-selected", "true")
 
 
+@pytest.mark.proof
 def test_an_experiment_is_made_again_as_it_was(shown):
     before = made.grid() | {"axes": [{"path": "strategy", "values": [{"value": {"name": "random"}}]}, {"path": "arrivals.rate_per_s", "values": [{"value": 300}, {"value": 500}]}], "seeds": 7}
     page, asked = form(shown, before=before)
@@ -173,6 +181,7 @@ def test_an_experiment_is_made_again_as_it_was(shown):
     assert asked[-1][2]["axes"] == [{"path": "strategy", "values": [{"name": "random"}]}, {"path": "arrivals.rate_per_s", "values": [300, 500]}] and asked[-1][2]["seeds"] == 7
 
 
+@pytest.mark.proof
 def test_a_changed_document_is_sent_whole_though_its_scenario_is_known(shown):
     """An experiment made again, or made of a run, differs from the scenario that both are of."""
     promised = {"objective": {"percentile": 0.99, "below_ms": 300, "failure_share": 0.001}}
@@ -187,6 +196,7 @@ def test_a_changed_document_is_sent_whole_though_its_scenario_is_known(shown):
 # The result
 
 
+@pytest.mark.proof
 def test_the_sentence_stands_on_top_and_the_chart_is_read_with_the_keys(shown):
     page, _asked = result(shown, made.grid())
     expect(page.locator(".experiment-sentence")).to_have_text(made.P99)
@@ -229,6 +239,7 @@ def test_an_unstable_cell_never_gets_a_latency(shown):
     expect(page.get_by_text("No stable cell is selected here, so there is no tail to show.")).to_be_visible()
 
 
+@pytest.mark.proof
 def test_differences_are_told_from_whichever_side_one_looks(shown):
     page, _asked = result(shown, made.grid())
     pairs = page.get_by_role("region", name="Paired differences on the same seeds")
@@ -249,6 +260,7 @@ def test_a_line_is_taken_out_of_the_picture_and_a_point_opens_its_cell(shown):
     expect(page.get_by_role("heading", name="Least connections · 400/s")).to_be_visible()
 
 
+@pytest.mark.proof
 def test_a_cell_shows_its_seeds_its_tail_and_opens_at_its_worst_moment(shown):
     page, asked = result(shown, made.grid())
     grid = page.get_by_role("grid", name="All cells")
@@ -269,6 +281,7 @@ def test_a_cell_shows_its_seeds_its_tail_and_opens_at_its_worst_moment(shown):
     assert asked[-1] == ("POST", f"{URL}cells/9/run/", {})
 
 
+@pytest.mark.proof
 def test_partial_answers_come_in_and_only_what_is_new_is_asked_for(shown):
     going, done = made.grid(4), made.grid()
     more, polls = going | {"cells": done["cells"][:2], "done": 140, "stamp": 45}, SimpleQueue()

@@ -42,6 +42,7 @@ def play(page, site):
     return start
 
 
+@pytest.mark.proof
 def test_it_plays_by_itself_and_stands_still_when_paused(play):
     page = play()
     assert page.evaluate(FRAMES, 10) > 0
@@ -92,6 +93,7 @@ def titles(page) -> list[str]:
         .filter((line) => line.offsetParent).map((line) => line.firstChild.textContent)""")
 
 
+@pytest.mark.proof
 def test_scenarios_are_found_by_all_that_they_tell_and_by_their_system(page, lines):
     every = lines()
     assert every == ["Split votes", "Old value", "The duel"]
@@ -103,6 +105,7 @@ def test_scenarios_are_found_by_all_that_they_tell_and_by_their_system(page, lin
     expect(page.get_by_text("none")).to_be_visible()
 
 
+@pytest.mark.proof
 def test_a_system_and_a_bug_narrow_the_list_and_stand_in_the_address(page, lines):
     lines()
     page.get_by_role("link", name="Raft", exact=True).click()
@@ -123,6 +126,7 @@ def test_links_on_the_page_lead_to_the_search_and_to_a_system_that_it_has_hidden
     expect(page.get_by_role("searchbox")).to_have_value("")
 
 
+@pytest.mark.proof
 def test_a_folder_of_ones_own_systems_stands_above_the_search_and_disturbs_nothing(page, lines):
     ring = {"file": "ring.py", "title": "Token ring", "about": "", "kernel": "actors", "run": "/scenarios/ring/", "url": ""}
     own = render_to_string("_own_folder.html", {"folder": {"path": "/own", "files": [ring]}})

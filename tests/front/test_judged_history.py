@@ -1,5 +1,6 @@
 """The verdicts on a run's history, and the operations that they speak of."""
 
+import pytest
 from playwright.sync_api import expect
 
 from tests.front.fake_cluster import FakeCluster
@@ -33,6 +34,7 @@ def test_verdicts_and_operations_are_in_view_together(page, site):
     expect(page.locator(".history-rows")).to_be_in_viewport(ratio=1)
 
 
+@pytest.mark.proof
 def test_the_operation_at_the_cursor_stays_in_sight_in_a_smaller_window(page, site):
     page.set_viewport_size({"width": 1440, "height": 900})
     FakeCluster("raft-stale-read").open(page, site, t_ns=3_000_000_000)

@@ -50,18 +50,21 @@ def test_the_link_is_shown_large_and_the_run_can_be_read_by_it(page, lead):
     assert (shown["t_ns"], shown["playing"], shown["tab"]) == (2 * S, False, "topology")
 
 
+@pytest.mark.proof
 def test_a_teacher_whose_server_nobody_else_can_reach_is_told(page, site):
     FakeLesson().open(page, site, t_ns=2 * S, loopback=True)
     page.get_by_role("button", name="Follow me").click()
     expect(page.get_by_role("dialog", name="Follow me")).to_contain_text("Only this machine can open this address.")
 
 
+@pytest.mark.proof
 def test_a_run_that_is_readable_already_stays_as_it_is(page, lead):
     fake = lead(visibility="public")
     expect(page.get_by_role("dialog", name="Follow me")).to_be_visible()
     assert fake.patched == []
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("yes", [False, True])
 def test_a_private_recording_is_shown_only_after_a_yes(page, lead, yes):
     page.once("dialog", lambda dialog: dialog.accept() if yes else dialog.dismiss())
@@ -88,6 +91,7 @@ def test_the_end_offers_to_make_runs_and_their_branches_private_again(page, lead
     expect(page.locator(".lesson-strip")).to_have_count(0)
 
 
+@pytest.mark.proof
 def test_who_looks_at_a_node_still_follows_the_time(page, follow):
     page.get_by_role("application").focus()
     page.keyboard.press("n")
@@ -99,6 +103,7 @@ def test_who_looks_at_a_node_still_follows_the_time(page, follow):
     expect(page.get_by_role("tab", name="Log", exact=True)).to_have_attribute("aria-selected", "true")
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("take", ["ArrowRight", "Space", "]"])
 def test_who_takes_the_clock_is_on_their_own_until_one_button_leads_back(page, follow, take):
     page.get_by_role("application").focus()
@@ -114,6 +119,7 @@ def test_who_takes_the_clock_is_on_their_own_until_one_button_leads_back(page, f
     stands_at(page, 11)
 
 
+@pytest.mark.proof
 def test_a_playing_stage_is_joined_where_it_is(page, follow):
     follow.tell(t_ns=8 * S, playing=True, speed=0.001)
     expect(page.get_by_role("button", name="Pause")).to_be_visible()
@@ -121,6 +127,7 @@ def test_a_playing_stage_is_joined_where_it_is(page, follow):
     assert 8 <= float(page.get_by_role("slider", name="Time").get_attribute("aria-valuenow")) < 8.2
 
 
+@pytest.mark.proof
 def test_what_is_wrong_is_said_and_the_end_leaves_the_stage_to_its_viewer(page, follow):
     strip = page.locator(".lesson-strip")
     said = {"away": "away for the moment", "silent": "goes on by itself", "led": "You follow", "over": "The stage is yours"}

@@ -44,6 +44,7 @@ MEASURE = """async (run) => {
 }"""
 
 
+@pytest.mark.quick_rows("raft-figure-8-broken")
 @pytest.mark.parametrize("key", sorted(library.builtin(), key=lambda key: (key != "raft-figure-8-broken", key)))
 def test_every_scenario_is_seen_in_a_minute_and_its_first_event_soon(page, site, key):
     document = parse(library.builtin()[key].document())

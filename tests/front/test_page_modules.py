@@ -73,6 +73,7 @@ def test_a_card_asks_for_the_stage_once_somebody_is_about_to_run_something(page,
         page.get_by_role("button", name="Run").hover()
 
 
+@pytest.mark.proof
 def test_one_file_gives_a_system_its_own_picture_and_headline(page, site):
     source = """
         import { Picture as Cards } from "../pictures/cards.js";
@@ -106,6 +107,7 @@ def collected(tmp_path_factory):
     return root, json.loads((root / "staticfiles.json").read_text(encoding="utf-8"))["paths"]
 
 
+@pytest.mark.proof
 def test_every_import_is_found_under_its_hashed_name(collected):
     root, names = collected
     for file in modules(OWN):
@@ -115,6 +117,7 @@ def test_every_import_is_found_under_its_hashed_name(collected):
             assert [one.path for one in find(hashed)] == wanted, file
 
 
+@pytest.mark.proof
 def test_a_stage_with_a_file_of_its_own_runs_under_hashed_names(page, site, collected):
     root, names = collected
     asked, wrong = set(), []

@@ -41,6 +41,7 @@ def sent(page, asked) -> dict:
     return document["config"]["arrivals"]
 
 
+@pytest.mark.proof
 def test_a_line_drawn_with_the_mouse_is_what_is_run(curve):
     page, asked = curve
     page.mouse.move(*place(page, 42, 300, 1500))
@@ -54,6 +55,7 @@ def test_a_line_drawn_with_the_mouse_is_what_is_run(curve):
     assert all(rate == pytest.approx(300 + 40 * (t_s - 42), abs=15) for t_s, rate in drawn)
 
 
+@pytest.mark.proof
 def test_a_point_is_added_moved_and_removed_and_each_can_be_undone(curve):
     page, asked = curve
     page.mouse.click(*place(page, 50, 600, 1500))
@@ -98,6 +100,7 @@ def test_the_keyboard_does_all_that_the_mouse_does(curve):
     expect(third).to_have_attribute("aria-valuetext", "900 requests/s at 30 s")
 
 
+@pytest.mark.proof
 def test_the_points_are_a_table_of_numbers_too(curve):
     page, asked = curve
     page.get_by_text("Points as numbers (5)").click()
@@ -111,6 +114,7 @@ def test_the_points_are_a_table_of_numbers_too(curve):
     assert sent(page, asked)["points"] == [[0, 200], [5, 200], [30, 1500], [40, 200], [50, 200]]
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("shape", ["A day", "Flash crowd", "Ramp", "Step", "Attack"])
 def test_a_ready_made_shape_is_a_curve_that_the_server_takes(curve, shape):
     page, asked = curve
@@ -119,6 +123,7 @@ def test_a_ready_made_shape_is_a_curve_that_the_server_takes(curve, shape):
     assert arrivals["points"] != POINTS and (arrivals["repeat_s"] == 60) == (shape == "A day")
 
 
+@pytest.mark.quick_rows("arrivals0")
 @pytest.mark.parametrize("arrivals", [
     ARRIVALS, ARRIVALS | {"shape": "steps"}, ARRIVALS | {"repeat_s": 60}, ARRIVALS | {"repeat_s": 75}, ARRIVALS | {"repeat_s": 62, "shape": "steps"},
     {"law": "curve", "points": [[3, 50], [4, 10]], "shape": "linear", "repeat_s": 7}])

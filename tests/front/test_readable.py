@@ -28,6 +28,7 @@ BRIEF = """async ([value, name, room]) => {
 OPEN = {"b11": {"state": "working", "since_ns": 5}, "b12": {"state": "preparing", "since_ns": 7}}
 
 
+@pytest.mark.quick_rows("racks-desk", "racks-phone", "protocol-desk", "protocol-phone")
 @pytest.mark.parametrize("size", [(1440, 900), (390, 844)], ids=["desk", "phone"])
 @pytest.mark.parametrize("stage", STAGES)
 def test_no_letter_on_a_picture_is_too_small(page, site, stage, size):
@@ -39,6 +40,7 @@ def test_no_letter_on_a_picture_is_too_small(page, site, stage, size):
     assert page.evaluate(f"() => [...window.drawn].filter(([, size]) => size < {LEAST_PX - 0.05}).map(([text]) => text)") == []
 
 
+@pytest.mark.quick_rows("value0-current-12-write x 0.24")
 @pytest.mark.parametrize(("value", "name", "room", "said"), [
     ({"number": 45, "f": "write", "key": "x", "value": "0.24"}, "current", 12, "write x 0.24"),
     (OPEN, "open", 99, "b11 state working, since 5 ns, b12 state preparing, since 7 ns"),

@@ -43,6 +43,7 @@ def test_bugs_are_numbered_until_one_asks_what_they_are(form):
     expect(bug.locator("option").nth(1)).to_have_text("Bug 1")
 
 
+@pytest.mark.proof
 def test_the_world_is_folded_away_and_faults_are_chosen_among(form):
     page, posted = form("paxos-one-proposer")
     world = page.locator("details.setup-section")
@@ -56,6 +57,7 @@ def test_the_world_is_folded_away_and_faults_are_chosen_among(form):
     assert posted[0]["document"]["config"]["nemesis"]["faults"]
 
 
+@pytest.mark.proof
 def test_actions_take_links_points_and_groups(form):
     page, posted = form("paxos-one-proposer")
     page.get_by_role("button", name="Add an action").click()

@@ -30,6 +30,7 @@ def lonely(after, kind):
     return next(row for row in ACTORS.messages if row["kind"] == kind and row["sent_ns"] > after and row["fate"] == DELIVERED)
 
 
+@pytest.mark.proof
 def test_a_click_on_an_arrow_chooses_the_message_and_goes_there(view):
     page = view("spacetime")
     row = lonely(0.45e9, 5)
@@ -43,6 +44,7 @@ def test_a_click_on_an_arrow_chooses_the_message_and_goes_there(view):
     expect(page.get_by_role("status")).to_contain_text("Reply")
 
 
+@pytest.mark.proof
 def test_a_lost_message_says_why(view):
     page = view("spacetime", t_ns=2.3e9)
     row = next(row for row in ACTORS.messages if row["fate"] == CUT and row["sent_ns"] > 2.3e9)
@@ -50,6 +52,7 @@ def test_a_lost_message_says_why(view):
     expect(page.get_by_role("status")).to_contain_text("was cut")
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("selection", [
     {"node": "acceptor-0"}, {"node": "acceptor-1", "nodes": ["acceptor-0", "acceptor-1"]}, {"link": "proposer-0->acceptor-0"},
     {"operation": 3, "t_ns": 0}, {"event": ACTORS.changes[40]["event"], "t_ns": ACTORS.changes[40]["at_ns"]}, {"message": 10 ** 9, "t_ns": 0}])
@@ -88,6 +91,7 @@ def test_the_wheel_moves_and_zooms_about_the_pointer(view):
     assert zoomed[0] > moved[0]
 
 
+@pytest.mark.proof
 def test_keys_choose_one_message_after_the_other(view):
     page = view("spacetime")
     canvas(page).focus()
@@ -134,6 +138,7 @@ def test_the_search_leads_from_match_to_match(view):
     assert page.evaluate("desk.selection.value.message") == first
 
 
+@pytest.mark.proof
 def test_the_paper_follows_the_cursor_until_it_is_pulled_away(view):
     page = view("spacetime", t_ns=0)
     holds = "async () => { const { view } = (await import('/static/distviz/spacetime/state.js')).stateOf(desk); return view.holds(desk.cursor.value); }"
@@ -164,6 +169,7 @@ def test_the_whole_run_and_time_to_the_right(view):
     assert all(one["y"] < other["y"] for one, other in zip(boxes, boxes[1:], strict=False))
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("size", [(1440, 900), (390, 844)])
 def test_nothing_is_wider_than_the_page(view, size):
     for name in ("spacetime", "history"):
@@ -172,6 +178,7 @@ def test_nothing_is_wider_than_the_page(view, size):
         assert canvas(page).bounding_box()["height"] > 80
 
 
+@pytest.mark.proof
 def test_a_comparison_shows_one_lane_at_a_time(view):
     page = view("spacetime", lanes=2)
     page.get_by_role("combobox", name="Lane").select_option("lane 1")
@@ -181,6 +188,7 @@ def test_a_comparison_shows_one_lane_at_a_time(view):
 # History
 
 
+@pytest.mark.proof
 def test_the_history_lists_and_draws_every_operation(view):
     page = view("history", t_ns=2.2e9)
     counts = [sum(one["outcome"] == outcome and one["completed_ns"] <= ACTORS.end for one in ACTORS.operations if one["completed_ns"]) for outcome in ("ok", "info", "fail")]

@@ -38,6 +38,7 @@ def model(quiet):  # noqa: F811
     return quiet
 
 
+@pytest.mark.proof
 def test_every_message_is_told_once_and_as_it_ended(model):
     told = {row["id"]: row for row in model.evaluate("() => all(model)")}
     assert len(told) == len(model.evaluate("() => all(model)")) == len(ACTORS.messages)
@@ -46,6 +47,7 @@ def test_every_message_is_told_once_and_as_it_ended(model):
     assert all(told[row["id"]]["fate"] == 0 for row in ACTORS.messages if row["arrive_ns"] > ACTORS.end)
 
 
+@pytest.mark.proof
 def test_a_message_is_under_way_until_its_end_is_held(model):
     first = model.evaluate("async () => all(await holding([0]))")
     crossing = [row for row in ACTORS.messages if row["sent_ns"] <= 1e9 < row["arrive_ns"]]
@@ -54,6 +56,7 @@ def test_a_message_is_under_way_until_its_end_is_held(model):
     assert {told[row["id"]] for row in crossing} == {0}
 
 
+@pytest.mark.proof
 def test_a_stretch_of_time_holds_what_touches_it(model):
     for begin, end in ((0.31e9, 0.33e9), (0.99e9, 1.01e9), (3.2e9, 3.7e9), (0, 0)):
         told = sorted(row["id"] for row in model.evaluate("([from, until]) => all(model, from, until)", [begin, end]))
@@ -61,6 +64,7 @@ def test_a_stretch_of_time_holds_what_touches_it(model):
         assert told == wanted, (begin, end)
 
 
+@pytest.mark.proof
 def test_segments_that_come_in_any_order_give_the_same(model):
     same = model.evaluate("""async () => {
       const one = await holding([2, 0, 3, 1]);
@@ -165,6 +169,7 @@ def test_the_file_is_svg_with_title_names_and_arrows(model):
     assert "undefined" not in text
 
 
+@pytest.mark.proof
 def test_the_file_of_a_whole_run_in_both_directions(model):
     for vertical in (True, False):
         text, document = svg(model, vertical=vertical, width=1400, height=1000)

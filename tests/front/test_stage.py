@@ -41,6 +41,7 @@ def box_of(page, node):
     }""", node)
 
 
+@pytest.mark.proof
 def test_it_plays_pauses_steps_and_seeks_by_key(stage):
     page, _ = stage()
     expect(now(page)).to_have_text("0.500 s")
@@ -72,18 +73,21 @@ def test_brackets_change_the_speed(stage):
     expect(speed).to_have_value("max")
 
 
+@pytest.mark.proof
 def test_the_address_follows_the_cursor_and_leads_back(stage):
     page, fake = stage()
     page.keyboard.press("ArrowRight")
     expect(page).to_have_url(re.compile(rf"/runs/{fake.first[0]['id']}/\?t=0\.55$"))
 
 
+@pytest.mark.proof
 def test_it_plays_by_itself_where_no_moment_was_asked_for(stage):
     page, _ = stage(t_ns=None)
     expect(page.get_by_role("button", name="Pause")).to_be_visible()
     expect(now(page)).not_to_have_text("0.000 s")
 
 
+@pytest.mark.proof
 def test_reduced_motion_starts_still(stage, page):
     page.emulate_media(reduced_motion="reduce")
     stage(t_ns=None)
@@ -101,6 +105,7 @@ def test_a_click_selects_and_the_inspector_tells(stage):
     expect(inspector.get_by_text(re.compile("Answered after|went away|request reached it"))).to_be_visible()
 
 
+@pytest.mark.proof
 def test_n_walks_the_nodes_and_keys_act_on_the_chosen_one(stage):
     page, fake = stage()
     for _ in range(3):
@@ -112,6 +117,7 @@ def test_n_walks_the_nodes_and_keys_act_on_the_chosen_one(stage):
     assert (act["at_ns"], act["action"]) == (500_000_000, {"kind": "crash", "target": "server-0", "params": {}})
 
 
+@pytest.mark.proof
 def test_double_click_branches_without_a_jump_and_undo_leads_back(stage, page):
     page.emulate_media(reduced_motion="reduce")  # else it plays on
     _, fake = stage()
@@ -146,11 +152,13 @@ def test_a_branch_that_takes_long_can_be_given_up(stage):
     expect(page).to_have_url(re.compile(fake.first[0]["id"]))
 
 
+@pytest.mark.proof
 def test_a_run_that_ended_early_says_so(stage):
     page, _ = stage(FakeStage([("", PLAIN)], state="cancelled", progress_ns=3_000_000_000))
     expect(page.locator(".stage-head")).to_contain_text("cancelled at 3 s")
 
 
+@pytest.mark.proof
 def test_what_was_done_is_seen_at_once_and_from_its_link(stage):
     page, fake = stage()
     page.keyboard.press("Space")
@@ -163,6 +171,7 @@ def test_what_was_done_is_seen_at_once_and_from_its_link(stage):
     assert round(float(page.url.split("t=")[1]) * S) >= act["at_ns"]
 
 
+@pytest.mark.proof
 def test_undo_by_key_takes_its_toast_along(stage):
     page, _ = stage()
     page.mouse.dblclick(*box_of(page, "server-3"))
@@ -171,6 +180,7 @@ def test_undo_by_key_takes_its_toast_along(stage):
     expect(page.locator(".toast")).to_have_count(0)
 
 
+@pytest.mark.proof
 def test_a_branch_keeps_the_segments_of_its_past(stage):
     page, fake = stage(t_ns=4_200_000_000)
     page.mouse.dblclick(*box_of(page, "server-3"))
@@ -210,6 +220,7 @@ def test_the_menu_is_walked_and_closed_by_key(stage):
     expect(page.locator(".lane-canvas")).to_be_focused()
 
 
+@pytest.mark.proof
 def test_the_palette_finds_and_does(stage):
     page, fake = stage()
     page.keyboard.press("Control+k")
@@ -233,6 +244,7 @@ def test_keys_are_ignored_while_typing(stage):
     expect(page.get_by_role("listitem").filter(has_text="Crash server-1")).to_be_visible()
 
 
+@pytest.mark.proof
 def test_a_row_of_the_log_leads_to_its_moment(stage):
     page, _ = stage()
     page.keyboard.press("4")
@@ -240,12 +252,14 @@ def test_a_row_of_the_log_leads_to_its_moment(stage):
     expect(now(page)).to_have_text("3.000 s")
 
 
+@pytest.mark.proof
 def test_help_lists_the_keys(stage):
     page, _ = stage()
     page.keyboard.press("?")
     expect(page.get_by_role("dialog", name="Help")).to_contain_text("Crash (the selected node)")
 
 
+@pytest.mark.proof
 def test_whoever_may_not_act_is_told_why(stage):
     fake = FakeStage([("", PLAIN)], can_act=False)
     page, fake = stage(fake)
@@ -258,6 +272,7 @@ def test_whoever_may_not_act_is_told_why(stage):
     expect(page.locator(".toast.bad")).to_contain_text("not act on it")
 
 
+@pytest.mark.proof
 def test_the_socket_comes_back_and_says_what_it_holds(stage):
     page, fake = stage()
     fake.sockets[0].close()
@@ -294,6 +309,7 @@ def test_lanes_share_cursor_selection_and_actions(stage):
     expect(page.get_by_role("row", name=re.compile("^state crashed"))).to_contain_text(re.compile("crashed.*crashed"))
 
 
+@pytest.mark.proof
 def test_the_picture_is_told_in_words(stage):
     page, _ = stage(t_ns=2_600_000_000)
     table = page.locator("table", has=page.locator("caption", has_text="Servers of"))
@@ -304,6 +320,7 @@ def test_the_picture_is_told_in_words(stage):
     expect(page.get_by_role("slider", name="Time")).to_have_attribute("aria-valuetext", "2.600 s")
 
 
+@pytest.mark.proof
 def test_the_scrubber_is_dragged(stage):
     page, _ = stage()
     box = page.locator(".timeline-track").bounding_box()
@@ -314,6 +331,7 @@ def test_the_scrubber_is_dragged(stage):
     page.mouse.up()
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize(("width", "height"), [(390, 844), (768, 1024), (2560, 1440)])
 def test_nothing_sticks_out_of_the_page(stage, width, height):
     page, _ = stage()

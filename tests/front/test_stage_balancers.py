@@ -40,6 +40,7 @@ def state(page, word):
     return page.get_by_role("complementary", name="Inspector").get_by_role("row", name=re.compile(f"^state {word}$"))
 
 
+@pytest.mark.proof
 def test_each_balancer_is_selected_by_a_click_and_crashed_by_its_menu(stage):
     page, fake = stage()
     page.mouse.click(*middle(page, 1))
@@ -57,6 +58,7 @@ def test_each_balancer_is_selected_by_a_click_and_crashed_by_its_menu(stage):
     assert fake.acts() == [{"kind": "crash", "target": "balancer-2", "params": {}}]
 
 
+@pytest.mark.proof
 def test_a_double_click_crashes_a_balancer_and_restarts_one_that_is_down(stage):
     page, fake = stage()
     page.mouse.dblclick(*middle(page, 0))
@@ -84,6 +86,7 @@ def test_scrubbing_past_a_crash_shows_it_and_back_shows_the_balancer_up_again(st
     expect(state(page, "up")).to_be_visible()
 
 
+@pytest.mark.proof
 def test_the_only_balancer_is_crashed_where_it_stands(stage):
     page, fake = stage({**THREE, "balancers": 1, "fronts": []})
     page.mouse.dblclick(*middle(page, 0, balancers=1))

@@ -26,6 +26,7 @@ def shown(page, site):
     return open_stage
 
 
+@pytest.mark.proof
 def test_a_branch_shows_what_its_action_changed(shown):
     inspector = shown(parent="1", branch_at_ns=S, change=CHANGE)
     table = inspector.get_by_role("table", name="What the action changed")
@@ -43,6 +44,7 @@ def test_it_also_stands_beside_the_node_that_was_hit(shown):
         inspector.get_by_role("button", name="Overview").click()
 
 
+@pytest.mark.proof
 def test_a_queue_that_keeps_growing_has_no_latency(shown):
     stable = {"key": "stable", "title": "No queue keeps growing", "unit": "yes", "better": 1, "before": True, "after": False}
     inspector = shown(parent="1", branch_at_ns=S, change=CHANGE | {"recovered_ns": None, "measures": [stable, SLOWER | {"after": None}]})
@@ -56,6 +58,7 @@ def test_a_run_that_is_no_branch_says_nothing_of_it(shown):
     expect(inspector.get_by_text("What the action changed")).to_have_count(0)
 
 
+@pytest.mark.proof
 def test_counts_between_two_samples_are_exact_or_say_about(shown, page):
     inspector = shown(t_ns=2 * S)  # where a window begins
     expect(inspector.get_by_role("row", name="waiting")).not_to_contain_text("about")
@@ -66,6 +69,7 @@ def test_counts_between_two_samples_are_exact_or_say_about(shown, page):
     expect(inspector.get_by_role("row", name="waiting")).not_to_contain_text("about")
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize(("run", "short", "words"), [
     ({"outdated": True, "engine_version": "4", "older": None}, "engine 4", "Engine 4 computed this run."),
     ({"outdated": False, "engine_version": "5", "older": {"engine_version": "4", "digest": "ab" * 32, "same": False, "measures": [SLOWER]}},

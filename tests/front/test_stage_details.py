@@ -22,6 +22,7 @@ def stage(page, site):
     return open_stage
 
 
+@pytest.mark.proof
 def test_an_action_on_a_paused_picture_plays_on(stage):
     page = stage("paxos-lost-disk", 250_000_000)
     expect(page.get_by_role("button", name="Play", exact=True)).to_be_visible()
@@ -31,6 +32,7 @@ def test_an_action_on_a_paused_picture_plays_on(stage):
     expect(page.locator(".transport-now")).not_to_have_text("0.250 s")
 
 
+@pytest.mark.proof
 def test_heads_and_times_are_whole_where_room_is_scarce(stage):
     page = stage("hdfs-lost-rack", 800_000_000_000)
     page.get_by_role("tab", name="Space-time").click()
@@ -43,6 +45,7 @@ def test_heads_and_times_are_whole_where_room_is_scarce(stage):
     assert label.evaluate("label => label.getBoundingClientRect().left >= label.closest('.spacetime-canvas').getBoundingClientRect().left")
 
 
+@pytest.mark.proof
 def test_the_palette_proposes_what_can_be_done_and_a_run_that_is_over_is_not_live(stage):
     page = stage("paxos-duel", 0)
     expect(page.locator(".transport-connection")).to_have_attribute("data-state", "live")

@@ -160,6 +160,7 @@ def test_a_packet_has_the_name_that_mqtt_gives_it(ask):
     assert name("Publish", "status/d0", {"online": True}, qos=1) == "PUBLISH status/d0"
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize(("at_s", "said", "shown"), [
     (19, "The uplink of site-1 is cut. The spool of site-1 is full", ["cut", "spool full", "20 kB/s", "3 of 3 late, up to 1[456] s"]),
     (4.5, "The data of all 6 devices is fresh", ["spool 0 %", "3 devices"]),
@@ -173,6 +174,7 @@ def test_sentence_picture_and_screen_reader_follow_an_outage(page, stage, at_s, 
     assert all(any(re.fullmatch(one, text) for text in found) for one in shown), found
 
 
+@pytest.mark.quick_rows("line")
 @pytest.mark.parametrize(("document", "at_s", "said", "shown"), [
     (scenario(6, {"devices": {"count": 60, "nodes": 4}, "sites": {"count": 1}, "mqtt": {"connects_per_s": 5}}), 3.1,
      "44 CONNECTs wait at site-0. 16 of 60 devices are connected.", "44 CONNECTs wait"),
@@ -195,6 +197,7 @@ def test_a_device_that_has_moved_stands_under_its_new_site(page, stage):
     assert {"src": "site-2", "dst": "device-0"}.items() <= page.evaluate("() => window.seen.picture.links()")[4].items()
 
 
+@pytest.mark.proof
 def test_a_line_across_an_uplink_cuts_it_and_a_double_click_crashes_a_device(page, stage):
     fake = stage(OUTAGE, 3)
     site = box(page, "site-0")

@@ -109,6 +109,7 @@ def test_a_drawing_is_prepared_as_the_optical_digits_were(blank):
     assert any(dash) and dot is None and nothing is None
 
 
+@pytest.mark.proof
 def test_the_trained_model_reads_ordinary_handwriting(blank):
     stage = federation()
     model = blank.evaluate("""async (bytes) => {
@@ -122,6 +123,7 @@ def test_the_trained_model_reads_ordinary_handwriting(blank):
     assert sum(right) >= 0.85 * sum(map(len, read["hands"])) and min(right) >= 5, read["hands"]
 
 
+@pytest.mark.proof
 def test_a_digit_drawn_with_the_mouse_is_read_before_and_after_an_attack(page, site):
     opened(page, site, federation(**ATTACK))
     before, after = page.locator(".digit-answer").nth(0), page.locator(".digit-answer").nth(1)
@@ -135,6 +137,7 @@ def test_a_digit_drawn_with_the_mouse_is_read_before_and_after_an_attack(page, s
     expect(page.locator(".digit-answer b")).to_have_text(["?", "?"])
 
 
+@pytest.mark.proof
 def test_the_keyboard_chooses_a_sample_and_the_model_is_that_of_the_cursor(page, site):
     opened(page, site, federation(**ATTACK), t_ns=5 * S)
     page.get_by_role("group", name="Sample digits").get_by_role("button", name="7").press("Enter")
@@ -144,6 +147,7 @@ def test_the_keyboard_chooses_a_sample_and_the_model_is_that_of_the_cursor(page,
     expect(page.locator(".verdict-strip")).to_contain_text("The model has learned nothing yet.")
 
 
+@pytest.mark.proof
 def test_each_lane_reads_the_same_drawing_with_its_own_model(page, site):
     opened(page, site, federation(("Mean", {}), ("Median", {"aggregator": "median"}), **ATTACK), t_ns=END - 1)
     write(page, [(20, 14), (78, 14), (42, 90)])
@@ -152,6 +156,7 @@ def test_each_lane_reads_the_same_drawing_with_its_own_model(page, site):
     expect(page.locator(".verdict-strip")).to_contain_text("Accuracy so far: Mean ")
 
 
+@pytest.mark.proof
 def test_the_picture_is_told_to_a_screen_reader(page, site):
     opened(page, site, federation(**ATTACK))
     expect(page.locator(".lane tr", has_text="client-0")).to_contain_text("lying")
@@ -160,6 +165,7 @@ def test_the_picture_is_told_to_a_screen_reader(page, site):
     expect(page.locator(".lane-headline")).to_contain_text("round10 of 10")
 
 
+@pytest.mark.proof
 def test_a_client_is_selected_crashed_and_cut_off_by_hand(page, site):
     stage = opened(page, site, federation(rounds=2), t_ns=S // 2)
     area, box = page.locator(".lane-canvas").bounding_box(), box_of(page, 4)
@@ -188,6 +194,7 @@ def test_every_kind_of_trouble_is_told_and_written_on_its_card(page, site):
     assert {"lying", "late", "gave up", "crashed", "paused"} <= written
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("size", [(390, 844), (1440, 900)], ids=["phone", "desk"])
 def test_no_letter_of_a_federation_is_too_small(page, site, size):
     page.add_init_script(f"({MEASURE})()")

@@ -131,6 +131,7 @@ WHERE = """async ([node, index]) => {
 }"""
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize(("width", "height"), [(1440, 900), (390, 844)])
 def test_an_entry_says_what_it_is_and_leads_to_its_server(page, site, width, height):
     page.set_viewport_size({"width": width, "height": height})
@@ -145,6 +146,7 @@ def test_an_entry_says_what_it_is_and_leads_to_its_server(page, site, width, hei
     expect(page.locator(".inspector-head h2")).to_have_text("server-1")
 
 
+@pytest.mark.proof
 def test_multi_paxos_shows_its_slots_by_the_same_mark(page, site):
     page.set_viewport_size({"width": 1440, "height": 900})
     FakeCluster("multi-paxos-gap").open(page, site, t_ns=3_500_000_000)

@@ -27,6 +27,7 @@ def stage(page, site):
     return open_stage
 
 
+@pytest.mark.proof
 def test_a_node_is_told_with_memory_disk_and_since_when(stage):
     page, _ = stage(t_ns=350_000_000)
     page.mouse.click(*point_on(page, "acceptor-0"))
@@ -49,6 +50,7 @@ def test_double_click_crashes_and_restarts_a_node(stage):
     assert [action["kind"] for action in fake.acts(2)] == ["crash", "restart"]
 
 
+@pytest.mark.proof
 def test_the_menu_of_a_node_takes_texts_and_greys_with_the_reason(stage):
     page, fake = stage()
     page.mouse.click(*point_on(page, "proposer-1"), button="right")
@@ -61,6 +63,7 @@ def test_the_menu_of_a_node_takes_texts_and_greys_with_the_reason(stage):
     assert fake.acts()[0]["kind"] == "crash_at" and fake.acts()[0]["params"]["point"]
 
 
+@pytest.mark.proof
 def test_a_loop_around_a_node_parts_it_and_the_chip_heals(stage):
     page, fake = stage(FakeCluster("paxos-duel"), t_ns=50_000_000)
     x, y, width, height = box_of(page, "acceptor-0")
@@ -87,6 +90,7 @@ def test_a_line_across_links_cuts_them_both_ways(stage):
     expect(page.locator(".cut-chip")).to_have_count(0)
 
 
+@pytest.mark.proof
 def test_shift_selects_several_and_p_parts_them(stage):
     page, fake = stage(FakeCluster("paxos-duel"), t_ns=50_000_000)
     places = [point_on(page, node) for node in ("acceptor-0", "acceptor-1")]
@@ -100,6 +104,7 @@ def test_shift_selects_several_and_p_parts_them(stage):
     assert fake.acts()[0]["params"]["groups"].split("|")[0] == "acceptor-0,acceptor-1"
 
 
+@pytest.mark.proof
 def test_p_without_a_selection_waits_for_a_stroke_and_escape_gives_up(stage):
     page, _ = stage()
     page.keyboard.press("p")
@@ -121,6 +126,7 @@ def test_a_message_can_be_selected_and_dropped(stage):
     assert fake.acts()[0]["kind"] == "drop"
 
 
+@pytest.mark.proof
 def test_a_flag_leads_to_its_moment_its_node_and_why(stage):
     page, fake = stage()
     flag = page.get_by_role("link", name=re.compile("^Broken at 2.300 s"))
@@ -143,6 +149,7 @@ def test_the_link_of_a_flag_opens_the_explanation(stage, site):
     expect(page.get_by_role("region", name="Why?").get_by_role("listitem")).to_have_count(2)
 
 
+@pytest.mark.proof
 def test_the_verdict_is_told_in_words(stage):
     page, _ = stage()
     page.get_by_role("tab", name="Results").click()
@@ -153,6 +160,7 @@ def test_the_verdict_is_told_in_words(stage):
     expect(page.get_by_role("region", name="Why?")).to_be_visible()
 
 
+@pytest.mark.proof
 def test_the_log_shows_kinds_and_says_why(stage):
     page, fake = stage(t_ns=1_000_000_000)
     page.get_by_role("tab", name="Log", exact=True).click()
@@ -168,6 +176,7 @@ def test_the_log_shows_kinds_and_says_why(stage):
     expect(page.get_by_role("region", name="Why?")).to_be_visible()
 
 
+@pytest.mark.proof
 def test_steps_go_from_event_to_event(stage):
     page, _ = stage(t_ns=0)
     page.keyboard.press("Shift+ArrowRight")
@@ -178,6 +187,7 @@ def test_steps_go_from_event_to_event(stage):
     expect(page.locator(".transport-now")).to_have_text("0.100 s")
 
 
+@pytest.mark.proof
 def test_it_plays_at_a_pace_that_the_eye_can_follow(stage):
     page, _ = stage()
     speed = page.get_by_role("combobox", name="Speed")
@@ -187,6 +197,7 @@ def test_it_plays_at_a_pace_that_the_eye_can_follow(stage):
     expect(speed).to_have_value("0.1")
 
 
+@pytest.mark.proof
 def test_a_link_to_a_moment_is_told_in_words_when_earlier_segments_come_first(page, site):
     fake = FakeCluster("paxos-lost-disk")
     send, late = fake.send, []
@@ -199,6 +210,7 @@ def test_a_link_to_a_moment_is_told_in_words_when_earlier_segments_come_first(pa
     expect(page.locator("caption").filter(has_text="Nodes of")).to_be_attached()
 
 
+@pytest.mark.proof
 def test_the_palette_knows_what_can_be_done_to_every_node(stage):
     page, fake = stage()
     page.keyboard.press("Control+k")
@@ -209,6 +221,7 @@ def test_the_palette_knows_what_can_be_done_to_every_node(stage):
     assert fake.acts()[0]["target"] == "learner-1"
 
 
+@pytest.mark.proof
 def test_a_run_is_held_to_the_promises_of_its_own_design_alone(stage):
     page, _ = stage(FakeCluster("hdfs-pipeline"))
     page.get_by_role("tab", name="Results").click()
@@ -227,6 +240,7 @@ def test_lanes_are_summed_up_by_their_promises(stage):
     expect(table.get_by_role("row", name=re.compile("^promises broken"))).to_be_visible()
 
 
+@pytest.mark.quick_rows("390-844")
 @pytest.mark.parametrize(("width", "height"), [(390, 844), (768, 1024)])
 def test_nothing_sticks_out_of_the_page(stage, width, height):
     page, _ = stage(t_ns=2_350_000_000)
@@ -238,6 +252,7 @@ def test_nothing_sticks_out_of_the_page(stage, width, height):
     assert visible["y"] + visible["height"] <= height
 
 
+@pytest.mark.proof
 def test_a_slider_cuts_the_network_and_heals_it_first_where_it_is_cut_already(stage):
     page, fake = stage(FakeCluster("raft-first-election"))
     network = page.get_by_role("slider", name="Network")
@@ -249,6 +264,7 @@ def test_a_slider_cuts_the_network_and_heals_it_first_where_it_is_cut_already(st
     assert fake.acts()[2]["params"]["groups"].split("|")[1].startswith("server-3,server-4")
 
 
+@pytest.mark.proof
 def test_a_slider_says_how_the_network_is_cut_already_and_where_that_is_no_cut_in_two(stage):
     page, _ = stage(FakeCluster("paxos-lost-disk"))
     expect(page.get_by_role("slider", name="Network")).to_have_attribute("aria-valuetext", "2 | 1")

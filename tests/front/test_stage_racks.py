@@ -50,6 +50,7 @@ def slot_of(page, files, node):
     return box["x"], box["y"], box["width"]
 
 
+@pytest.mark.proof
 def test_the_headline_counts_what_is_missing_and_what_comes_back(stage):
     page, _ = stage(2)
     expect(page.locator(".lane-headline")).to_contain_text("under-replicated")
@@ -61,6 +62,7 @@ def test_the_headline_counts_what_is_missing_and_what_comes_back(stage):
     expect(page.locator(".lane-headline .warn")).to_have_count(0)
 
 
+@pytest.mark.proof
 def test_a_block_is_selected_on_the_picture_and_told_with_all_who_hold_it(stage):
     page, fake = stage(2)
     x, y, _ = slot_of(page, fake.files, "data_node-4")
@@ -85,6 +87,7 @@ def test_a_corrupt_block_is_told_and_does_not_count(stage):
     expect(page.get_by_role("row", name=re.compile("^corrupt ones 1$"))).to_be_visible()
 
 
+@pytest.mark.proof
 def test_a_lost_rack_is_first_not_noticed_then_stale_then_dead(stage):
     page, _ = stage(2)
     page.get_by_role("button", name=re.compile("^data_node-2")).click()
@@ -147,6 +150,7 @@ def test_a_thousand_nodes_are_parted_into_groups_at_once(page, site):
     assert told == [[10, 990], [999, 999]]
 
 
+@pytest.mark.proof
 def test_the_racks_do_not_stick_out_of_the_page(stage):
     page, _ = stage(20)
     for width, height in ((390, 844), (768, 1024)):

@@ -28,6 +28,7 @@ def edges(page, selector):
     return box["y"], box["y"] + box["height"]
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("lanes", [TWO[:1], TWO], ids=["run", "comparison"])
 @pytest.mark.parametrize("size", [(1440, 900), (1920, 1080), (1200, 700)])
 def test_the_picture_reaches_from_the_verdict_to_the_transport_bar(stage, size, lanes):
@@ -37,6 +38,7 @@ def test_the_picture_reaches_from_the_verdict_to_the_transport_bar(stage, size, 
     assert edges(page, ".lane-canvas")[1] >= bottom - 2
 
 
+@pytest.mark.proof
 def test_charts_are_found_on_their_tab_alone(stage):
     page = stage(1440, 900)
     expect(page.locator(".chart")).to_have_count(0)
@@ -45,6 +47,7 @@ def test_charts_are_found_on_their_tab_alone(stage):
     expect(page.locator(".chart").first).to_be_visible()
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize(("width", "shared"), [(1440, True), (900, False), (390, False)])
 def test_title_and_tabs_share_a_row_where_there_is_room(stage, width, shared):
     page = stage(width, 844)
@@ -70,6 +73,7 @@ def test_cards_are_larger_where_there_is_room_and_as_ever_on_a_phone(page, site)
         assert max(box["x"] + box["width"] for box in boxes) <= width and max(box["y"] + box["height"] for box in boxes) <= height
 
 
+@pytest.mark.proof
 def test_nothing_below_the_window_lets_the_stage_scroll_away(stage):
     page = stage(1440, 420)
     assert page.evaluate("document.documentElement.scrollHeight - innerHeight") == 0

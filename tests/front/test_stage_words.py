@@ -18,6 +18,8 @@ BREAK = """async () => {
 }"""
 
 
+@pytest.mark.quick_rows(
+    "times0-7183003-since_ns-7.18 ms-7.18 ms", "times1-2219000000-at_ns-2.219 s-2.219 s", "times2-20000000-count-20,000,000-20,000,000")
 @pytest.mark.parametrize(("times", "value", "name", "short", "full"), [
     ([], 7_183_003, "since_ns", "7.18 ms", "7.18 ms"), ([], 2_219_000_000, "at_ns", "2.219 s", "2.219 s"),
     ([], 20_000_000, "count", "20,000,000", "20,000,000"), (["in_doubt"], {"a7": 7_183_003}, "in_doubt", "a7 7.18 ms", "a7: 7.18 ms"),
@@ -29,6 +31,7 @@ def test_a_number_is_a_time_where_the_system_says_so(page, site, times, value, n
     assert said[0] == short and full in (None, said[1])
 
 
+@pytest.mark.proof
 def test_a_link_to_a_private_run_can_be_opened_to_others_where_it_is_copied(page, site):
     fake = FakeCluster("paxos-duel")
     page.set_viewport_size({"width": 1440, "height": 900})
@@ -44,11 +47,13 @@ def test_a_link_to_a_private_run_can_be_opened_to_others_where_it_is_copied(page
     expect(page.locator(".toast").last).to_have_text("The link to this moment is on the clipboard.")
 
 
+@pytest.mark.proof
 def test_the_hunt_is_a_click_away(page, site):
     FakeCluster("paxos-duel").open(page, site, t_ns=50_000_000, scenario={"watch_for": [], "text": "", "hunt_url": "/hunts/new/?scenario=paxos-duel"})
     expect(page.get_by_role("link", name="Hunt: break a promise with other seeds")).to_have_attribute("href", "/hunts/new/?scenario=paxos-duel")
 
 
+@pytest.mark.proof
 def test_a_diagram_that_fails_says_so_and_stops_nothing_else(page, site):
     FakeCluster("paxos-duel").open(page, site, t_ns=50_000_000)
     expect(page.locator("caption").filter(has_text="Nodes of").first).to_be_attached()

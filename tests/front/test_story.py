@@ -37,6 +37,7 @@ def present(page):
     return page.locator(".story [aria-current=step]")
 
 
+@pytest.mark.proof
 def test_a_story_is_played_beat_by_beat_until_the_viewer_has_done_the_last_one(page, stage):
     fake = stage()
     panel = page.get_by_role("region", name="What is going on")
@@ -69,6 +70,7 @@ def test_next_pressed_on_the_way_goes_there_at_once(page, stage):
     expect(present(page)).to_contain_text("All servers are busy.")
 
 
+@pytest.mark.proof
 def test_who_wants_little_motion_is_taken_to_the_next_beat(page, stage):
     page.emulate_media(reduced_motion="reduce")
     stage()
@@ -85,6 +87,7 @@ def test_a_pause_ends_the_way_to_the_next_beat(page, stage):
     expect(page.get_by_role("button", name="Next")).to_be_visible()
 
 
+@pytest.mark.proof
 def test_beats_are_marks_on_the_scrubber(page, stage):
     stage()
     marks = page.locator(".story-mark")
@@ -103,6 +106,7 @@ def test_the_last_beat_may_send_the_viewer_back_and_then_tells_no_more_than_is_t
     expect(panel.get_by_role("listitem")).to_have_count(3)
 
 
+@pytest.mark.proof
 def test_who_does_something_else_begins_a_story_of_their_own(page, stage):
     crash = {"at_ns": S, "kind": "crash", "target": "server-1", "params": {}}
     stage(t_ns=2 * S, parent="1", branch_at_ns=S, journal=[crash])
@@ -112,6 +116,7 @@ def test_who_does_something_else_begins_a_story_of_their_own(page, stage):
     expect(panel.get_by_role("button", name="Back to the original story")).to_be_visible()
 
 
+@pytest.mark.proof
 def test_the_last_beat_may_open_a_comparison(page, site, stage):
     stage(COMPARE, t_ns=2 * S)
     site.answer("/api/comparisons/", lambda _asked: told({"url": "/tests/front/charts/blank.html"}))
@@ -121,6 +126,7 @@ def test_the_last_beat_may_open_a_comparison(page, site, stage):
     page.wait_for_url("**/blank.html")
 
 
+@pytest.mark.proof
 def test_a_phone_shows_one_beat_at_a_time(page, stage):
     page.set_viewport_size({"width": 390, "height": 844})
     stage(t_ns=S)
@@ -130,6 +136,7 @@ def test_a_phone_shows_one_beat_at_a_time(page, stage):
     expect(page.locator(".story-title").first).to_be_hidden()
 
 
+@pytest.mark.proof
 def test_where_no_story_is_told_it_is_said_what_to_look_for(page, site):
     page.set_viewport_size({"width": 1440, "height": 900})
     FakeStage([("", PLAIN)]).open(page, site, t_ns=S)

@@ -76,6 +76,7 @@ def test_a_moment_is_an_svg_with_its_texts_as_texts(stage):
     assert len(list(root.iter(f"{SVG}circle"))) > 20, "queues and requests are drawn"
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("key", [RAFT, STORE, FILES, "paxos-duel", "commit-crash-all-voted-yes"])
 def test_the_svg_of_a_protocol_names_its_nodes(stage, key):
     fake = FakeCluster(key)
@@ -112,6 +113,7 @@ def test_a_stretch_is_an_animation_of_the_asked_length_whose_pictures_differ(sta
     assert len(content) < 1_000_000
 
 
+@pytest.mark.proof
 def test_what_cannot_be_drawn_is_said_in_the_dialog(stage):
     page = stage(FakeStage([("", SERVERS)]))
     asked(page, "animation")

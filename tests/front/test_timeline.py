@@ -63,6 +63,7 @@ def test_a_part_never_leaves_the_run_and_keeps_the_moment_that_is_looked_at_in_i
             assert 0 <= ask("shareOf", seen, cursor) <= 1 and length(seen) == pytest.approx(length(part))
 
 
+@pytest.mark.proof
 def test_the_number_that_matters_most_is_named_and_told_at_the_cursor(stage):
     page = stage()
     key = page.locator(".transport-key")
@@ -73,6 +74,7 @@ def test_the_number_that_matters_most_is_named_and_told_at_the_cursor(stage):
     expect(track(page)).to_have_accessible_description(re.compile(rf"^Waiting in queues {waiting}\s*$"))
 
 
+@pytest.mark.proof
 def test_a_protocol_shows_the_first_of_its_own_measures(page, site):
     FakeCluster("raft-first-election").open(page, site, t_ns=4_050_000_000)  # the leader crashed at 4 s
     expect(page.locator(".transport-key")).to_have_text("Leaders 0")
@@ -80,6 +82,7 @@ def test_a_protocol_shows_the_first_of_its_own_measures(page, site):
     expect(page.locator(".transport-key")).to_have_text("Leaders 1")
 
 
+@pytest.mark.proof
 def test_the_curve_is_drawn_for_each_lane(stage):
     page = stage(lanes=(("Slow", SLOW), ("Even", SLOW | {"slow": []})))
     expect(page.locator(".transport-key b")).to_have_text([re.compile("[0-9]")] * 2)
@@ -104,6 +107,7 @@ def test_keys_come_closer_and_lead_back_and_marks_follow(stage):
     expect(page.get_by_role("button", name="Whole run")).to_have_count(0)
 
 
+@pytest.mark.proof
 def test_the_wheel_comes_closer_to_what_it_is_over(stage):
     page = stage()
     expect(click_at(page, 0.25)).to_have_text("1.500 s")
@@ -121,6 +125,7 @@ PRESSED = """([key, time]) => {
 }"""
 
 
+@pytest.mark.proof
 def test_the_cursor_stays_in_view_wherever_it_goes(stage):
     page = stage()
     for _ in range(4):

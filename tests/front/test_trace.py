@@ -30,6 +30,7 @@ def trace(page, site):
     return page
 
 
+@pytest.mark.proof
 def test_arrivals_are_told_over_a_second(trace):
     rates = trace.evaluate("() => [1.5, 2, 2.72].map((s) => frame(store, s * 1e9).rate_per_s)")
     for at_s, rate in zip((1.5, 2, 2.75), rates, strict=True):  # to the end of the sample that holds the moment
@@ -171,6 +172,7 @@ def test_steps_land_on_samples(trace):
     assert told == [1.25e9, 1.3e9, 1.25e9, 0]
 
 
+@pytest.mark.quick_rows("8-1", "60-1", "300-2")
 @pytest.mark.parametrize(("seconds", "speed"), [(8, 1), (60, 1), (300, 2), (3600, 20), (86400, 100)])
 def test_a_run_of_any_length_can_be_watched(trace, seconds, speed):
     assert trace.evaluate("(s) => defaultSpeed(s * 1e9)", seconds) == speed

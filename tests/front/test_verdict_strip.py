@@ -2,6 +2,7 @@
 
 import re
 
+import pytest
 from playwright.sync_api import expect
 
 from tests.front.fake_cluster import FakeCluster
@@ -19,6 +20,7 @@ def seek(page, at_s):
     track.click(position={"x": box["width"] * at_s / float(track.get_attribute("aria-valuemax")), "y": box["height"] / 2})
 
 
+@pytest.mark.proof
 def test_a_queue_that_only_grows_is_told_on_every_tab_and_the_other_choice_is_a_click_away(page, site):
     page.set_viewport_size({"width": 1440, "height": 900})
     fake = FakeCluster("one-slow-server")

@@ -50,6 +50,7 @@ def test_the_mean_is_exact():
     assert tail(SOME[0]).mean == sum(SOME[0]) / len(SOME[0])
 
 
+@pytest.mark.proof
 def test_addition_is_exact_in_every_order():
     whole = tail([ns for some in SOME for ns in some])
     for order in permutations(SOME):

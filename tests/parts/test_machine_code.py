@@ -88,6 +88,7 @@ def send(s, found):
         c.next_k += 1
 
 
+@pytest.mark.proof
 def test_functions_of_several_owners_are_called_by_their_addresses():
     state = new_state(Config(), 1)
     seen = StateView(state, FUNCTIONS)
@@ -110,6 +111,7 @@ def test_machine_code_from_before_an_update_is_compiled_anew_where_its_classes_h
     assert are_there([one])
 
 
+@pytest.mark.quick_rows("arrivals2")
 @pytest.mark.parametrize("arrivals", [{"law": "poisson", "rate_per_s": 500.0}, {"law": "bursty"}, {"law": "curve"}])
 def test_every_kernel_sends_the_same_requests_for_the_same_seed(arrivals):
     config = Config.model_validate({"arrivals": arrivals})

@@ -10,6 +10,7 @@ from tests.runs.conftest import DOCUMENT
 NOBODY = Who()
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize(("visibility", "seen", "listed"), [
     ("private", False, False), ("unlisted", True, False), ("public", True, True)])
 def test_what_another_person_sees_and_finds(run, who, other, visibility, seen, listed):
@@ -90,6 +91,7 @@ def test_scenarios_of_ones_own(db, who, other):
         service.set_visibility(kept, "secret", who)
 
 
+@pytest.mark.proof
 def test_built_in_scenarios_follow_their_files(db, monkeypatch):
     service.load_builtin()
     Scenario.objects.create(key="gone", document=DOCUMENT, builtin=True)

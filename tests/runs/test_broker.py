@@ -65,6 +65,7 @@ def test_work_under_way_outlives_a_restart_of_redis(valkey, settings):
         assert redis.hlen("unacked") == 0
 
 
+@pytest.mark.proof
 def test_who_presses_run_waits_for_a_silent_redis_a_few_seconds_and_once(publishing, run, monkeypatch):
     task_queue.queue(run.pk)
     os.kill(publishing.pid, signal.SIGSTOP)

@@ -53,6 +53,7 @@ def played(challenge, who, action=SOLVES, assignment=None) -> Run:
     return computed(service.branch(computed(service.begin(challenge, who, None, assignment)), 2 * S, action, who))
 
 
+@pytest.mark.proof
 def test_tries_count_what_was_done_and_not_how_often_somebody_asks(challenge, who, other):
     first = computed(service.begin(challenge, who))
     assert service.judged(challenge, first, who)["untouched"] and count_of(challenge, who) == 0
@@ -74,6 +75,7 @@ def test_a_branch_knows_what_it_is_played_for(challenge, assignment, who):
     assert Try.objects.get(run=branch).assignment == assignment
 
 
+@pytest.mark.proof
 def test_the_server_judges_a_hand_in_and_a_run_that_is_not_done_is_none(challenge, assignment, who):
     with pytest.raises(Mistake, match="once it is done"):
         service.hand_in(assignment, challenge, service.begin(challenge, who), who, "Ada")
@@ -94,6 +96,7 @@ def test_one_run_is_handed_in_once_and_under_one_name(challenge, assignment, who
     assert HandIn.objects.count() == 1
 
 
+@pytest.mark.proof
 def test_the_best_hand_in_counts_and_the_first_solution_stays_when_a_later_one_fails(challenge, assignment, who, other):
     service.hand_in(assignment, challenge, played(challenge, who, FAILS), who, "Ada")
     solved = service.hand_in(assignment, challenge, played(challenge, who), who, "Ada")
@@ -102,6 +105,7 @@ def test_the_best_hand_in_counts_and_the_first_solution_stays_when_a_later_one_f
     assert student.best == {challenge.pk: solved} and solved.tries == 2
 
 
+@pytest.mark.proof
 def test_after_the_deadline_a_hand_in_is_late_and_an_early_one_comes_before_it(challenge, assignment, who, other):
     assignment.due = timezone.now() + timedelta(hours=1)
     early = service.hand_in(assignment, challenge, played(challenge, who), who, "Ada")
@@ -110,6 +114,7 @@ def test_after_the_deadline_a_hand_in_is_late_and_an_early_one_comes_before_it(c
     assert late.late and service.students(assignment, other)[0].best[challenge.pk] == early
 
 
+@pytest.mark.proof
 def test_two_students_with_the_same_run_are_named(challenge, assignment, who, member, other):
     one = service.hand_in(assignment, challenge, played(challenge, who), who, "Ada")
     service.hand_in(assignment, challenge, played(challenge, member), member)
@@ -118,6 +123,7 @@ def test_two_students_with_the_same_run_are_named(challenge, assignment, who, me
     assert service.alike(found)[one.pk] == ["member"]
 
 
+@pytest.mark.proof
 def test_a_teacher_sees_what_was_handed_in_and_nothing_else_of_a_student(challenge, assignment, who, other, member):
     run, private = played(challenge, who), played(challenge, who)
     assert not can_see(other, service.with_teachers(run))
@@ -141,12 +147,14 @@ def test_a_run_that_was_handed_in_stays_and_its_maker_may_delete_it_all_the_same
     assert left.met and left.run is None
 
 
+@pytest.mark.proof
 def test_who_signs_in_keeps_what_was_solved_and_handed_in(challenge, assignment, who, member):
     service.hand_in(assignment, challenge, played(challenge, who), who, "Ada")
     service.adopt(who.session_key, member.user)
     assert service.solved(member) == {"commit-in-doubt"} and list(service.own(assignment, member)) == [challenge.pk]
 
 
+@pytest.mark.proof
 def test_a_challenge_is_made_of_a_run_and_refused_where_its_solution_fails(challenge, who):
     run = played(challenge, who)
     draft = service.draft(run, who)

@@ -20,6 +20,7 @@ def executed(run):
     return run
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize(("document", "action", "measure"), [
     (DOCUMENT, CRASH, "failed"), (PROTOCOL | {"duration_s": 5}, {"kind": "crash", "target": "acceptor-1"}, "messages.sent")])
 def test_a_branch_tells_what_its_action_changed(who, document, action, measure):
@@ -33,6 +34,7 @@ def test_a_branch_tells_what_its_action_changed(who, document, action, measure):
         assert row["title"] != next(one["title"] for one in service.run_json(branch, who)["change"]["measures"] if one["key"] == measure)
 
 
+@pytest.mark.proof
 def test_a_branch_that_is_too_large_to_be_played_again_is_done_without(who, monkeypatch):
     monkeypatch.setattr(worker, "MEASURED_AT_MOST", {"traffic": 10})
     branch = executed(service.branch(executed(service.create_run(DOCUMENT, who)), 5 * S, CRASH, who))

@@ -25,6 +25,7 @@ def deployed(tmp_path_factory):
     return var, {name: value for name, value in os.environ.items() if name not in names} | {"DISTVIZ_VAR": str(var)}
 
 
+@pytest.mark.proof
 def test_check_deploy_is_clean(deployed):
     answer = subprocess.run([sys.executable, "manage.py", "check", "--deploy", "--fail-level", "WARNING"], cwd=ROOT, env=deployed[1],
                             capture_output=True, text=True, timeout=600)
@@ -32,6 +33,7 @@ def test_check_deploy_is_clean(deployed):
     assert "no issues" in answer.stdout
 
 
+@pytest.mark.proof
 def test_other_hosts_of_the_domain_are_locked_only_on_demand(deployed):
     show = "from distviz import settings as s; print(s.SECURE_HSTS_SECONDS, s.SECURE_HSTS_INCLUDE_SUBDOMAINS, s.SECURE_HSTS_PRELOAD, s.SILENCED_SYSTEM_CHECKS)"
     chosen = {"DISTVIZ_HSTS_S": "60", "DISTVIZ_HSTS_SUBDOMAINS": "1", "DISTVIZ_HSTS_PRELOAD": "1"}
@@ -56,6 +58,7 @@ def test_a_setting_that_is_wrong_is_named(monkeypatch, read, name, value, words)
         read(name)
 
 
+@pytest.mark.proof
 def test_logs_come_as_json_on_demand_an_exception_whole_in_one_line():
     code = """
 import logging, django; django.setup()
@@ -99,6 +102,7 @@ def ask(running, path, body=None, **headers):
     return urllib.request.build_opener(Stay).open(request, timeout=120)
 
 
+@pytest.mark.proof
 @pytest.mark.stack
 def test_pages_come_over_tls_alone_with_a_strict_policy(running):
     with pytest.raises(urllib.error.HTTPError) as sent_away:
@@ -113,6 +117,7 @@ def test_pages_come_over_tls_alone_with_a_strict_policy(running):
     assert_hashed(running.var / "staticfiles" / "distviz")
 
 
+@pytest.mark.proof
 @pytest.mark.stack
 def test_a_probe_needs_neither_tls_nor_the_name_of_the_site(running):
     probe = urllib.request.Request(running.url + "/healthz", headers={"Host": "10.0.0.7"})
@@ -131,6 +136,7 @@ def test_a_probe_needs_neither_tls_nor_the_name_of_the_site(running):
     assert closed.value.code == 404, "numbers are for those who have the token"
 
 
+@pytest.mark.proof
 @pytest.mark.stack
 def test_a_stranger_looks_but_starts_nothing(running):
     with ask(running, "/accounts/login/") as page:
@@ -142,6 +148,7 @@ def test_a_stranger_looks_but_starts_nothing(running):
     assert "CSRF" not in (told := json.load(refused.value)["error"]), told
 
 
+@pytest.mark.proof
 @pytest.mark.stack
 def test_a_probe_for_another_host_gets_400_and_one_line(running):
     with pytest.raises(urllib.error.HTTPError) as refused:
@@ -153,6 +160,7 @@ def test_a_probe_for_another_host_gets_400_and_one_line(running):
     assert sum("10.0.0.7" in line for line in running.lines) == 1 and not running.said("Traceback")
 
 
+@pytest.mark.proof
 @pytest.mark.stack
 def test_ctrl_c_leaves_no_process(running):
     wait_until(lambda: running.pids()["worker"] and len(running.pool()) == 2, what="the worker")

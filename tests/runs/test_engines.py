@@ -50,6 +50,7 @@ def test_a_run_knows_its_engine(run, who):
     assert service.run_json(run, who)["older"] is None
 
 
+@pytest.mark.proof
 def test_a_branch_of_an_older_engines_run_has_a_past_of_its_own_and_says_so(quick, run, who):
     parent = aged(executed(run))
     Segment.objects.filter(run=parent).update(payload=b"of an older engine")
@@ -94,6 +95,7 @@ def exported(who):
     return run, json.loads(json.dumps(service.export_document(run)))
 
 
+@pytest.mark.proof
 def test_a_document_of_an_older_engine_is_computed_anew_beside_what_it_says(exported, who):
     document = exported[1]
     assert document["engine_version"] == OLD
@@ -116,6 +118,7 @@ def test_a_stored_run_of_an_older_engine_can_be_computed_anew(exported, who):
     assert service.compute_anew(again, who).older is None
 
 
+@pytest.mark.quick_rows("summary2")
 @pytest.mark.parametrize("summary", [
     {"latency_ms": 5}, {"operations": {"ok": "<b>many</b>"}, "metrics": [7, {"key": 1}, {"key": "x", "title": {}, "unit": ""}]},
     {"breaches": None}, None])
@@ -124,6 +127,7 @@ def test_a_summary_that_makes_no_sense_tells_nothing(exported, who, summary):
     assert [row["before"] for row in service.run_json(again, who)["older"]["measures"] if row["before"] is not None] == []
 
 
+@pytest.mark.quick_rows("change1-engine_version", "change3-digest")
 @pytest.mark.parametrize(("change", "field"), [
     ({"engine_version": str(int(ENGINE_VERSION) + 1)}, "engine_version"), ({"engine_version": None}, "engine_version"),
     ({"engine_version": "٣"}, "engine_version"), ({"digest": "abc"}, "digest"), ({"summary": []}, "summary")])
@@ -164,6 +168,7 @@ def test_a_hunt_that_an_older_engine_began_is_begun_anew(who, steps, monkeypatch
     assert (begun.state, begun.engine_version, begun.tally) == ("done", ENGINE_VERSION, whole.tally)
 
 
+@pytest.mark.proof
 def test_an_experiment_that_an_older_engine_began_is_begun_anew(who, experiment_steps, monkeypatch, django_capture_on_commit_callbacks):
     monkeypatch.setattr(leased_work, "STEP_S", 0.0)
     with django_capture_on_commit_callbacks(execute=True):

@@ -59,6 +59,7 @@ def kill():
     raise Killed
 
 
+@pytest.mark.proof
 def test_a_run_ends_with_every_segment_a_digest_and_a_summary(run, announced):
     execute_run(run)
     assert (run.state, run.segment_count, run.progress_ns) == ("done", 100, 10 * S)
@@ -77,6 +78,7 @@ def test_a_payload_is_read_as_it_was_packed(run):
     assert whole["tables"]["samples"]["sent"].tolist() == [0, 1, 2, 3]
 
 
+@pytest.mark.proof
 def test_a_task_that_comes_again_after_the_end_does_nothing(run, announced):
     execute_run(run)
     before, finished = payloads(run), run.finished
@@ -85,6 +87,7 @@ def test_a_task_that_comes_again_after_the_end_does_nothing(run, announced):
     assert payloads(run) == before and run.finished == finished
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("kills", [[0], [1], [50], [99], [0, 0, 0, 0, 0], [5, 30, 2, 40, 8]])
 def test_a_killed_worker_costs_nothing_but_time(run, who, monkeypatch, kills):
     whole = execute_run(service.create_run(run.document, who))
@@ -98,6 +101,7 @@ def test_a_killed_worker_costs_nothing_but_time(run, who, monkeypatch, kills):
     assert Segment.objects.filter(run=run).count() == 100
 
 
+@pytest.mark.proof
 def test_two_tasks_at_once_store_the_same(run, who, monkeypatch):
     twin = execute_run(service.create_run(run.document, who))
     with monkeypatch.context() as patch:
@@ -199,6 +203,7 @@ def test_an_error_of_a_worker_that_was_told_to_stop_is_no_error_of_the_run(run, 
     assert run.state == "running"
 
 
+@pytest.mark.proof
 def test_a_branch_goes_on_where_it_left_its_parent(run, who):
     execute_run(run)
     branch = execute_run(service.branch(run, 4_210_000_000, CRASH, who))
@@ -209,6 +214,7 @@ def test_a_branch_goes_on_where_it_left_its_parent(run, who):
     assert branch.digest != run.digest
 
 
+@pytest.mark.proof
 def test_branches_of_branches_end_as_their_whole_journal_does(run, who):
     execute_run(run)
     first = execute_run(service.branch(run, 4 * S, CRASH, who))
@@ -219,6 +225,7 @@ def test_branches_of_branches_end_as_their_whole_journal_does(run, who):
         assert payloads(branch) == payloads(from_scratch) and branch.digest == from_scratch.digest
 
 
+@pytest.mark.proof
 def test_a_branch_of_an_unfinished_parent(run, who, monkeypatch):
     with monkeypatch.context() as patch, pytest.raises(Killed):
         after(patch, 10, kill)

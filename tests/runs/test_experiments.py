@@ -102,6 +102,7 @@ def test_the_answer_is_the_serial_one_byte_for_byte(start, work, serial):
     assert experiment.requests == sum(cell["facts"]["requests"] for cell in serial)
 
 
+@pytest.mark.quick_rows("1")
 @pytest.mark.parametrize("seed", range(3))
 def test_the_order_of_the_steps_does_not_matter(start, work, serial, seed):
     experiment = start()
@@ -109,6 +110,7 @@ def test_the_order_of_the_steps_does_not_matter(start, work, serial, seed):
     assert stored(experiment) == serial
 
 
+@pytest.mark.quick_rows("kills2")
 @pytest.mark.parametrize("kills", [(2,), (1, 5, 9), (7, 8, 12, 13, 20)])
 def test_a_worker_that_is_killed_costs_time_not_truth(start, work, serial, monkeypatch, kills):
     record, calls = replication.record, []
@@ -137,6 +139,7 @@ def test_a_worker_that_dies_in_a_pilot(start, work, serial, monkeypatch):
     assert stored(finished(start(), work)) == serial
 
 
+@pytest.mark.proof
 def test_a_sizing_is_the_serial_one_too(start, work, who):
     plan, sizes = sized(parse(DOCUMENT), **SIZING)
     experiment = finished(start(**SIZING), work)
@@ -148,6 +151,7 @@ def test_a_sizing_is_the_serial_one_too(start, work, who):
     assert experiment.state == "done" and experiment.done == experiment.total
 
 
+@pytest.mark.proof
 def test_a_sizing_that_is_killed_ends_the_same(start, work, monkeypatch, who):
     whole = [cell["facts"] for cell in stored(finished(start(**SIZING), work))]
     record, calls = replication.record, []
@@ -344,6 +348,7 @@ def test_who_may_do_what_is_as_with_runs(start, who, other, member):
     assert not Experiment.objects.exists() and not ExperimentCell.objects.exists() and not ExperimentChunk.objects.exists()
 
 
+@pytest.mark.proof
 def test_a_cell_becomes_a_run_at_its_worst_moment(start, who, work):
     experiment = finished(start(), work)
     cell = experiment.cells.select_related("experiment").get(number=2)

@@ -36,6 +36,7 @@ def first(db, who):
     return done(service.create_run(SCHEDULED, who))
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("clicks", [
     [(4_210_000_000, CRASH)], [(4 * S, CRASH), (7 * S, {"kind": "restart", "target": "server-1"})],
     [(7 * S, CRASH), (3 * S, {"kind": "rate", "params": {"factor": 2}})],
@@ -60,6 +61,7 @@ def test_a_click_that_changes_nothing_is_told(first, who):
     assert service.run_json(branch, who)["error"].startswith("journal.0.target: server-2 is down")
 
 
+@pytest.mark.proof
 def test_a_resumed_run_is_the_same(first, who, monkeypatch):
     class Killed(BaseException):
         pass
@@ -77,6 +79,7 @@ def test_a_resumed_run_is_the_same(first, who, monkeypatch):
     assert again.digest == first.digest and payloads(again) == payloads(first)
 
 
+@pytest.mark.proof
 def test_every_request_is_exported_once(first):
     rows = list(service.export_requests(first))
     json.dumps(rows[:100], allow_nan=False)
@@ -97,12 +100,14 @@ def test_the_series_adds_up(first):
     assert sum(row["ok"] for row in rows) == first.summary["ok"]
 
 
+@pytest.mark.proof
 def test_it_comes_back_with_the_same_digest(first, who, other):
     branch = done(service.branch(first, 3 * S, CRASH, who))
     document = json.loads(json.dumps(service.export_document(branch), allow_nan=False))
     assert done(service.import_document(document, other)).digest == branch.digest
 
 
+@pytest.mark.proof
 def test_a_recording_is_replayed_exactly(db, who):
     log = b"t,d\n" + b"".join(b"%d,%d\n" % (number * 137 + number % 11, number % 50 + 1) for number in range(500))
     mapping = {"format": "csv", "time": "t", "time_unit": "ms", "demand": "d", "demand_factor": 0.001}

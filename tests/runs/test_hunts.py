@@ -72,6 +72,7 @@ def expected(seeds: int = SEEDS, first: int = 1, config: dict = BUG) -> dict:
     return hunting.search(hunting.hunted(parse(PROTOCOL), config), range(first, first + seeds))
 
 
+@pytest.mark.proof
 def test_a_hunt_says_what_one_search_says(hunt, who, work):
     work()
     hunt.refresh_from_db()
@@ -89,12 +90,14 @@ def test_every_seed_is_searched_once_and_chunks_grow(hunt, work, monkeypatch):
     assert chunks[0].count == 1 and max(chunk.count for chunk in chunks) > 1
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("seed", range(3))
 def test_the_order_of_the_steps_does_not_matter(hunt, who, seed, work):
     work(random.Random(seed))
     assert hunting.merged(hunting.nothing(), Hunt.objects.get(pk=hunt.pk).tally) == expected()
 
 
+@pytest.mark.proof
 def test_the_worst_seed_and_the_minimal_schedule_become_runs(hunt, who, queued, work):
     work()
     hunt.refresh_from_db()
@@ -180,6 +183,7 @@ def test_seeds_that_kill_their_workers_end_the_hunt_with_a_sentence(hunt, who, s
     assert said["state"] == "failed" and said["error"] == "The worker died 5 times at the seeds 1 to 1; the hunt was given up."
 
 
+@pytest.mark.proof
 def test_a_task_killed_while_it_shrinks_goes_on_where_it_was(hunt, who, monkeypatch, work):
     monkeypatch.setattr(leased_work, "STEP_S", 0.0)  # one try a step
     step, calls = hunt_worker.minimization.step, []
@@ -305,6 +309,7 @@ STALE = {"format": "distviz-scenario/1", "system": "replicated_store", "duration
     "nemesis": {"rate_per_s": 10, "faults": ["cut", "crash"], "mean_duration_ms": 200}}}
 
 
+@pytest.mark.proof
 def test_a_hunt_for_a_history_that_a_model_rejects_ends_with_a_minimal_schedule(who, start, work):
     hunt = start(document=STALE, seeds=10, model="linearizable")
     work()

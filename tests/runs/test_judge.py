@@ -69,6 +69,7 @@ SCENARIOS = {"raft-stale-read": "no", "raft-isolated-leader": "yes", "raft-laggi
              "multi-paxos-leader-crash": "yes", "paxos-duel": "yes"}
 
 
+@pytest.mark.quick_rows("paxos-duel")
 @pytest.mark.parametrize("key", SCENARIOS)
 def test_the_history_of_a_scenario_is_judged_as_its_text_says_and_a_round_trip_changes_nothing(key):
     document = builtin()[key]

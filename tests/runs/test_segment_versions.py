@@ -42,6 +42,7 @@ def end_of(window: dict) -> dict:
     return held
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("key", SCENARIOS)
 def test_version_1_has_the_values_that_fields_had(key):
     segments = played(key)
@@ -55,6 +56,7 @@ def test_version_1_has_the_values_that_fields_had(key):
         assert end_of(window) == {node["id"]: (node["fields"], node["durable"]) for node in after["keyframe"]["nodes"]}
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("key", SCENARIOS)
 def test_both_versions_are_read_as_the_same(key):
     for payload in computed(library.builtin()[key].document()).payloads:

@@ -153,6 +153,7 @@ def test_followers_go_on_when_a_run_is_cancelled(run, who, other, queued, monkey
     assert Segment.objects.count() == WHOLE
 
 
+@pytest.mark.quick_rows("order5")
 @pytest.mark.parametrize("order", list(itertools.permutations(range(3))))
 def test_whoever_goes_takes_nothing_from_others_and_the_last_leaves_nothing(run, who, other, queued, order):
     work(queued)
@@ -231,6 +232,7 @@ def test_a_branch_that_is_known_is_not_computed_again(run, who, other, queued):
     assert Segment.objects.count() == 2 * WHOLE - 4
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("seed", range(5))
 def test_whatever_happens_everybody_ends_with_the_whole_trace(who, other, queued, monkeypatch, seed):
     chance, made = random.Random(seed), []

@@ -43,6 +43,7 @@ def test_secrets_are_readable_by_their_owner_alone(own):
     assert (own.var / "secret_key").stat().st_mode & 0o077 == 0
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("name", [*(pytest.param(name, marks=pytest.mark.proof) for name in ("web", "worker", "valkey")), "reconciler"])
 def test_a_child_that_dies_is_started_again_with_a_line_in_the_log(own, name):
     wait_until(lambda: own.pids().get(name), what=f"{name} to run")
@@ -61,6 +62,7 @@ def test_pool_children_die_with_their_worker(own):
     wait_until(lambda: not any(map(alive, orphans)), what="the pool children to end")
 
 
+@pytest.mark.proof
 def test_a_second_one_in_the_same_folder_is_refused(own):
     answer = subprocess.run([sys.executable, "-m", "distviz.supervisor"], cwd=ROOT, env=own.environment,
                             capture_output=True, text=True, timeout=300)
@@ -68,6 +70,7 @@ def test_a_second_one_in_the_same_folder_is_refused(own):
     assert "already running" in answer.stderr and answer.stderr.count("\n") == 1
 
 
+@pytest.mark.proof
 def test_a_port_that_is_taken_is_said_in_one_sentence(tmp_path):
     with socket.socket() as other:
         other.bind(("127.0.0.1", 0))

@@ -35,6 +35,7 @@ def test_a_mistake_comes_back_whole_and_can_be_told_in_any_language(all_are_larg
         assert mistake.value.say(translation.gettext) != str(mistake.value)
 
 
+@pytest.mark.proof
 def test_what_is_done_apart_speaks_the_caller_s_language():
     with translation.override("zh-hans"):
         assert apart(translation.get_language) == "zh-hans"

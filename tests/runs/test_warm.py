@@ -44,6 +44,7 @@ def test_only_one_process_compiles_at_a_time(tmp_path, settings, monkeypatch):
     assert compiled.elsewhere == [False]
 
 
+@pytest.mark.proof
 def test_what_is_compiled_quickly_comes_first(monkeypatch):
     monkeypatch.setattr(compiled, "quickly", [False])
     monkeypatch.setattr(warm, "begin", lambda: 0.0)
@@ -63,6 +64,7 @@ def test_a_compiler_that_was_killed_is_started_again_until_it_is_done(monkeypatc
     assert codes == [1]
 
 
+@pytest.mark.proof
 def test_the_first_runs_need_no_more_than_the_lean_kernel(monkeypatch):
     from simulator.systems.load_balancer.kernel import lean
     plain, asked = lean.is_plain, []

@@ -140,6 +140,7 @@ def test_a_built_in_challenge_is_complete_in_both_languages(key):
     assert parse(json.dumps(challenge.document())) == challenge
 
 
+@pytest.mark.quick_rows("files-lost-block")
 @pytest.mark.parametrize("key", challenges())
 def test_a_built_in_challenge_is_solved_by_its_solution_alone(key):
     challenge = challenges()[key]
@@ -149,6 +150,7 @@ def test_a_built_in_challenge_is_solved_by_its_solution_alone(key):
     assert [attempted(challenge, failure).met for failure in challenge.failures] == [False, False]
 
 
+@pytest.mark.proof
 def test_no_equal_wait_ends_the_duel():
     challenge = challenges()["paxos-duel"]
     assert not any(attempted(challenge, Attempt(options={"retry_ms": wait})).met for wait in range(150, 321, 34))

@@ -44,6 +44,7 @@ def test_only_the_time_after_the_action_counts():
     assert simulate(parse(TRAFFIC.document() | {"warm_up_s": 0}), journal=storm)["failed"] > 0
 
 
+@pytest.mark.proof
 def test_the_future_of_a_protocol_is_measured_in_its_own_numbers():
     leader = Action(4 * S, "crash", "server-0", {})
     found, again = rows(PROTOCOL, [leader]), rows(PROTOCOL, [leader])
@@ -54,6 +55,7 @@ def test_the_future_of_a_protocol_is_measured_in_its_own_numbers():
     assert found["silence_s"][1] > found["silence_s"][0]
 
 
+@pytest.mark.quick_rows("load_balancer", "map_reduce", "multi_paxos", "paxos", "sharded_files")
 @pytest.mark.parametrize("key", sorted(systems()))
 def test_every_system_has_measures_that_it_tells(key):
     facts = registered()[key]

@@ -141,6 +141,7 @@ JSON = st.recursive(
     max_leaves=8)
 
 
+@pytest.mark.proof
 @given(st.dictionaries(st.sampled_from(
     ["title", "text", "config", "seed", "duration_s", "warm_up_s", "actions", "compare", "watch_for", "x"]), JSON, max_size=3),
     st.dictionaries(st.sampled_from(["arrivals", "service", "servers", "strategy", "client_delay", "timeout_ms", "y"]), JSON, max_size=2))

@@ -39,6 +39,7 @@ def tally(document):
     return hunt.search(document, SEEDS)
 
 
+@pytest.mark.proof
 def test_a_search_finds_what_each_run_says(document, alone):
     broken, some = [], SEEDS[:20]
     for seed in some:
@@ -48,6 +49,7 @@ def test_a_search_finds_what_each_run_says(document, alone):
     assert hunt.search(document, some)["violations"] == len(broken) and 0 < len(broken) < len(some)
 
 
+@pytest.mark.quick_rows("3", "4")
 @pytest.mark.parametrize("seed", range(5))
 def test_tallies_are_merged_in_any_order_and_any_grouping(alone, tally, seed):
     chance = random.Random(seed)
@@ -116,6 +118,7 @@ def test_the_nemesis_written_down_breaks_the_same_promise(document, latest):
     assert broken["actions"] == schedule and len(schedule) > 10
 
 
+@pytest.mark.proof
 def test_a_shrunk_schedule_is_minimal(document, latest, shrunk):
     assert shrunk["state"] == "done" and 0 < len(shrunk["actions"]) < len(shrunk["schedule"]) / 2
     for place in range(len(shrunk["actions"])):
@@ -123,6 +126,7 @@ def test_a_shrunk_schedule_is_minimal(document, latest, shrunk):
         assert minimization.attempt(document, latest[0], fewer, latest[1]) is None
 
 
+@pytest.mark.proof
 def test_the_shrunk_scenario_breaks_the_promise_without_a_nemesis(document, latest, shrunk):
     scenario = minimization.scheduled(document, shrunk)
     assert scenario.config["nemesis"]["rate_per_s"] == 0 and scenario.seed == latest[0]
@@ -131,6 +135,7 @@ def test_the_shrunk_scenario_breaks_the_promise_without_a_nemesis(document, late
     assert broken[latest[1]] == shrunk["breach"]["at_ns"]
 
 
+@pytest.mark.proof
 def test_shrinking_can_stop_and_go_on_anywhere(document, latest, shrunk):
     import json
 

@@ -25,6 +25,7 @@ def found(calls, **more):
     return {row["policy"]: row for row in compared(recordings.read(log(calls), "calls"), start_ms=100, **more)}
 
 
+@pytest.mark.proof
 def test_an_environment_serves_its_own_function_alone_and_for_as_long_as_it_is_kept():
     """One function is called every 5 minutes, another one every 15: which calls start an environment follows from that."""
     rows = found([("often", 5 * n) for n in range(25)] + [("seldom", 15 * n + 1) for n in range(8)])

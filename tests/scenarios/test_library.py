@@ -88,6 +88,7 @@ def test_each_declared_violation_belongs_to_a_scenario_and_has_a_reason():
     assert [key for key, (invariants, reason) in EXPECTED.items() if not invariants or not reason] == []
 
 
+@pytest.mark.proof
 def test_the_order_of_hashes_changes_no_digest():
     """This process was started under another PYTHONHASHSEED. One scenario a system."""
     one = {document.system: key for key, document in reversed(builtin().items())}

@@ -24,6 +24,7 @@ def digest(journal=(), seed=None, **changes) -> str:
     return simulate(parse(BASE | changes), seed, journal)["digest"]
 
 
+@pytest.mark.proof
 def test_what_decides_a_run_decides_its_digest():
     plain = digest()
     assert plain == digest(title="another", text="another", compare=None)
@@ -42,6 +43,7 @@ def test_the_seed_of_the_document_is_the_default():
     assert digest(seed=7) == simulate(parse(BASE | {"seed": 7}))["digest"]
 
 
+@pytest.mark.quick_rows("1")
 @pytest.mark.parametrize("first", [0, 1, 3, 1000])
 def test_the_digest_does_not_depend_on_what_is_watched(first):
     playing = prepare(parse(BASE), 1)
@@ -51,6 +53,7 @@ def test_the_digest_does_not_depend_on_what_is_watched(first):
     assert playing.now_ns == 2 * S and playing.events > 0
 
 
+@pytest.mark.quick_rows("edge", "map_reduce", "paxos", "two_phase_commit")
 @pytest.mark.parametrize("system", systems())
 def test_a_run_that_keeps_nothing_has_the_same_numbers(system):
     document = next(document for document in builtin().values() if document.system == system)

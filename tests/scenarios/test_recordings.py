@@ -199,6 +199,7 @@ def test_plain_and_gz_are_the_same():
     assert read(text).digest == read(gzip.compress(text)).digest == read(halves).digest
 
 
+@pytest.mark.quick_rows("1", "2")
 @pytest.mark.parametrize("size", [1, 2, (1 << 20) - 1, 1 << 20, (1 << 20) + 1, 3 << 20])
 def test_chunks_do_not_matter(size):
     line = b"12345678\n"
@@ -228,6 +229,7 @@ def test_what_is_no_recording_is_refused_in_one_sentence(data, words):
     assert failure.value.status in (400, 413)
 
 
+@pytest.mark.proof
 def test_a_gzip_bomb_stops_early():
     with pytest.raises(Mistake, match="expands more than 200-fold") as failure:
         read(_bomb())
@@ -277,6 +279,7 @@ def test_a_file_s_name_can_be_shown_whatever_it_is(filename, name):
     assert name in parse(recordings.scenario(recording)).told("en")["title"]
 
 
+@pytest.mark.proof
 @given(st.lists(st.sampled_from([b"1", b"2.5", b"-3", b"1e9", b"2023-11-16 18:15:46", b"17/May/2015:10:05:03 +0000", b",", b";", b" ", b'"',
                                  b"\n", b"\r\n", b"{", b"}", b'{"t": 1}', b"t", b"nan", b"[", b"]", b"-", b"\xff", b"\0"]), max_size=40),
        st.booleans())

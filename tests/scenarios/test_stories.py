@@ -43,6 +43,7 @@ def test_a_beat_can_be_read_at_a_glance(key):
     assert [beat["title"] for beat in story(key) if len(beat["title"]) > 20] == []
 
 
+@pytest.mark.quick_rows("crash-with-two-choices", "bursts", "many-small-servers", "black-hole", "bounded-queues")
 @pytest.mark.parametrize("key", builtin())
 def test_what_the_last_beat_asks_for_can_be_done_then(key):
     last = story(key)[-1]

@@ -59,6 +59,7 @@ def test_what_is_no_time_is_refused(unit, text):
         reader(unit)(text)
 
 
+@pytest.mark.proof
 @given(st.datetimes(datetime(1900, 1, 1), datetime(2110, 1, 1)), st.integers(-14 * 60, 14 * 60), st.sampled_from("T "))
 @settings(max_examples=300, deadline=None)
 def test_any_moment_in_any_zone_is_read_back(moment, zone_minutes, middle):
@@ -82,6 +83,7 @@ def test_scaling_rounds_the_exact_product_half_to_even(number, scale):
     assert scaled(str(number), scale) == round(Fraction(number) * scale)
 
 
+@pytest.mark.proof
 @given(st.text(max_size=80))
 @settings(max_examples=500, deadline=None)
 def test_any_text_is_a_time_or_is_refused(text):

@@ -35,6 +35,7 @@ def digest(key, seed, stops=(), **config):
 # Determinism
 
 
+@pytest.mark.quick_rows("map_reduce", "paxos", "replicated_log")
 @every_system
 def test_the_same_seed_gives_the_same_run_and_another_does_not(key):
     first = digest(key, 1)
@@ -42,6 +43,7 @@ def test_the_same_seed_gives_the_same_run_and_another_does_not(key):
     assert digest(key, 2) != first
 
 
+@pytest.mark.quick_rows("map_reduce", "multi_paxos", "paxos", "replicated_log", "replicated_store")
 @every_protocol
 def test_it_does_not_matter_how_a_run_is_sliced_whatever_breaks(key):
     stops = [n * S // 21 + 12_345 for n in range(20)]
@@ -86,6 +88,7 @@ def rough_for(key, config):
     return ROUGH | {"faults": ["crash", "pause", "cut", "delay_link", "lose"]}
 
 
+@pytest.mark.proof
 @every_protocol
 def test_nothing_is_changed_in_place_and_all_of_it_is_json(key):
     """In the rough, over every Config that a built-in scenario uses. This sees fields; test_volatile_state.py checks slots."""

@@ -71,6 +71,7 @@ def copy(tmp_path_factory):
     return folder
 
 
+@pytest.mark.proof
 def test_a_new_system_keeps_its_promise_and_a_hunt_finds_its_bug(copy):
     hunt = "hunt my-system-first --seeds 20 --json"
     bug = f"{hunt} --set faulty=number_is_not_persisted"
@@ -85,11 +86,13 @@ def balances(name: str) -> str:
     return f"simulate calm --set strategy.name={name} --set warm_up_s=0 --set duration_s=2 --json"
 
 
+@pytest.mark.proof
 def test_new_strategies_balance(copy):
     for said in managed(copy, balances("my_strategy"), balances("shortest_expected_delay")):
         assert all(server["sent"] > 0 for server in json.loads(said)["servers"])
 
 
+@pytest.mark.proof
 def test_what_is_somebodys_own_passes_the_checks_of_every_system(copy):
     files = [f"tests/systems/test_{name}.py" for name in ("conformance", "fault_matrix", "cards")]
     own = "my_system or token_ring or server_texts or marked and load_balancer"
@@ -97,6 +100,7 @@ def test_what_is_somebodys_own_passes_the_checks_of_every_system(copy):
     assert int(re.search(r"(\d+) passed", said)[1]) > 80
 
 
+@pytest.mark.proof
 def test_what_is_somebodys_own_is_tidy(copy):
     own = [copy / placed(source) for source in EXAMPLES] + [copy / SYSTEMS / "my_system.py", copy / STRATEGIES / "my_strategy.py"]
     assert len(own) >= 4

@@ -75,6 +75,9 @@ def run_on(run):
         run.advance(min(UNTIL_NS, run.now_ns + 50 * MS))
 
 
+@pytest.mark.quick_rows(
+    "map_reduce-ail", "sharded_files-leave_safe_mode", "sharded_files-restore_rack", "sharded_files-retire",
+    "sharded_files-restart_wiped")
 @pytest.mark.parametrize(("key", "kind"), CELLS, ids=map("-".join, CELLS))
 def test_an_action_runs_or_is_refused_with_a_reason_that_is_shown(key, kind):
     facts = ACTORS[key]
@@ -133,6 +136,7 @@ def test_what_would_change_nothing_is_refused_with_the_menus_reason(key):
             assert str(refused.value) == reason
 
 
+@pytest.mark.quick_rows("paxos", "replicated_log")
 @pytest.mark.parametrize("key", ACTORS)
 def test_a_nemesis_with_every_fault_runs_to_the_end(key):
     """With all that the palette holds, over some seeds: no exception, and every row is JSON."""

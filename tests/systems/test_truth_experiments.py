@@ -85,6 +85,7 @@ def test_round_robin_over_two_servers():
     hold(cells[0], mean=(3.84398, 0.01))
 
 
+@pytest.mark.proof
 def test_two_different_choices_of_a_hundred():
     _plan, cells = grid(scenario(config(90.0, [{"count": 100}]), 3_000), axes=[axis("strategy", TWO_DIFFERENT)])
     hold(cells[0], mean=(2.646, 0.01))
@@ -108,6 +109,7 @@ def test_one_of_ten_servers_is_five_times_slower():
     assert [cell["facts"]["latency_ms"] is None for cell in cells] == [True] * len(BLIND) + [False] * len(LOOKING)
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize(("parts", "servers", "duration_s"), [(100, 100, 8_000), pytest.param(2000, 1000, 120, marks=pytest.mark.proof)])
 def test_the_slowest_of_many_parts(parts, servers, duration_s):
     """P(at least one is slow), each with 1 in 100 (1 in 10,000): 0.634 (0.1813). Slots for all, so that nothing waits."""
@@ -131,6 +133,7 @@ def test_closed_clients_wait_for_what_they_do_not_think():
         assert response == pytest.approx(clients / rate - 10, abs=0.002 * (clients / rate))
 
 
+@pytest.mark.proof
 def test_the_order_of_the_strategies_is_significant_at_every_step():
     base = scenario(config(8.0, [{"count": 10}]), 4_000)
     plan, cells = grid(base, axes=[axis("strategy", *ORDER)])

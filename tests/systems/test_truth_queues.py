@@ -35,6 +35,7 @@ def check(options, duration_s, *truths):
 # One server
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize(("rho", "duration_s"), [(0.5, 400_000), pytest.param(0.8, 800_000, marks=pytest.mark.proof), pytest.param(0.9, 1_200_000, marks=pytest.mark.proof)])
 def test_mm1(rho, duration_s):
     check(config(rho, ONE), duration_s,
@@ -43,6 +44,7 @@ def test_mm1(rho, duration_s):
           Truth("p99", P99, mm1_quantile(0.99, rho), 0.03))
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize(("service", "rate", "truth", "duration_s"), [
     pytest.param(DETERMINISTIC, 0.8, 3.0, 400_000, id="deterministic"),
     pytest.param(ERLANG, 0.8, pollaczek_khinchine(0.8, 1.0, 1.25), 400_000, id="erlang", marks=pytest.mark.proof),
@@ -64,6 +66,7 @@ def test_timeouts_do_not_help_the_server():
     check(config(0.8, ONE, timeout_ms=10_000), 400_000, Truth("P(timeout)", given_up, exp(-2.0), 0.05))
 
 
+@pytest.mark.proof
 def test_a_queue_of_four_places():
     """M/M/1/5: the share that finds no place, and the time of those that do."""
     places = np.array([0.9**n for n in range(6)]) / sum(0.9**n for n in range(6))
@@ -75,6 +78,7 @@ def test_a_queue_of_four_places():
 # One queue, many slots
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize(("slots", "truth"), [(10, 1.20459), pytest.param(5, mmc(4.0, 5), marks=pytest.mark.proof)])
 def test_mmc(slots, truth):
     assert truth == pytest.approx(mmc(0.8 * slots, slots), rel=1e-5)
@@ -101,6 +105,7 @@ def test_the_share_that_waits_in_mmc():
     assert passes(interval, truth)
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("service", [
     pytest.param(None, marks=pytest.mark.proof), DETERMINISTIC, HYPEREXPONENTIAL,
 ], ids=["exponential", "deterministic", "hyperexponential"])
@@ -179,6 +184,7 @@ def test_one_slow_server_of_ten_at_60_percent(strategy, stable):
 # Bookkeeping
 
 
+@pytest.mark.quick_rows("peak_ewma")
 @pytest.mark.parametrize("strategy", ["random", "round_robin", "least_connections", "power_of_two", "peak_ewma"])
 def test_littles_law_by_area(strategy):
     """A window that starts and ends empty, with every mishap in it: L = lambda W up to rounding."""
@@ -230,6 +236,7 @@ def test_a_freeze_is_measured_from_the_intended_send_time():
 # The rule itself
 
 
+@pytest.mark.proof
 def test_the_rule_refuses_a_wrong_kernel_and_a_wide_interval():
     """Broken twins: service 3 % too slow is found; two short runs are not enough to say anything."""
     slow = config(0.8, ONE, service={"law": "exponential", "mean_ms": 1030})

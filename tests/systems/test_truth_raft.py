@@ -20,6 +20,7 @@ def agrees(undisputed: int, seeds: int, theory: float) -> bool:
     return abs(undisputed / seeds - theory) < 3.5 * sqrt(theory * (1 - theory) / seeds)
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("chosen", seeds(80, 400))
 def test_four_timers_through_simulate(chosen):
     """(4, 15 ms, 150 ms) .6561: five servers, of which one is down. In 301 ms no timer can go off twice."""
@@ -34,6 +35,7 @@ def test_four_timers_through_simulate(chosen):
     assert agrees(undisputed, len(chosen), 0.6561)
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize(("timers", "delay_ms"), [
     (4, 15), pytest.param(2, 15, marks=pytest.mark.proof), (3, 40), pytest.param(5, 3, marks=pytest.mark.proof),
     pytest.param(9, 10, marks=pytest.mark.proof)])

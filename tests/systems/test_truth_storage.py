@@ -34,6 +34,7 @@ def metrics(protocol) -> dict:
 # Waiting for a quorum
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize(("w", "seconds", "truth"), [
     (2, 0.8, 1 / 3 + 1 / 2), *(pytest.param(*one, marks=pytest.mark.proof) for one in ((1, 1.4, 1 / 3), (3, 0.8, 1 / 3 + 1 / 2 + 1)))])
 def test_waiting_for_w_of_three_exponential_round_trips(w, seconds, truth):
@@ -90,6 +91,7 @@ def test_lnkd_ssd_reads_and_writes_have_their_99_9th_percentile_at_66_hundredths
         assert low <= 0.66 <= high and len(found) > 6500, (f, low, high)
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize(("n", "r", "w", "seconds"), [(3, 1, 1, 0.9), pytest.param(5, 2, 2, 1.5, marks=pytest.mark.proof)])
 def test_a_read_misses_the_last_k_writes_as_often_as_random_quorums_miss_each_other(n, r, w, seconds):
     """P = (C(N - W, R) / C(N, R)) ** k, for k = 1, 2 (half-width at most 12 %)."""
@@ -137,6 +139,7 @@ def cut_for_a_minute(replication: dict, until_ns: int, **more):
     return protocol
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("name", ["abd", "consensus_log", "primary_backup", "chain"])
 def test_a_consistent_design_refuses_everything_on_the_minority_side_and_shows_no_stale_read(name):
     protocol = cut_for_a_minute({"name": name}, HEALED_NS + 5 * S)
@@ -150,6 +153,7 @@ def test_a_consistent_design_refuses_everything_on_the_minority_side_and_shows_n
     assert "ok" in outcomes(protocol, HEALED_NS + 2 * S, clients=MINORITY), "healed, it answers again"
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("replication", [
     {"name": "dynamo", "n": 5, "r": 1, "w": 1, "read_repair": False, "anti_entropy_s": PERIOD_S},
     {"name": "causal", "gossip_ms": 1000 * PERIOD_S}], ids=["dynamo", "causal"])
@@ -167,6 +171,7 @@ def test_an_available_design_answers_everything_shows_stale_reads_and_is_equal_o
 # Availability
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize(("replicas", "up", "seconds", "tolerance"), [(3, 0.99, 60_000, 0.3), pytest.param(5, 0.99, 80_000, 0.8, marks=pytest.mark.proof)])
 def test_a_majority_is_up_as_often_as_the_binomial_law_says(replicas, up, seconds, tolerance):
     """2 of 3 at .99: .999702; 3 of 5: .99999015. What is compared is the share in which it is not up, with half-widths

@@ -19,6 +19,9 @@ EXPLAINED = [pytest.param(setup.system, setup, id=setup.name, marks=[pytest.mark
              for setup in setups().values() if not setup.variant and not TOLD[setup.system].compiled]
 
 
+@pytest.mark.quick_rows(
+    "edge-vectors_are_summed", "paxos-accepts_below_promise", "paxos-quorum_is_not_a_majority",
+    "replicated_store-lets_go_before_the_decision", "replicated_store-reads_before_the_decision")
 @pytest.mark.parametrize(("system", "setup"), EXPLAINED)
 def test_the_chain_of_causes_holds_the_event_in_which_the_rule_was_broken(system, setup):
     twin, seed = setup.bug, stored()[setup.name]["seed"]

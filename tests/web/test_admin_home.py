@@ -47,6 +47,7 @@ def test_the_six_are_those_that_staff_chose(boss, visitor):
     assert shown(visitor) == wanted and "Why?" in visitor.get("/").content.decode()
 
 
+@pytest.mark.proof
 def test_a_scenario_that_is_gone_or_private_leaves_no_hole(boss, visitor, scenario_of):
     own = scenario_of(Who(boss.user), visibility="public")
     choose(boss, choice("calm", own.key, *USUAL[:4]))

@@ -46,6 +46,7 @@ def things(boss):
             "comparison": service.create_comparison(document, [{"title": BOTH, "config": {}}, {"title": BOTH, "config": {}}], who)}
 
 
+@pytest.mark.proof
 def test_everything_is_found_by_its_title_in_either_language(boss, things):
     for noun, thing in things.items():
         for words, there in (("lives", True), ("九条", True), ("nine dogs", False)):

@@ -75,6 +75,7 @@ def test_a_key_that_nobody_typed_is_made_from_the_title(boss):
     assert kept.key == "nine-lives" and kept.document["title"] == "Ten lives"
 
 
+@pytest.mark.proof
 def test_an_empty_one_can_be_begun_for_every_system(boss):
     for system in service.systems():
         page = boss.get(f"/admin/runs/scenario/add/?system={system['key']}")

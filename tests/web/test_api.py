@@ -99,6 +99,7 @@ def test_a_run_can_be_cancelled_shared_and_deleted(visitor, client_of, run_of):
     assert not Run.objects.exists()
 
 
+@pytest.mark.proof
 def test_a_branch_shares_the_past(visitor, run_of):
     run = run_of(who_of(visitor), 100, State.DONE)
     action = {"kind": "crash", "target": "server-1"}
@@ -235,6 +236,7 @@ def test_the_whole_document_can_be_posted_back(visitor, run_of):
     assert made.json()["config"] == document["scenario"]["config"] and made.json()["seed"] == run.seed
 
 
+@pytest.mark.proof
 def test_the_openapi_document_and_its_page(visitor):
     document = visitor.get("/api/schema/").json()
     assert document["openapi"].startswith("3.")

@@ -25,6 +25,10 @@ def upload(client, content, name, url=ARCHITECTURE, **more):
     return client.post(url, {"file": file, **more})
 
 
+@pytest.mark.quick_rows(
+    "[[{\"traceId\": \"00000-orders.json1", "[{\"traceId\": \"000000-orders.json", "{\"resourceSpans\": [{-orders.json",
+    "b'\\\\x1f\\\\x8b\\\\x08\\\\x00\\\\x00\\\\x00\\\\x00\\\\x00\\\\x02\\\\x03\\\\xc5\\\\x92MO\\\\xc30\\\\x0c\\\\x86\\\\xef\\\\xfc'-orders.jsonl.gz",
+    "\\nx-common: &common\\n -docker-compose.yml")
 @pytest.mark.parametrize(("content", "name"), [
     *[(write(PIECES), "orders.json") for write in FORMATS], (gzip.compress(otlp(PIECES).encode(), mtime=0), "orders.jsonl.gz"),
     (SHOP, "docker-compose.yml"), (SHOP, "copied.txt")], ids=lambda value: str(value[:20]))
@@ -40,6 +44,7 @@ def test_a_file_that_shows_an_architecture_becomes_a_scenario_of_ones_own(visito
     assert Scenario.objects.get(key=made.json()["key"]).visibility == "private" and not Recording.objects.exists()
 
 
+@pytest.mark.proof
 def test_a_large_file_is_read_in_a_process_of_its_own(visitor, monkeypatch):
     monkeypatch.setattr(uploads, "SMALL_TRACES_BYTES", 0)
     assert upload(visitor, otlp(PIECES), "orders.json").status_code == 201

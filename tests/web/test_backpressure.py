@@ -57,6 +57,7 @@ def talk(port: int, path: str, head: str, chunks=()) -> tuple[int, bytes]:
             return answer.status, answer.read()
 
 
+@pytest.mark.quick_rows("uvicorn-True")
 @pytest.mark.parametrize("chunked", [False, True])
 def test_a_body_arrives_whole(server, chunked):
     pieces = [bytes(size) for size in (1, 70_000, 400_000)]
@@ -64,6 +65,7 @@ def test_a_body_arrives_whole(server, chunked):
     assert ask(server[0], "/api/recordings/", iter(pieces), headers=headers, encode_chunked=chunked) == (200, b"470001")
 
 
+@pytest.mark.quick_rows("uvicorn")
 def test_one_connection_carries_several_requests(server):
     with closing(http.client.HTTPConnection("127.0.0.1", server[0], timeout=60)) as connection:
         for size in (0, 5, 300_000, 5):
@@ -110,6 +112,7 @@ def test_an_answer_that_breaks_off_closes_its_own_connection_alone(server):
         assert other.getresponse().read() == b"3"
 
 
+@pytest.mark.quick_rows("uvicorn")
 def test_an_answer_waits_for_a_client_that_does_not_read(server):
     with closing(http.client.HTTPConnection("127.0.0.1", server[0], timeout=60)) as slow:
         slow.request("GET", "/flood")

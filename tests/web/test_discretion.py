@@ -69,6 +69,7 @@ def test_sharing_asks_before_the_requests_of_a_private_recording_go_with_it(owne
         assert thing.visibility == "private"
 
 
+@pytest.mark.proof
 def test_a_stranger_learns_no_name_by_any_way(owner, client_of, replaying):
     run, comparison = replaying
     for thing in replaying:
@@ -92,6 +93,7 @@ def test_a_branch_tells_its_maker_no_more_than_the_run_did(owner, visitor, repla
         assert secrets_in(unpacked(visitor.get(url))) == [], url
 
 
+@pytest.mark.proof
 def test_a_file_that_the_owner_hands_out_tells_no_more(owner, replaying):
     answer = owner.get(f"/api/runs/{replaying[0].pk}/file.html?confirm=true")
     assert answer.status_code == 200 and secrets_in(unpacked(answer)) == []

@@ -44,6 +44,7 @@ def done(visitor):
     return finish(service.create_experiment(DOCUMENT, who_of(visitor), GRID))
 
 
+@pytest.mark.proof
 def test_every_page_of_an_experiment_answers_without_a_script(visitor, done, scenario_of, recording_of):
     key, recording = scenario_of(who_of(visitor)).key, recording_of(who_of(visitor)).key
     for url in ("/experiments/", "/experiments/new/", f"/experiments/new/?scenario={key}", f"/experiments/new/?recording={recording}&kind=sizing",

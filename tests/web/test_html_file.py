@@ -76,6 +76,7 @@ def segments_of(page: str, lane: int = 0) -> list[dict]:
     return found
 
 
+@pytest.mark.proof
 def test_everything_is_inside_and_in_both_languages(visitor, played):
     run = played(builtin()["paxos-bug"].document())
     page = file_of(visitor, run)
@@ -94,6 +95,7 @@ def test_everything_is_inside_and_in_both_languages(visitor, played):
     assert english["verdicts"][0] is None or english["verdicts"][0]["verdicts"]
 
 
+@pytest.mark.proof
 def test_every_action_of_a_run_is_explained(visitor, played):
     page = file_of(visitor, played(builtin()["raft-first-election"].document()))
     events = [row["event"] for one in segments_of(page) for row in one["tables"]["actions"] if not row.get("refused")]
@@ -114,6 +116,7 @@ def test_the_styles_are_those_of_a_stage_without_a_class(visitor, run_of):
     assert sorted(linked) == sorted([*colours, *html_file.STYLES, *of_classes])
 
 
+@pytest.mark.proof
 def test_a_title_stays_text(visitor, run_of):
     run = run_of(who_of(visitor), 3, State.DONE, title=END)
     page = file_of(visitor, run)
@@ -128,6 +131,7 @@ def test_a_run_that_is_still_computed_gives_no_file(visitor, run_of):
     assert answer.status_code == 409 and answer.json() == {"error": "A file can be made once the run is done.", "field": "run"}
 
 
+@pytest.mark.proof
 def test_of_a_long_run_a_part_is_left_out_and_that_is_told(visitor, played, monkeypatch):
     run = played(builtin()["raft-first-election"].document())
     whole = service.carried(run, 10**9)
@@ -147,6 +151,7 @@ def test_a_run_that_is_far_too_long_is_refused_with_a_sentence(visitor, played, 
     assert answer.status_code == 413 and "too long for one file" in answer.json()["error"]
 
 
+@pytest.mark.proof
 def test_a_comparison_is_one_file_with_a_trace_for_each_lane(visitor, played):
     document = builtin()["paxos-bug"].document()
     lanes = [{"title": "Sound", "config": {"faulty": "none"}}, {"title": "Faulty", "config": {}}]
@@ -158,6 +163,7 @@ def test_a_comparison_is_one_file_with_a_trace_for_each_lane(visitor, played):
     assert len(BLOCK.findall(page)) == 3 and segments_of(page, 0) != segments_of(page, 1)
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("address", ["testserver", "localhost", "127.0.0.1:8000", "[::1]:8000"])
 def test_only_a_file_that_others_can_follow_leads_back(visitor, run_of, address, settings):
     settings.ALLOWED_HOSTS = ["*"]

@@ -245,6 +245,7 @@ def test_what_a_run_does_not_have_is_said(visitor, done, run_of):
     assert visitor.get(f"/api/runs/{traffic.pk}/why/?event=1").status_code == 409
 
 
+@pytest.mark.proof
 def test_series_and_document_are_exported_of_protocols_too(visitor, done):
     series = json.loads(b"".join(visitor.get(f"/api/runs/{done.pk}/series.json")))
     assert series[-1]["at_ns"] == done.duration_ns and "in_flight" in series[0]
@@ -266,6 +267,7 @@ def test_why_explains_an_event_in_at_most_twenty_sentences(visitor, done):
     assert all(row["sentence"] for row in said["slice"])
 
 
+@pytest.mark.quick_rows("99999999999999999999-400", "999999-404")
 @pytest.mark.parametrize(("event", "status"), [("", 400), ("x", 400), ("-1", 400), ("1e3", 400), ("9" * 20, 400), ("999999", 404)])
 def test_an_event_that_is_none(visitor, done, event, status):
     answer = visitor.get(f"/api/runs/{done.pk}/why/", {"event": event})

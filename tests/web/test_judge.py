@@ -38,6 +38,7 @@ def test_a_file_is_judged_by_every_model(visitor):
     assert [one["client"] for one in found["operations"]] == ["0", "1"]
 
 
+@pytest.mark.proof
 def test_a_long_history_is_judged_without_the_web_server_and_says_the_same(visitor, monkeypatch):
     asked = []
     monkeypatch.setattr("simulator.runs.apart.apart", lambda judge, *arguments: asked.append(judge) or apart(judge, *arguments))

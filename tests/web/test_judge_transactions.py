@@ -38,6 +38,7 @@ def test_anomalies_are_told_in_the_language_of_the_asker(visitor):
     assert skew["title"] == "写偏斜" and skew["steps"][0]["said"].startswith("T0 从 x 读到 null")
 
 
+@pytest.mark.proof
 def test_a_run_of_transactions_is_judged_by_isolation_level(visitor):
     replication = {"name": "transactions", "isolation": "snapshot", "workload": "on_call"}
     scenario = {"format": "distviz-scenario/1", "system": "replicated_store", "title": "Doctors", "duration_s": 2, "seed": 1,

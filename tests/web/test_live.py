@@ -67,6 +67,7 @@ def test_the_document_posted_back_gives_the_same_digest(visitor, run):
     assert again["digest"] == run["digest"] and again["id"] != run["id"]
 
 
+@pytest.mark.proof
 def test_a_branch_over_rest_differs_from_its_parent(visitor, run):
     action = {"kind": "restart", "target": "server-1", "params": {}}
     branch = finished(visitor, visitor.post(f"/api/runs/{run['id']}/branch/", {"at_ns": 8_000_000_000, "action": action}))
@@ -75,6 +76,7 @@ def test_a_branch_over_rest_differs_from_its_parent(visitor, run):
     assert mine == theirs
 
 
+@pytest.mark.quick_rows("/api/experiments/-asked1-6")
 @pytest.mark.parametrize(("path", "asked", "done"), [
     ("/api/hunts/", {"document": PROTOCOL, "seeds": 20}, 20),
     ("/api/experiments/", {"document": DOCUMENT, "axes": [{"path": "strategy", "values": [{"name": "random"}, {"name": "power_of_two"}]}], "seeds": 3}, 6)])
@@ -112,6 +114,7 @@ def test_a_stranger_s_socket_is_turned_away(stack, run):
     asyncio.run(refused())
 
 
+@pytest.mark.proof
 def test_uvicorn_serves_the_same(stack, run):
     with uvicorn(stack) as other:
         visitor = Visitor(other)
@@ -121,6 +124,7 @@ def test_uvicorn_serves_the_same(stack, run):
         assert len(visitor.json(f"/api/runs/{again['id']}/requests.json")) == run["summary"]["sent"]
 
 
+@pytest.mark.proof
 def test_no_answer_leaves_a_connection_to_the_database_behind(stack, run):
     """Each connection of SQLite is an open file; one of PostgreSQL would fail after a restart of the database."""
     def connections():

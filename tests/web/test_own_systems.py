@@ -43,11 +43,13 @@ def test_the_home_page_offers_what_is_in_the_folder(reader, own):
     assert answer.status_code == 302 and answer["Location"].startswith("/runs/")
 
 
+@pytest.mark.proof
 def test_the_page_of_a_system_says_where_its_file_is(reader, own):
     assert f"{own.path}/token_ring.py" in reader.get("/systems/token_ring/").content.decode()
     assert str(own.path) not in reader.get("/systems/raft/").content.decode()
 
 
+@pytest.mark.proof
 def test_a_mistake_is_on_the_next_page_with_its_line_and_goes_with_it(reader, own):
     (own.path / "token_ring.py").write_text(RING.replace("def begin(self) -> None:", "def begin(self) -> None"))
     for page in ("/", "/runs/", "/systems/raft/", "/systems/token_ring/", "/scenarios/token-ring/"):
@@ -73,6 +75,7 @@ def test_what_somebodys_code_raises_for_a_page_is_told_with_its_line(reader, own
     assert refused.status_code == 409 and "token_ring.py, line 77: KeyError: 7" in refused.json()["error"]
 
 
+@pytest.mark.proof
 def test_without_the_folder_pages_with_runs_of_its_systems_still_open(reader, own):
     reader.get("/")
     run = service.create_run(SCENARIO, who_of(reader))
@@ -89,6 +92,7 @@ def test_without_the_folder_pages_with_runs_of_its_systems_still_open(reader, ow
     assert run.state == State.DONE
 
 
+@pytest.mark.proof
 def test_scenarios_of_a_folder_go_with_its_files_and_leave_others_alone(reader, own):
     reader.get("/")
     before = set(Scenario.objects.values_list("key", flat=True))

@@ -35,6 +35,7 @@ def made(visitor, scenario_of, run_of, recording_of):
     }
 
 
+@pytest.mark.proof
 def test_every_page_answers_with_its_script_s_data(visitor, made):
     for name, url in made.items():
         answer = visitor.get(url)
@@ -44,6 +45,7 @@ def test_every_page_answers_with_its_script_s_data(visitor, made):
         assert visitor.head(url).status_code == 200
 
 
+@pytest.mark.proof
 def test_no_page_needs_anything_inline(visitor, made):
     for url in [*made.values(), "/accounts/login/", "/nothing/", "/api/docs/", "/admin/login/"]:
         answer = visitor.get(url)
@@ -55,6 +57,7 @@ def test_no_page_needs_anything_inline(visitor, made):
         assert not re.search(r"<style|\sstyle=|\son[a-z]+=[\"']", text), url
 
 
+@pytest.mark.proof
 def test_the_stage_is_given_its_lanes_and_its_moment(visitor, made):
     data = data_of(visitor.get(made["stage"]))
     assert data["t_ns"] == 4_210_000_000 and data["comparison"] is None
@@ -144,6 +147,7 @@ def test_the_fidelity_sheet_has_every_parameter(visitor):
     assert numbers and all(parameter["unit"] for parameter in numbers if parameter["path"].count(".") == 1)
 
 
+@pytest.mark.proof
 def test_languages_switch_on_every_page(visitor, made):
     for url in made.values():
         answer = visitor.post("/i18n/setlang/", {"language": "zh-hans", "next": url})

@@ -29,6 +29,7 @@ def status(visitor: Visitor, path: str) -> int:
     return 200
 
 
+@pytest.mark.proof
 def test_pages_say_that_the_database_is_away_and_all_is_well_once_it_is_back(own, postgres):
     person = Visitor(own).become_administrator()
     run = finished(person, person.post("/api/runs/", {"document": DOCUMENT}))

@@ -47,6 +47,7 @@ def rows_of(client, url: str) -> list[dict]:
     return list(csv.DictReader(io.StringIO(client.get(url).content.decode())))
 
 
+@pytest.mark.proof
 def test_a_cell_is_the_mean_of_the_runs_of_its_seeds(visitor, done):
     said = visitor.get(done).json()
     runs = [simulate(with_config(parse(DOCUMENT), {"slowness": 6}), seed) for seed in (1, 2, 3)]
@@ -59,6 +60,7 @@ def test_a_cell_is_the_mean_of_the_runs_of_its_seeds(visitor, done):
     assert not OF_LOAD.search(json.dumps([said["cells"], said["answer"], said["assumptions"]]))
 
 
+@pytest.mark.proof
 def test_answers_have_the_shapes_that_the_schema_says(visitor, begun):
     key, cookies = Experiment.objects.get().pk, {name: cookie.value for name, cookie in visitor.cookies.items()}
     for _state in ("begun", "done"):
@@ -91,6 +93,7 @@ def test_tables_have_the_same_columns_before_the_first_seed_and_after_the_last(v
     assert [bool(row["breaches"]) for row in seeds] == [False] * 6 + [True] * 6
 
 
+@pytest.mark.proof
 def test_the_export_posted_again_gives_the_same_numbers(visitor, done):
     export = visitor.get(f"{done}results.json").json()
     again = post(visitor, "/api/experiments/", {"document": export["document"], **export["plan"]}).json()["id"]

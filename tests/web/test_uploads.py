@@ -52,6 +52,7 @@ def test_files_that_hold_no_traffic(visitor, url, content, name):
     assert not Recording.objects.exists()
 
 
+@pytest.mark.proof
 def test_a_gzip_bomb_is_refused_before_it_is_unpacked(visitor, small_budget, monkeypatch):
     packer = zlib.compressobj(9, zlib.DEFLATED, 31)
     bomb = b"".join([*(packer.compress((b"0.1" + b" " * 997 + b"\n") * 1000) for _ in range(40)), packer.flush()])

@@ -65,6 +65,7 @@ def seen(history):
     return [(one.f, one.key, one.value, one.result, one.outcome, one.begins, one.ends) for one in history.operations]
 
 
+@pytest.mark.quick_rows("jepsen.log", "another console")
 @pytest.mark.parametrize("name", FORMATS)
 @TRIED
 @given(seed=st.integers(0, 10**6), kind=st.sampled_from(KINDS))
@@ -99,6 +100,7 @@ def test_every_value_survives_edn_and_json(value):
         assert read(FORMATS[name]([row]))[0].history.operations[0].value == value, name
 
 
+@pytest.mark.proof
 @settings(max_examples=300, derandomize=True, deadline=None, database=None)
 @given(seed=st.integers(0, 20), name=st.sampled_from(list(FORMATS)), place=st.floats(0, 1), other=st.text(max_size=4),
        dropped=st.integers(0, 5))

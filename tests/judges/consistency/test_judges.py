@@ -25,12 +25,14 @@ def all_of(of):
     return {one.model: one.verdict for one in judge(of)}
 
 
+@pytest.mark.proof
 def test_a_right_register_is_never_condemned():
     for seed in range(SEEDS):
         made = history(seed, repeat=seed % 3 == 0, keys=("x", "y")[:1 + seed % 2])
         assert verdict("linearizable", made).verdict == "yes", seed
 
 
+@pytest.mark.quick_rows("Stale", "Repeats")
 @pytest.mark.parametrize("broken", [Stale, Loses, Careless, Repeats])
 def test_a_broken_register_is_caught(broken):
     found = [verdict("linearizable", history(seed, store=broken, lost=0)) for seed in range(FEW)]
@@ -46,6 +48,7 @@ def test_a_sequential_store_is_told_from_a_linearizable_one():
     assert sum(one["linearizable"] == "no" for one in found) > FEW / 2
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("last_wins", [True, False])
 def test_a_causal_store_is_told_from_a_sequential_one(last_wins):
     found = [judge(replicated(seed, last_wins=last_wins)) for seed in range(FEW)]
@@ -56,6 +59,7 @@ def test_a_causal_store_is_told_from_a_sequential_one(last_wins):
     assert all(one.more["variants"][variant] == "yes" for verdicts in found for one in verdicts if "variants" in one.more)
 
 
+@pytest.mark.proof
 def test_an_eventual_store_is_told_from_a_causal_one():
     found = [all_of(replicated(seed, count=80, causal=False, sticky=False)) for seed in range(FEW)]
     assert sum(one["causal"] == "no" for one in found) > FEW / 2
@@ -138,6 +142,7 @@ def test_every_real_history_is_judged_right():
     assert len(found) == 51
 
 
+@pytest.mark.proof
 def test_ten_thousand_operations_of_ten_clients_take_no_more_steps_than_operations():
     made = history(1, count=10_000, clients=10, lost=0, cas=0.1)
     found = judge(made)
@@ -146,6 +151,7 @@ def test_ten_thousand_operations_of_ten_clients_take_no_more_steps_than_operatio
     assert sum(one.steps for one in found[:7]) <= 10_000
 
 
+@pytest.mark.proof
 def test_one_stale_read_in_ten_thousand_operations_is_found_and_explained():
     made = list(history(1, count=10_000, clients=10, lost=0, cas=0).operations)
     place = next(n for n, one in enumerate(made) if one.f == "read" and n > 9000)

@@ -69,6 +69,7 @@ def in_order(made, witness):
         assert states, (one.id, witness)
 
 
+@pytest.mark.quick_rows("Lock-LockHeldTwice-60 seeds", "Queue-QueueThatRepeats-60 seeds")
 @tried
 @pytest.mark.parametrize(("right", "broken"), list(zip(RIGHT, BROKEN, strict=True)))
 def test_a_right_object_is_never_blamed_and_its_broken_twin_is_seen(right, broken, tried):

@@ -36,6 +36,7 @@ def monte_carlo(quorums, t):
     return np.take_along_axis(late, first, axis=1).all(axis=1).mean()
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("quorums", [
     Quorums(3, 1, 1, SSD, SSD, SSD, SSD), Quorums(5, 2, 2, SLOW, EVEN, QUICK, EVEN), *(pytest.param(one, marks=pytest.mark.proof) for one in (
         Quorums(3, 1, 1, DISK, SSD, SSD, SSD), Quorums(3, 1, 1, SLOW, QUICK, QUICK, QUICK), Quorums(3, 2, 1, SLOW, QUICK, QUICK, QUICK),

@@ -69,6 +69,8 @@ def test_without_a_reader_nothing_is_decided():
     assert {one.verdict for one in judge(logs.of_rows(log.rows))} == {"unknown"}
 
 
+@pytest.mark.quick_rows(
+    "ReadsAgain-<lambda>2", "LeavesOut-<lambda>2", "Overtakes-<lambda>1", "Overtakes-<lambda>2", "KeepsRefused-<lambda>2")
 @pytest.mark.parametrize("write", [lambda rows: "".join(jepsen.edn_lines(rows)), lambda rows: "".join(jepsen.json_lines(rows)),
                                    lambda rows: "\n".join(map(json.dumps, rows))])
 @pytest.mark.parametrize("kind", [logs.Log, *BROKEN])

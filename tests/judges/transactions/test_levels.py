@@ -33,6 +33,7 @@ def names(judged):
     return {one.name for one in judged.anomalies}
 
 
+@pytest.mark.quick_rows("lists-25 seeds")
 @pytest.mark.parametrize("tried", seeds(25, 500, first=0))
 @pytest.mark.parametrize("lists", [True, False], ids=["lists", "registers"])
 def test_every_level_holds_or_is_broken_as_its_definition_says(lists, tried):
@@ -65,6 +66,7 @@ def test_where_values_repeat_nothing_false_is_said_and_orders_are_still_found(li
     assert all(answers[model, verdict] for model in MODELS[:2] for verdict in YES.values()), "there are all sorts"
 
 
+@pytest.mark.proof
 @known
 def test_known_histories_get_their_verdicts_and_anomalies():
     lines = (KNOWN / "transactions.jsonl").read_text(encoding="utf-8").splitlines()

@@ -35,6 +35,7 @@ def test_a_right_store_is_not_called_broken_where_values_repeat(values, tried):
         assert "no" not in [verdict.verdict for verdict in judged.verdicts] and not judged.anomalies, seed
 
 
+@pytest.mark.quick_rows("G1b", "duplicate-elements", "incompatible-order", "thin-air-read", "future-read")
 @pytest.mark.parametrize("name", TWINS)
 def test_what_a_rule_prevents_is_found_where_it_is_left_out(name):
     found = []

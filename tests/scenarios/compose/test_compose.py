@@ -193,6 +193,7 @@ def test_an_image_tells_its_kind(image, kind):
     assert kind_of(image) == kind
 
 
+@pytest.mark.proof
 def test_a_value_that_should_not_be_there_is_passed_over_or_refused():
     read_at_all = 0
     for document in mutated(yaml.safe_load(SHOP)["services"], odd=(None, True, "x", [[1]], {"a": {}}, "1e999")):

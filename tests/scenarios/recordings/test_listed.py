@@ -17,6 +17,7 @@ def entries(bodies: str, count: int = 12) -> str:
     return json.dumps(whole)
 
 
+@pytest.mark.proof
 def test_answers_of_megabytes_within_a_file_do_no_harm():
     small, large = read(entries("{}")), read(entries('{"items": [{' * 200_000))
     assert len(large.start_ns) == 12 and (large.start_ns == small.start_ns).all()

@@ -19,6 +19,7 @@ def off(found, truth) -> float:
     return float(found.demand_ns.mean() / truth.work.mean())
 
 
+@pytest.mark.quick_rows("random-40-0.85")
 @pytest.mark.parametrize(("strategy", "servers", "load"), [
     ("power_of_two", 15, 0.66), ("round_robin", 15, 0.66), ("random", 40, 0.85), ("least_connections", 40, 0.85)])
 def test_todays_servers_tell_work_from_waiting(strategy, servers, load):
@@ -43,6 +44,7 @@ def test_what_hardly_waits_is_replayed_as_it_was():
     assert (found.demand_ns == truth.duration // MS * MS).all()
 
 
+@pytest.mark.proof
 def test_a_log_that_does_not_behave_like_servers_is_not_trusted():
     truth = played("power_of_two", 15, 0.8, seed=2)
     assert work_of(truth.log(), 15).calibration.trusted
@@ -63,6 +65,7 @@ def test_time_behind_a_proxy_that_holds_waiting_is_told_apart_by_todays_servers(
     assert off(work_of(log, 15), truth) == pytest.approx(1, abs=0.05)
 
 
+@pytest.mark.proof
 def test_each_endpoint_has_its_own_work():
     truth = played("power_of_two", 15, 0.66, seed=7, count=12_000)
     slow = truth.work > np.median(truth.work)

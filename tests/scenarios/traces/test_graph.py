@@ -189,6 +189,7 @@ def test_parents_in_a_circle_are_opened():
     assert [node.span.operation for node in roots] == ["GET /orders", "a"]
 
 
+@pytest.mark.quick_rows("internal")
 @pytest.mark.parametrize("kind", ["internal", "client", "producer"])
 def test_a_very_deep_tree_is_read_like_any_other(kind):
     root = deepest = Piece("shop", "GET /orders", 0, 10_000)
@@ -199,6 +200,7 @@ def test_a_very_deep_tree_is_read_like_any_other(kind):
     assert sum(one.requests for one in found.endpoints.values()) > 1000
 
 
+@pytest.mark.proof
 def test_one_request_with_many_calls_is_read_in_time_that_grows_with_them():
     wide = shop(*[asked(f"part {at % 300}", f"x{at % 7}", 1 + at % 900, 950) for at in range(2000)])
     found = graph(wide)

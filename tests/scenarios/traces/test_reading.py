@@ -123,6 +123,7 @@ def test_past_its_limits_a_file_is_refused():
     assert refused.value.status == 413
 
 
+@pytest.mark.quick_rows("zipkin", "zipkin_shared")
 @pytest.mark.parametrize("write", FORMATS)
 def test_a_value_that_should_not_be_there_is_passed_over_or_refused(write):
     read_at_all = 0

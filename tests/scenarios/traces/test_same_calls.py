@@ -17,6 +17,7 @@ def test_every_tool_gives_the_same_graph(roots):
         assert told(graph(*roots, write=write)) == wanted, write.__name__
 
 
+@pytest.mark.proof
 @settings(max_examples=40, deadline=None, derandomize=True, database=None)
 @given(requests())
 def test_the_steps_of_a_request_last_as_long_as_it_did(root):
@@ -25,6 +26,7 @@ def test_the_steps_of_a_request_last_as_long_as_it_did(root):
         assert played_ns(found, place) == pytest.approx(endpoint.latency_ns[0], rel=0.05, abs=2000)
 
 
+@pytest.mark.proof
 @settings(max_examples=15, deadline=None, derandomize=True, database=None)
 @given(st.lists(requests(named_apart=False), min_size=1, max_size=3), st.randoms(use_true_random=False))
 def test_the_order_of_the_spans_does_not_matter(roots, random):

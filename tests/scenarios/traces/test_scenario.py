@@ -61,6 +61,7 @@ def test_the_simulated_latencies_agree_with_the_traces():
     assert simulated == pytest.approx(measured, rel=0.1)
 
 
+@pytest.mark.proof
 def test_waiting_that_was_measured_is_not_taken_for_work():
     chance, at, free, roots = np.random.default_rng(2), 0, 0, []
     for gap, work in chance.exponential([10_000, 5000], (20_000, 2)).astype(int).tolist():  # one core, half busy
@@ -136,6 +137,7 @@ def test_many_endpoints_and_many_calls_fit_into_a_drawing():
     assert answered["stock"] + answered["stock_2"] == pytest.approx(90 * summary["operations"]["ok"], rel=0.02)
 
 
+@pytest.mark.proof
 @settings(max_examples=30, deadline=None)
 @given(requests())
 def test_whatever_was_traced_can_be_drawn(root):

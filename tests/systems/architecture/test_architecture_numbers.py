@@ -26,6 +26,7 @@ def behind_a_cache(rate_per_s, rates, hit_share):
     ], "links": chain(["clients", "cache", "app", "store"])}
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize(("rate_per_s", "rates", "hit_share", "seconds", "theory"), [
     (800, (2000, 250, 300), 0.8, 400, 4.484), (800, (2000, 250, 300), 0.7, 2000, 35.83), (300, (1000, 400, 400), 0.0, 1000, 21.43)])
 def test_queues_in_a_row_are_as_long_as_theory_says(rate_per_s, rates, hit_share, seconds, theory):
@@ -41,6 +42,7 @@ def layers(count, tries, errors):
     return {"parts": [clients(50), *parts], "links": chain(names, tries=tries, backoff_ms=1)}
 
 
+@pytest.mark.quick_rows("1-5-0.2-1.2496")
 @pytest.mark.parametrize(("count", "tries", "errors", "calls"), [(1, 3, 0.5, 1.75), (1, 5, 0.2, 1.2496), (3, 3, 1.0, 27), (4, 3, 1.0, 81)])
 def test_retries_multiply_from_layer_to_layer(count, tries, errors, calls):
     run = go(built(layers(count, tries, errors), seconds=120), 120)
@@ -63,11 +65,13 @@ def after_a_stop(budget):
     return (go(run, 300).summary()["operations"]["ok"] - before) / (100 * 70)
 
 
+@pytest.mark.proof
 def test_a_storm_of_retries_outlives_its_cause_unless_there_is_a_budget():
     assert after_a_stop(budget=0) < 0.05
     assert after_a_stop(budget=10) > 0.95
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize(("shared", "fetched"), [(False, 100), (True, 1)])
 def test_a_hot_key_reaches_the_origin_as_often_as_it_is_asked_for_meanwhile(shared, fetched):
     """500 a second for 200 ms."""
@@ -102,6 +106,7 @@ def test_a_zone_fails_with_all_that_stands_in_it():
         run.apply(Action(run.now_ns, "zone_returns", "", {"zone": 2}))
 
 
+@pytest.mark.quick_rows("False-1000")
 @pytest.mark.parametrize(("passed_over", "failed"), [(True, 0), (False, 1000)])
 def test_a_cache_that_is_down_is_passed_over_unless_it_must_not_be(passed_over, failed):
     config = {"parts": [clients(100), service("app", constant(1), "cache", cores=4),

@@ -15,6 +15,7 @@ def breaches(faulty, seed):
     return run.cluster.telling.breaches
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("tried", seeds(10, 1000))
 def test_no_promise_is_broken_whatever_breaks(tried):
     assert [seed for seed in tried if breaches("none", seed)] == []
@@ -75,6 +76,7 @@ def test_functions_keep_within_their_bounds_and_each_bad_twin_does_not(twin):
         assert broken in run.summary()["promises"]
 
 
+@pytest.mark.proof
 def test_a_run_is_the_same_however_it_is_sliced():
     whole = go(built(shop(nemesis=ROUGH), 3, 10), 10)
     sliced = built(shop(nemesis=ROUGH), 3, 10)

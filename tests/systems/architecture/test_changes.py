@@ -49,6 +49,7 @@ def test_an_empty_cache_costs_time_until_it_is_full_again():
     assert rows["latency_ms.p99"][1] >= rows["latency_ms.p99"][0]
 
 
+@pytest.mark.proof
 def test_what_failed_more_is_what_the_whole_runs_differ_by():
     crash = Action(20 * S, "crash", "orders-0", {})
     parent, branch = simulate(lookup()), simulate(lookup(), journal=[crash])

@@ -61,6 +61,7 @@ def test_the_largest_load_that_keeps_the_objective_is_that_of_theory():
         assert abs(within["mean"] - (1 - late(load, 100, 3, 0.06))) <= within["half"], "theory lies within the interval"
 
 
+@pytest.mark.proof
 def test_a_search_ends_at_the_largest_load_of_theory():
     theory = largest_load(100, 3, 0.06)
     document = tills(seconds=100, cores=3)
@@ -69,6 +70,7 @@ def test_a_search_ends_at_the_largest_load_of_theory():
     assert str(sizing.sentence(document, plan, [size])).endswith(f"is {size['servers']} requests/s.")
 
 
+@pytest.mark.proof
 def test_the_smallest_number_of_instances_is_the_first_that_keeps_the_objective():
     document = tills(250)
     plan, cells = grid(document, axes=[{"path": TILLS, "values": [2, 3, 4, 5, 6, 7]}], seeds=10)
@@ -79,6 +81,7 @@ def test_the_smallest_number_of_instances_is_the_first_that_keeps_the_objective(
     assert size["servers"] == plan["axes"][0]["values"][met.index(True)] + 1, "one more where one is lost"
 
 
+@pytest.mark.proof
 def test_every_cell_gets_the_same_requests():
     strategies = {"path": "parts.1.strategy", "values": [{"name": "round_robin"}, {"name": "least_connections"}, {"name": "random"}]}
     parts = [clients(200), {"kind": "balancer", "target": "app"}, service("app", at_rate(100), instances=3)]
@@ -117,6 +120,9 @@ def test_it_costs_what_its_instances_cost_and_each_kind_of_request_is_told_apart
     assert found["extras"]["app.slow_p99_ms"] == pytest.approx(30, rel=0.01)
 
 
+@pytest.mark.quick_rows(
+    "architecture-cache-flushed", "architecture-retry-storm", "architecture-cold-starts", "architecture-stolen-tokens",
+    "architecture-lying-replica")
 @pytest.mark.parametrize("key", [key for key, document in builtin().items() if document.system == "architecture"])
 def test_every_architecture_can_be_replicated_and_its_options_varied(key):
     whole = builtin()[key]

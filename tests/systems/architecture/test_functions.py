@@ -21,6 +21,7 @@ def told(run):
     return {row["key"].partition("_")[2]: row["value"] for row in run.summary()["metrics"] if row["key"].startswith("function_")}
 
 
+@pytest.mark.proof
 def test_cold_starts_are_as_rare_as_simfaas_and_theory_say():
     run = go(built(function(0.9, steps=exponential(1991), start=constant(253)), seconds=1_000_000, keep=False), 1_000_000)
     found = told(run)
@@ -29,6 +30,7 @@ def test_cold_starts_are_as_rare_as_simfaas_and_theory_say():
     assert found["idle"] == pytest.approx(5.91, rel=0.03)
 
 
+@pytest.mark.quick_rows("1-5-latest-0.1518")
 @pytest.mark.parametrize(("rate_per_s", "keep_alive_s", "first", "cold"), [
     (1, 5, "youngest", 0.1436), (1, 5, "latest", 0.1518), (2, 3, "youngest", 0.1446), (2, 3, "latest", 0.1575)])
 def test_which_environment_is_taken_first_decides_how_many_calls_are_cold(rate_per_s, keep_alive_s, first, cold):

@@ -20,6 +20,7 @@ def refused_share(run):
     return users["failed"] / (users["ok"] + users["failed"])
 
 
+@pytest.mark.quick_rows("256-20-0.797")
 @pytest.mark.parametrize(("table", "bad_per_s", "refused"), [(1024, 100, 0.8375), (256, 20, 0.7970), (1024, 20, 0.1906)])
 def test_a_flood_of_half_open_connections_shuts_out_as_many_as_erlang_says(table, bad_per_s, refused):
     config = attacked(5, bad_per_s, 63, connections=table, work=constant(0.001))
@@ -27,6 +28,7 @@ def test_a_flood_of_half_open_connections_shuts_out_as_many_as_erlang_says(table
     assert refused_share(go(built(attacked(5, bad_per_s, 63, connections=table, cookies=True), seconds=400, keep=False), 400)) == 0
 
 
+@pytest.mark.proof
 def test_seven_tries_get_most_through_a_flood():
     """1 - 0.8375^7 takes independent tries. Places come free in waves, 63 s after they were taken, so pauses span a whole wave."""
     config = attacked(0.5, 100, 63, connections=1024, work=constant(0.001))
@@ -39,6 +41,7 @@ def test_slow_headers_take_the_connections_of_others():
     assert refused_share(go(built(config, seconds=4000, keep=False, warm_up_s=400), 4000)) == pytest.approx(0.1579, rel=0.03)
 
 
+@pytest.mark.quick_rows("limit2-served2")
 @pytest.mark.parametrize(("limit", "served"), [
     ({"burst": 5, "delay": 0}, [0, 100, 200, 300, 400, 500]), ({"burst": 5, "delay": None}, [0] * 6),
     ({"burst": 8, "delay": 3}, [0, 0, 0, 0, 100, 200, 300, 400, 500])])
@@ -70,6 +73,7 @@ NOBODY, BUCKET = (0.001, {}), {"rate_per_s": 2, "burst": 4, "delay": None}
 FIFTY_PLACES = service("site", at_rate(100), threads=1, backlog=49)
 
 
+@pytest.mark.quick_rows("limit1-20-0.998")
 @pytest.mark.parametrize(("limit", "attackers", "served"), [({}, 20, 0.095), (BUCKET, 20, 0.998), (BUCKET, 0, 0.095)])
 def test_a_bucket_for_each_address_stops_a_flood_unless_each_request_has_another_address(limit, attackers, served):
     run = guarded((50, {"people": 50}), (1000, {"people": attackers}), FIFTY_PLACES, 600, **limit)

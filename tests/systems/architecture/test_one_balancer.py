@@ -17,6 +17,7 @@ FEW = ("least_connections", "maglev", "power_of_two", "prequal")
 MICROSECOND = {"law": "deterministic", "mean_ms": 0.001}
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("strategy", [one if one in FEW else pytest.param(one, marks=pytest.mark.proof) for one in strategies()])
 def test_one_balancer_gives_the_same_requests_as_the_load_balancer(strategy):
     """The same instance gets them at the same time, and is done with them at the same time."""
@@ -71,6 +72,7 @@ def test_what_is_under_way_is_what_was_sent_and_has_not_arrived():
     assert samples["in_flight"].mean() == pytest.approx(10, rel=0.1)
 
 
+@pytest.mark.proof
 def test_the_totals_count_the_messages_that_are_shown_and_those_that_were_lost():
     run = built(shop(nemesis=ROUGH | {"faults": ["lose", "isolate"], "rate_per_s": 10}), 1, 20)
     run.recording.at_most = None

@@ -37,12 +37,14 @@ def test_a_scenario_has_the_same_trace_without_machine_code(key):
     assert play.simulate(builtin()[key], 1)["digest"] == digests.frozen()["digests"][key]["1"]
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("drawing", [shop, fortress])
 def test_faults_have_the_same_effect(machine_code, drawing):
     plain, compiled = both_ways(machine_code, drawing(), 10)
     assert plain == compiled
 
 
+@pytest.mark.quick_rows("ring_hash1")
 @pytest.mark.parametrize("strategy", STRATEGIES, ids=lambda strategy: strategy["name"])
 def test_every_strategy_chooses_alike(machine_code, strategy):
     parts = [clients(50, people=20), {"kind": "balancer", "target": "app", "strategy": strategy},
@@ -51,6 +53,7 @@ def test_every_strategy_chooses_alike(machine_code, strategy):
     assert plain == compiled
 
 
+@pytest.mark.proof
 def test_a_run_changes_over_to_machine_code_between_two_windows(machine_code):
     playing, found = play.prepare(builtin()["architecture-account-limit"]), []
     for segment in playing.segments():

@@ -19,6 +19,7 @@ def test_a_preset_says_all_that_providers_differ_in_and_where_it_is_from(preset)
     assert {path: getattr(part, path) for path, _value, _source in preset.values} == preset.config
 
 
+@pytest.mark.proof
 def test_the_form_of_a_function_offers_them():
     schema = next(system["schema"] for system in systems() if system["key"] == "architecture")
     assert [preset["key"] for preset in schema["$defs"]["FunctionPart"]["presets"]] == [preset.key for preset in PRESETS]

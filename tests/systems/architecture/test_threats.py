@@ -24,6 +24,7 @@ def on(**more):
     return {"source": "orders", "target": "payment", "share": 0.1, **more}
 
 
+@pytest.mark.quick_rows("True-1-True")
 @pytest.mark.parametrize(("remembers", "memory_s", "twice"), [(False, None, True), (True, None, False), (True, 5, False), (True, 1, True)])
 def test_a_replayed_payment_is_paid_twice_unless_its_number_is_still_known(remembers, memory_s, twice):
     run = go(built(paying({"replayed": on(after_s=2)}, remembers, memory_s=memory_s), seconds=60), 60)
@@ -33,6 +34,7 @@ def test_a_replayed_payment_is_paid_twice_unless_its_number_is_still_known(remem
     assert list(run.cluster.telling.breaches) == (["once"] if twice else [])
 
 
+@pytest.mark.quick_rows("forged-authenticated")
 @pytest.mark.parametrize(("kind", "defence"), [("forged", "authenticated"), ("changed", "coded")])
 def test_a_code_finds_out_what_is_false_and_costs_work_for_each_message(kind, defence):
     found = {}
@@ -45,6 +47,7 @@ def test_a_code_finds_out_what_is_false_and_costs_work_for_each_message(kind, de
     assert found[True]["ms"] > found[False]["ms"] + 1.9
 
 
+@pytest.mark.quick_rows("1-1-1-0.2")
 @pytest.mark.parametrize(("liars", "asked", "equal", "false"), [
     (1, 1, 1, 0.2), (1, 3, 2, 0), (2, 3, 2, 0.4), (2, 5, 3, 0), (3, 5, 3, 1)])
 def test_f_plus_1_equal_answers_of_2f_plus_1_believe_no_f_liars(liars, asked, equal, false):
@@ -58,6 +61,7 @@ def test_f_plus_1_equal_answers_of_2f_plus_1_believe_no_f_liars(liars, asked, eq
     assert told(run)["lying"] / ok == pytest.approx(false, abs=0.01)
 
 
+@pytest.mark.quick_rows("20-16.666666666666668")
 @pytest.mark.parametrize(("revoked_s", "exposed_s"), [(None, 30), (20, 20 - 20 * 20 / 120), (0, 0)])
 def test_a_stolen_token_is_good_until_its_owner_gets_the_next_one(revoked_s, exposed_s):
     """A life of 60 s: half of it is left on average, unless the token is revoked before."""
@@ -71,6 +75,7 @@ def test_a_stolen_token_is_good_until_its_owner_gets_the_next_one(revoked_s, exp
     assert told(run)["goodput"] == pytest.approx(50, rel=0.05)
 
 
+@pytest.mark.proof
 def test_a_short_life_of_tokens_costs_honest_people_time():
     def mean_ms(life_s):
         config = {"parts": [clients(100, people=100), clients(0.001, name="thieves", hostile=True, asks=[{"part": "site"}]),
@@ -112,6 +117,7 @@ def behind_a_gateway(faulty):
 OF_GATEWAYS = {"takes_any_cookie": "nothing_false", "one_limit_for_all": "fair_limits", "refuses_after_work": "cheap_refusals"}
 
 
+@pytest.mark.quick_rows("takes_any_cookie-broken1", "refuses_after_work-broken3")
 @pytest.mark.parametrize(("twin", "broken"), [("none", []), *((bug, [invariant]) for bug, invariant in OF_GATEWAYS.items())])
 def test_a_gateway_refuses_the_right_ones_at_once(twin, broken):
     assert list(go(built(behind_a_gateway(twin), seconds=30), 30).cluster.telling.breaches) == broken

@@ -23,6 +23,7 @@ def test_each_qos_has_its_exchange_on_every_hop(qos, exchange):
         assert [one["kind"] for one in found if one.get("packet") == packet] == exchange
 
 
+@pytest.mark.quick_rows("0-0", "0-1")
 @pytest.mark.parametrize("published", [0, 1, 2])
 @pytest.mark.parametrize("subscribed", [0, 1, 2])
 def test_a_subscriber_gets_the_lower_of_two_qos(published, subscribed):
@@ -206,6 +207,7 @@ def connections(count, actions):
             or (one["kind"] == "Publish" and one["src"] == "site-0" and one["message"]["topic"] == "status/d0")]
 
 
+@pytest.mark.quick_rows("54-cut-device-0->site-0")
 @pytest.mark.parametrize("fault", [
     [("crash", "device-0"), ("restart", "device-0")], [("crash", "site-0"), ("restart", "site-0")],
     [("pause", "device-0"), ("resume", "device-0")],

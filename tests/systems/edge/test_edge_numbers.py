@@ -69,6 +69,7 @@ def test_a_spool_fills_drops_the_rest_and_drains_by_what_the_uplink_has_to_spare
     assert found["drained_s"] == pytest.approx(drained_s, rel=0.01)
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize(("per_s", "size", "off_s", "rate_kb_s", "kept", "drained_s"), [
     (2, 100, 300, 0.3, 600, 600), pytest.param(10, 100, 1800, 1.5, 18_000, 3600, marks=proof)])
 def test_a_spool_that_is_large_enough_loses_nothing(per_s, size, off_s, rate_kb_s, kept, drained_s):

@@ -90,6 +90,7 @@ def test_an_update_reaches_wave_after_wave(until_s, updated):
     assert (found["updated"], found["wills"], found["an_update_is_done"] is not None) == (updated, 0, updated == 100)
 
 
+@pytest.mark.quick_rows("False-0.05-5")
 @pytest.mark.parametrize(("first_share", "broken"), [(0.05, 5), (1, 100)])
 @pytest.mark.parametrize("wills", [True, False])
 def test_a_bad_update_breaks_its_first_wave_only_and_is_taken_back(first_share, broken, wills):
@@ -110,6 +111,7 @@ def test_an_update_waits_for_a_site_that_is_cut_off_and_survives_the_cloud():
 WORKING = laid(QUICK, {"readings": {"at_most": 0}, "tasks": {"every_s": 6, "mcycles": 5000, "give_up_s": 2}})
 
 
+@pytest.mark.proof
 def test_measuring_brings_tasks_home_when_the_uplink_fails_and_the_rule_does_not():
     by_rule, measured = (summary(laid(WORKING, {"tasks": {"place": place}}), 600, [(100, "crash", "region-0")]) for place in ("rule",
                                                                                                                               "measured"))

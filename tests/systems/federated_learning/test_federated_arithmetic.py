@@ -104,6 +104,7 @@ def test_a_snapshot_holds_every_weight_to_half_a_step():
     assert np.abs(np.frombuffer(b64decode(shown.weights), np.int8) * shown.scale - SOME).max() <= shown.scale / 2 < 0.02
 
 
+@pytest.mark.proof
 def test_a_processor_without_vector_instructions_computes_the_same_bits():
     plain = {"NPY_DISABLE_CPU_FEATURES": " ".join(__cpu_dispatch__), "OPENBLAS_CORETYPE": "Nehalem",
              "GLIBC_TUNABLES": "glibc.cpu.hwcaps=-AVX2,-FMA,-AVX512F"}

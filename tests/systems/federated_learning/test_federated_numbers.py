@@ -34,6 +34,7 @@ def holds(name: str, rounds: int) -> None:
             assert fmean(run[f"accuracy_{number}"] for run in runs) == pytest.approx(mean, abs=3 * deviation / 10**0.5), number
 
 
+@pytest.mark.proof
 def test_the_first_rounds_of_scaffold_are_those_of_the_reference():
     holds("5 of 20, SCAFFOLD", 5)
 

@@ -112,6 +112,7 @@ def test_clipping_takes_the_weight_from_a_liar():
     assert server(lying).accuracy < 0.2 < 0.7 < server(lying | {"privacy": {"protection": "clip", "clip": 0.4}}).accuracy
 
 
+@pytest.mark.proof
 def test_with_noise_each_client_has_a_coin_and_even_an_empty_round_counts():
     found = server(NOISY | {"fraction": 0.1, "rounds": 40})
     answers = [score.answers for score in found.curve[1:]]

@@ -17,6 +17,7 @@ ONE_STEP = [{"algorithm": "fedsgd", "training": {"learning_rate": 1.0}},
 UPDATES = np.array([[1.0, 10.0], [2.0, 30.0], [3.0, 20.0], [5.0, 25.0], [100.0, -90.0]])
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("step", ONE_STEP, ids=lambda step: step["algorithm"])
 @pytest.mark.parametrize("data", SPLITS, ids=lambda data: data["split"])
 def test_one_full_batch_step_of_all_clients_is_centralised_gradient_descent(data, step):
@@ -62,6 +63,7 @@ def test_a_round_with_too_few_answers_is_repeated():
     assert (found.repeats, found.weights) == (2, server(SMALL).weights)
 
 
+@pytest.mark.quick_rows("fedsgd-timed", "scaffold-timed")
 @pytest.mark.parametrize("fault", [(1.55, "crash", "server-0"), (1.2, "crash_at", "server-0", {"point": "collecting"}),
                                    (1.2, "crash_at", "server-0", {"point": "aggregated"})], ids=["timed", "collecting", "aggregated"])
 @pytest.mark.parametrize("more", [{}, {"algorithm": "scaffold", "fraction": 0.6}, {"secure": {"enabled": True}},

@@ -37,6 +37,7 @@ def outcomes(run):
 # Layer 7
 
 
+@pytest.mark.proof
 def test_a_proxys_cores_are_a_queue_of_their_own():
     """TRUTH: M/M/1 is not it (work is constant): M/D/1 at 0.8 has mean time 3 service times; here in front of idle servers."""
     found = []
@@ -52,6 +53,7 @@ def test_a_proxys_cores_are_a_queue_of_their_own():
     assert half < 0.06
 
 
+@pytest.mark.proof
 def test_only_a_new_connection_pays_for_its_handshake():
     proxy = kind("layer_7", request_ms=0.5, handshake_ms=2, authentication_ms=0.25, keep_alive_s=0.05)
     first = [one["done"] - one["sent"] for one in requests(over(EVENLY | proxy | {"sources": {"population": 1}}))]
@@ -191,6 +193,7 @@ def cached(keys, rate_per_s=1000.0, **options):
             "servers": [{"count": 100}], "balancers": {"cache": {"on": True, "keys": keys} | options}}
 
 
+@pytest.mark.quick_rows("plain")
 @pytest.mark.parametrize(("refresh", "truth"), [(False, 0.5), (True, 0.632121)], ids=["plain", "refreshed"])
 def test_a_cache_with_a_time_to_live_has_the_hit_ratio_of_theory(refresh, truth):
     """TRUTH: lT = 1: lT / (1 + lT) without refresh, 1 - e^-lT with; here 1000 keys of 1 request a second each, 1 s."""

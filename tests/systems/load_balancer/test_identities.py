@@ -43,6 +43,7 @@ def in_order(run_rows):
     return {one["k"]: one for one in run_rows}
 
 
+@pytest.mark.quick_rows("hyperexponential-1x1")
 @pytest.mark.parametrize(("servers", "rate"), [
     ([{"count": 10}], 850), ([{"count": 4, "slots": 3}], 1000), ([{"count": 2, "slots": 5}, {"count": 6}], 1400), ([{"count": 1}], 80),
 ], ids=["10x1", "4x3", "2x5+6x1", "1x1"])
@@ -83,6 +84,7 @@ def test_a_random_split_is_so_many_queues_of_their_own():
         assert (one["server"], one["done"]) == (server, free[server])
 
 
+@pytest.mark.proof
 def test_what_a_server_knows_of_its_work_comes_true():
     """With one slot and no slowdown a server is done at BUSY_UNTIL of the last arrival, whatever stops it in between."""
     options = {"arrivals": {"law": "poisson", "rate_per_s": 700}, "servers": [{"count": 8}], "strategy": {"name": "least_work_left"}}

@@ -46,11 +46,13 @@ def digest(key):
     return playing.digest(), playing.measuring.interpreted
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("key", ["one-slow-server", "closed-or-open", "garbage-collection"])
 def test_a_scenario_has_the_same_trace_without_machine_code(key):
     assert digest(key) == (digests.frozen()["digests"][key]["1"], True)
 
 
+@pytest.mark.proof
 def test_a_run_changes_over_to_machine_code_between_two_windows(uncompiled, monkeypatch):
     monkeypatch.setattr(simulation, "WORTH_A_LOOK", 0)
     playing = play.prepare(builtin()["crash-at-the-peak"])
@@ -62,6 +64,7 @@ def test_a_run_changes_over_to_machine_code_between_two_windows(uncompiled, monk
     assert playing.digest() == digests.frozen()["digests"]["crash-at-the-peak"]["1"]
 
 
+@pytest.mark.proof
 def test_the_numbers_of_a_run_that_keeps_no_request_are_the_same(uncompiled):
     told = []
     for uncompiled[0] in (False, True):
@@ -108,6 +111,9 @@ def test_every_scenario_has_the_same_trace_without_machine_code(key):
     assert digest(key) == (digests.frozen()["digests"][key]["1"], True)
 
 
+@pytest.mark.quick_rows(
+    "power_of_two-2-True-1 seeds", "source_hash-1 seeds", "bounded_ring_hash-10-1-jump-1 seeds",
+    "sticky_cookie-least_connections-1 seeds", "first-1 seeds")
 @pytest.mark.parametrize("tried", seeds(1, 20))
 @pytest.mark.parametrize("strategy", STRATEGIES, ids=lambda strategy: "-".join(map(str, strategy.values())))
 def test_interpreted_kernel_and_oracle_agree_whatever_happens(strategy, tried):

@@ -49,6 +49,7 @@ def test_a_judge_that_took_work_for_waiting_would_fail_here(monkeypatch):
     assert any(not outcome(scenario(LONG, 60), seed)["stable"] for seed in range(1, 4))
 
 
+@pytest.mark.quick_rows("behind a proxy-3 seeds")
 @pytest.mark.parametrize("tried", seeds(3, 60))
 @pytest.mark.parametrize("more", [
     {}, {"strategy": {"name": "round_robin"}}, {"timeout_ms": 60_000.0, "balancers": {"kind": {"name": "layer_7"}}},

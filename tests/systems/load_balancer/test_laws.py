@@ -34,6 +34,7 @@ def fill_demands(out, law, p, recorded, key):
 KEYS = [chance.key(seed, name) for seed in (0, 1, 2**62) for name in ("arrivals", "service")] + [0, 2**64 - 1, 2**63]
 
 
+@pytest.mark.proof
 def test_compiled_draws_are_the_plain_ones_bit_for_bit():
     draw = random.Random(1)
     for key in KEYS:
@@ -44,6 +45,7 @@ def test_compiled_draws_are_the_plain_ones_bit_for_bit():
             assert BELOW(np.uint64(key), index, n) == chance.below(key, index, n)
 
 
+@pytest.mark.proof
 def test_compiled_log_and_exp_are_the_plain_ones_bit_for_bit():
     draw = random.Random(2)
     for x in [5e-17, 0.5, sqrt(0.5), 1.0, 2.0, 1e300] + [draw.expovariate(1) * 10 ** draw.randint(-15, 15) for _ in range(3000)]:
@@ -52,6 +54,7 @@ def test_compiled_log_and_exp_are_the_plain_ones_bit_for_bit():
         assert EXP(x) == chance.exp(x)
 
 
+@pytest.mark.proof
 def test_vectorized_exponentials_are_the_single_ones_bit_for_bit():
     out = np.zeros(256)
     for key in KEYS:
@@ -69,6 +72,7 @@ SERVICES = {  # law -> (options, mean in ms, squared coefficient of variation)
 }
 
 
+@pytest.mark.quick_rows("hyperexponential", "bounded_pareto")
 @pytest.mark.parametrize("law", SERVICES)
 def test_service_laws_have_their_mean_and_variability(law):
     options, mean_ms, scv = SERVICES[law]
@@ -99,6 +103,7 @@ ARRIVALS = {  # law -> (options, rate per s, range of the squared coefficient of
 }
 
 
+@pytest.mark.quick_rows("deterministic")
 @pytest.mark.parametrize("law", ARRIVALS)
 def test_arrival_laws_have_their_rate_and_burstiness(law):
     options, rate, (least, most) = ARRIVALS[law]

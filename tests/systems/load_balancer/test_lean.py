@@ -31,6 +31,7 @@ def story(options: dict[str, Any], actions: list[Action]) -> tuple[Any, ...]:
     return refused, run.summary(), run.keyframe(), run.finished
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("strategy", STRATEGIES)
 def test_the_lean_kernel_does_what_the_oracle_and_the_whole_kernel_do(strategy: str, monkeypatch: pytest.MonkeyPatch) -> None:
     draw = random.Random(f"lean {strategy}")

@@ -17,6 +17,7 @@ LINE = {"arrivals": {"law": "deterministic", "rate_per_s": 100}, "service": {"la
         "servers": [{"count": 1}]}
 
 
+@pytest.mark.proof
 def test_what_was_sent_is_done_failed_or_in_the_system_at_every_sample():
     draw = random.Random("conservation")
     for strategy in STRATEGIES[::8]:

@@ -13,6 +13,9 @@ from tests.systems.load_balancer.twins import (
 )
 
 
+@pytest.mark.quick_rows(
+    "source_hash-1 seeds", "sticky_cookie-1 seeds", "sticky_cookie-random-1 seeds", "prequal-4-1.7-0.3-0.5-20-1 seeds",
+    "first-3-1 seeds")
 @pytest.mark.parametrize("tried", seeds(1, 20))
 @pytest.mark.parametrize("strategy", STRATEGIES, ids=lambda strategy: "-".join(map(str, strategy.values())))
 def test_kernel_and_oracle_agree_whatever_happens(strategy, tried):
@@ -34,6 +37,7 @@ def tied_and_shared(draw):
                       "shedding": {"after_ms": draw.choice([1, 5, 20]), "interval_ms": draw.choice([None, 50])}}
 
 
+@pytest.mark.proof
 def test_kernel_and_oracle_agree_on_what_servers_know_that_share_behind_a_cache():
     draw = random.Random("tied and shared")
     assert sum(compare(tied_and_shared(draw), seed, drawn_actions(draw, S, 10), S) for seed in range(4)) > 500
@@ -42,6 +46,7 @@ def test_kernel_and_oracle_agree_on_what_servers_know_that_share_behind_a_cache(
 POOLS = ({"connections": 1}, {"connections": 2, "pending": 3}, {"connections": 5, "pending": 0})
 
 
+@pytest.mark.quick_rows("1-dns-1 seeds", "1-in_turn-1 seeds", "2-3-dns-1 seeds", "2-3-anycast-1 seeds", "2-3-in_turn-1 seeds")
 @pytest.mark.parametrize("tried", seeds(1, 9, first=0))
 @pytest.mark.parametrize("placement", ["dns", "anycast", "in_turn"])
 @pytest.mark.parametrize("pool", POOLS, ids=lambda pool: "-".join(map(str, pool.values())))
@@ -56,12 +61,14 @@ def test_kernel_and_oracle_agree_on_connections_and_on_how_clients_find_balancer
     assert over > 100 * len(tried)
 
 
+@pytest.mark.quick_rows("deterministic-deterministic", "deterministic-erlang", "deterministic-hyperexponential")
 @pytest.mark.parametrize("service", SERVICES, ids=lambda law: law["law"])
 @pytest.mark.parametrize("arrivals", ARRIVALS[:3], ids=lambda law: law["law"])
 def test_kernel_and_oracle_agree_on_every_law(arrivals, service):
     assert compare({"arrivals": arrivals, "service": service}, 3, [], S) > 100
 
 
+@pytest.mark.quick_rows("constant-uniform", "uniform-none")
 @pytest.mark.parametrize("server_delay", DELAYS, ids=lambda law: law["law"])
 @pytest.mark.parametrize("client_delay", DELAYS, ids=lambda law: law["law"])
 def test_kernel_and_oracle_agree_on_every_delay(client_delay, server_delay):
@@ -100,6 +107,7 @@ def sliced(options, actions, duration_ns, slices):
     return run.summary(), run.keyframe()
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("strategies", [STRATEGIES[::12], pytest.param(STRATEGIES, marks=pytest.mark.proof)], ids=["some", "all"])
 def test_it_does_not_matter_how_a_run_is_sliced(strategies):
     draw = random.Random("slices")

@@ -6,6 +6,8 @@ import subprocess
 import sys
 from pathlib import Path
 
+import pytest
+
 from simulator.engine.clock import S
 from tests.systems.load_balancer.twins import balancer, do
 
@@ -32,6 +34,7 @@ def story() -> str:
     return run.summary()["digest"]
 
 
+@pytest.mark.proof
 def test_processes_agree_under_every_hash_seed_and_compile_nothing_again():
     here = story()
     for seed in ("0", "4242"):
@@ -42,6 +45,7 @@ def test_processes_agree_under_every_hash_seed_and_compile_nothing_again():
         assert found["cached"] == [True, True, True, True]  # the kernel, pick, observe and served
 
 
+@pytest.mark.proof
 def test_importing_the_systems_wakes_no_compiler():
     code = "import sys, simulator.systems; sys.exit('numba' in sys.modules)"
     assert subprocess.run([sys.executable, "-c", code], cwd=ROOT, check=False).returncode == 0

@@ -31,6 +31,7 @@ def built(changes: dict):
     return build(config(changes), 5, Plan(10 * S, 10 * S, 100 * MS), {}, {"warm_up_ns": 1050 * MS}, False)
 
 
+@pytest.mark.quick_rows("plain", "health checks", "stops of their own")
 @pytest.mark.parametrize("changes", CONFIGS.values(), ids=CONFIGS)
 def test_many_samples_at_a_call_are_the_samples_one_by_one(changes):
     stops = sorted({*range(100 * MS, 10 * S + 1, 100 * MS), 1050 * MS})
@@ -85,6 +86,7 @@ def test_who_asks_for_levels_alone_gets_the_same_levels():
     assert np.array_equal(whole.levels, levels.levels) and np.array_equal(whole.times_ns, levels.times_ns) and whole.levels.max() > 0
 
 
+@pytest.mark.quick_rows("plain", "health checks", "stops of their own")
 @pytest.mark.parametrize("changes", CONFIGS.values(), ids=CONFIGS)
 def test_a_replication_leaves_no_trace_in_the_next(changes):
     def measured(of: Config, seed: int) -> str:

@@ -75,6 +75,7 @@ def scaled(rate_per_s: float, seconds: int, count: int = 2, **scaling):
     return run
 
 
+@pytest.mark.proof
 def test_a_farm_that_is_too_small_grows_until_the_target_is_met():
     run = scaled(1000, 180, count=12, target=0.5)
     states = [server["state"] for server in run.keyframe()["servers"]]

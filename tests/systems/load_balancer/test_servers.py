@@ -61,6 +61,7 @@ HYPER = {"law": "hyperexponential", "mean_ms": 10, "scv": 4}
 CONSTANT = {"law": "deterministic", "mean_ms": 10}
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize(("service", "discipline", "truth"), [
     (CONSTANT, "sharing", 5.0), (HYPER, "sharing", 5.0), pytest.param(CONSTANT, "fifo", 3.0, marks=pytest.mark.proof), pytest.param(HYPER, "fifo", 11.0, marks=pytest.mark.proof),
 ], ids=["constant-sharing", "hyper-sharing", "constant-fifo", "hyper-fifo"])

@@ -84,6 +84,7 @@ print([server["sent"] > 0 for server in run.summary()["servers"]].index(False))
 '''
 
 
+@pytest.mark.proof
 def test_a_new_file_is_a_new_strategy(tmp_path):
     for floor in ("engine", "parts", "judges", "systems"):  # with what is compiled already
         shutil.copytree(ROOT / "simulator" / floor, tmp_path / "simulator" / floor)
@@ -123,6 +124,7 @@ def test_least_connections_with_random_ties_takes_equals_equally_often():
     assert pick([2, 5]) == 2
 
 
+@pytest.mark.quick_rows("1", "2")
 @pytest.mark.parametrize("choices", [1, 2, 3, 6, 16])
 def test_choices_without_replacement_are_different_and_all_alike(choices):
     """With in_flight = index the smallest of d different of n wins: P(min >= i) = C(n - i, d) / C(n, d)."""
@@ -173,6 +175,7 @@ def test_peak_ewma_multiplies_by_the_requests_there_would_be():
     assert pick() == 1  # a busy server that has never answered gets no second request
 
 
+@pytest.mark.proof
 def test_a_slow_server_gets_less_where_the_strategy_looks():
     share = {}
     for name in ("random", "round_robin", "least_connections", "power_of_two", "peak_ewma"):

@@ -4,6 +4,8 @@ import json
 import subprocess
 import sys
 
+import pytest
+
 from simulator.scenarios.experiments.replication import record
 from simulator.scenarios.library import builtin
 from tests.stack import ROOT
@@ -19,6 +21,7 @@ print(json.dumps([play.simulate(document, 1)["digest"], record(document, 2, 0, {
 """
 
 
+@pytest.mark.proof
 def test_runs_and_experiments_give_the_same_numbers():
     said = subprocess.run([sys.executable, "-c", PROGRAM], cwd=ROOT, capture_output=True, text=True, check=True)
     digest, replication = json.loads(said.stdout)
@@ -27,6 +30,7 @@ def test_runs_and_experiments_give_the_same_numbers():
     assert replication == json.loads(json.dumps(record(builtin()["calm"], 2, 0, {})[0]))
 
 
+@pytest.mark.proof
 def test_a_worker_can_begin_a_run_of_every_system():
     program = 'import sys; sys.modules["numba"] = None; from simulator.runs.warm import begin; begin()'
     said = subprocess.run([sys.executable, "-c", program], cwd=ROOT, capture_output=True, text=True, check=False)

@@ -22,6 +22,7 @@ def curve_of(arrivals: dict):
     return cumulated(Config.model_validate({"arrivals": arrivals}).arrivals)
 
 
+@pytest.mark.quick_rows("closed-40-30-2", "closed-40-30-classes-130", "closed-40-30-attacks-164", "closed-40-30-attacks-classes-182")
 @pytest.mark.parametrize("work", WORK[1:], ids=lambda work: "-".join([*work, str(len(str(work)))]))
 @pytest.mark.parametrize("arrivals", [
     ARRIVALS[4], pytest.param(ARRIVALS[5], marks=pytest.mark.proof), ARRIVALS[6], pytest.param(ARRIVALS[7], marks=pytest.mark.proof)], ids=lambda law: "-".join(map(str, law.values()))[:20])
@@ -69,6 +70,7 @@ def sent_times(options: dict, seed: int, duration_ns: int) -> np.ndarray:
     return np.array([row["sent"] for row in requests(run)] + [row["sent"] for row in live(run)])
 
 
+@pytest.mark.proof
 def test_the_count_in_a_window_is_poisson_with_the_integrated_rate():
     """Twelve windows of a curve that repeats, 20 seeds each: mean and variance of the counts, and gaps made uniform."""
     curve, seeds = curve_of(DAY), 20
@@ -215,6 +217,7 @@ def test_an_attack_adds_its_requests_and_changes_nobody_elses():
     assert summary["classes"][1]["ok"] == sum(row["outcome"] == OK for row in theirs)
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize(("slow", "parts", "truth"), [(0.01, 100, 0.634), pytest.param(0.0001, 2000, 0.1813, marks=pytest.mark.proof)])
 def test_a_fan_out_is_slow_as_soon_as_one_of_its_parts_is(slow, parts, truth):
     """Parts last exponentially long and never wait; "slow" is what one of them exceeds with the probability given."""

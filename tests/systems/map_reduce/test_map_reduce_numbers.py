@@ -41,6 +41,7 @@ def test_no_number_of_reducers_cures_a_frequent_key():
     assert ten["top_key"] <= many["expected"] < ten["expected"]
 
 
+@pytest.mark.proof
 def test_a_combiner_sends_a_third_of_the_records():
     drawn = {"input": {"name": "drawn"}, "splits": 20, "workers": 10, "reducers": 10}
     found = [summary(drawn, 40, seed=seed) for seed in range(1, 4)]

@@ -20,6 +20,7 @@ def test_one_slow_disk():
     assert (round(helped["job_s"]), round(alone["job_s"]), helped["won"]) == (43, 85, 2)
 
 
+@pytest.mark.proof
 def test_the_skewed_key():
     ten, forty, combined = lanes("skewed-key")
     assert (ten["copies"], ten["won"], ten["pairs"]) == (1, 0, 20_000), "a copy has the same records"

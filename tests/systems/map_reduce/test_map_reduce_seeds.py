@@ -13,6 +13,7 @@ def whole(cluster) -> dict:
     return {key: value for part in plan(cluster).result for key, value in part}
 
 
+@pytest.mark.proof
 def test_a_job_that_everything_happens_to_ends_with_the_right_output():
     """Clients that crash run it again, so that more than one job may have ended."""
     found = [played(rough(faults=tuple(PALETTE)), 40, seed=seed) for seed in range(1, 21)]

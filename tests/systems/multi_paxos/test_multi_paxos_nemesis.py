@@ -13,6 +13,7 @@ NEAR = {"delay": {"law": "exponential", "minimum_ms": 1, "mean_ms": 5}, "loss": 
 NEMESIS = {"rate_per_s": 15, "mean_duration_ms": 100, "faults": EVERYTHING, "spare": "nobody"}
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("tried", seeds(25, 1000))
 def test_every_promise_is_kept_and_everything_comes_about(tried):
     config = QUICK | {"clients": 2, "think_ms": 40, "heartbeat_ms": 30}
@@ -22,6 +23,7 @@ def test_every_promise_is_kept_and_everything_comes_about(tried):
     assert set(reached) == {one.key for one in registered()["multi_paxos"].properties if not one.always}
 
 
+@pytest.mark.quick_rows("shape3-5 seeds")
 @pytest.mark.parametrize("tried", seeds(5, 25))
 @pytest.mark.parametrize("shape", [{"servers": 5}, {"servers": 4, "keys": 1}, {"servers": 1}, {"log_kept": 1, "disk": {"fsync_ms": 20}}])
 def test_every_shape_keeps_every_promise_and_goes_on_when_all_is_mended(shape, tried):

@@ -13,6 +13,7 @@ NEMESIS = {"rate_per_s": 10, "mean_duration_ms": 200, "faults": EVERYTHING, "spa
 CRASHES = {"rate_per_s": 40, "mean_duration_ms": 20, "faults": ["crash"], "spare": "nobody"}
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("tried", seeds(50, 1000))
 def test_every_promise_is_kept_and_everything_comes_about(tried):
     broken, reached = hunt("paxos", tried, 3, network=NETWORK, disk={"fsync_ms": 2}, nemesis=NEMESIS, **RESTLESS)
@@ -21,6 +22,7 @@ def test_every_promise_is_kept_and_everything_comes_about(tried):
     assert set(reached) == {one.key for one in registered()["paxos"].properties if not one.always}
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("shape", [
     {"together": True, "acceptors": 5}, {"acceptors": 4}, {"acceptors": 5, "promise_quorum": 4, "accept_quorum": 2},
     {"acceptors": 1}, {"learners": 0, "acceptors": 7, "proposers": 5, "clients": 5},

@@ -19,6 +19,7 @@ def run(config: dict, seed: int, span_ns: int):
     return protocol.cluster.telling
 
 
+@pytest.mark.quick_rows("1-12 seeds")
 @pytest.mark.parametrize("tried", seeds(12, 250))
 @pytest.mark.parametrize("place", range(len(RIGHT)))
 def test_nothing_is_broken_and_everything_comes_about(place, tried):
@@ -33,12 +34,14 @@ def test_nothing_is_broken_and_everything_comes_about(place, tried):
     assert len(everything - reached) <= (len(tried) < 50), "one may be too rare for a few seeds"
 
 
+@pytest.mark.quick_rows("counts_itself_twice")
 @pytest.mark.parametrize("twin", ["votes_for_shorter_logs", "takes_entries_without_checking", "counts_itself_twice"])
 def test_a_bad_twin_goes_on_after_its_breach(twin):
     for seed in range(1, 4):
         run(TWINS[twin] | {"faulty": twin}, seed, TWIN_SPAN_NS)
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("tried", seeds(2, 10))
 @pytest.mark.parametrize("config", RIGHT)
 def test_once_the_nemesis_is_over_the_cluster_answers_again(config, tried):

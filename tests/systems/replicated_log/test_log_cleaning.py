@@ -15,6 +15,7 @@ def leader(playing, name="t0-0"):
     return world(playing).nodes[f"broker-{partition(playing, name).leader}"].replicas[name]
 
 
+@pytest.mark.proof
 def test_whole_segments_go_when_their_time_is_over_and_offsets_stay():
     topics = {**SAFE, "partitions": 1, "retention_s": 10, "segment_s": 2}
     ended = played({"topics": topics, "brokers": {"cleanup_s": 1}, "producers": FAST}, 30)
@@ -23,6 +24,7 @@ def test_whole_segments_go_when_their_time_is_over_and_offsets_stay():
     assert 900 <= one.end - one.start <= 1500, "ten seconds, and what is in the segments around them"
 
 
+@pytest.mark.proof
 def test_a_log_stays_below_its_size():
     topics = {**SAFE, "partitions": 1, "retention_bytes": 20_000, "segment_bytes": 5_000}
     one = leader(played({"topics": topics, "brokers": {"cleanup_s": 1}, "producers": FAST}, 20))
@@ -59,6 +61,7 @@ def test_compaction_keeps_the_last_record_of_each_key():
     assert sorted(batch.base for batch in cleaned) == sorted(last.values()) and len(cleaned) == 10
 
 
+@pytest.mark.proof
 def test_a_moved_partition_ends_on_its_new_brokers_with_all_its_records():
     topics = {"partitions": 1, "replication_factor": 2, "placement": "0,1"}
     moves = [(4, "reassign", "", {"partition": "t0-0", "brokers": "2,3"})]
@@ -77,6 +80,7 @@ def test_a_partition_that_gets_more_replicas_needs_more_of_them_in_sync():
     assert (found["acknowledged"], found["refused"]) == (10, 7)
 
 
+@pytest.mark.proof
 def test_a_move_can_be_taken_back_and_its_new_replicas_were_never_missed():
     topics = {"partitions": 1, "replication_factor": 2, "placement": "0,1"}
     config = {"topics": topics, "brokers": {"count": 4}, "producers": CALM}
@@ -97,6 +101,7 @@ def test_a_move_is_not_taken_back_to_brokers_that_are_gone():
         played(config, 20, [*alone, (9, "reassign", "", {"partition": "t0-0", "brokers": "0"})])
 
 
+@pytest.mark.proof
 def test_the_preferred_replica_leads_again():
     config = {"topics": {**SAFE, "partitions": 1, "placement": "0,1,2"}, "producers": FAST}
     stops = [(1, "shut_down", "broker-0"), (2, "restart", "broker-0")]
@@ -105,6 +110,7 @@ def test_the_preferred_replica_leads_again():
     assert partition(played({**config, "brokers": {"balance_s": 5}}, 8, stops)).leader == 0
 
 
+@pytest.mark.quick_rows("produce")
 @pytest.mark.parametrize("side", ["produce", "fetch"])
 def test_a_quota_holds_a_client_to_its_rate(side):
     config = {"topics": {"partitions": 1}, "producers": {"between": {"law": "constant", "delay_ms": 1}},
@@ -113,6 +119,7 @@ def test_a_quota_holds_a_client_to_its_rate(side):
     assert found["read" if side == "fetch" else "acknowledged"] == pytest.approx(60 * 20_000 / 100, rel=0.1)
 
 
+@pytest.mark.proof
 def test_a_broker_without_its_disk_fetches_everything_anew():
     ended = played({"topics": {**SAFE, "partitions": 1, "placement": "0,1,2"}, "producers": FAST}, 30,
                    [(5, "crash", "broker-2"), (15, "restart_wiped", "broker-2")])

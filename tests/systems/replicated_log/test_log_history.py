@@ -14,6 +14,7 @@ def complaint(playing) -> str:
     return found["template"] if found else ""
 
 
+@pytest.mark.quick_rows("log-last-replica")
 @pytest.mark.parametrize("key", ["log-first-records", "log-zombie", "log-last-replica", "log-acks"])
 def test_records_come_out_once_and_in_order_where_consumers_stay(key):
     playing = prepare(builtin()[key], keep=False)
@@ -21,6 +22,7 @@ def test_records_come_out_once_and_in_order_where_consumers_stay(key):
     assert complaint(playing) == ""
 
 
+@pytest.mark.quick_rows("commits_before_the_work-never read")
 @pytest.mark.parametrize(("twin", "said"), [
     ("sequences_forgotten", "stands at offset {first} and again"), ("commits_before_the_work", "never read")])
 def test_a_record_that_comes_twice_or_never_is_named(twin, said):

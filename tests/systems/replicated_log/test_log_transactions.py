@@ -1,5 +1,7 @@
 """Transactions: readers see each record once, whoever dies, sleeps or comes too late."""
 
+import pytest
+
 from simulator.scenarios.document import with_config
 from simulator.scenarios.library import builtin
 from simulator.scenarios.play import prepare
@@ -15,6 +17,7 @@ def read(playing) -> list[tuple[str, str]]:
     return [(key, name) for key, answer in answers for _offset, name in answer]
 
 
+@pytest.mark.proof
 def test_a_zombie_is_fenced_and_each_record_is_read_once():
     ended = played({**PAIR, "producers": {**WRITING, "one_transactional_id": True}}, 20,
                    [(5.1, "pause", "producer-0"), (6, "add_producer", ""), (10, "resume", "producer-0")])
@@ -24,6 +27,7 @@ def test_a_zombie_is_fenced_and_each_record_is_read_once():
     assert metrics(ended)["acknowledged"] == sum(node.read for node in world(ended).of("consumer"))
 
 
+@pytest.mark.proof
 def test_what_is_aborted_is_written_again_and_never_read_twice():
     ended = played({**PAIR, "producers": {**WRITING, "aborts": 0.5}}, 10)
     names = read(ended)

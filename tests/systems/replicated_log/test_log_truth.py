@@ -48,6 +48,7 @@ def waits_ms(followers: int, seed: int, duration_s: float) -> dict:
     return played(config, duration_s, seed=seed)._simulation.summary()["latency_ms"]
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize(("followers", "expected"), [(2, 1.5), (4, 25 / 12)])
 def test_an_acknowledgement_waits_for_the_slowest_follower(followers, expected):
     means = [waits_ms(followers, seed, 20)["mean"] for seed in range(10)]

@@ -5,6 +5,7 @@ import pytest
 from tests.systems.replicated_log.logs import RESTLESS, TRANSACTIONS, changed, played
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("more", [{}, TRANSACTIONS, {"brokers": {"power_cut": True}}, {"producers": {"acks": "1"}}],
                          ids=["plain", "transactions", "power cuts", "acks=1"])
 def test_no_promise_is_broken_whatever_happens(more):

@@ -28,6 +28,7 @@ def struck(protocol) -> set[str]:
     return kinds
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("tried", seeds(25, 250))
 @pytest.mark.parametrize("design", STRONG)
 def test_no_history_of_a_strong_design_is_rejected(design, tried):
@@ -62,6 +63,7 @@ def test_weaker_designs_keep_what_they_promise_whatever_replica_a_session_asks(d
         assert verdicts(protocol, promised) == {promised: "yes"}, seed
 
 
+@pytest.mark.quick_rows("counter-3 seeds")
 @pytest.mark.parametrize("tried", seeds(3, 25))
 @pytest.mark.parametrize("design", ["strict_quorums", "last_write_wins", "siblings", "counter", "asynchronous", "semi_synchronous"])
 def test_properties_are_silent_on_designs_that_promise_little(design, tried):
@@ -84,6 +86,7 @@ def test_designs_without_leases_bear_clocks_that_jump_and_drift(design, tried):
 CALM = {"nemesis": ROUGH["nemesis"] | {"until_share": 0.3}, "network": ROUGH["network"] | {"loss": 0}}
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("design", ["last_write_wins", "siblings", "counter", "strict_quorums", "causal"])
 def test_once_the_faults_are_over_and_nobody_writes_all_replicas_become_equal(design):
     """Faults end after .6 s, writes after .8 s, and 1.2 s are three anti-entropy periods; the last reads agree."""
@@ -100,6 +103,7 @@ def test_once_the_faults_are_over_and_nobody_writes_all_replicas_become_equal(de
     assert differed >= 2
 
 
+@pytest.mark.quick_rows("consensus_log-2 seeds", "read_committed-2 seeds")
 @pytest.mark.parametrize("tried", seeds(2, 6))
 @pytest.mark.parametrize("design", DESIGNS)
 def test_once_the_faults_are_over_every_client_is_answered_again(design, tried):
@@ -109,6 +113,7 @@ def test_once_the_faults_are_over_every_client_is_answered_again(design, tried):
         assert {one.client for one in late if one.outcome == "ok"} == set(protocol.cluster.roster["client"]), seed
 
 
+@pytest.mark.proof
 def test_everything_that_should_come_about_does_in_some_design():
     reached = set()
     for design in ("sequential", "siblings", "last_write_wins", "chain"):

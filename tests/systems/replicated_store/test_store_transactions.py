@@ -39,6 +39,7 @@ def verdict(protocol, level: str) -> str:
     return judge(history(protocol), (level,)).verdicts[0].verdict
 
 
+@pytest.mark.quick_rows("snapshot-12 seeds")
 @pytest.mark.parametrize("tried", seeds(12, 120))
 @pytest.mark.parametrize("isolation", LEVELS)
 def test_whatever_breaks_the_isolation_level_is_kept(isolation, tried):
@@ -83,6 +84,7 @@ def test_a_twin_is_caught_by_its_promise_and_by_the_judge_and_they_agree(twin, i
     assert caught >= 2
 
 
+@pytest.mark.quick_rows("snapshot-seen1")
 @pytest.mark.parametrize(("isolation", "seen"), [
     ("serializable", set()), ("snapshot", {"write_skew"}), ("read_committed", {"write_skew", "lost_update", "read_skew"})])
 def test_a_weaker_level_lets_more_happen(isolation, seen):

@@ -31,6 +31,7 @@ def lost(places) -> np.ndarray:
     return held[tuple(TRIPLES.T)]
 
 
+@pytest.mark.quick_rows("random-0.45-0.6")
 @pytest.mark.parametrize(("placement", "rarely", "often"), [("random", 0.45, 0.6), ("default", 0.18, 0.2), ("copysets", 0.003, 0.006)])
 def test_with_copysets_few_groups_of_nodes_hold_all_replicas_of_a_block(placement, rarely, often):
     """3000 random blocks on 4060 groups: 1 - e^(-3000/4060) = .52; two permutations make 20 copysets: .0049.
@@ -42,6 +43,7 @@ def test_with_copysets_few_groups_of_nodes_hold_all_replicas_of_a_block(placemen
     assert gone.mean() == BLOCKS / comb(NODES, R)
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("placement", ["random", "copysets"])
 def test_replicas_are_in_two_racks_at_least_and_nodes_are_nearly_even(placement):
     first = placed(placement)
@@ -64,6 +66,7 @@ def test_three_nodes_that_are_lost_at_once_take_blocks_with_them_less_often():
     assert often["copysets"] == 0 and often["random"] >= 2
 
 
+@pytest.mark.proof
 def test_repairs_make_few_new_copysets():
     """A node is gone: its blocks go to one new node for each pair that is left, not to all of them."""
     groups = {}
@@ -81,6 +84,7 @@ def test_repairs_make_few_new_copysets():
     assert groups["copysets"] <= 22 < 400 < groups["random"]
 
 
+@pytest.mark.proof
 def test_new_blocks_go_to_copysets_too():
     run = played(config("copysets", 0) | {"clients": 3, "think_ms": 200.0, "mix": {"create": 1, "write": 0, "append": 0, "read": 0, "delete": 0}}, 1, 60)
     where: dict[int, tuple] = {}

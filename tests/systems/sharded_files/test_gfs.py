@@ -244,6 +244,7 @@ def test_a_deleted_file_is_kept_under_a_hidden_name_and_collected_after_three_da
     assert metrics(bench.run)["collected"] == 3
 
 
+@pytest.mark.proof
 def test_chunks_that_are_furthest_from_their_goal_are_cloned_first():
     """Two chunkservers with all replicas of nothing in common but one: their chunks have one or two replicas left."""
     config = quiet(racks=3, nodes=3, clones_at_most=1) | {"files": 40}
@@ -285,6 +286,7 @@ def test_clones_are_throttled():
 # What is promised
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("tried", seeds(50, 1000, first=0))
 def test_runs_in_which_everything_breaks_keep_every_promise(tried):
     reached = Counter()

@@ -37,6 +37,7 @@ CHANGES = [(60, "add_data_node", ""), (200, "retire", "data_node-1"), (320, "add
 # What a change costs
 
 
+@pytest.mark.quick_rows("jump-10-0.09090909090909091-0.03")
 @pytest.mark.parametrize(("placement", "nodes", "expected", "within"), [
     ("modulo", 3, 0.75, 0.03), ("modulo", 10, 0.9091, 0.02), ("ring", 3, 1 / 4, 0.06), ("ring", 10, 1 / 11, 0.03), ("rendezvous", 3, 1 / 4, 0.045),
     ("rendezvous", 10, 1 / 11, 0.03), ("jump", 10, 1 / 11, 0.03), ("range", 4, 1 / 8, 0.005)])
@@ -70,6 +71,7 @@ def test_a_node_that_is_gone_for_good_is_given_up_and_the_others_copy_what_it_he
     assert not breaches(run)
 
 
+@pytest.mark.proof
 def test_reads_and_writes_go_on_during_a_move():
     """Moves of 20 s; nobody waits longer than a second, and shards that are on their way are shown."""
     config = quiet("modulo", 4, replication=2, shards=100) | {"think_ms": 50.0}
@@ -106,6 +108,7 @@ def test_copies_are_throttled():
 # What is promised
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("tried", seeds(25, 100, first=0))
 def test_nothing_acknowledged_is_lost_whatever_breaks(tried):
     reached = Counter()

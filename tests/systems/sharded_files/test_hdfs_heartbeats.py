@@ -32,6 +32,7 @@ def story(heartbeats: str, seed: int, faults=FAULTS, **more) -> tuple:
     return changes, state, metrics(run), run.events, run.cluster.sent_kinds()["Heartbeat"]
 
 
+@pytest.mark.quick_rows("1")
 @pytest.mark.parametrize("seed", [1, 2, 3])
 def test_what_is_seen_is_the_same(seed):
     single, reckoned = story("single", seed), story("aggregated", seed)
@@ -52,6 +53,7 @@ def test_a_quiet_cluster_sends_next_to_nothing():
     assert heartbeats <= 3 * 12 and events < 300
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("seed", [5, 6])
 def test_it_is_the_same_with_a_standby(seed):
     """The standby hears heartbeats, too."""
@@ -72,6 +74,7 @@ def short_story(heartbeats: str, seed: int, standby: bool) -> tuple:
     return changes, state, metrics(made), made.cluster.sent_kinds()["Heartbeat"]
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("standby", [False, True])
 def test_it_is_the_same_whatever_breaks(standby):
     """Lost, doubled and delayed messages, cuts, pauses, slow nodes and clocks that go wrong, five seeds."""

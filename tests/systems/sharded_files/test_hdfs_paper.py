@@ -108,6 +108,7 @@ def test_a_checksum_error_is_reported_and_the_block_repaired():
     assert len(holders(made, 0)) == 3 and made.cluster.nodes["data_node-0"].damaged == {}
 
 
+@pytest.mark.proof
 def test_no_copy_is_made_of_a_damaged_replica():
     """Nobody has read it: the node that is sent the copy finds out."""
     actions = [(1, "create", "client-0", {"file": "a", "mb": 100.0}), (10, "corrupt", "data_node-0", {"block": "0"}), (20, "lose_rack", "", {"rack": 1})]
@@ -123,6 +124,7 @@ def lost_rack(config: dict, until_s: float = 1500, **more):
     return play({"files": 60, "size": {"law": "constant", "mb": 128}, **config}, until_s, [(10, "lose_rack", "", {"rack": 1}), *more.get("actions", ())])
 
 
+@pytest.mark.proof
 def test_a_lost_rack_is_brought_back_by_the_others_and_trimmed_when_it_returns():
     made, tables = lost_rack({}, actions=[(1000, "restore_rack", "", {"rack": 1})])
     counts = Counter(len(holders(made, block)) for block in name(made).space.blocks)
@@ -183,6 +185,7 @@ def test_a_node_that_is_to_stay_after_all_keeps_what_it_has():
     assert name(made).liveness == {} and Counter(len(holders(made, block)) for block in name(made).space.blocks) == {3: 60}
 
 
+@pytest.mark.proof
 def test_the_balancer_brings_all_nodes_near_the_mean_and_keeps_the_rack_rule():
     made, tables = play({"files": 100, "size": {"law": "constant", "mb": 128}, "capacity_gb": 10}, 400, [
         (5, "add_data_node", "", {}), (6, "add_data_node", "", {}), (20, "balance", "", {})])

@@ -6,6 +6,7 @@ from tests.proof import seeds
 from tests.systems.sharded_files.short_runs import hunt, options
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("tried", seeds(25, 750))
 def test_one_name_node_keeps_every_promise_whatever_breaks(tried):
     broken, reached = hunt(options(), tried)
@@ -14,6 +15,7 @@ def test_one_name_node_keeps_every_promise_whatever_breaks(tried):
     assert reached["ok operations"] > 6 * len(tried)
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("tried", seeds(75, 250, first=1001))
 def test_two_name_nodes_and_a_shared_log_keep_every_promise_whatever_breaks(tried):
     broken, reached = hunt(options({"standby": True}), tried)
@@ -28,6 +30,7 @@ MOVED = [(50, "decommission", "data_node-1", {}), (60, "balance", "", {}), (150,
          (210, "balance", "", {})]
 
 
+@pytest.mark.quick_rows("two nodes are removed at once", "a lossy network")
 @pytest.mark.parametrize(("design", "more", "actions"), [
     ({}, {"nodes_per_rack": 3, "files": 4}, REMOVED),
     ({}, {"disk": {"fsync_ms": 3}}, ()),

@@ -12,6 +12,7 @@ SOMETIMES = {one.key for one in FACTS.properties if not one.always}
 thousand = pytest.mark.parametrize("tried", seeds(20, 1000))
 
 
+@pytest.mark.proof
 @thousand
 @pytest.mark.parametrize("presume", ["presumed_nothing", "presumed_abort", "presumed_commit"])
 def test_two_phase_commit_keeps_every_promise_whatever_breaks(presume, tried):
@@ -20,6 +21,7 @@ def test_two_phase_commit_keeps_every_promise_whatever_breaks(presume, tried):
     assert set(reached) == SOMETIMES, "and all that can come about does"
 
 
+@pytest.mark.proof
 @thousand
 def test_paxos_commit_keeps_every_promise_whatever_breaks(tried):
     broken, reached = hunt(PROTOCOLS["paxos_commit"], tried)
@@ -45,12 +47,14 @@ def test_a_branch_that_nobody_asked_to_vote_may_be_let_go_and_made_again():
     assert again and told.summary["breaches"] == []
 
 
+@pytest.mark.proof
 def test_three_phase_commit_is_broken_by_a_network_that_is_cut():
     """Skeen 1981 asks for a network that does not fail; this is the protocol's limit, not a bug of ours."""
     broken, _reached = hunt(PROTOCOLS["three_phase"], range(1, 301), ["partition", "isolate"])
     assert "atomicity" in {promise for promises in broken.values() for promise in promises}
 
 
+@pytest.mark.quick_rows("paxos_commit-timeout-5 seeds")
 @pytest.mark.parametrize("tried", seeds(5, 40))
 @pytest.mark.parametrize("locking", ["ordered", "timeout"])
 @pytest.mark.parametrize("protocol", ["presumed_abort", "presumed_commit", "paxos_commit"])

@@ -62,6 +62,7 @@ def presume(what):
 # Mohan, Lindsay, Obermarck 1986, and Gray 1978
 
 
+@pytest.mark.proof
 def test_a_subordinate_that_votes_yes_cannot_unilaterally_commit_or_abort():
     """It waits, for ten minutes if need be, and keeps its locks."""
     run = Run().do("crash_at", "coordinator-0", point="all_voted_yes").to(600_000)

@@ -187,10 +187,12 @@ def wander(seed, too_early=lambda: False):
     return twice
 
 
+@pytest.mark.proof
 def test_a_partition_never_has_two_owners_whatever_members_do():
     assert not any(wander(seed) for seed in range(60))
 
 
+@pytest.mark.proof
 def test_without_the_confirmation_a_partition_has_two_owners():
     assert sum(wander(seed, too_early=lambda: True) for seed in range(20)) > 10
 

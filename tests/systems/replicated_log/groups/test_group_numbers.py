@@ -21,6 +21,7 @@ from tests.systems.replicated_log.groups.running import (
 every_protocol = pytest.mark.parametrize("protocol", PROTOCOLS)
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize(("partitions", "rate", "count", "capacity"), [(6, 600, 3, 400), (4, 400, 2, 500)])
 def test_a_backlog_grows_until_a_dead_consumer_is_missed_and_is_worked_off_by_the_others(partitions, rate, count, capacity):
     """Its share of the records piles up for a whole session; then what the others can do beyond what comes in works it off."""
@@ -32,6 +33,7 @@ def test_a_backlog_grows_until_a_dead_consumer_is_missed_and_is_worked_off_by_th
     assert found["lag_worked_off"] == pytest.approx(piled / ((count - 1) * capacity - rate), rel=0.2)
 
 
+@pytest.mark.proof
 def test_who_can_do_less_than_comes_in_never_catches_up():
     run = built(config(NEW | {"work": constant(1000 / 250)}, rate=600))
     go(run, 40, (12, "crash", "consumer-0"))
@@ -39,6 +41,7 @@ def test_who_can_do_less_than_comes_in_never_catches_up():
     assert found["lag"] > 1500 and found["lag_worked_off"] is None and found["lag_gone_in"] is None
 
 
+@pytest.mark.proof
 def test_what_counts_is_the_consumer_that_gets_most_and_not_what_all_can_do_together():
     """Four partitions of 200 records a second among three consumers of 300: one of them has two partitions."""
     run = built(config(NEW | {"count": 4, "work": constant(1000 / 300)}, partitions=4, rate=800))
@@ -77,6 +80,7 @@ def test_with_fewer_records_a_poll_the_same_handler_makes_progress():
     assert measured(run)["lag"] == 0 and group(run).generation == 1
 
 
+@pytest.mark.proof
 def test_all_stop_for_a_new_member_by_the_eager_protocol_and_nobody_by_the_others():
     """Polls of 2 s that are not in step: whoever has given up its partitions waits for those that still work."""
     found = {}
@@ -89,6 +93,7 @@ def test_all_stop_for_a_new_member_by_the_eager_protocol_and_nobody_by_the_other
     assert found["classic"] > 0.5 and found["cooperative"] == found["new"] == 0
 
 
+@pytest.mark.proof
 @every_protocol
 def test_offsets_and_members_survive_the_coordinator(protocol):
     run = go(built(config(PROTOCOLS[protocol])), 12)
@@ -99,6 +104,7 @@ def test_offsets_and_members_survive_the_coordinator(protocol):
     assert place(run, "t0-1") >= committed > 0
 
 
+@pytest.mark.proof
 @every_protocol
 def test_a_consumer_that_leaves_or_comes_back_changes_only_who_reads(protocol):
     run = go(built(config(PROTOCOLS[protocol])), 30, (10, "crash", "consumer-1"), (12, "restart", "consumer-1"))
@@ -107,6 +113,7 @@ def test_a_consumer_that_leaves_or_comes_back_changes_only_who_reads(protocol):
     assert not run.summary()["breaches"] and measured(run)["passed_over"] == 0
 
 
+@pytest.mark.proof
 def test_committed_before_the_work_records_are_lost_in_a_crash_and_after_it_done_twice():
     found = {}
     for order in ("before", "after"):
@@ -118,6 +125,7 @@ def test_committed_before_the_work_records_are_lost_in_a_crash_and_after_it_done
     assert found["before"]["passed_over"] > 0 == found["after"]["passed_over"]
 
 
+@pytest.mark.proof
 def test_two_groups_read_everything_each():
     run = go(built(config(CLASSIC | {"count": 4, "groups": 2, "work": constant(0.1)}, rate=60)), 20)
     read = [sum(consumer.read for consumer in consumers(run) if consumer.group == name) for name in ("group-0", "group-1")]
