@@ -86,8 +86,9 @@ class Recorder:
         if hasattr(self.config, "workeroutput"):
             self.config.workeroutput["collected"] = [(tuple(group), cases) for group, cases in self.collected.items()]
             self.config.workeroutput["samples"] = [(tuple(group), astuple(sample)) for group, sample in self.meter.samples.items()]
-        elif self.recording and session.exitstatus != pytest.ExitCode.INTERRUPTED:
-            whole = self.config.args_source is pytest.Config.ArgsSource.TESTPATHS and session.exitstatus != pytest.ExitCode.TESTS_FAILED
+        elif self.recording:
+            passed = session.exitstatus in (pytest.ExitCode.OK, pytest.ExitCode.NO_TESTS_COLLECTED)
+            whole = passed and self.config.args_source is pytest.Config.ArgsSource.TESTPATHS  # only then is a missing test gone
             old = {group: cost for group, cost in table.read(self.config.rootpath).items() if group in self.collected or not whole}
             table.write(self.config.rootpath, updated(old, self._measured()))
             if session.exitstatus == pytest.ExitCode.NO_TESTS_COLLECTED:

@@ -16,7 +16,7 @@ def breaches(faulty, seed):
 
 
 @pytest.mark.proof
-@pytest.mark.parametrize("tried", seeds(10, 1000))
+@pytest.mark.parametrize("tried", seeds(10, 1000, pieces=5))
 def test_no_promise_is_broken_whatever_breaks(tried):
     assert [seed for seed in tried if breaches("none", seed)] == []
 
@@ -54,7 +54,7 @@ def two_functions(more):
                       {"kind": "function", "name": "large", "steps": steps}], "functions_at_work": 40}
 
 
-@pytest.mark.parametrize("tried", seeds(6, 1000))
+@pytest.mark.parametrize("tried", seeds(6, 1000, pieces=5))
 def test_functions_keep_their_promises_whatever_breaks(tried):
     kinds = [*(more for _broken, more in OF_FUNCTIONS.values()), {"aim_share": 0.6, "wait_s": 1, "keep_alive_s": 1}]
     for seed in tried:

@@ -74,7 +74,7 @@ def test_tens_of_thousands_of_calls_can_be_too_late_in_the_same_moment(cut):
     assert run.cells["free_rows"] == len(run.state.tasks)
 
 
-@pytest.mark.parametrize("tried", seeds(5, 1000))
+@pytest.mark.parametrize("tried", seeds(5, 1000, pieces=5))
 def test_promises_hold_and_every_stream_is_closed_whatever_breaks(tried):
     for seed in tried:
         quiet = [(5, kind, "", {"factor": 0.0}) for kind in ("rate", "attack")]

@@ -99,7 +99,7 @@ def breaches(faulty, seed):
     return list(go(built(shop(faulty, threats=DEFENDED, nemesis=ROUGH), seed, 20, keep=False), 20).cluster.telling.breaches)
 
 
-@pytest.mark.parametrize("tried", seeds(5, 1000))
+@pytest.mark.parametrize("tried", seeds(5, 1000, pieces=5))
 def test_defences_hold_whatever_breaks(tried):
     assert [seed for seed in tried if breaches("none", seed)] == []
 

@@ -20,7 +20,7 @@ EXPOSING = {
 
 
 @pytest.mark.quick_rows("cooperative-short faults-2 seeds")
-@pytest.mark.parametrize("tried", seeds(2, 170))
+@pytest.mark.parametrize("tried", seeds(2, 170, pieces=10))
 @pytest.mark.parametrize("rough", ROUGH)
 @pytest.mark.parametrize("protocol", PROTOCOLS)
 def test_no_partition_has_two_readers_no_record_is_passed_over_and_the_group_comes_to_rest(protocol, rough, tried):
