@@ -276,7 +276,6 @@ def test_a_connection_is_made_as_its_part_asks_and_goes_without_a_trace(edit):
     assert edit("connect", "shop", "store") == SMALL
 
 
-@pytest.mark.quick_rows("shop-shop-itself")
 @pytest.mark.parametrize(("source", "target", "why"), [
     ("shop", "shop", "itself"), ("store", "shop", "asks nobody"), ("shop", "people", "Nobody asks clients"), ("bank", "door", "for ever"),
     ("shop", "store", "^$")])

@@ -123,7 +123,6 @@ def test_a_ready_made_shape_is_a_curve_that_the_server_takes(curve, shape):
     assert arrivals["points"] != POINTS and (arrivals["repeat_s"] == 60) == (shape == "A day")
 
 
-@pytest.mark.quick_rows("arrivals0")
 @pytest.mark.parametrize("arrivals", [
     ARRIVALS, ARRIVALS | {"shape": "steps"}, ARRIVALS | {"repeat_s": 60}, ARRIVALS | {"repeat_s": 75}, ARRIVALS | {"repeat_s": 62, "shape": "steps"},
     {"law": "curve", "points": [[3, 50], [4, 10]], "shape": "linear", "repeat_s": 7}])

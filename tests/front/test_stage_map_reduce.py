@@ -32,7 +32,6 @@ def apart(a, b):
     return beside or a["y"] + a["height"] <= b["y"] or b["y"] + b["height"] <= a["y"]
 
 
-@pytest.mark.quick_rows("2-size0", "2-size1")
 @pytest.mark.parametrize("size", [(1040, 600), (366, 480)])
 @pytest.mark.parametrize("workers", [2, 6, 16])
 def test_every_worker_has_a_row_and_nothing_covers_anything(blank, workers, size):

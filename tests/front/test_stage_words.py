@@ -18,8 +18,6 @@ BREAK = """async () => {
 }"""
 
 
-@pytest.mark.quick_rows(
-    "times0-7183003-since_ns-7.18 ms-7.18 ms", "times1-2219000000-at_ns-2.219 s-2.219 s", "times2-20000000-count-20,000,000-20,000,000")
 @pytest.mark.parametrize(("times", "value", "name", "short", "full"), [
     ([], 7_183_003, "since_ns", "7.18 ms", "7.18 ms"), ([], 2_219_000_000, "at_ns", "2.219 s", "2.219 s"),
     ([], 20_000_000, "count", "20,000,000", "20,000,000"), (["in_doubt"], {"a7": 7_183_003}, "in_doubt", "a7 7.18 ms", "a7: 7.18 ms"),

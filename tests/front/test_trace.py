@@ -172,7 +172,6 @@ def test_steps_land_on_samples(trace):
     assert told == [1.25e9, 1.3e9, 1.25e9, 0]
 
 
-@pytest.mark.quick_rows("8-1", "60-1", "300-2")
 @pytest.mark.parametrize(("seconds", "speed"), [(8, 1), (60, 1), (300, 2), (3600, 20), (86400, 100)])
 def test_a_run_of_any_length_can_be_watched(trace, seconds, speed):
     assert trace.evaluate("(s) => defaultSpeed(s * 1e9)", seconds) == speed

@@ -93,7 +93,6 @@ ITEMS = 3000
 POLICIES = {"modulo": modulo, "ring": lambda *of: on_ring(*of, 200), "rendezvous": by_score, "jump": by_jumps}
 
 
-@pytest.mark.quick_rows("modulo-1", "modulo-3", "ring-1", "ring-3")
 @pytest.mark.parametrize("replicas", [1, 3])
 @pytest.mark.parametrize("policy", POLICIES)
 def test_every_item_has_so_many_different_nodes_and_shares_are_nearly_even(policy, replicas):
@@ -104,7 +103,6 @@ def test_every_item_has_so_many_different_nodes_and_shares_are_nearly_even(polic
     assert [len(nodes) for nodes in POLICIES[policy](range(2), 5, 3)] == [2] * 5, "with fewer nodes than replicas each has one"
 
 
-@pytest.mark.quick_rows("modulo-3-0.75", "modulo-10-0.9090909090909091", "ring-3-0.25", "ring-10-0.09090909090909091", "rendezvous-3-0.25")
 @pytest.mark.parametrize(("policy", "nodes", "expected"), [
     ("modulo", 3, 3 / 4), ("modulo", 10, 10 / 11), ("ring", 3, 1 / 4), ("ring", 10, 1 / 11), ("rendezvous", 3, 1 / 4), ("rendezvous", 10, 1 / 11),
     ("jump", 3, 1 / 4), ("jump", 10, 1 / 11)])

@@ -44,7 +44,6 @@ def test_the_second_half_of_a_run_needs_no_more_calls_for_an_event_than_the_firs
     assert second <= MORE * first, f"{first:.0f} calls for an event, then {second:.0f}"
 
 
-@pytest.mark.quick_rows("multi_paxos")
 @pytest.mark.parametrize("name", RUNS)
 def test_fields_are_told_in_as_many_bytes_late_as_early_and_end_as_the_next_keyframe_has_them(name):
     bytes_told, now = [], {}

@@ -43,7 +43,6 @@ def test_the_seed_of_the_document_is_the_default():
     assert digest(seed=7) == simulate(parse(BASE | {"seed": 7}))["digest"]
 
 
-@pytest.mark.quick_rows("1")
 @pytest.mark.parametrize("first", [0, 1, 3, 1000])
 def test_the_digest_does_not_depend_on_what_is_watched(first):
     playing = prepare(parse(BASE), 1)

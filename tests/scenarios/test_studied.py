@@ -197,7 +197,6 @@ def test_an_option_that_a_lane_leaves_empty_is_empty_on_the_axis_too():
     assert proposed_axes(document, options(document)) == [{"path": "sites.summary_s", "values": [None, 60]}]
 
 
-@pytest.mark.quick_rows("federated_learning")
 @pytest.mark.parametrize("key", STUDIED)
 def test_every_built_in_scenario_is_offered_a_grid_that_compares_something(key):
     for document in (one for one in builtin().values() if one.system == key):

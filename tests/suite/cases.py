@@ -19,8 +19,10 @@ SUBJECT_OF_FILE = {
     "tests/systems/test_truth_strategies.py": "load_balancer",
     "tests/front/test_stage_edge.py": "edge",
     "tests/front/test_stage_federation.py": "federated_learning",
+    "tests/runs/test_restarts.py": "restarts",
+    "tests/web/test_schemathesis.py": "api",
 }
-"""Files about one system that are not in its folder."""
+"""Files about one system that are not in its folder, and files that take long enough to be a subject by themselves."""
 
 
 class Group(NamedTuple):

@@ -88,7 +88,7 @@ class Recorder:
             self.config.workeroutput["samples"] = [(tuple(group), astuple(sample)) for group, sample in self.meter.samples.items()]
         elif self.recording:
             passed = session.exitstatus in (pytest.ExitCode.OK, pytest.ExitCode.NO_TESTS_COLLECTED)
-            whole = passed and self.config.args_source is pytest.Config.ArgsSource.TESTPATHS  # only then is a missing test gone
+            whole = passed and _collects_everything(self.config)  # only then is a missing test gone
             old = {group: cost for group, cost in table.read(self.config.rootpath).items() if group in self.collected or not whole}
             table.write(self.config.rootpath, updated(old, self._measured()))
             if session.exitstatus == pytest.ExitCode.NO_TESTS_COLLECTED:
@@ -110,6 +110,10 @@ class Recorder:
     def _measured(self) -> Table:
         return {group: Cost(self.collected[group], sample.total_s(self.collected[group]))
                 for group, sample in self.meter.samples.items() if sample.cases and not sample.failed and self.collected[group]}
+
+
+def _collects_everything(config: pytest.Config) -> bool:
+    return config.args_source is pytest.Config.ArgsSource.TESTPATHS and not config.option.ignore and not config.option.ignore_glob
 
 
 def _shuffle_proofs(items: list[pytest.Item]) -> None:

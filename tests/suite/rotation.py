@@ -11,7 +11,7 @@ SHARES = 40
 PERIODS = (4, 8, 20, SHARES)
 """After how many commits the cases of a proof can come round again. Each divides SHARES."""
 
-ALLOWANCE_S = 0.75
+ALLOWANCE_S = 1.0
 """A proof gets the shortest period at which it costs at most so much per commit."""
 
 

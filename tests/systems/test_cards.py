@@ -8,7 +8,6 @@ from simulator.runs.systems import systems
 from tests.systems.systems import ACTORS, configs, start
 
 
-@pytest.mark.quick_rows("map_reduce", "multi_paxos", "paxos", "raft", "two_phase_commit")
 @pytest.mark.parametrize("key", ACTORS)
 def test_declared_fields_travel_to_the_browser_and_exist(key):
     facts, told = ACTORS[key], next(system for system in systems() if system["key"] == key)
@@ -19,7 +18,6 @@ def test_declared_fields_travel_to_the_browser_and_exist(key):
         assert named <= fields, f"@actors of {key} declares {sorted(named - fields)}, which no node has"
 
 
-@pytest.mark.quick_rows("map_reduce", "paxos", "raft", "replicated_log", "replicated_store")
 @pytest.mark.parametrize("key", ACTORS)
 def test_cards_show_facts_that_their_nodes_have(key):
     facts, told = ACTORS[key], next(system for system in systems() if system["key"] == key)

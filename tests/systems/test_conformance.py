@@ -35,7 +35,6 @@ def digest(key, seed, stops=(), **config):
 # Determinism
 
 
-@pytest.mark.quick_rows("map_reduce", "paxos", "replicated_log")
 @every_system
 def test_the_same_seed_gives_the_same_run_and_another_does_not(key):
     first = digest(key, 1)
@@ -43,7 +42,6 @@ def test_the_same_seed_gives_the_same_run_and_another_does_not(key):
     assert digest(key, 2) != first
 
 
-@pytest.mark.quick_rows("map_reduce", "multi_paxos", "paxos", "replicated_log", "replicated_store")
 @every_protocol
 def test_it_does_not_matter_how_a_run_is_sliced_whatever_breaks(key):
     stops = [n * S // 21 + 12_345 for n in range(20)]

@@ -136,7 +136,6 @@ def test_what_would_change_nothing_is_refused_with_the_menus_reason(key):
             assert str(refused.value) == reason
 
 
-@pytest.mark.quick_rows("paxos", "replicated_log")
 @pytest.mark.parametrize("key", ACTORS)
 def test_a_nemesis_with_every_fault_runs_to_the_end(key):
     """With all that the palette holds, over some seeds: no exception, and every row is JSON."""

@@ -5,8 +5,6 @@ import pytest
 from tests.tools.transcripts import FOLDER, files, replay
 
 
-@pytest.mark.quick_rows(
-    "paxos/equal-numbers.txt", "paxos/kept-disk.txt", "paxos/one-proposer.txt", "raft/log-repair.txt", "raft/membership.txt")
 @pytest.mark.parametrize("file", files(), ids=lambda file: str(file.relative_to(FOLDER)))
 def test_what_happened_then_happens_now(file, request):
     """With --record-transcripts what happens now is written down instead."""

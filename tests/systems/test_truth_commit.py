@@ -51,7 +51,6 @@ def test_readers_need_not_hear_the_decision(presume, n, readers, messages):
     assert (told["messages"], told["forced"]) == (messages, 1 if presume == "commit" else 0)
 
 
-@pytest.mark.quick_rows("1.0-nothing", "1.0-abort", "1.0-commit")
 @pytest.mark.parametrize("presume", ["nothing", "abort", "commit"])
 @pytest.mark.parametrize("delay_ms", [1.0, 10.0, 250.0])
 def test_two_phase_commit_decides_after_2d_and_all_know_after_3d(presume, delay_ms):
@@ -85,7 +84,6 @@ def test_three_phase_commit_takes_2d_and_2n_messages_more(n):
     assert {one[4] - asked for one in told.sent("Commit")} == {5 * D_MS * 1e6}
 
 
-@pytest.mark.quick_rows("1-1", "1-2", "3-1")
 @pytest.mark.parametrize("faults", [0, 1, 2])
 @pytest.mark.parametrize("n", [1, 3, 5])
 def test_paxos_commit_takes_one_delay_more_than_two_phase_commit(faults, n):

@@ -18,7 +18,6 @@ def test_paxos_with_one_proposer_takes_4d_at_the_proposer(d, shape):
     assert found["operations"] == {"ok": 1, "fail": 0, "info": 0, "open": 0}
 
 
-@pytest.mark.quick_rows("3-40", "5-40")
 @pytest.mark.parametrize("d", [1, 10, 40])
 @pytest.mark.parametrize("servers", [3, 5])
 def test_a_stable_leader_takes_2d_at_the_leader_and_4d_at_a_remote_client(d, servers):
@@ -32,7 +31,6 @@ def test_a_stable_leader_takes_2d_at_the_leader_and_4d_at_a_remote_client(d, ser
 # lands in between where 0 < s < 2d, and so does its own next one, R later, where s < R < s + 2d. That there is an Accept
 # at all takes R > 2d.
 
-@pytest.mark.quick_rows("1-100-120-250", "3-10-12-25", "3-10-5-21", "3-100-120-250", "3-50-1-100.5")
 @pytest.mark.parametrize(("d", "s", "r"), [(10, 12, 25), (10, 5, 21), (10, 19, 38), (100, 120, 250), (1, 1, 2.5), (50, 1, 100.5)])
 @pytest.mark.parametrize("acceptors", [1, 3, 5])
 def test_two_proposers_whose_retries_are_fixed_and_equal_never_decide(d, s, r, acceptors):

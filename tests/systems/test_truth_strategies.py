@@ -34,7 +34,6 @@ def test_a_server_that_is_known_to_be_five_times_slower(strategy, stable):
         assert summary["stable"] is stable, summary["stability"]
 
 
-@pytest.mark.quick_rows("smooth_weighted_round_robin-False", "join_idle_queue-True")
 @pytest.mark.parametrize(("strategy", "stable"), [
     ("smooth_weighted_round_robin", False), ("rendezvous", False), ("power_of_two", True), ("least_connections", True),
     ("peak_ewma", True), ("least_response_time", True), ("prequal", True), ("join_idle_queue", True), ("client_side_weighted_round_robin", True),

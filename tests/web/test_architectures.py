@@ -25,10 +25,6 @@ def upload(client, content, name, url=ARCHITECTURE, **more):
     return client.post(url, {"file": file, **more})
 
 
-@pytest.mark.quick_rows(
-    "[[{\"traceId\": \"00000-orders.json1", "[{\"traceId\": \"000000-orders.json", "{\"resourceSpans\": [{-orders.json",
-    "b'\\\\x1f\\\\x8b\\\\x08\\\\x00\\\\x00\\\\x00\\\\x00\\\\x00\\\\x02\\\\x03\\\\xc5\\\\x92MO\\\\xc30\\\\x0c\\\\x86\\\\xef\\\\xfc'-orders.jsonl.gz",
-    "\\nx-common: &common\\n -docker-compose.yml")
 @pytest.mark.parametrize(("content", "name"), [
     *[(write(PIECES), "orders.json") for write in FORMATS], (gzip.compress(otlp(PIECES).encode(), mtime=0), "orders.jsonl.gz"),
     (SHOP, "docker-compose.yml"), (SHOP, "copied.txt")], ids=lambda value: str(value[:20]))

@@ -65,7 +65,6 @@ def test_a_body_arrives_whole(server, chunked):
     assert ask(server[0], "/api/recordings/", iter(pieces), headers=headers, encode_chunked=chunked) == (200, b"470001")
 
 
-@pytest.mark.quick_rows("uvicorn")
 def test_one_connection_carries_several_requests(server):
     with closing(http.client.HTTPConnection("127.0.0.1", server[0], timeout=60)) as connection:
         for size in (0, 5, 300_000, 5):

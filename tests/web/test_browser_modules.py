@@ -34,7 +34,6 @@ def test_a_page_asks_at_once_for_what_it_will_load(visitor, scenario_of, path):
     assert preloaded(answer) == addresses(MAIN, MAIN.parent / PAGES[name])
 
 
-@pytest.mark.quick_rows("one-slow-server-traffic-own1")
 @pytest.mark.parametrize(("scenario", "page", "own"), [
     ("raft-first-election", "actors", []), ("one-slow-server", "traffic", []), ("hdfs-lost-rack", "actors", ["systems/sharded_files.js"])])
 def test_a_stage_asks_at_once_for_its_kernel_s_modules_and_its_system_s_own(visitor, run_of, scenario, page, own):

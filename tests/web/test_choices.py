@@ -30,7 +30,6 @@ def offered(client, url: str) -> list[str]:
     return re.findall(rf'href="{url}\?scenario=([^"&]+)"', client.get(url).content.decode())
 
 
-@pytest.mark.quick_rows("/hunts/new/")
 @pytest.mark.parametrize("url", ABLE)
 def test_every_scenario_is_offered_that_can_be_begun_with(visitor, scenario_of, url):
     load_builtin()

@@ -236,7 +236,6 @@ def test_a_class_of_forty_reads_each_change_once(visitor, client_of, monkeypatch
         assert len(looks) <= 4  # the teacher's own, that of the news, and the usual look now and then
 
 
-@pytest.mark.quick_rows("changed1-shown.runs.0", "changed3-shown.speed", "changed4-shown.selection")
 @pytest.mark.parametrize(("changed", "field"), [
     ({"runs": []}, "shown.runs"), ({"runs": ["x"]}, "shown.runs.0"), ({"t_ns": -1}, "shown.t_ns"), ({"speed": "fast"}, "shown.speed"),
     ({"selection": {"node": {"deep": 1}}}, "shown.selection"), ({"tab": 3}, "shown.tab"), ({"more": 1}, "shown.more"),

@@ -76,7 +76,6 @@ def test_a_branch_over_rest_differs_from_its_parent(visitor, run):
     assert mine == theirs
 
 
-@pytest.mark.quick_rows("/api/experiments/-asked1-6")
 @pytest.mark.parametrize(("path", "asked", "done"), [
     ("/api/hunts/", {"document": PROTOCOL, "seeds": 20}, 20),
     ("/api/experiments/", {"document": DOCUMENT, "axes": [{"path": "strategy", "values": [{"name": "random"}, {"name": "power_of_two"}]}], "seeds": 3}, 6)])

@@ -189,7 +189,6 @@ def test_parents_in_a_circle_are_opened():
     assert [node.span.operation for node in roots] == ["GET /orders", "a"]
 
 
-@pytest.mark.quick_rows("internal")
 @pytest.mark.parametrize("kind", ["internal", "client", "producer"])
 def test_a_very_deep_tree_is_read_like_any_other(kind):
     root = deepest = Piece("shop", "GET /orders", 0, 10_000)

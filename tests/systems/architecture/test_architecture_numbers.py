@@ -106,7 +106,6 @@ def test_a_zone_fails_with_all_that_stands_in_it():
         run.apply(Action(run.now_ns, "zone_returns", "", {"zone": 2}))
 
 
-@pytest.mark.quick_rows("False-1000")
 @pytest.mark.parametrize(("passed_over", "failed"), [(True, 0), (False, 1000)])
 def test_a_cache_that_is_down_is_passed_over_unless_it_must_not_be(passed_over, failed):
     config = {"parts": [clients(100), service("app", constant(1), "cache", cores=4),

@@ -20,7 +20,6 @@ def refused_share(run):
     return users["failed"] / (users["ok"] + users["failed"])
 
 
-@pytest.mark.quick_rows("256-20-0.797")
 @pytest.mark.parametrize(("table", "bad_per_s", "refused"), [(1024, 100, 0.8375), (256, 20, 0.7970), (1024, 20, 0.1906)])
 def test_a_flood_of_half_open_connections_shuts_out_as_many_as_erlang_says(table, bad_per_s, refused):
     config = attacked(5, bad_per_s, 63, connections=table, work=constant(0.001))
@@ -41,7 +40,6 @@ def test_slow_headers_take_the_connections_of_others():
     assert refused_share(go(built(config, seconds=4000, keep=False, warm_up_s=400), 4000)) == pytest.approx(0.1579, rel=0.03)
 
 
-@pytest.mark.quick_rows("limit2-served2")
 @pytest.mark.parametrize(("limit", "served"), [
     ({"burst": 5, "delay": 0}, [0, 100, 200, 300, 400, 500]), ({"burst": 5, "delay": None}, [0] * 6),
     ({"burst": 8, "delay": 3}, [0, 0, 0, 0, 100, 200, 300, 400, 500])])

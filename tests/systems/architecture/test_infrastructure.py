@@ -64,7 +64,6 @@ def test_a_write_reaches_hundreds_of_copies():
     assert run.state.versions[1].any() and (run.state.versions[1:] == run.state.versions[1]).all()
 
 
-@pytest.mark.quick_rows("cut0")
 @pytest.mark.parametrize("cut", [[], [(1.9, "cut", "app-0->clients-0")]])
 def test_tens_of_thousands_of_calls_can_be_too_late_in_the_same_moment(cut):
     config = {"parts": [clients(30_000, patience_ms=100), service("app", constant(2000))],

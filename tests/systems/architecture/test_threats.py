@@ -24,7 +24,6 @@ def on(**more):
     return {"source": "orders", "target": "payment", "share": 0.1, **more}
 
 
-@pytest.mark.quick_rows("True-1-True")
 @pytest.mark.parametrize(("remembers", "memory_s", "twice"), [(False, None, True), (True, None, False), (True, 5, False), (True, 1, True)])
 def test_a_replayed_payment_is_paid_twice_unless_its_number_is_still_known(remembers, memory_s, twice):
     run = go(built(paying({"replayed": on(after_s=2)}, remembers, memory_s=memory_s), seconds=60), 60)
@@ -34,7 +33,6 @@ def test_a_replayed_payment_is_paid_twice_unless_its_number_is_still_known(remem
     assert list(run.cluster.telling.breaches) == (["once"] if twice else [])
 
 
-@pytest.mark.quick_rows("forged-authenticated")
 @pytest.mark.parametrize(("kind", "defence"), [("forged", "authenticated"), ("changed", "coded")])
 def test_a_code_finds_out_what_is_false_and_costs_work_for_each_message(kind, defence):
     found = {}
@@ -117,7 +115,6 @@ def behind_a_gateway(faulty):
 OF_GATEWAYS = {"takes_any_cookie": "nothing_false", "one_limit_for_all": "fair_limits", "refuses_after_work": "cheap_refusals"}
 
 
-@pytest.mark.quick_rows("takes_any_cookie-broken1", "refuses_after_work-broken3")
 @pytest.mark.parametrize(("twin", "broken"), [("none", []), *((bug, [invariant]) for bug, invariant in OF_GATEWAYS.items())])
 def test_a_gateway_refuses_the_right_ones_at_once(twin, broken):
     assert list(go(built(behind_a_gateway(twin), seconds=30), 30).cluster.telling.breaches) == broken

@@ -23,7 +23,6 @@ def test_each_qos_has_its_exchange_on_every_hop(qos, exchange):
         assert [one["kind"] for one in found if one.get("packet") == packet] == exchange
 
 
-@pytest.mark.quick_rows("0-0", "0-1")
 @pytest.mark.parametrize("published", [0, 1, 2])
 @pytest.mark.parametrize("subscribed", [0, 1, 2])
 def test_a_subscriber_gets_the_lower_of_two_qos(published, subscribed):

@@ -90,7 +90,6 @@ def test_an_update_reaches_wave_after_wave(until_s, updated):
     assert (found["updated"], found["wills"], found["an_update_is_done"] is not None) == (updated, 0, updated == 100)
 
 
-@pytest.mark.quick_rows("False-0.05-5")
 @pytest.mark.parametrize(("first_share", "broken"), [(0.05, 5), (1, 100)])
 @pytest.mark.parametrize("wills", [True, False])
 def test_a_bad_update_breaks_its_first_wave_only_and_is_taken_back(first_share, broken, wills):

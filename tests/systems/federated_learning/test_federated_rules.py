@@ -63,7 +63,6 @@ def test_a_round_with_too_few_answers_is_repeated():
     assert (found.repeats, found.weights) == (2, server(SMALL).weights)
 
 
-@pytest.mark.quick_rows("fedsgd-timed", "scaffold-timed")
 @pytest.mark.parametrize("fault", [(1.55, "crash", "server-0"), (1.2, "crash_at", "server-0", {"point": "collecting"}),
                                    (1.2, "crash_at", "server-0", {"point": "aggregated"})], ids=["timed", "collecting", "aggregated"])
 @pytest.mark.parametrize("more", [{}, {"algorithm": "scaffold", "fraction": 0.6}, {"secure": {"enabled": True}},

@@ -193,7 +193,6 @@ def cached(keys, rate_per_s=1000.0, **options):
             "servers": [{"count": 100}], "balancers": {"cache": {"on": True, "keys": keys} | options}}
 
 
-@pytest.mark.quick_rows("plain")
 @pytest.mark.parametrize(("refresh", "truth"), [(False, 0.5), (True, 0.632121)], ids=["plain", "refreshed"])
 def test_a_cache_with_a_time_to_live_has_the_hit_ratio_of_theory(refresh, truth):
     """TRUTH: lT = 1: lT / (1 + lT) without refresh, 1 - e^-lT with; here 1000 keys of 1 request a second each, 1 s."""

@@ -72,7 +72,6 @@ SERVICES = {  # law -> (options, mean in ms, squared coefficient of variation)
 }
 
 
-@pytest.mark.quick_rows("hyperexponential", "bounded_pareto")
 @pytest.mark.parametrize("law", SERVICES)
 def test_service_laws_have_their_mean_and_variability(law):
     options, mean_ms, scv = SERVICES[law]
@@ -103,7 +102,6 @@ ARRIVALS = {  # law -> (options, rate per s, range of the squared coefficient of
 }
 
 
-@pytest.mark.quick_rows("deterministic")
 @pytest.mark.parametrize("law", ARRIVALS)
 def test_arrival_laws_have_their_rate_and_burstiness(law):
     options, rate, (least, most) = ARRIVALS[law]

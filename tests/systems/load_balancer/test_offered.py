@@ -54,7 +54,6 @@ def test_an_experiment_calls_every_seed_of_such_a_cell_unstable():
     assert facts(cells[2]["records"][:1], Tail(NOTHING))["stable"] is False, "the first seed is enough"
 
 
-@pytest.mark.quick_rows("balancers1", "health", "outliers", "servers0", "classes,arrivals")
 @pytest.mark.parametrize("more", [
     {}, {"balancers": LAYER_7}, {"balancers": {"kind": {"name": "layer_4"}}}, {"timeout_ms": 500.0}, {"hedging": {"after_ms": 100.0}},
     {"retries": {"retries": 2, "try_timeout_ms": 100.0}}, {"health": {"on": True}}, {"outliers": {"on": True}},
@@ -67,7 +66,6 @@ def test_nothing_of_this_makes_too_much_work_bearable(more):
     assert said(config(BEYOND, TEN, "power_of_two") | more)
 
 
-@pytest.mark.quick_rows("scaling", "balancers1", "balancers,timeout_ms", "arrivals3", "classes")
 @pytest.mark.parametrize("more", [
     {"servers": [{"count": 10, "queue_limit": 5}]}, {"shedding": {"after_ms": 500.0}}, {"rate_limit": {"rate_per_s": 9.0}},
     {"breakers": {"max_requests": 20}}, {"balancers": {"cache": {"on": True}}}, {"scaling": {"maximum": 20}},
@@ -85,7 +83,6 @@ def test_what_turns_work_away_or_adapts_or_just_fits_is_left_to_the_judge_of_the
     assert said(config(BEYOND, TEN, "power_of_two") | more) is None
 
 
-@pytest.mark.quick_rows("strategy0", "outliers", "retries")
 @pytest.mark.parametrize("more", [
     {"strategy": {"name": "power_of_two"}}, {"strategy": {"name": "smooth_weighted_round_robin"}}, {"health": {"on": True}}, {"outliers": {"on": True}},
     {"retries": {"retries": 1}}, {"hedging": {"after_ms": 100.0}}, {"balancers": {"kind": {"name": "layer_4"}}, "sources": {"population": 3}},
@@ -97,7 +94,6 @@ def test_no_share_is_forced_where_anything_may_take_a_slow_server_out(more):
     assert said(options | more) is None
 
 
-@pytest.mark.quick_rows("plain", "servers0", "service0")
 @pytest.mark.parametrize("more", [
     {}, {"fan_out": 5, "arrivals": {"law": "deterministic", "rate_per_s": 1.0}}, {"servers": [{"count": 5, "slots": 2}]},
     {"servers": [{"count": 5, "speed": 2.0}]}, {"classes": [{"share": 3, "demand": 0.5}, {"share": 1, "demand": 2.5}]},

@@ -34,7 +34,6 @@ def test_nothing_is_broken_and_everything_comes_about(place, tried):
     assert len(everything - reached) <= (len(tried) < 50), "one may be too rare for a few seeds"
 
 
-@pytest.mark.quick_rows("counts_itself_twice")
 @pytest.mark.parametrize("twin", ["votes_for_shorter_logs", "takes_entries_without_checking", "counts_itself_twice"])
 def test_a_bad_twin_goes_on_after_its_breach(twin):
     for seed in range(1, 4):

@@ -14,7 +14,6 @@ def complaint(playing) -> str:
     return found["template"] if found else ""
 
 
-@pytest.mark.quick_rows("log-last-replica")
 @pytest.mark.parametrize("key", ["log-first-records", "log-zombie", "log-last-replica", "log-acks"])
 def test_records_come_out_once_and_in_order_where_consumers_stay(key):
     playing = prepare(builtin()[key], keep=False)

@@ -84,7 +84,6 @@ def test_a_twin_is_caught_by_its_promise_and_by_the_judge_and_they_agree(twin, i
     assert caught >= 2
 
 
-@pytest.mark.quick_rows("snapshot-seen1")
 @pytest.mark.parametrize(("isolation", "seen"), [
     ("serializable", set()), ("snapshot", {"write_skew"}), ("read_committed", {"write_skew", "lost_update", "read_skew"})])
 def test_a_weaker_level_lets_more_happen(isolation, seen):

@@ -31,7 +31,6 @@ def lost(places) -> np.ndarray:
     return held[tuple(TRIPLES.T)]
 
 
-@pytest.mark.quick_rows("random-0.45-0.6")
 @pytest.mark.parametrize(("placement", "rarely", "often"), [("random", 0.45, 0.6), ("default", 0.18, 0.2), ("copysets", 0.003, 0.006)])
 def test_with_copysets_few_groups_of_nodes_hold_all_replicas_of_a_block(placement, rarely, often):
     """3000 random blocks on 4060 groups: 1 - e^(-3000/4060) = .52; two permutations make 20 copysets: .0049.

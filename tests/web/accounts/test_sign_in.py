@@ -31,7 +31,6 @@ def sign_in(client, name, password="secret", address="10.0.0.1"):
     return client.post("/accounts/login/", {"username": name, "password": password}, REMOTE_ADDR=address).status_code
 
 
-@pytest.mark.quick_rows("away")
 def test_a_class_behind_one_address_signs_in(redis, person, client_of):
     for _ in range(CLASS):
         assert sign_in(client_of(), person().username) == 302
@@ -68,7 +67,6 @@ def test_who_guesses_keeps_out_neither_other_addresses_nor_other_accounts(redis,
     assert sign_in(client_of(), "ada", address="10.0.0.2") == 302
 
 
-@pytest.mark.quick_rows("away")
 def test_a_browser_that_knows_the_person_comes_in_while_the_whole_world_guesses(redis, person, client_of):
     person("ada")
     own = client_of()
@@ -105,7 +103,6 @@ def test_who_has_many_addresses_guesses_no_longer(person, client_of):
     assert [sign_in(client_of(), "ada", "wrong", f"::ffff:10.0.0.{number}") for number in range(SEVERAL + 1)] == [200] * (SEVERAL + 1)
 
 
-@pytest.mark.quick_rows("there")
 def test_trying_one_password_on_many_accounts_ends(redis, client_of):
     tried = [sign_in(client_of(), f"person{number}", "123456") for number in range(32)]
     assert tried == [200] * 30 + [429] * 2
