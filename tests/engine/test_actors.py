@@ -45,6 +45,7 @@ def test_sliced_at_random_it_is_the_same_run():
         assert digest(stops, tables=True) == whole
 
 
+@pytest.mark.proof
 def test_another_seed_is_another_run():
     assert len({digest(seed=seed) for seed in range(5)}) == 5
 

@@ -60,6 +60,7 @@ def test_the_deliveries_have_the_vector_times_of_the_paper():
         assert relay.vector(number) == expected
 
 
+@pytest.mark.proof
 def test_before_is_reachability_and_nothing_else():
     run = start(3, SHORT, **ROUGH)
     run.advance(SHORT.duration_ns // 4)

@@ -133,6 +133,7 @@ def test_a_comparison_is_summed_up_and_unstable_lanes_get_no_latency(charts):
     expect(page.locator(".histogram path")).to_have_count(2)
 
 
+@pytest.mark.proof
 def test_the_table_of_differences_is_exported(charts, tmp_path: Path):
     page = charts("?lanes=3")
     with page.expect_download() as download:
@@ -153,6 +154,7 @@ def test_nothing_is_wider_than_the_page(charts, width):
     assert page.evaluate("document.documentElement.scrollWidth") <= width
 
 
+@pytest.mark.proof
 def test_dark_turns_the_plots_dark(charts, page):
     page.emulate_media(color_scheme="light")
     charts()

@@ -51,6 +51,7 @@ def test_it_plays_by_itself_and_stands_still_when_paused(play):
     assert page.evaluate(FRAMES, 5) == 0
 
 
+@pytest.mark.proof
 def test_each_lane_says_how_it_fares(play):
     page = play(from_ns=25_000_000_000)
     expect(page.get_by_role("region", name="Round robin")).to_contain_text("waiting, and rising")

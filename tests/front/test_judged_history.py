@@ -20,6 +20,7 @@ def answer(operations):
     return {"object": "register", "verdicts": rows, "anomalies": {"stale": [], "lost": [], "duplicated": []}}
 
 
+@pytest.mark.proof
 def test_verdicts_and_operations_are_in_view_together(page, site):
     page.set_viewport_size({"width": 1440, "height": 900})
     FakeCluster("raft-stale-read").open(page, site, t_ns=1_000_000_000)

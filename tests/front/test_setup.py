@@ -176,6 +176,7 @@ def test_what_was_typed_into_another_choice_and_before_a_reload_is_kept(shown):
     expect(page.get_by_text("No changes")).to_be_visible()
 
 
+@pytest.mark.proof
 def test_numbers_step_with_the_arrow_keys_and_stop_at_their_bounds(shown):
     page, _asked = form(shown)
     count = page.get_by_label("Number, group 1")

@@ -61,7 +61,7 @@ def test_the_dialog_has_the_html_of_a_frame(page, site, stage, asked):
     assert [change for _url, change in asked] == [{"visibility": "unlisted"}]
 
 
-@pytest.mark.quick_rows("True")
+@pytest.mark.proof
 @pytest.mark.parametrize("sure", [True, False])
 def test_where_only_this_computer_reaches_the_server_a_file_is_offered(page, site, stage, sure):
     stage.open(page, site, t_ns=0, loopback=True)

@@ -104,6 +104,7 @@ def test_keys_choose_one_message_after_the_other(view):
     assert chosen == [*later, later[1]]
 
 
+@pytest.mark.proof
 def test_a_hidden_process_takes_its_messages_along(view):
     page = view("spacetime")
     page.get_by_text("Show", exact=True).click()
@@ -212,6 +213,7 @@ def test_a_row_and_a_bar_choose_the_operation(view):
     assert page.evaluate("desk.selection.value.operation") == sorted(ACTORS.operations, key=lambda one: one["invoked_ns"])[5]["id"]
 
 
+@pytest.mark.proof
 def test_the_filter_takes_words_and_outcomes(view):
     page = view("history", t_ns=0)
     page.get_by_role("searchbox").fill("client-0 y")

@@ -205,6 +205,7 @@ def test_the_menu_greys_with_the_reason_and_takes_numbers(stage):
     assert act["action"] == {"kind": "slow", "target": "server-4", "params": {"factor": 7}}
 
 
+@pytest.mark.proof
 def test_the_menu_is_walked_and_closed_by_key(stage):
     page, _ = stage()
     page.locator(".lane-canvas").focus()

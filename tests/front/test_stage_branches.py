@@ -52,6 +52,7 @@ def test_a_queue_that_keeps_growing_has_no_latency(shown):
     expect(inspector.get_by_text("It had not recovered by the end")).to_be_visible()
 
 
+@pytest.mark.proof
 def test_a_run_that_is_no_branch_says_nothing_of_it(shown):
     inspector = shown(change=None)
     expect(inspector.get_by_role("row", name="sent")).to_be_visible()

@@ -78,6 +78,7 @@ def test_a_loop_around_a_node_parts_it_and_the_chip_heals(stage):
     assert fake.acts(2)[1] == {"kind": "heal", "target": "", "params": {}}
 
 
+@pytest.mark.proof
 def test_a_line_across_links_cuts_them_both_ways(stage):
     page, fake = stage(FakeCluster("paxos-duel"), t_ns=450_000_000)
     area = page.locator(".lane-canvas").bounding_box()

@@ -79,6 +79,7 @@ def test_who_wants_little_motion_is_taken_to_the_next_beat(page, stage):
     expect(present(page)).to_contain_text("All servers are busy.")
 
 
+@pytest.mark.proof
 def test_a_pause_ends_the_way_to_the_next_beat(page, stage):
     stage()
     page.get_by_role("combobox", name="Speed").select_option("0.001")

@@ -7,7 +7,7 @@ from tests.front.fake_stage import FakeStage
 from tests.front.test_stage_branches import PLAIN
 
 
-@pytest.mark.quick_rows("waits0-Compiling, once-0.4", "waits2-No worker answers-None")
+@pytest.mark.proof
 @pytest.mark.parametrize(("waits", "words", "value"), [
     ({"compiled": 0.4}, "Compiling, once", "0.4"), ({}, "Waiting for a free worker", None),
     ({"unattended": True}, "No worker answers", None)])

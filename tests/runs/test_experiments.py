@@ -95,6 +95,7 @@ def finished(experiment: Experiment, work) -> Experiment:
 # The answer
 
 
+@pytest.mark.proof
 def test_the_answer_is_the_serial_one_byte_for_byte(start, work, serial):
     experiment = finished(start(), work)
     assert experiment.state == "done" and stored(experiment) == serial
@@ -176,6 +177,7 @@ def test_a_scenario_with_actions_takes_its_own_warm_up(start, work):
     assert experiment.cells.get(number=0).facts["failure_share"]["mean"] > 0
 
 
+@pytest.mark.proof
 def test_partial_answers_grow_cell_by_cell(start, who, experiment_steps):
     experiment, seen = start(), []
     while experiment_steps:

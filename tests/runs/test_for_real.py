@@ -53,6 +53,7 @@ def test_a_branch_is_what_its_whole_journal_computes_from_the_start(first, who, 
     assert Segment.objects.filter(run=branch).count() == 100 - branch.first_segment < 100 or clicks[0][0] == 1
 
 
+@pytest.mark.proof
 def test_a_click_that_changes_nothing_is_told(first, who):
     branch = service.branch(first, 7 * S, {"kind": "crash", "target": "server-2"}, who)
     run_worker.execute(branch.pk, "task")
@@ -93,6 +94,7 @@ def test_every_request_is_exported_once(first):
     assert all(value is None or value <= 10 * S for row in rows for name, value in row.items() if name.endswith("_ns"))
 
 
+@pytest.mark.proof
 def test_the_series_adds_up(first):
     rows = list(service.export_series(first))
     assert [row["at_ns"] for row in rows] == sorted({row["at_ns"] for row in rows}) and len(rows) == 2000

@@ -58,6 +58,7 @@ def test_a_title_that_no_scenario_can_have_is_told(own):
     assert len(own.said()) == 1 and own.said()[0].startswith("token_ring.py, line ")
 
 
+@pytest.mark.proof
 def test_a_module_may_use_another_of_the_folder_and_changes_with_it(own):
     own.save("_sizes.py", "MEMBERS = 4\n")
     importing = RING.replace("from typing", "from _sizes import MEMBERS\nfrom typing", 1)

@@ -48,6 +48,7 @@ def test_broken_promises_and_what_a_system_measures_have_lines_of_their_own(simu
     assert f"metrics.elections: {next(one['value'] for one in found['metrics'] if one['key'] == 'elections')}" in lines
 
 
+@pytest.mark.proof
 def test_another_seed(simulate, scenario):
     assert simulate(scenario, "--seed", "8", "--json")["digest"] == play.simulate(parse(DOCUMENT), 8)["digest"]
 

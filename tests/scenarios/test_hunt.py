@@ -153,6 +153,7 @@ def test_tries_are_bounded(document, latest, monkeypatch):
     assert (shrinking["state"], shrinking["tried"]) == ("exhausted", 5) and shrinking["breach"]
 
 
+@pytest.mark.proof
 def test_a_scenario_s_own_actions_are_part_of_the_schedule():
     quiet = {"rate_per_s": 0}
     crash = {"at_ns": 1_000_000, "kind": "pause", "target": "learner-0"}

@@ -77,6 +77,7 @@ def test_any_number_of_ns_is_read_back_in_every_unit(ns):
         assert reader(unit)(text) == ns
 
 
+@pytest.mark.proof
 @given(st.decimals(0, 10**9, allow_nan=False, places=12), st.integers(1, 10**9))
 @settings(max_examples=300, deadline=None)
 def test_scaling_rounds_the_exact_product_half_to_even(number, scale):

@@ -16,10 +16,10 @@ FILE = "tests/costs.tsv"
 REFERENCE_PER_S = 30_000
 """The reference machine: two idle cores, on which SimPy's documented pattern does so many requests per CPU-second."""
 
-QUICK_BUDGET_S = 820
+QUICK_BUDGET_S = 920
 """`make test` in 8 minutes: 960 CPU-seconds, less start-up, collection and idle time."""
 
-SHARE_BUDGET_S = 1000
+SHARE_BUDGET_S = 1200
 """What 25 minutes of `.ci/run` leave for `make proof` after installing, compiling, lint and `make test`."""
 
 SUBJECT_BUDGET_S = 2200

@@ -11,6 +11,8 @@ ADVICE = "run `make costs`; if that is not enough, make tests cheaper (docs/test
 @pytest.fixture
 def costs(pytestconfig):
     """The committed table, with a charge for each collected case that it does not know."""
+    if pytestconfig.option.record_costs:
+        pytest.skip("the table is being rewritten; `make costs` prints the new sums")
     return table.estimated(table.read(pytestconfig.rootpath), pytestconfig.stash[COLLECTED])
 
 
@@ -32,8 +34,8 @@ def test_forty_commits_run_every_case(costs):
     assert missed == []
 
 
-def test_every_recorded_file_exists(pytestconfig):
-    files = {group.test.partition("::")[0] for group in table.read(pytestconfig.rootpath)}
+def test_every_recorded_file_exists(costs, pytestconfig):
+    files = {group.test.partition("::")[0] for group in costs}
     assert [file for file in files if not (pytestconfig.rootpath / file).is_file()] == [], "run `make costs`"
 
 

@@ -204,6 +204,7 @@ def test_littles_law_by_area(strategy):
         assert summary["little"]["error"] < 1e-9, summary["little"]
 
 
+@pytest.mark.proof
 def test_a_freeze_is_measured_from_the_intended_send_time():
     """100 requests/s of 1 ms for 100 s, then a freeze of 100 s: nobody stops sending because nobody answers.
 

@@ -41,6 +41,7 @@ def shown(client) -> list[str]:
     return [one["url"].split("/")[2] for one in client.get("/").context["home"]["featured"]]
 
 
+@pytest.mark.proof
 def test_the_six_are_those_that_staff_chose(boss, visitor):
     wanted = ["overload", "calm", *USUAL[:4]]
     choose(boss, choice(*wanted))

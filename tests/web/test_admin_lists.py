@@ -54,6 +54,7 @@ def test_everything_is_found_by_its_title_in_either_language(boss, things):
             assert (f"/admin/runs/{noun}/{thing.pk}/change/" in page) is there, (noun, words)
 
 
+@pytest.mark.proof
 def test_the_administration_speaks_chinese(boss, things):
     asked = ["/admin/", "/admin/password_change/", "/admin/runs/scenario/import/", "/admin/runs/scenario/add/", "/admin/auth/user/"]
     for noun, thing in things.items():

@@ -215,6 +215,7 @@ def test_the_tables_before_the_first_seed(visitor, scenario):
     assert len(columns_of(visitor.get(f"{url}results.parquet").content)["cell"]) == 6
 
 
+@pytest.mark.proof
 def test_everything_as_json_makes_the_same_again(visitor, done):
     said = json.loads(visitor.get(f"{done}results.json").content)
     assert said["format"] == "distviz-experiment/1" and said["cells"] == visitor.get(done).json()["cells"]
@@ -266,6 +267,7 @@ def test_the_report_is_one_file_that_needs_nothing(visitor, done, sized):
     assert page.count("<figure>") == 4 and "unstable" in page and "Least connections" in page
 
 
+@pytest.mark.proof
 def test_the_script_loads_the_tables(visitor, done, tmp_path, monkeypatch, capsys):
     text = visitor.get(f"{done}notebook.py").content.decode()
     path = tmp_path / "notebook.py"

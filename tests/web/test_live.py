@@ -61,6 +61,7 @@ def test_exported_series_cover_the_whole_run(visitor, run):
     assert rows[-1]["at_ns"] == run["duration_ns"] and sum(row["sent"] for row in rows) == run["summary"]["sent"]
 
 
+@pytest.mark.proof
 def test_the_document_posted_back_gives_the_same_digest(visitor, run):
     document = visitor.json(f"/api/runs/{run['id']}/document.json")
     again = finished(visitor, visitor.post("/api/runs/import/", document))
@@ -76,6 +77,7 @@ def test_a_branch_over_rest_differs_from_its_parent(visitor, run):
     assert mine == theirs
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize(("path", "asked", "done"), [
     ("/api/hunts/", {"document": PROTOCOL, "seeds": 20}, 20),
     ("/api/experiments/", {"document": DOCUMENT, "axes": [{"path": "strategy", "values": [{"name": "random"}, {"name": "power_of_two"}]}], "seeds": 3}, 6)])

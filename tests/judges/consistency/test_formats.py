@@ -91,6 +91,7 @@ VALUES = st.recursive(SINGLE, lambda inner: st.lists(inner, max_size=3) | st.dic
                       max_leaves=5)
 
 
+@pytest.mark.proof
 @TRIED
 @given(value=VALUES)
 def test_every_value_survives_edn_and_json(value):

@@ -33,7 +33,7 @@ def names(judged):
     return {one.name for one in judged.anomalies}
 
 
-@pytest.mark.quick_rows("lists-25 seeds")
+@pytest.mark.proof
 @pytest.mark.parametrize("tried", seeds(25, 500, first=0))
 @pytest.mark.parametrize("lists", [True, False], ids=["lists", "registers"])
 def test_every_level_holds_or_is_broken_as_its_definition_says(lists, tried):

@@ -19,7 +19,7 @@ def off(found, truth) -> float:
     return float(found.demand_ns.mean() / truth.work.mean())
 
 
-@pytest.mark.quick_rows("random-40-0.85")
+@pytest.mark.proof
 @pytest.mark.parametrize(("strategy", "servers", "load"), [
     ("power_of_two", 15, 0.66), ("round_robin", 15, 0.66), ("random", 40, 0.85), ("least_connections", 40, 0.85)])
 def test_todays_servers_tell_work_from_waiting(strategy, servers, load):

@@ -56,6 +56,7 @@ def parts(document):
     return {part["name"]: part for part in document["config"]["parts"]}
 
 
+@pytest.mark.proof
 def test_the_simulated_latencies_agree_with_the_traces():
     (measured, simulated), = calibration(shop(), seconds=600).values()
     assert simulated == pytest.approx(measured, rel=0.1)

@@ -42,7 +42,7 @@ def layers(count, tries, errors):
     return {"parts": [clients(50), *parts], "links": chain(names, tries=tries, backoff_ms=1)}
 
 
-@pytest.mark.quick_rows("1-5-0.2-1.2496")
+@pytest.mark.proof
 @pytest.mark.parametrize(("count", "tries", "errors", "calls"), [(1, 3, 0.5, 1.75), (1, 5, 0.2, 1.2496), (3, 3, 1.0, 27), (4, 3, 1.0, 81)])
 def test_retries_multiply_from_layer_to_layer(count, tries, errors, calls):
     run = go(built(layers(count, tries, errors), seconds=120), 120)
@@ -106,6 +106,7 @@ def test_a_zone_fails_with_all_that_stands_in_it():
         run.apply(Action(run.now_ns, "zone_returns", "", {"zone": 2}))
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize(("passed_over", "failed"), [(True, 0), (False, 1000)])
 def test_a_cache_that_is_down_is_passed_over_unless_it_must_not_be(passed_over, failed):
     config = {"parts": [clients(100), service("app", constant(1), "cache", cores=4),

@@ -71,7 +71,7 @@ NOBODY, BUCKET = (0.001, {}), {"rate_per_s": 2, "burst": 4, "delay": None}
 FIFTY_PLACES = service("site", at_rate(100), threads=1, backlog=49)
 
 
-@pytest.mark.quick_rows("limit1-20-0.998")
+@pytest.mark.proof
 @pytest.mark.parametrize(("limit", "attackers", "served"), [({}, 20, 0.095), (BUCKET, 20, 0.998), (BUCKET, 0, 0.095)])
 def test_a_bucket_for_each_address_stops_a_flood_unless_each_request_has_another_address(limit, attackers, served):
     run = guarded((50, {"people": 50}), (1000, {"people": attackers}), FIFTY_PLACES, 600, **limit)

@@ -59,6 +59,7 @@ def breaches(faulty, seed):
     return list(run.cluster.telling.breaches)
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("tried", seeds(5, 1000, pieces=5))
 def test_an_outbox_keeps_its_promise_whatever_breaks(tried):
     assert [seed for seed in tried if breaches("none", seed)] == []

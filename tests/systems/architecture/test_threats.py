@@ -33,6 +33,7 @@ def test_a_replayed_payment_is_paid_twice_unless_its_number_is_still_known(remem
     assert list(run.cluster.telling.breaches) == (["once"] if twice else [])
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize(("kind", "defence"), [("forged", "authenticated"), ("changed", "coded")])
 def test_a_code_finds_out_what_is_false_and_costs_work_for_each_message(kind, defence):
     found = {}
@@ -45,7 +46,7 @@ def test_a_code_finds_out_what_is_false_and_costs_work_for_each_message(kind, de
     assert found[True]["ms"] > found[False]["ms"] + 1.9
 
 
-@pytest.mark.quick_rows("1-1-1-0.2")
+@pytest.mark.proof
 @pytest.mark.parametrize(("liars", "asked", "equal", "false"), [
     (1, 1, 1, 0.2), (1, 3, 2, 0), (2, 3, 2, 0.4), (2, 5, 3, 0), (3, 5, 3, 1)])
 def test_f_plus_1_equal_answers_of_2f_plus_1_believe_no_f_liars(liars, asked, equal, false):

@@ -58,6 +58,7 @@ def test_messages_with_qos_0_are_not_kept_for_an_absent_client(queue_qos_0, at_l
     assert at_least <= summary(config, 30, AWAY)["at_cloud"] <= at_most
 
 
+@pytest.mark.proof
 def test_a_broker_holds_20_in_flight_and_1000_more_and_drops_the_new_ones():
     config = laid(WATCHED, {"readings": {"every_s": 0.01}, "mqtt": {"keep_alive_s": 60}})
     nodes = played(config, 15, [(1, "pause", "cloud-0")])

@@ -58,6 +58,7 @@ def forwarded(per_s: float, size: int, off_s: float, rate_kb_s: float, spool: in
     return summary(config, 10 + off_s + 1.05 * drain_s, outage(10, 10 + off_s))
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize(("per_s", "size", "off_s", "rate_kb_s", "spool", "full_s", "kept", "lost", "drained_s"), [
     (2, 500, 500, 3, 200_000, 200, 400, 600, 100),
     pytest.param(5, 1000, 3600, 20, 2_621_440, 524.2, 2621, 15_379, 174.7, marks=proof)])
@@ -92,6 +93,7 @@ def storm(devices: int, per_s: float, give_up_s: float, within_s: float, duratio
 STORMS = [(500, 20, 5, 30), pytest.param(10_000, 200, 10, 60, marks=proof)]
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize(("devices", "per_s", "give_up_s", "within_s"), STORMS)
 def test_of_devices_that_connect_at_once_only_those_of_the_first_try_ever_get_in(devices, per_s, give_up_s, within_s):
     assert storm(devices, per_s, give_up_s, 0, within_s + 20)["connected"] == per_s * give_up_s

@@ -25,6 +25,7 @@ def drawn(seed: int) -> dict:
         "value": {"winner": pick(["later_time", "version_vector", "cloud"])}, "network": {"duplicate": pick([0, 0.05])}})
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("numbers_of_seeds", seeds(10, 1000, pieces=5))
 def test_no_promise_is_broken_whatever_breaks_and_afterwards_all_is_well_again(numbers_of_seeds):
     """Devices move in half of the runs. In the others all are connected in the end, no reading waits, and the update is done."""

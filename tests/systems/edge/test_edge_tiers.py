@@ -99,6 +99,7 @@ def test_a_bad_update_breaks_its_first_wave_only_and_is_taken_back(first_share, 
     assert nodes["cloud-0"].rollout.phase == "halted" and firmwares(nodes) == [1] * 100 and nodes["device-0"].broken == 0
 
 
+@pytest.mark.proof
 def test_an_update_waits_for_a_site_that_is_cut_off_and_survives_the_cloud():
     actions = [*outage(0.5, 40), (1, "roll_out", "cloud-0"), (20, "crash", "cloud-0"), (22, "restart", "cloud-0")]
     assert played(FLEET, 39, actions[:1] + actions[2:])["cloud-0"].rollout.wave == 1
@@ -139,6 +140,7 @@ def test_what_is_done_before_a_node_has_started_takes_effect(writer):
 # What is shown, and what is refused
 
 
+@pytest.mark.proof
 def test_the_region_shows_the_ages_of_a_batch_in_steps_and_of_a_single_device_as_it_is():
     nodes = played({"devices": {"count": 200, "nodes": 2}, "readings": {"every_s": 80}}, 200)
     ages_s = [(200 * S - at_ns) / S for at_ns in nodes["region-0"].heard["device-0"]]

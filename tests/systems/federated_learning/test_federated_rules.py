@@ -46,6 +46,7 @@ def test_time_and_energy_are_those_of_training_and_of_the_radio():
     assert found["energy_j"] == pytest.approx(1347 * 2 * 0.002 * 3 + 3 * (0.1 + 0.4) * 0.5)
 
 
+@pytest.mark.proof
 def test_who_misses_the_deadline_is_left_out_and_its_answers_are_dropped():
     world = played(SMALL | {"devices": {"stragglers": 1, "straggler_factor": 3}})
     found, rows = world.nodes["server-0"], [row for client in world.of("client")[:4] for row in client._rows]
@@ -53,6 +54,7 @@ def test_who_misses_the_deadline_is_left_out_and_its_answers_are_dropped():
     assert found.tally.missed == 6 and found.stale >= 4
 
 
+@pytest.mark.proof
 def test_a_client_that_drops_out_is_back_in_later_rounds():
     found = server(SMALL | {"clients": 20, "rounds": 10, "devices": {"dropout": 0.3}})
     assert np.mean([score.answers for score in found.curve[1:]]) == pytest.approx(14, abs=1.5) and not found.stale
@@ -144,6 +146,7 @@ def test_a_client_can_be_made_to_lie_and_remembers_the_model_before(how):
     assert found.curve[:3] == honest.curve[:3] and found.accuracy < honest.accuracy - harm
 
 
+@pytest.mark.proof
 def test_a_liar_can_be_made_honest_before_its_first_lie():
     config = SMALL | {"attack": {"attackers": 1, "from_round": 3}}
     assert server(config, actions=[(1, "attack", "client-0", {"how": "none"})]).weights == server(SMALL).weights != server(config).weights

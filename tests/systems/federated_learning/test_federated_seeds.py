@@ -20,7 +20,7 @@ ROUGH = {"nemesis": {"rate_per_s": 3, "mean_duration_ms": 300, "spare": "nobody"
          "network": {"duplicate": 0.1, "reorder": 0.1, "reorder_ms": 300}, "disk": {"fsync_ms": 20}, "devices": {"dropout": 0.03}}
 
 
-@pytest.mark.quick_rows("plain-3 seeds")
+@pytest.mark.proof
 @pytest.mark.parametrize("some", seeds(3, 200))
 @pytest.mark.parametrize("kind", KINDS)
 def test_whatever_breaks_the_training_ends_and_keeps_its_promises(kind, some):

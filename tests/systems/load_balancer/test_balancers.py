@@ -118,6 +118,7 @@ def test_a_full_table_drops_new_connections_and_forgets_idle_ones():
 # Crashes
 
 
+@pytest.mark.proof
 def test_a_balancer_that_is_down_loses_what_arrives_and_all_that_was_under_way():
     options = EVENLY | {"service": {"law": "deterministic", "mean_ms": 100}, "servers": [{"count": 1, "slots": 100}]}
     for balancers in ({}, kind("layer_7"), kind("layer_4"), kind("hardware")):
@@ -193,6 +194,7 @@ def cached(keys, rate_per_s=1000.0, **options):
             "servers": [{"count": 100}], "balancers": {"cache": {"on": True, "keys": keys} | options}}
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize(("refresh", "truth"), [(False, 0.5), (True, 0.632121)], ids=["plain", "refreshed"])
 def test_a_cache_with_a_time_to_live_has_the_hit_ratio_of_theory(refresh, truth):
     """TRUTH: lT = 1: lT / (1 + lT) without refresh, 1 - e^-lT with; here 1000 keys of 1 request a second each, 1 s."""

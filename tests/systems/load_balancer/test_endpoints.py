@@ -68,7 +68,7 @@ def test_an_endpoint_can_have_servers_of_its_own() -> None:
     assert {(row["kind"], row["server"]) for row in requests(run)} == {(0, 3), (0, 4), (1, 0), (1, 1), (1, 2)}
 
 
-@pytest.mark.quick_rows("power_of_two")
+@pytest.mark.proof
 @pytest.mark.parametrize("strategy", ["power_of_two", "round_robin", "least_connections", "join_idle_queue"])
 def test_kernel_and_oracle_agree_on_endpoints(strategy: str) -> None:
     draw, made = random.Random(f"endpoints {strategy}"), recording()

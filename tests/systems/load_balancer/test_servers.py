@@ -113,6 +113,7 @@ def test_a_stop_puts_off_everything_by_its_length():
         assert 30 < stops < 70  # 50 expected: Poisson
 
 
+@pytest.mark.proof
 def test_stops_are_rare_in_the_mean_and_seen_from_p99():
     options = {"arrivals": {"law": "poisson", "rate_per_s": 300}, "strategy": {"name": "random"}}
     numbers = []

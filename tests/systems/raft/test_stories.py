@@ -42,6 +42,7 @@ def test_promises_are_broken_where_a_rule_or_a_clock_is_and_nowhere_else(key):
     assert summary["operations"]["ok"] > 2
 
 
+@pytest.mark.proof
 def test_split_votes_are_rare_where_timeouts_are_spread():
     assert metrics(lane("split-vote", "150 to 156 ms"))["contested"] > 10 > metrics(lane("split-vote", "150 to 300 ms"))["contested"] + 8
 

@@ -36,6 +36,7 @@ def test_what_is_aborted_is_written_again_and_never_read_twice():
     assert len(read(everything)) > len(set(read(everything))), "who reads all records sees some twice"
 
 
+@pytest.mark.proof
 def test_a_late_write_is_refused_or_readers_stop_for_ever():
     scenario = builtin()["log-late-write"]
     lags = {}

@@ -39,7 +39,7 @@ def verdict(protocol, level: str) -> str:
     return judge(history(protocol), (level,)).verdicts[0].verdict
 
 
-@pytest.mark.quick_rows("snapshot-12 seeds")
+@pytest.mark.proof
 @pytest.mark.parametrize("tried", seeds(12, 120))
 @pytest.mark.parametrize("isolation", LEVELS)
 def test_whatever_breaks_the_isolation_level_is_kept(isolation, tried):

@@ -53,6 +53,7 @@ def test_a_join_copies_what_the_placement_says_and_nothing_between_nodes_that_st
     assert not breaches(run) and run.cluster.telling.outcomes["info"] == 0
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("placement", ["ring", "rendezvous"])
 def test_a_leave_copies_what_the_node_held(placement):
     held = built(quiet(placement, 5, replication=2, shards=200), 1, 30).cluster.disk("data_node-2")

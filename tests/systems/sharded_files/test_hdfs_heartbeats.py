@@ -32,7 +32,7 @@ def story(heartbeats: str, seed: int, faults=FAULTS, **more) -> tuple:
     return changes, state, metrics(run), run.events, run.cluster.sent_kinds()["Heartbeat"]
 
 
-@pytest.mark.quick_rows("1")
+@pytest.mark.proof
 @pytest.mark.parametrize("seed", [1, 2, 3])
 def test_what_is_seen_is_the_same(seed):
     single, reckoned = story("single", seed), story("aggregated", seed)

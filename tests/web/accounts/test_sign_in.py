@@ -31,6 +31,7 @@ def sign_in(client, name, password="secret", address="10.0.0.1"):
     return client.post("/accounts/login/", {"username": name, "password": password}, REMOTE_ADDR=address).status_code
 
 
+@pytest.mark.proof
 def test_a_class_behind_one_address_signs_in(redis, person, client_of):
     for _ in range(CLASS):
         assert sign_in(client_of(), person().username) == 302

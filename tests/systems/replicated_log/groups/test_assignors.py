@@ -119,6 +119,7 @@ def test_nothing_moves_while_nothing_changes(name):
         assert {member: set(share) for member, share in after.items()} == {member: set(share) for member, share in before.items()}
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("rule", [sticky, uniform])
 def test_no_even_assignment_takes_fewer_partitions_from_those_who_stay(rule):
     """Whoever holds more than an even share must give up the rest; as many as there are larger shares keep one more."""

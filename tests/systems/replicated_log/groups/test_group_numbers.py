@@ -58,6 +58,7 @@ def test_three_consumers_one_dies():
     assert found["lag_worked_off"] == pytest.approx(45, rel=0.05)
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("protocol", ["classic", "new"])
 def test_a_slow_handler_is_out_of_its_group_and_gets_the_same_records_again(protocol):
     """500 records a poll of 0.7 s each exceed 300 s: no progress, for ever."""
