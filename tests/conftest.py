@@ -12,8 +12,8 @@ from tests.tools import chromium
 
 pytest_plugins = ["tests.suite.selection", "tests.suite.scheduling", "tests.suite.recording"]
 
-PATIENCE_MS = 30_000
-"""How long a state is waited for in a browser: machines are shared, and a wait ends when the state is there."""
+PATIENCE_MS = 60_000
+"""How long a state is waited for in a browser. Some tests wait over 10 s for playback in real time, and a busy machine drops frames."""
 
 expect.set_options(timeout=PATIENCE_MS)
 
