@@ -96,7 +96,6 @@ def test_starting_again_after_a_lost_answer_makes_no_second_experiment(shown):
     page.troubles.clear()  # that the answers were late
 
 
-@pytest.mark.proof
 def test_the_strategies_to_tick_stand_in_their_families(shown):
     page, _asked = form(shown)
     hashes = page.get_by_role("group", name="Strategy").get_by_role("group", name="By client")
