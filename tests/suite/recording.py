@@ -26,6 +26,8 @@ def pytest_addoption(parser: pytest.Parser) -> None:
 
 def pytest_configure(config: pytest.Config) -> None:
     """Every process measures; the one that started the others adds up."""
+    if config.option.record_costs and any("::" in argument for argument in config.args):
+        raise pytest.UsageError("Costs are recorded for whole files: name a file or a folder, not a test.")
     meter = Meter(recording=bool(config.option.record_costs))
     config.pluginmanager.register(meter, "meter")
     config.pluginmanager.register(Recorder(config, meter), "recorder")
@@ -101,6 +103,8 @@ class Recorder:
             for group in outgrown(costs, self._measured()):
                 terminalreporter.line(f"Over twice its recorded cost; make it cheaper or run `make costs ONLY={group.test}`.", yellow=True)
             return
+        for group in [group for group, sample in self.meter.samples.items() if sample.failed]:
+            terminalreporter.line(f"Not recorded, because it failed: {group.test}", red=True)
         subject, subject_s = next(iter(table.subject_totals(costs).items()), ("none", 0.0))
         terminalreporter.section("CPU-seconds of the reference machine")
         terminalreporter.line(f"make test: {table.quick_total(costs):.0f} of {table.QUICK_BUDGET_S}")

@@ -41,7 +41,7 @@ def _check_subjects(config: pytest.Config) -> None:
 
 
 def _wanted(config: pytest.Config) -> list[str]:
-    return [name.strip().rstrip("/") for name in (config.option.only or "").split(",") if name.strip()]
+    return [name.strip().removeprefix("./").rstrip("/") for name in (config.option.only or "").split(",") if name.strip()]
 
 
 def matches(group: Group, wanted: list[str]) -> bool:

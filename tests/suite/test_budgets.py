@@ -3,6 +3,7 @@
 import pytest
 
 from tests.suite import rotation, table
+from tests.suite.cases import QUICK
 from tests.suite.selection import COLLECTED, MISSING_ROWS
 
 ADVICE = "run `make costs`; if that is not enough, make tests cheaper (docs/testing.md)"
@@ -17,7 +18,9 @@ def costs(pytestconfig):
 
 
 def test_the_quick_tests_fit_their_budget(costs):
-    assert 0 < table.quick_total(costs) <= table.QUICK_BUDGET_S, ADVICE
+    total_s = round(table.quick_total(costs))
+    largest = sorted(((round(cost.seconds), group.test) for group, cost in costs.items() if group.tier == QUICK), reverse=True)[:5]
+    assert 0 < total_s <= table.QUICK_BUDGET_S, f"{ADVICE}; the most expensive files: {largest}"
 
 
 def test_every_share_of_the_proofs_fits_its_budget(costs):

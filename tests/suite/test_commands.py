@@ -64,6 +64,7 @@ def test_a_subject_runs_all_of_its_proofs_and_nothing_else(run):
     assert ran(run("-m", "proof", "--only=paxos")) == [f"test_seeds[{number}-paxos]" for number in range(40)]
     assert "neither a path below tests/ nor a subject" in run("--only=rafts")
     assert "There is no share 40" in run("--share=40")
+    assert "whole files" in run("--record-costs=all", "tests/test_small.py::test_rows")
 
 
 @pytest.mark.proof
@@ -73,7 +74,7 @@ def test_only_the_named_rows_are_quick(run):
 
 @pytest.mark.proof
 def test_costs_are_recorded_with_those_of_child_processes_and_not_for_what_fails(run, tmp_path):
-    run("--record-costs=all")
+    assert "Not recorded, because it failed: tests/test_small.py::test_seeds" in run("--record-costs=all")
     costs = {(group.tier, group.test.rpartition("::")[2], group.subject): cost for group, cost in table.read(tmp_path).items()}
     assert {group: cost.cases for group, cost in costs.items()} == {
         (QUICK, "tests/test_small.py", ""): 1, (PROOF, "test_rows", "project"): 2, (PROOF, "test_seeds", "paxos"): 40,

@@ -49,9 +49,10 @@ def get() -> str | None:
 
 def main() -> int:
     """Say in one sentence what to install where nothing helped; outside CI the other tests can run all the same."""
-    if find() or get():
+    named = os.environ.get("CHROMIUM")
+    if find() or (not named and get()):
         return 0
-    print(SENTENCE, file=sys.stderr)
+    print(f"CHROMIUM={named} is not an executable file." if named else SENTENCE, file=sys.stderr)
     return int(required())
 
 

@@ -32,10 +32,9 @@ class Mutation(NamedTuple):
 def mutated(source: str, mutation: Mutation) -> str | None:
     """The source with the mutation; None unless it has that line exactly once."""
     lines = source.split("\n")
-    places = [place for place, line in enumerate(lines) if line.strip() == mutation.before]
-    if len(places) != 1:
+    if lines.count(mutation.before) != 1:
         return None
-    lines[places[0]] = lines[places[0]].replace(mutation.before, mutation.after)
+    lines[lines.index(mutation.before)] = mutation.after
     return "\n".join(lines)
 
 
@@ -67,7 +66,7 @@ def main(paths: list[str]) -> int:
         for mutation in listed:
             if mutation.caught_by and mutation.file.startswith(tuple(paths) or ""):
                 outcomes.append(outcome(copy, mutation, mutation.caught_by))
-                print(f"{outcomes[-1]:9}{mutation.file}: {mutation.after}", flush=True)
+                print(f"{outcomes[-1]:9}{mutation.file}: {mutation.after.strip()}", flush=True)
     print(f"{outcomes.count('caught')} of {len(outcomes)} caught")
     return int("survived" in outcomes or not outcomes)
 
