@@ -63,6 +63,7 @@ def main(paths: list[str]) -> int:
     outcomes = []
     with tempfile.TemporaryDirectory() as folder:
         copy = Path(shutil.copytree(ROOT, Path(folder) / "distviz", ignore=shutil.ignore_patterns(".venv", ".git", "var", ".*_cache")))
+        (copy.parent / "shared").symlink_to(ROOT.parent / "shared")  # public test files, if there are any
         for mutation in listed:
             if mutation.caught_by and mutation.file.startswith(tuple(paths) or ""):
                 outcomes.append(outcome(copy, mutation, mutation.caught_by))
