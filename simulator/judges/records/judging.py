@@ -3,7 +3,7 @@
 | promise | is broken by |
 |---|---|
 | one_log | inconsistent-offsets: two records at one offset; aborted-read: a refused record was read; those of origins.py |
-| at_least_once | lost-write: a committed record was overwritten, or passed over by all readers |
+| at_least_once | lost-write: a committed record was overwritten, shares its offset with another, or was passed over by all readers |
 | at_most_once | duplicate: one record at two offsets; read-twice: one group read it twice |
 | exactly_once | whatever breaks the last two |
 | in_order | nonmonotonic-poll, poll-skip: a reader went back, or left one out; nonmonotonic-send: a later record stands first |
@@ -57,7 +57,8 @@ BROKEN = {
 OVERWRITTEN = N_("{partition}: record {record} was acknowledged at offset {offset} and never read: {client} read record {other} there.")
 TORN = N_("{partition}: torn transaction. Its record {other} was read, so it committed, but its record {record} was never read, "
           "although {client} read offset {last}.")
-UNREAD = N_("Undecided: nobody read a record.")
+COLLIDED = N_("{partition}: records {record} and {other} were both acknowledged at offset {offset} and never read, so one of them is lost.")
+UNREAD = N_("Undecided: no completed poll returned a record.")
 
 
 class Breach(NamedTuple):
@@ -80,6 +81,7 @@ def judge(history: History, promises: Sequence[str] = PROMISES) -> list[Verdict]
                 for promise, search in SEARCHES.items()}
     breaches["one_log"] += _circular(found)
     breaches["at_least_once"] = [(record.partition, _lost(record, record.passed)) for record in missing if record.passed is not None]
+    breaches["at_least_once"] += _collided(missing)
     breaches["exactly_once"] = breaches["at_least_once"] + breaches["at_most_once"]
     read, unseen = any(partition.readings for partition in found), sum(record.passed is None for record in missing)
     return [_verdict(promise, breaches[promise], len(history.operations), read, unseen) for promise in PROMISES if promise in promises]
@@ -133,6 +135,18 @@ def _lost(record: Unread, passed: Reading) -> Breach:
     if passed.offset == sending.offset:
         return Breach("lost-write", (sending.operation, passed.operation), values | {"other": passed.record}, OVERWRITTEN)
     return Breach("lost-write", (sending.operation, passed.operation), values)
+
+
+def _collided(missing: Sequence[Unread]) -> Iterator[tuple[str, Breach]]:
+    """Unseen records that were acknowledged at the offset of another: the log holds at most one of them there."""
+    first: dict[tuple[str, int], Sending] = {}
+    for record in missing:
+        sending = record.sending
+        if record.passed is None and sending.offset is not None:
+            earlier = first.setdefault((record.partition, sending.offset), sending)
+            if earlier is not sending:
+                values = {"record": earlier.record, "other": sending.record, "offset": sending.offset}
+                yield record.partition, Breach("lost-write", (earlier.operation, sending.operation), values, COLLIDED)
 
 
 def _circular(found: Sequence[Partition]) -> list[tuple[str, Breach]]:

@@ -15,7 +15,7 @@ EXPECTED = {
     kafka.never_sent: {"one_log": "thin-air-read"}, kafka.in_the_wrong_partition: {"one_log": "thin-air-read"},
     kafka.read_before_sent: {"one_log": "future-read"}, kafka.aborted: {"one_log": "aborted-read"},
     kafka.read_by_its_own_transaction: {"one_log": "precommitted-read"}, kafka.read_each_other: {"one_log": "G1c"},
-    kafka.one_offset_acknowledged_twice: {"one_log": "inconsistent-offsets"},
+    kafka.one_offset_acknowledged_twice: LOST | {"one_log": "inconsistent-offsets"},
     kafka.duplicated: {"exactly_once": "duplicate", "at_most_once": "duplicate"},
     kafka.twice_in_one_poll: {"exactly_once": "read-twice", "at_most_once": "read-twice", "in_order": "nonmonotonic-poll"},
     kafka.polled_backwards: {"in_order": "nonmonotonic-poll"},
@@ -55,4 +55,4 @@ def test_contradictory_acknowledgements_need_no_reader():
     log = kafka.Kafka(0)
     log.entries.clear()
     kafka.one_offset_acknowledged_twice(log, 0, 0, 1, 2, 3)
-    assert [verdict.verdict for verdict in judge(log.history())] == ["unknown"] * 4 + ["no"]
+    assert [verdict.verdict for verdict in judge(log.history())] == ["no", "no", "unknown", "unknown", "no"]
