@@ -1,7 +1,7 @@
 // The top of an Experiment: the sentence that sums it up, how far it is, and the way to stop it.
 
 import { html, useState } from "../lib/html.js";
-import { t } from "../lib/text.js";
+import { t, tn } from "../lib/text.js";
 import { number, short, span } from "../lib/format.js";
 import { promiseWords } from "../lib/promise.js";
 import { ask } from "../lib/rest.js";
@@ -50,7 +50,7 @@ function sentence({ answer, state }, going, measure) {
 }
 
 function progress({ done, total, requests, seconds, remaining_s, kind, state }) {
-  const parts = [kind === "sizing" && state === "running" ? t("{done} replications so far", { done: number(done) }) : t("{done} of {total} replications", { done: number(done), total: number(total) })];
+  const parts = [kind === "sizing" && state === "running" ? tn("{done} replication so far", "{done} replications so far", done, { done: number(done) }) : t("{done} of {total} replications", { done: number(done), total: number(total) })];
   if (requests) parts.push(t("{requests} requests", { requests: short(requests) }));
   if (seconds) parts.push(span(seconds * 1e9));
   if (remaining_s) parts.push(t("about {time} to go (an estimate)", { time: span(remaining_s * 1e9) }));

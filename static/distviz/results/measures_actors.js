@@ -5,13 +5,14 @@ import { t } from "../lib/text.js";
 
 const latency = (key, label) => ({
   key: `${key}_ms`, label, better: -1, read: (summary) => (summary.latency_ms?.count ? summary.latency_ms[key] : null), say: (value) => span(value * 1e6),
+  instead: ({ stable }) => (stable === false ? t("unstable") : ""),
 });
 const counted = (key, label, better, read) => ({ key, label, better, read, say: (value) => number(value) });
 
 const USUAL = [
   counted("breaches", () => t("promises broken"), -1, ({ breaches }) => breaches.length),
   counted("ok", () => t("operations answered"), 1, ({ operations }) => operations.ok),
-  counted("fail", () => t("operations refused"), -1, ({ operations }) => operations.fail),
+  counted("fail", () => t("operations failed"), -1, ({ operations }) => operations.fail),
   counted("info", () => t("operations with unknown outcome"), -1, ({ operations }) => operations.info),
   counted("open", () => t("still waiting at the end"), -1, ({ operations }) => operations.open),
   latency("mean", () => t("mean latency")),

@@ -8,7 +8,7 @@ import { worstOf, worstWords } from "../stage/standing.js";
 import { Digest } from "./digest.js";
 import { Figure, time } from "./figures.js";
 import { hasOperations, said } from "./measures_actors.js";
-import { PartTables, ServedLoad } from "./parts.js";
+import { PartTables, ServedLoad, failureReasons } from "./parts.js";
 import { Properties, verdictWords } from "./properties.js";
 
 /** The worst fact first, then the invariants; also while the run goes on. */
@@ -37,12 +37,14 @@ export function Outcome({ lane }) {
       ${summary.metrics.map(({ key, title, value, unit }) => html`<${Figure} key=${key} name=${title} value=${said(value, unit)} />`)}</dl>`}
     ${hasOperations(summary) && html`<dl class="figures" aria-label=${t("Operations")}>
       <${Figure} name=${t("answered")} value=${number(operations.ok)} />
-      <${Figure} name=${t("refused")} value=${number(operations.fail)} tone=${operations.fail > 0 ? "failed" : ""} />
+      <${Figure} name=${t("failed")} value=${number(operations.fail)} tone=${operations.fail > 0 ? "failed" : ""} more=${failureReasons(summary)} />
       <${Figure} name=${t("outcome unknown")} value=${number(operations.info)} tone=${operations.info > 0 ? "unknown" : ""} more=${[t("it may have happened")]} />
       <${Figure} name=${t("still waiting")} value=${number(operations.open)} tone=${operations.open > 0 ? "unknown" : ""} />
       <${Figure} name=${t("throughput")} value=${t("{rate}/s", { rate: three(summary.throughput_per_s) })} />
     </dl>`}
-    ${latency?.count > 0 && html`<dl class="figures" aria-label=${t("Latency")}>
+    ${summary.stable === false && html`<dl class="figures" aria-label=${t("Latency")}>
+      <${Figure} name=${t("latency")} value=${t("unstable")} tone="unknown" more=${[t("no percentile: the queues never stop growing")]} strong /></dl>`}
+    ${summary.stable !== false && latency?.count > 0 && html`<dl class="figures" aria-label=${t("Latency")}>
       <${Figure} name=${t("mean")} value=${time(latency.mean)} /><${Figure} name="p50" value=${time(latency.p50)} more=${[t("half within")]} />
       <${Figure} name="p90" value=${time(latency.p90)} more=${[t("90 % within")]} /><${Figure} name="p99" value=${time(latency.p99)} more=${[t("99 % within")]} strong />
       <${Figure} name=${t("slowest")} value=${time(latency.max)} /></dl>`}

@@ -16,11 +16,22 @@ export function ServedLoad({ run, summary }) {
     ${summary.objective && html`<${Objective} run=${run} objective=${summary.objective} />`}`;
 }
 
+const FAILURES = {
+  timeout: () => t("timed out"), late: () => t("missed the deadline"), crashed: () => t("lost in a crash"), refused: () => t("reached a dead server"),
+  no_instance: () => t("no server to choose"), rejected: () => t("found the queue full"), limited: () => t("throttled"), failed: () => t("got an error"),
+};
+
+/** Why the requests of an architecture failed, the most frequent reason first. */
+export function failureReasons({ outcomes = {} }) {
+  return Object.entries(outcomes).filter(([name]) => name in FAILURES).sort(([, a], [, b]) => b - a)
+    .map(([name, count]) => t("{count} {reason}", { count: number(count), reason: FAILURES[name]() }));
+}
+
 const KINDS = [
   { key: "ok", label: () => t("answered"), say: ({ ok }) => number(ok) },
   { key: "failed", label: () => t("failed"), say: ({ ok, failed }) => (failed ? `${number(failed)} (${percent(failed / (ok + failed), 1)})` : number(0)) },
-  ...["mean", "p50", "p99"].map((name) => ({ key: name, label: () => (name === "mean" ? t("mean") : name), say: ({ latency_ms: latency }) => time(latency[name]) })),
 ];
+const LATENCIES = ["mean", "p50", "p99"].map((name) => ({ key: name, label: () => (name === "mean" ? t("mean") : name), say: ({ latency_ms: latency }) => time(latency[name]) }));
 
 const PARTS = [
   { key: "instances", label: () => t("instances"), say: ({ instances }) => number(instances) },
@@ -29,7 +40,7 @@ const PARTS = [
   { key: "waited", label: () => t("waiting"), say: ({ waited_ms }) => time(waited_ms) },
   { key: "worked", label: () => t("working"), say: ({ worked_ms }) => time(worked_ms) },
   { key: "travelled", label: () => t("on the way"), say: ({ travelled_ms }) => time(travelled_ms) },
-  { key: "in_vain", label: () => t("in vain"), say: ({ in_vain_ms }) => time(in_vain_ms) },
+  { key: "in_vain", label: () => t("wasted"), say: ({ in_vain_ms }) => time(in_vain_ms) },
   { key: "queue", label: () => t("longest queue"), say: ({ longest_queue }) => number(longest_queue) },
 ];
 
@@ -48,8 +59,8 @@ export function PartTables({ summary }) {
   if (!parts || !requests) return null;
   const drawn = parts.filter(({ kind }) => kind !== "clients").map((part) => measured(part, summary));
   const columns = parts.some(({ cost }) => cost > 0) ? [...PARTS, { key: "cost", label: () => t("cost an hour"), say: ({ cost }) => three((cost / summary.span_s) * 3600) }] : PARTS;
-  return html`${requests.length > 1 && html`<${Rows} title=${t("Request by request")} head=${t("request")} rows=${requests} columns=${KINDS} />`}
-    <${Rows} title=${t("Part by part")} head=${t("part")} rows=${drawn} columns=${columns} note=${t("Times are those that an answered request spent there on average.")} />
+  return html`${requests.length > 1 && html`<${Rows} title=${t("Request by request")} head=${t("request")} rows=${requests} columns=${summary.stable === false ? KINDS : [...KINDS, ...LATENCIES]} />`}
+    <${Rows} title=${t("Part by part")} head=${t("part")} rows=${drawn} columns=${columns} note=${t("Times are averages over the answered requests. Queue lengths count every attempt, including retries and those that have timed out.")} />
     ${summary.queues?.length > 0 && html`<${Rows} title=${t("Messages by queue")} head=${t("queue")} rows=${summary.queues} columns=${QUEUES} />`}`;
 }
 
