@@ -1,12 +1,11 @@
 """Was the work behind the queues done? A client gets its response as soon as a queue has its message, whatever becomes of that."""
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from dataclasses import replace
 from typing import NamedTuple
 
 from simulator.engine.words import N_
 from simulator.judges import service
-from simulator.judges.objective import Held
+from simulator.judges.objective import Held, unless
 from simulator.judges.service import Service, less_than, more_than
 
 SERVED = N_("The load is served: {share} % of {count} finished requests were answered, {processed} of {messages} queued messages were "
@@ -63,8 +62,7 @@ def with_messages(requests: Service, queues: Queues, most: float, stable: bool) 
 
 def held_with_messages(requests: Held, queues: Queues, most: float) -> Held:
     """An objective is not met while more messages fail than requests may."""
-    failure = _worst(queues, most, True) if requests.met else None
-    return replace(requests, met=False, template=failure.template, params=failure.params) if failure else requests
+    return unless(requests, _worst(queues, most, True))
 
 
 def _used(queues: Queues) -> dict[str, Messages]:

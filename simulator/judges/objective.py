@@ -5,11 +5,11 @@ A request that failed was not answered in time either. Source: B. Beyer et al., 
 """
 
 from collections.abc import Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from typing import Any
 
 from simulator.engine.words import N_
-from simulator.judges.service import FAILURES_AT_MOST, less_than, more_than
+from simulator.judges.service import FAILURES_AT_MOST, Service, less_than, more_than
 from simulator.parts.options import Option, quantity
 
 MET = N_("The objective is met: {share} % of the requests were answered within {below} ms; {used} % of the error budget is used.")
@@ -81,7 +81,17 @@ def judge(objective: Objective, stable: bool, found: Account) -> Held:
 
 def told(objective: Objective, stable: bool, found: Account, accounts: Sequence[tuple[int, Account]]) -> dict[str, Any]:
     """The Objective with what came of it, as JSON; accounts: (at_ns, what had become of the requests by then), in order of time."""
-    said, timed = judge(objective, stable, found), objective.below_ms is not None
+    return report(objective, judge(objective, stable, found), found, accounts)
+
+
+def unless(said: Held, failure: Service | None) -> Held:
+    """An objective that the requests meet is still missed if the load is not served for another reason."""
+    return replace(said, met=False, template=failure.template, params=failure.params) if said.met and failure else said
+
+
+def report(objective: Objective, said: Held, found: Account, accounts: Sequence[tuple[int, Account]]) -> dict[str, object]:
+    """As `told`, with a verdict that is already known."""
+    timed = objective.below_ms is not None
     used = [budgets(objective, one, found.asked) for _at_ns, one in accounts]
     return objective.model_dump() | {
         "met": said.met, "sentence": said.sentence, "template": said.template, "values": said.params,

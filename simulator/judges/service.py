@@ -5,6 +5,7 @@ A run that refuses three of four requests has short queues and fast answers. So 
 
 from dataclasses import dataclass, field
 from math import ceil, floor
+from typing import NamedTuple
 
 from simulator.engine.words import N_
 
@@ -28,12 +29,14 @@ SERVED_IN_FLIGHT = N_("The load is served: {share} % of {count} finished request
                       "Still in flight at the end: {unfinished}.")
 TOO_SHORT_IN_FLIGHT = N_("The load is served so far: {share} % of {count} finished requests were answered. "
                          "Still in flight at the end: {unfinished}. The run is too short to tell whether a queue would keep growing.")
-NOTHING = N_("Nothing was asked: no request was sent.")
+NOTHING = N_("Nothing was measured: no legitimate request was sent after the warm-up.")
 NOBODY = N_("Not served: nobody was answered. Requests without an answer: {count}.")
 FAILED = N_("Not served: {failed} of {count} requests ({share} %) were not answered; at most {most} % may be.")
 GROWS = N_("Not served: a queue keeps growing.")
+HANGING = N_("Not served: {hanging} of {users} users wait for a response that does not come, and so send no more requests.")
 STORED = N_("Not served: a queue keeps growing, so requests wait longer and longer.")
-"""Stored summaries hold this."""
+STORED_NOTHING = N_("Nothing was asked: no request was sent.")
+"""Stored summaries hold these."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -48,6 +51,25 @@ class Service:
     def sentence(self) -> str:
         """The verdict in English."""
         return self.template.format(**self.params)
+
+
+class Users(NamedTuple):
+    """Of a closed loop: those whose request hangs, and all."""
+
+    hanging: int
+    users: int
+
+
+def stuck(users: Users, most: float) -> Service | None:
+    """In a closed loop a user whose request hangs sends no other, so an outage costs only a few requests."""
+    if users.hanging <= most * users.users:
+        return None
+    return Service(False, HANGING, {"hanging": f"{users.hanging:,}", "users": f"{users.users:,}"})
+
+
+def with_users(requests: Service, users: Users, most: float) -> Service:
+    """The verdict on the requests, unless that is "served" while more than the share `most` of the users hang."""
+    return (stuck(users, most) if requests.served else None) or requests
 
 
 def unanswered(ok: int, failed: int, hanging: int) -> int:

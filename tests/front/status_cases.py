@@ -48,6 +48,9 @@ FUNCTION = {"kind": "function", "name": "resize", "steps": [work(200, "determini
 SLOW = {"work": {"law": "constant", "delay_ms": 400}, "records_a_poll": 5}
 BALANCER = {"servers": [{"count": 2}], "arrivals": {"law": "poisson", "rate_per_s": 40}}
 FLEET = {"devices": {"count": 2}, "sites": {"count": 2}, "readings": {"every_s": 1}}
+WAIT = {"do": "pause", "time": {"law": "deterministic", "mean_ms": 2000}}
+TIMING_OUT = diagram(10, 100, [service("app", {"do": "call", "part": "ext"}, threads=10), service("ext", WAIT)])
+TIMING_OUT["config"]["links"][1]["timeout_ms"] = 200
 N = r"[\d,.]+"
 
 CASES = {
@@ -64,6 +67,9 @@ CASES = {
     "slow worker": (
         diagram(20, 50, [JOBS, service("worker", work(40))]), 18, "failed",
         rf"Overload: worker is saturated; {N} messages are queued at jobs\."),
+    "slow dependency": (
+        TIMING_OUT, 8, "failed",
+        rf"Outage: no request has succeeded .*; ext is too slow, so calls time out; {N} requests are queued at app\."),
     "worker down": (
         diagram(20, 50, [JOBS, service("worker", work(4))], (2, "crash", "worker-0")), 15, "failed", r".*; worker-0 is down\."),
     "function at its limit": (

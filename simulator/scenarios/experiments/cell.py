@@ -4,7 +4,7 @@ FACTS, JSON values: {"done", "unstable": seeds, "stable": true | false | None (n
 {"template", "values"} | None, "latency_ms": {"mean", "p50", "p90", "p99", "p99_9"} | None, one ESTIMATE for each of RATES,
 "outcomes": {how requests failed: share}, "extras": {name: ESTIMATE}, "requests", "events", "worst": {"seed", "at_ns", "in_system"},
 "answered", "unanswered": requests of all seeds, where there is an objective "within": ESTIMATE of the share that was in time, "asked";
-where there are queues "messages": judges.messages.Queues of all seeds}
+where there are queues "messages": judges.messages.Queues of all seeds; with a closed loop "users": judges.service.Users of all seeds}
 ESTIMATE: {"mean", "half" (95 %, None for fewer than two seeds; tomorrow.py says of what), "count"}. Records are in the order of their seeds, so the same
 seeds make the same bytes, in whatever order they came.
 
@@ -51,6 +51,7 @@ def facts(records: Sequence[dict], tail: Tail) -> dict:
         "within": rates["within"],
         "asked": sum(record.get("asked", 0) for record in records),
         **({"messages": queued} if (queued := messages.total(record.get("messages", {}) for record in records)) else {}),
+        **({"users": [*map(sum, zip(*users))]} if (users := [record["users"] for record in records if "users" in record]) else {}),
     }, widening(records))
 
 
@@ -73,10 +74,11 @@ def measure(record: dict, name: str) -> float | None:
 
 
 def unanswered_share(record: dict) -> float:
-    """The share of the requests that stayed without an answer, or of the queued messages that failed if that is more."""
+    """The share of the requests that stayed without an answer, or of the messages that failed or the users who hang if that is more."""
     missed = _unanswered(record)
     queued = messages.missed_share(record.get("messages", {}))
-    return max(queued, missed / (record["ok"] + missed) if missed else 0.0)
+    hanging, users = record.get("users", (0, 1))
+    return max(queued, hanging / users, missed / (record["ok"] + missed) if missed else 0.0)
 
 
 def _unanswered(record: dict) -> int:

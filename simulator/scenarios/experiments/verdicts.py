@@ -10,7 +10,7 @@ from simulator.judges import objective as objectives
 from simulator.judges import service
 from simulator.judges.messages import held_with_messages, with_messages
 from simulator.judges.objective import Account, Held, Objective
-from simulator.judges.service import FAILURES_AT_MOST, Service
+from simulator.judges.service import FAILURES_AT_MOST, Service, Users
 
 Facts = Mapping[str, Any]
 
@@ -41,7 +41,7 @@ def served(facts: Facts, objective: Objective | None) -> Service | None:
     most = objective.failure_share if objective else FAILURES_AT_MOST
     answered, missed = unanswered(facts)
     requests = service.judge(facts["stable"], answered, missed, most, unfinished=facts["requests"] - answered - missed)
-    return with_messages(requests, facts.get("messages", {}), most, facts["stable"])
+    return with_messages(service.with_users(requests, _users(facts), most), facts.get("messages", {}), most, facts["stable"])
 
 
 def held(facts: Facts, objective: Objective | None) -> Held | None:
@@ -51,7 +51,12 @@ def held(facts: Facts, objective: Objective | None) -> Held | None:
     answered, missed = unanswered(facts)
     asked = facts.get("asked", answered + missed)
     requests = objectives.judge(objective, facts["stable"], Account(asked, round(facts["within"]["mean"] * asked), missed))
+    requests = objectives.unless(requests, service.stuck(_users(facts), objective.failure_share))
     return held_with_messages(requests, facts.get("messages", {}), objective.failure_share)
+
+
+def _users(facts: Facts) -> Users:
+    return Users(*facts.get("users", (0, 0)))
 
 
 def meets(facts: Facts, objective: Objective | None) -> bool:

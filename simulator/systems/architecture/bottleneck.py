@@ -4,27 +4,28 @@ A full pool (threads, connections, environments, deliveries) is often a symptom:
 utilisation is taken net of the time that its calls spend queued elsewhere (by Little's law), and compared with the utilisation of what they
 are queued for; the highest is the cause, as in the asymptotic bounds of a closed network (Denning and Buzen, 1978). Of several causes, the
 one is named whose removal would let most requests through. Where nothing is saturated, it is the resource that would saturate first.
+A component that is too slow for its callers' timeouts, or fills a pool with failed attempts, is a cause too (failures.py).
 """
 
 from collections.abc import Collection, Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import NamedTuple
 
-from simulator.systems.architecture.usage import Usage
+from simulator.systems.architecture.failures import ASYNCHRONOUS, Failures, Origin
+from simulator.systems.architecture.usage import POOLS, Call, Usage
 
 RESOURCES = ("cores", "threads", "connections", "concurrency", "deliveries", "rate_limit", "scaling", "paused", "unreachable", "down",
-             "account", "memory", "streams", "single_flight")
+             "account", "memory", "streams", "single_flight", "slow", "errors")
 """What limits a component. Traces store the index, so new ones are appended."""
-POOLS = {"service": "threads", "store": "connections", "gateway": "connections", "function": "concurrency", "queue": "deliveries"}
 FAULTS = ("paused", "unreachable", "down")
-ASYNCHRONOUS = ("queue", "store")
-"""Nobody who calls one of these waits for the calls that it makes."""
 SATURATED = 0.95
 REFUSING, REFUSALS_AT_LEAST = 0.01, 3
 MATERIAL = 0.1
 """The share of a pool that another component must hold to be a possible cause."""
 STANDING = 0.01
 """The weight of a queue that does not grow, or of calls that would only be queued elsewhere: enough to break a tie."""
+WASTING = 1.5
+"""The rank of a component that is slow or returns errors: above any utilisation, below a fault."""
 TIE = 0.02
 """Between a pool and what it waits for, a difference in utilisation this small is decided against the pool."""
 
@@ -34,7 +35,8 @@ class Bottleneck:
     """component, queued_at, refused_at: numbers of components, or -1. saturated: it limits throughput now.
 
     queued: requests or messages that wait at `queued_at`, the place with most; blocked: those at all places that wait because of it.
-    refused_share: of the calls of `refused_at`.
+    refused_share: of the calls of `refused_at`. failing_share: of the calls to `failing_at`, those that time out or fail because it is
+    slow or returns errors.
     """
 
     component: int
@@ -46,18 +48,8 @@ class Bottleneck:
     blocked: int = 0
     refused_at: int = -1
     refused_share: float = 0.0
-
-
-class Call(NamedTuple):
-    """A link, and the attempts on it in the window; a trace of the earlier ones too, since a stalled caller makes none.
-
-    in_order: its source has one endpoint, so a call that takes this link goes on to the source's later links.
-    """
-
-    source: int
-    target: int
-    attempts: float
-    in_order: bool
+    failing_at: int = -1
+    failing_share: float = 0.0
 
 
 class Cause(NamedTuple):
@@ -77,10 +69,12 @@ class Symptom(NamedTuple):
 
 
 class Diagnosis:
-    """The components in one window. down: those that were called and cannot serve."""
+    """The components in one window. down: those that were called and cannot serve. failed: requests and messages that failed for good."""
 
-    def __init__(self, components: Sequence[Usage], calls: Sequence[Call], down: Collection[int]) -> None:
-        self._components, self._calls, self._down = components, calls, down
+    def __init__(self, components: Sequence[Usage], calls: Sequence[Call], down: Collection[int], failed: int) -> None:
+        self._components, self._calls, self._down, self._failed = components, calls, down, failed
+        failures = Failures(components, calls)
+        self._origins = {call: origin for call in calls if (origin := failures.origin(call))}
         self._callers: list[list[Call]] = [[] for _ in components]
         for call in calls:
             self._callers[call.target].append(call)
@@ -91,6 +85,8 @@ class Diagnosis:
         """None where nothing is in use. growing: components whose queue is known to keep growing; only_growing: name their cause."""
         places = growing if only_growing else range(len(self._components))
         symptoms = [symptom for place in places for symptom in self._symptoms(place, place in growing)]
+        if not only_growing:
+            symptoms += self._timeouts()
         if not symptoms:
             return self._first_to_saturate()
         causes = sorted({symptom.cause.component for symptom in symptoms})
@@ -122,6 +118,24 @@ class Diagnosis:
         if _refuses(used, used.throttled):
             yield Symptom(place, Cause(1.0, place, _throttle(used)), used.throttled)
 
+    def _timeouts(self) -> list[Symptom]:
+        """One for each slow component. Timeouts that retries make up for, and those of optional calls, limit nothing."""
+        lost: dict[int, float] = {}
+        for call, origin in self._origins.items():
+            count = min(max(call.timeouts, call.failures), self._failed)
+            if origin.resource == "slow" and count >= max(REFUSALS_AT_LEAST, REFUSING * call.ended):
+                lost[origin.component] = max(lost.get(origin.component, 0.0), count)
+        return [Symptom(place, Cause(WASTING, place, "slow"), count) for place, count in lost.items()]
+
+    def _wasting(self, place: int) -> Iterator[Cause]:
+        """Components whose timeouts or errors, with the back-off after them, take at least half of a pool."""
+        held = self._components[place].pool.used or sum(call.awaited for call in self._calls if call.source == place)
+        for call, origin in self._origins.items():
+            is_awaited = self._components[call.source].kind not in ASYNCHRONOUS
+            share = 1.0 if call.source == place else self._share(place, call.source) * is_awaited
+            if share and 2 * share * call.wasted >= held:
+                yield Cause(WASTING, origin.component, origin.resource)
+
     def _fault(self, place: int) -> Cause | None:
         used = self._components[place]
         if place in self._down:
@@ -137,7 +151,7 @@ class Diagnosis:
         used = self._components[place]
         if used.account > used.pool.utilisation + TIE and (largest := self._largest_in_account()) not in visited | {place}:
             return self._behind_pool(largest, visited | {place})
-        causes = [self._own_pool(place)]
+        causes = [self._own_pool(place), *self._wasting(place)]
         if used.cores.used + used.cores.queued >= MATERIAL * used.pool.used and used.kind != "function":
             causes.append(Cause(used.cores.utilisation + TIE, place, "cores"))
         for other in range(len(self._components)):
@@ -161,7 +175,7 @@ class Diagnosis:
         used, net = self._components[place], self._net_utilisation(place)
         if used.account > used.pool.utilisation + TIE:
             return Cause(net + used.account - used.pool.utilisation, place, "account")
-        return Cause(net, place, POOLS.get(used.kind, "threads"))
+        return Cause(net, place, used.pool_name)
 
     def _offered_by(self, place: int, share: float, held: float, visited: frozenset[int]) -> Iterator[Cause]:
         """The causes at a component that gets `share` of its calls from a pool of which `held` places are in use."""
@@ -238,14 +252,20 @@ class Diagnosis:
         longest = max(places, key=lambda place: components[place].waiting)
         refusing = max(places, key=lambda place: _refused_share(components[place]))
         queued, refused = components[longest].waiting, _refused_share(components[refusing])
-        return Bottleneck(cause.component, cause.resource, self._utilisation(cause), True, longest if queued else -1, queued,
-                          sum(components[place].waiting for place in places), refusing if refused else -1, refused)
+        found = Bottleneck(cause.component, cause.resource, self._utilisation(cause), True, longest if queued else -1, queued,
+                           sum(components[place].waiting for place in places), refusing if refused else -1, refused)
+        origin = self._origin_at(cause)
+        return replace(found, failing_at=origin.seen_at, failing_share=origin.share) if origin else found
+
+    def _origin_at(self, cause: Cause) -> Origin | None:
+        origins = [origin for origin in self._origins.values() if (origin.component, origin.resource) == cause[1:]]
+        return max(origins, key=lambda origin: (origin.seen_at == cause.component, origin.share), default=None)
 
     def _utilisation(self, cause: Cause) -> float:
         used = self._components[cause.component]
         if cause.resource == "account":
             return used.account
-        return used.pool.utilisation if cause.resource in POOLS.values() else used.utilisation
+        return used.pool.utilisation if cause.resource == used.pool_name else used.utilisation
 
     def _first_to_saturate(self) -> Bottleneck | None:
         best = Cause(0.0, -1, "")
@@ -274,7 +294,7 @@ def _refused_share(used: Usage) -> float:
 
 
 def _throttle(used: Usage) -> str:
-    return "scaling" if 2 * used.unscaled > used.throttled else "rate_limit"
+    return "scaling" if 2 * used.unscaled > used.throttled else "streams" if 2 * used.streams > used.throttled else "rate_limit"
 
 
 def _scales(used: Usage) -> bool:

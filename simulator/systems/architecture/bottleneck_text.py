@@ -5,6 +5,7 @@ from collections.abc import Sequence
 from simulator.engine.words import N_
 from simulator.systems.architecture.bottleneck import FAULTS, Bottleneck
 from simulator.systems.architecture.bottleneck import SATURATED as FULL
+from simulator.systems.architecture.drawing import Drawn
 
 UNSATURATED = {
     "cores": N_("No component is saturated. {part} would be the first: {share} % of its cores are in use."),
@@ -53,21 +54,41 @@ FAULTY = {
              N_("{part} is down; {count} messages are queued in {where}.")),
 }
 """(without a queue, with requests, with messages)."""
+CUT_OFF = N_("{where} cannot reach {part}; {count} requests wait for it.")
+FAILING = {
+    "slow": N_("{part} is too slow: {share} % of the calls to {failing} time out."),
+    "errors": N_("{part} returns errors for {share} % of its calls."),
+}
+FAILING_WITH_QUEUE = {
+    "slow": (N_("{part} is too slow: {share} % of the calls to {failing} time out, and {count} requests are queued at {where}."),
+             N_("{part} is too slow: {share} % of the calls to {failing} time out, and {count} messages are queued in {where}.")),
+    "errors": (N_("{part} returns errors for {share} % of its calls, and {count} requests are queued at {where}."),
+               N_("{part} returns errors for {share} % of its calls, and {count} messages are queued in {where}.")),
+}
+"""(with requests, with messages)."""
 STORED = N_("Unstable: {part} is given more work than it can do, so its queues grow for as long as it lasts.")
 """The summaries of earlier engines hold this."""
 
 
-def sentence(found: Bottleneck, names: Sequence[str], kinds: Sequence[str]) -> tuple[str, dict[str, str]]:
-    """(template, values); names, kinds: of the components."""
+def sentence(found: Bottleneck, parts: Sequence[Drawn], cut_off: str = "") -> tuple[str, dict[str, str]]:
+    """(template, values). cut_off: the clients for which alone the component is unreachable."""
+    names, kinds, named = [one.name for one in parts], [one.kind for one in parts], parts[found.component]
     part = {"part": names[found.component]}
     if not found.saturated:
-        is_store = found.resource == "cores" and kinds[found.component] == "store"
-        template = FULLY_USED if found.utilisation >= FULL else BUSIEST_INSTANCE if is_store else UNSATURATED[found.resource]
+        is_replicated = found.resource == "cores" and named.kind == "store" and named.instances > 1
+        template = FULLY_USED if found.utilisation >= FULL else BUSIEST_INSTANCE if is_replicated else UNSATURATED[found.resource]
         return template, part | {"share": _percent(found.utilisation)}
     has_queue = found.queued > 1
     queue = part | {"where": names[found.queued_at], "count": f"{found.queued:,}"}
     wait_for_cores = found.queued_at == found.component and found.resource == "cores"
     holds_messages = has_queue and kinds[found.queued_at] == "queue" and not wait_for_cores
+    if found.resource in FAILING:
+        failures = {"failing": names[found.failing_at], "share": _percent(found.failing_share)}
+        if has_queue:
+            return FAILING_WITH_QUEUE[found.resource][holds_messages], queue | failures
+        return FAILING[found.resource], part | failures
+    if cut_off and found.blocked > 1:
+        return CUT_OFF, part | {"where": cut_off, "count": f"{found.blocked:,}"}
     if found.resource in FAULTS:
         alone, requests, messages = FAULTY[found.resource]
         if holds_messages and found.queued_at != found.component:

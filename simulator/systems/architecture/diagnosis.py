@@ -1,64 +1,41 @@
 """The bottleneck of a run: between two of its snapshots, and as its summary reports it."""
 
 from collections.abc import Collection, Sequence
-from dataclasses import replace
 
 import numpy as np
 
-from simulator.engine.clock import NEVER
-from simulator.systems.architecture.bottleneck import Bottleneck, Call, Diagnosis
+from simulator.systems.architecture.bottleneck import Bottleneck, Diagnosis
 from simulator.systems.architecture.bottleneck_text import sentence
-from simulator.systems.architecture.drawing import Drawn
 from simulator.systems.architecture.kernel import layout as at
 from simulator.systems.architecture.run import Run
-from simulator.systems.architecture.usage import Snapshot, Usage, snapshot, usage
-from simulator.systems.architecture.waiting import waiting
-
-EARLIER_CALLS = 1e-6
-"""The weight of a call before the window."""
+from simulator.systems.architecture.usage import Snapshot, Usage, calls, snapshot, usage
+from simulator.systems.architecture.waiting import Waiting
 
 
 def diagnose(run: Run, before: Snapshot, now: Snapshot) -> tuple[list[Usage], Diagnosis]:
     """How each component was used in the window that ends now, and what follows from that."""
-    links = run.state.links
-    components = usage(run.state, [part.kind for part in run.config.parts], before, now)
-    counts = now.calls - before.calls + EARLIER_CALLS * before.calls
-    in_order = [_has_one_endpoint(run.config.parts[source]) for source in links["source"].tolist()]
-    calls = list(map(Call, links["source"].tolist(), links["target"].tolist(), counts.tolist(), in_order))
-    return components, Diagnosis(components, calls, _down(run, components))
+    components, links = usage(run.state, run.config.parts, before, now), calls(run.state, run.config.parts, before, now)
+    return components, Diagnosis(components, links, _down(run, components), now.failed - before.failed)
 
 
-def bottleneck(run: Run, growing: Collection[int] = ()) -> Bottleneck | None:
+def bottleneck(run: Run, there: Waiting, growing: Collection[int] = ()) -> Bottleneck | None:
     """That of the whole run so far, unless something else is saturated in its last quarter or queues are `growing`."""
-    lately = last_quarter(run).bottleneck(growing)
+    lately = last_quarter(run, there).bottleneck(growing)
     if growing:
         return lately
-    whole = _since(run, 0).bottleneck()
+    whole = _since(run, there, 0).bottleneck()
     is_same = whole and lately and whole.saturated and (whole.component, whole.resource) == (lately.component, lately.resource)
     return lately if lately and lately.saturated and not is_same else whole
 
 
-def last_quarter(run: Run) -> Diagnosis:
+def last_quarter(run: Run, there: Waiting) -> Diagnosis:
     """Of the run so far."""
-    return _since(run, run.now_ns * 3 // 4)
-
-
-def specific(run: Run, found: Bottleneck | None) -> Bottleneck | None:
-    """With the name of the option that limits: the kernel treats memory as threads, and a limit of streams as one of the rate."""
-    if found is None:
-        return None
-    part = run.config.parts[found.component]
-    if found.resource == "threads" and part.kind == "service" and part.calls_in_memory is not None and (
-            part.calls_in_memory < (part.threads or NEVER)):
-        return replace(found, resource="memory")
-    if found.resource == "rate_limit" and part.kind == "gateway" and not (part.rate_per_s or part.account_rate_per_s):
-        return replace(found, resource="streams")
-    return found
+    return _since(run, there, run.now_ns * 3 // 4)
 
 
 def described(run: Run, found: Bottleneck) -> tuple[str, dict[str, str]]:
     """(template, values) of the sentence that names it."""
-    return sentence(found, run.program.names, [part.kind for part in run.config.parts])
+    return sentence(found, run.config.parts, _cut_off(run) if found.resource == "unreachable" else "")
 
 
 def reported(run: Run, found: Bottleneck | None) -> dict[str, object]:
@@ -70,16 +47,21 @@ def reported(run: Run, found: Bottleneck | None) -> dict[str, object]:
         "bottleneck": names[found.component],
         "bottleneck_details": {"component": names[found.component], "resource": found.resource, "utilisation": found.utilisation,
                                "saturated": found.saturated, "queued_at": names[found.queued_at], "queued": found.queued,
-                               "refused_at": names[found.refused_at], "refused_share": found.refused_share},
+                               "refused_at": names[found.refused_at], "refused_share": found.refused_share,
+                               "failing_at": names[found.failing_at], "failing_share": found.failing_share},
         "bottleneck_sentence": template.format(**values), "bottleneck_sentence_template": template, "bottleneck_sentence_values": values}
 
 
-def _has_one_endpoint(part: Drawn) -> bool:
-    return part.kind == "function" or (part.kind == "service" and len(part.endpoints) == 1)
+def _cut_off(run: Run) -> str:
+    """The clients that are an end of every failed link, if there are such: the fault is then not that of what they call."""
+    ends = np.argwhere(run.state.cut)
+    alone = [part.name for part, first in zip(run.config.parts, run.state.parts["first"].tolist(), strict=True)
+             if part.kind == "clients" and len(ends) and (ends == first).any(axis=1).all()]
+    return alone[0] if alone else ""
 
 
-def _since(run: Run, at_ns: int) -> Diagnosis:
-    return diagnose(run, run.evidence.snapshot_before(at_ns), snapshot(run.state, waiting(run.state)))[1]
+def _since(run: Run, there: Waiting, at_ns: int) -> Diagnosis:
+    return diagnose(run, run.evidence.snapshot_before(at_ns), snapshot(run.state, there))[1]
 
 
 def _down(run: Run, components: Sequence[Usage]) -> set[int]:

@@ -13,12 +13,13 @@ SNAPSHOTS_AT_MOST = 32
 
 
 class Evidence:
-    """times: of the samples, rising. accounts: (at_ns, Account), where there is an objective."""
+    """times: of the samples, rising. accounts: (at_ns, Account), where there is an objective. longest: queue of each instance."""
 
     def __init__(self, state: State) -> None:
         self.times: list[int] = []
         self.accounts: list[tuple[int, Account]] = []
         self.billed_in_warm_up = billed(state)
+        self.longest = np.zeros(len(state.nodes), np.int64)
         self._queues: list[Array] = []
         self._snapshots, self._stride = [snapshot(state, waiting(state))], 4
 
@@ -29,6 +30,7 @@ class Evidence:
         there = there or waiting(state)
         self.times.append(now_ns)
         self._queues.append(there.total.astype(np.int32))
+        self.longest = np.maximum(self.longest, there.total + there.abandoned)
         if len(self.times) % self._stride == 0:
             self._snapshots.append(snapshot(state, there))
         if len(self._snapshots) > SNAPSHOTS_AT_MOST:

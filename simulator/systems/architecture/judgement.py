@@ -9,24 +9,20 @@ from typing import Any, NamedTuple
 import numpy as np
 
 from simulator.engine.clock import MS
-from simulator.engine.words import N_
 from simulator.judges import objective as objectives
 from simulator.judges import service, stability
-from simulator.judges.messages import held_with_messages, with_messages
+from simulator.judges.messages import Queues, held_with_messages, with_messages
 from simulator.judges.objective import Account, Objective
-from simulator.judges.service import Service
+from simulator.judges.service import Service, Users
 from simulator.judges.stability import Stability
 from simulator.judges.tail import NOTHING, Tail, counted
 from simulator.systems.architecture import queues
-from simulator.systems.architecture.diagnosis import bottleneck, described, last_quarter, reported, specific
+from simulator.systems.architecture.diagnosis import bottleneck, described, last_quarter, reported
 from simulator.systems.architecture.kernel import layout as at
 from simulator.systems.architecture.kernel.layout import Array
 from simulator.systems.architecture.run import Run
 from simulator.systems.architecture.usage import busy_ns
-from simulator.systems.architecture.waiting import hanging_requests, open_requests, waiting
-
-HANGING = N_("Not served: {hanging} of {users} users wait for a response that does not come, and so send no more requests.")
-
+from simulator.systems.architecture.waiting import Unfinished, Waiting, open_requests, unfinished
 
 # Whether it is stable
 
@@ -36,36 +32,50 @@ class Verdict(NamedTuple):
 
     stability: Stability
     growing: list[int]
+    unfinished: Unfinished
 
 
 def verdict(run: Run, since_ns: int) -> Verdict:
     """Of those who have waited since then. Each component is checked by itself; the sentence names the bottleneck behind its queue."""
-    times, levels = run.evidence.queues(since_ns)
+    (times, levels), left = run.evidence.queues(since_ns), unfinished(run.state)
     if len(times) <= stability.BATCHES_AT_LEAST:
-        return Verdict(stability.judge(times, levels.reshape(len(times), len(run.state.nodes)), 1.0), [])
-    departures, unstable = _departure_ns(run), {}
+        return Verdict(stability.judge(times, levels.reshape(len(times), len(run.state.nodes)), 1.0), [], left)
+    departures, unstable = _departure_ns(run, left.waiting), {}
     for number, (part, drawn) in enumerate(zip(run.state.parts, run.config.parts, strict=True)):
         mine = slice(int(part["first"]), int(part["first"] + part["count"]))
         if drawn.kind != "clients" and levels[-1, mine].any():
             said = stability.judge(times, levels[:, mine], departures[mine], [node.id for node in run.cluster.ordered[mine]])
             if not said.stable:
                 unstable[number] = said
-    if not unstable:
-        return Verdict(stability.served(), [])
-    found = specific(run, last_quarter(run).bottleneck(unstable, only_growing=True))
+    growing = [*unstable] or _stalling(run, left)
+    if not growing:
+        return Verdict(stability.served(), [], left)
+    found = last_quarter(run, left.waiting).bottleneck(growing, only_growing=True)
     assert found, "a queue that grows has a cause"
     if found.resource == "cores" and found.component in unstable and unstable[found.component].code != "overload":
-        return Verdict(unstable[found.component], [*unstable])  # it names the instances that fall behind
+        return Verdict(unstable[found.component], growing, left)  # it names the instances that fall behind
     template, values = described(run, found)
-    return Verdict(Stability(False, template.format(**values), None, "overload", template, values), [*unstable])
+    return Verdict(Stability(False, template.format(**values), None, "overload", template, values), growing, left)
 
 
-def _departure_ns(run: Run) -> Array:
+def _stalling(run: Run, left: Unfinished) -> list[int]:
+    """Components for which requests of an open loop hang, if the backlog has grown steadily since the last action, however recent."""
+    _times, levels = run.evidence.queues((int(run.cells["healthy"]) + run.now_ns) // 2)
+    if len(left.hanging) == hanging_users(run, left).hanging or not len(levels):
+        return []
+    is_stalled = left.waiting.paused + left.waiting.unreachable > 0
+    places = is_stalled | (left.waiting.threads > 0)
+    backlog, earlier = left.waiting.total[places].sum(), levels[0, places].sum()
+    found: list[int] = np.unique(run.state.nodes["part"][is_stalled]).tolist()
+    return found if 3 * (backlog - earlier) >= backlog >= 2 * service.HANGING_AT_LEAST else []
+
+
+def _departure_ns(run: Run, there: Waiting) -> Array:
     """float64[n]: the mean time between two answers of each instance while it has all that it can do.
 
     Where anything but cores makes calls wait, cores may idle, and the pace so far is all that is known.
     """
-    nodes, now_ns, there = run.state.nodes, max(run.now_ns, 1), waiting(run.state)
+    nodes, now_ns = run.state.nodes, max(run.now_ns, 1)
     done = np.maximum(np.where(nodes["accepted"] > 0, nodes["processed"] + nodes["refused"], nodes["done"]), 1).astype(float)
     busy = busy_ns(run.state) / nodes["cores"]
     by_cores = (nodes["threads"] < 0) & (nodes["pool"] < 0) & (busy > 0) & (there.total == there.cores) & (there.paused == 0)
@@ -97,9 +107,9 @@ def ended(run: Run) -> Array:
     return found
 
 
-def older(run: Run, than_ns: int) -> int:
-    """Requests that count and have waited for their answer for longer than that."""
-    return int((run.state.tasks["sent"][open_requests(run.state)] < run.now_ns - than_ns).sum())
+def older(run: Run, rows: Array, than_ns: int) -> int:
+    """How many of these open requests have waited for their answer for longer than that."""
+    return int((run.state.tasks["sent"][rows] < run.now_ns - than_ns).sum())
 
 
 def tail(run: Run) -> Tail:
@@ -133,38 +143,35 @@ def kinds(run: Run) -> list[Kind]:
     return found
 
 
-def unanswered(run: Run) -> int:
+def unanswered(run: Run, left: Unfinished) -> int:
     """How many requests that count stayed without an answer."""
     over, asks = ended(run), run.state.asks[honest(run)]
     longest = int(asks["latency_max"].max()) if len(asks) else 0
     ok = int(over[at.OK])
-    failed, unfinished = int(over.sum()) - ok, len(open_requests(run.state))
-    left = queues.left_over(min(unfinished, int(waiting(run.state).total.sum())), ok + failed + unfinished)
-    return max(service.unanswered(ok, failed, older(run, service.PATIENCE * longest)), failed + max(left, len(hanging_requests(run.state))))
+    failed = int(over.sum()) - ok
+    backlog = queues.left_over(min(len(left.open), int(left.waiting.total.sum())), ok + failed + len(left.open))
+    return max(service.unanswered(ok, failed, older(run, left.open, service.PATIENCE * longest)), failed + max(backlog, len(left.hanging)))
 
 
 def messages(run: Run, found: Verdict) -> dict[str, list[int]]:
     """What became of the messages that count, by queue."""
-    return queues.counted(run, found.growing)
+    return queues.counted(run, found.unfinished.waiting, found.growing)
 
 
-def served(run: Run, found: Verdict) -> Service:
-    """Whether enough of the requests were answered, and enough of the queued messages processed."""
-    most = run.objective.failure_share if run.objective else service.FAILURES_AT_MOST
-    over, missed, stable = ended(run), unanswered(run), found.stability.stable
-    ok = int(over[at.OK])
-    unfinished = int(over.sum()) + len(open_requests(run.state)) - ok - missed
-    said = service.judge(stable, ok, missed, most, found.stability.code == "too_short", unfinished)
-    return (_stuck_users(run, most) if said.served else None) or with_messages(said, messages(run, found), most, stable)
-
-
-def _stuck_users(run: Run, most: float) -> Service | None:
-    """In a closed loop a user whose request hangs sends no other, so an outage costs only a few requests."""
+def hanging_users(run: Run, left: Unfinished) -> Users:
+    """Of the non-hostile clients with a closed loop."""
     clients = run.state.clients
-    users = int(clients["closed"][clients["hostile"] == 0].sum())
-    senders = run.state.asks["client"][run.state.tasks["ask"][hanging_requests(run.state)]] if users else []
-    hanging = int((clients["closed"][senders] > 0).sum())
-    return Service(False, HANGING, {"hanging": f"{hanging:,}", "users": f"{users:,}"}) if hanging > most * users else None
+    senders = run.state.asks["client"][run.state.tasks["ask"][left.hanging]]
+    return Users(int((clients["closed"][senders] > 0).sum()), int(clients["closed"][clients["hostile"] == 0].sum()))
+
+
+def _served(run: Run, found: Verdict, missed: int, queued: Queues) -> Service:
+    most = run.objective.failure_share if run.objective else service.FAILURES_AT_MOST
+    over, stable = ended(run), found.stability.stable
+    ok = int(over[at.OK])
+    in_flight = int(over.sum()) + len(found.unfinished.open) - ok - missed
+    said = service.judge(stable, ok, missed, most, found.stability.code == "too_short", in_flight)
+    return with_messages(service.with_users(said, hanging_users(run, found.unfinished), most), queued, most, stable)
 
 
 # The objective
@@ -180,7 +187,7 @@ def account(run: Run, objective: Objective, missed: int, latencies: Tail | None 
     if objective.below_ms is None:
         return Account(ok + missed, ok, missed)
     limit_ns = round(objective.below_ms * MS)
-    late = int(over.sum()) - ok + older(run, limit_ns)
+    late = int(over.sum()) - ok + older(run, open_requests(run.state), limit_ns)
     return Account(ok + max(missed, late), (latencies or tail(run)).within(limit_ns), missed)
 
 
@@ -194,13 +201,13 @@ def take_account(run: Run) -> None:
 def judged(run: Run) -> dict[str, Any]:
     """The verdicts, as the summary has them."""
     found = verdict(run, run.warm_ns)
-    said, held, steady = served(run, found), None, found.stability
+    missed, queued = unanswered(run, found.unfinished), messages(run, found)
+    said, held, steady = _served(run, found, missed, queued), None, found.stability
     if run.objective is not None:
-        requests = account(run, run.objective, unanswered(run))
-        whole = objectives.judge(run.objective, steady.stable, requests)
-        whole = held_with_messages(whole, messages(run, found), run.objective.failure_share)
-        held = objectives.told(run.objective, steady.stable, requests, run.evidence.accounts) | {
-            "met": whole.met, "sentence": whole.sentence, "template": whole.template, "values": whole.params}
+        requests, most = account(run, run.objective, missed), run.objective.failure_share
+        whole = held_with_messages(objectives.judge(run.objective, steady.stable, requests), queued, most)
+        whole = objectives.unless(whole, service.stuck(hanging_users(run, found.unfinished), most))
+        held = objectives.report(run.objective, whole, requests, run.evidence.accounts)
     return {"stable": steady.stable, "stability": steady.sentence, "stability_template": steady.template, "stability_values": steady.params,
             "served": said.served, "service": said.sentence, "service_template": said.template, "service_values": said.params,
-            "objective": held, **reported(run, specific(run, bottleneck(run, found.growing)))}
+            "objective": held, **reported(run, bottleneck(run, found.unfinished.waiting, found.growing))}

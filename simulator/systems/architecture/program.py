@@ -245,7 +245,7 @@ def _service(program: Program, part: Any, name: str) -> None:
     later: list[Any] = []
     program.steps(part, one.steps, later)
     if one.errors:
-        program.op(at.FAIL, share=one.errors)
+        program.op(at.FAIL, share=one.errors, branch=1)
     if one.deed:
         program.op(at.DO, branch=program.deed(one.deed), times=int(part.remembers and program.config.faulty != "forgets_what_it_did"),
                    law=0 if part.memory_s is None else laws.whole(part.memory_s * S))

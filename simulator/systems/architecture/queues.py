@@ -2,11 +2,14 @@
 
 from collections.abc import Collection
 
+import numpy as np
+
 from simulator.judges.messages import Messages
 from simulator.judges.service import HANGING_AT_LEAST
+from simulator.systems.architecture.failures import ASYNCHRONOUS
 from simulator.systems.architecture.kernel.layout import Array
 from simulator.systems.architecture.run import Run
-from simulator.systems.architecture.waiting import open_messages, waiting
+from simulator.systems.architecture.waiting import Waiting, open_messages
 
 LEFT_SHARE, LEFT_AT_LEAST = 0.1, 100
 """A backlog of this size is unfinished work even if it is shrinking. A queue at 95 % load has 100 waiting less than 1 % of the time."""
@@ -29,7 +32,7 @@ def outcomes(run: Run) -> list[dict[str, str | int]]:
     return found
 
 
-def counted(run: Run, growing: Collection[int]) -> dict[str, list[int]]:
+def counted(run: Run, there: Waiting, growing: Collection[int]) -> dict[str, list[int]]:
     """The fields of Messages for each queue and each outbox that is stuck: those of non-hostile clients after the warm-up.
 
     growing: the components whose backlog keeps growing.
@@ -37,17 +40,25 @@ def counted(run: Run, growing: Collection[int]) -> dict[str, list[int]]:
     if all(part.kind != "queue" for part in run.config.parts):
         return {}
     nodes, (unfinished, old), found = run.state.nodes, open_messages(run.state), {}
-    counts, queued = (nodes["counted_done"], nodes["counted_failed"], unfinished, old), int(waiting(run.state).total.sum())
+    counts = nodes["counted_done"], nodes["counted_failed"], unfinished, old
     for number, part in enumerate(run.config.parts):
         mine = nodes["part"] == number
         processed, failed, left, overdue = (int(row[mine].sum()) for row in counts)
         if part.kind == "queue":
+            queued = int(there.total[np.isin(nodes["part"], _downstream(run, number))].sum())
             overdue = max(left_over(min(left, queued), processed + failed + left), overdue * (overdue >= HANGING_AT_LEAST or not processed))
             found[part.name] = list(Messages(processed, failed, left, overdue, int(number in growing)))
         elif overdue >= HANGING_AT_LEAST:
-            attempts = int(run.state.links["calls"][run.state.links["source"] == number].sum())
-            retries = int(run.state.links["retries"][run.state.links["source"] == number].sum())
-            found[part.name] = list(Messages(max(0, attempts - retries - left), 0, left, overdue, 0))
+            found[part.name] = list(Messages(processed, 0, left, overdue, 0))
+    return found
+
+
+def _downstream(run: Run, queue: int) -> list[int]:
+    """A queue and the components at which its messages may wait."""
+    links, found = run.state.links, [queue]
+    for place in found:
+        if place == queue or run.config.parts[place].kind not in ASYNCHRONOUS:
+            found += [target for target in links["target"][links["source"] == place].tolist() if target not in found]
     return found
 
 

@@ -7,7 +7,7 @@ import numpy as np
 
 from simulator.engine.clock import S
 from simulator.systems.architecture.bottleneck import RESOURCES, Bottleneck
-from simulator.systems.architecture.diagnosis import diagnose, specific
+from simulator.systems.architecture.diagnosis import diagnose
 from simulator.systems.architecture.kernel.layout import Array
 from simulator.systems.architecture.run import Run
 from simulator.systems.architecture.usage import snapshot
@@ -57,4 +57,4 @@ class Recent:
         components, diagnosis = diagnose(self._run, earlier[0], now)
         earlier.append(now)
         self.utilisation = [nan if used.kind == "clients" else used.utilisation for used in components]
-        self._found, self._last_action_ns = specific(self._run, diagnosis.bottleneck()) or NONE, int(self._run.cells["healthy"])
+        self._found, self._last_action_ns = diagnosis.bottleneck() or NONE, int(self._run.cells["healthy"])

@@ -12,12 +12,12 @@ from simulator.engine.replication import Order, Replication
 from simulator.engine.simulation import Plan
 from simulator.engine.system import System
 from simulator.judges.tail import NOTHING
-from simulator.systems.architecture.judgement import account, ended, honest, kinds, messages, tail, unanswered, verdict
+from simulator.systems.architecture.judgement import account, ended, hanging_users, honest, kinds, messages, tail, unanswered, verdict
 from simulator.systems.architecture.kernel import layout as at
 from simulator.systems.architecture.kernel.layout import Array
 from simulator.systems.architecture.simulation import Architecture
 from simulator.systems.architecture.summary import cost_per_h
-from simulator.systems.architecture.usage import busy_ns, function_shares
+from simulator.systems.architecture.usage import busy_ns, function_shares, functions_ns
 
 HOUR_NS = 3600 * S
 
@@ -64,12 +64,11 @@ def replicate(facts: System, config: Any, seed: int, order: Order) -> Replicatio
 
 
 def _counts(run: Architecture) -> Counts:
-    state, pools = run.state, run.state.pools
+    state = run.state
     counting = [not part.hostile for part in run.config.parts if part.kind == "clients"]
     hits = int(state.shelves["hits"].sum())
     return Counts(int(state.clients["sent"][counting].sum()), busy_ns(state).astype(float),
-                  int(state.links["retries"].sum()), hits + int(state.shelves["misses"].sum()), hits,
-                  np.array([pools["busy_area"] + pools["busy"] * run.now_ns, pools["calls_area"] + pools["calls"] * run.now_ns], float))
+                  int(state.links["retries"].sum()), hits + int(state.shelves["misses"].sum()), hits, functions_ns(state))
 
 
 def _measured(run: Architecture, order: Order, times: Array, levels: Array, before: Counts) -> Replication:
@@ -78,7 +77,7 @@ def _measured(run: Architecture, order: Order, times: Array, levels: Array, befo
     stability = checked.stability
     span_ns, ok, sent = run.now_ns - run.warm_ns, int(over[at.OK]), now.sent - before.sent
     busy = _busy(run, (now.busy_ns - before.busy_ns) / span_ns, (now.functions_ns - before.functions_ns) / span_ns)
-    missed, latencies = unanswered(run), tail(run)
+    missed, latencies = unanswered(run, checked.unfinished), tail(run)
     warm = int(times.searchsorted(order.warm_ns))
     worst = warm + int(levels[warm:].argmax())
     scalars: dict[str, object] = {
@@ -88,6 +87,8 @@ def _measured(run: Architecture, order: Order, times: Array, levels: Array, befo
         "worst_ns": int(times[worst]), "worst_in_system": int(levels[worst]), "unanswered": missed}
     if queued := messages(run, checked):
         scalars["messages"] = queued
+    if (users := hanging_users(run, checked.unfinished)).users:
+        scalars["users"] = list(users)
     if order.objective is not None:
         found = account(run, order.objective, missed, latencies)
         scalars |= {"asked": found.asked, "timely": found.timely}

@@ -16,7 +16,7 @@ from simulator.systems.architecture.outbox import unmatched
 from simulator.systems.architecture.promises import at_stake
 from simulator.systems.architecture.recording import message_totals
 from simulator.systems.architecture.run import Run
-from simulator.systems.architecture.usage import billed, busy_ns, function_shares
+from simulator.systems.architecture.usage import billed, busy_ns, function_shares, functions_ns
 
 PERCENTILES = {"p50": 0.5, "p90": 0.9, "p99": 0.99}
 MESSAGES = (("processed", "processed", N_("Messages processed")), ("dead", "dead_letters", N_("Dead letters")),
@@ -66,7 +66,7 @@ def _parts(run: Run, span_s: float) -> list[dict[str, Any]]:
     state, found = run.state, []
     blame = state.blame.reshape(len(state.parts), at.SPENT)
     whole, ok = float(blame.sum()), int(state.outcomes[:, at.OK].sum())
-    shares, longest = _utilisations(run), np.max([state.nodes["most_queued"], *run.evidence.queues(0)[1]], axis=0)
+    shares, longest = _utilisations(run), np.maximum(state.nodes["most_queued"], run.evidence.longest)
     for number, (part, drawn) in enumerate(zip(state.parts, run.config.parts, strict=True)):
         mine = slice(int(part["first"]), int(part["first"] + part["count"]))
         nodes, spent = state.nodes[mine], blame[number]
@@ -84,10 +84,9 @@ def _parts(run: Run, span_s: float) -> list[dict[str, Any]]:
 
 def _utilisations(run: Run) -> at.Array:
     """float64[n]: the share of its cores that each instance has used, and a function of its concurrency limit."""
-    state, pools, now_ns = run.state, run.state.pools, max(1, run.now_ns)
+    state, now_ns = run.state, max(1, run.now_ns)
     found: at.Array = busy_ns(state) / state.nodes["cores"] / now_ns
-    busy, calls = pools["busy_area"] + pools["busy"] * run.now_ns, pools["calls_area"] + pools["calls"] * run.now_ns
-    found[state.nodes["pool"] >= 0] = function_shares(state, busy / now_ns, calls / now_ns)
+    found[state.nodes["pool"] >= 0] = function_shares(state, *functions_ns(state) / now_ns)
     return found
 
 

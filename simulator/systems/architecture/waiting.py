@@ -18,7 +18,8 @@ class Waiting(NamedTuple):
     cores, threads: calls queued for one; of a function, for an environment. deferred: events that a queue will deliver again because its
     target throttled them, calls of non-hostile clients that a rate limit delays, and calls that wait for another's fetch at a cache.
     paused, unreachable: calls that their caller still awaits from an instance that is paused, or that they or their
-    response did not reach. total: all of them, each once.
+    response did not reach. total: all of them, each once. abandoned: further calls at a paused instance, whose callers have timed out; it
+    will work on them when it resumes, but nobody waits for them.
     """
 
     cores: Array
@@ -27,6 +28,18 @@ class Waiting(NamedTuple):
     paused: Array
     unreachable: Array
     total: Array
+    abandoned: Array
+
+
+class Unfinished(NamedTuple):
+    """What has no outcome yet. open: the rows of the requests of non-hostile clients that were sent after the warm-up.
+
+    hanging: those of them that wait, without any timeout, for a paused instance or for a message that was lost.
+    """
+
+    waiting: Waiting
+    open: Array
+    hanging: Array
 
 
 def waiting(state: State) -> Waiting:
@@ -35,7 +48,7 @@ def waiting(state: State) -> Waiting:
     cores, threads = nodes["queued"].copy(), nodes["outside"].copy()
     if len(state.pools):
         threads[nodes["pool"] >= 0] = state.pools["wanting"]
-    deferred = paused = unreachable = frozen = np.zeros(len(nodes), np.int64)
+    deferred = paused = unreachable = frozen = abandoned = np.zeros(len(nodes), np.int64)
     if state.cells["defers"][0]:
         deferred = _by_node(state, np.concatenate([_throttled_events(state), _held_calls(state)]))
     if state.cells["ailing"][0] or state.cells["lost"][0] or state.cells["cut"][0]:
@@ -44,7 +57,15 @@ def waiting(state: State) -> Waiting:
             paused, frozen = _by_node(state, at_paused), _by_node(state, at_paused[~IS_QUEUED[state.tasks["stage"][at_paused]]])
         if len(lost):
             unreachable = _by_node(state, lost)
-    return Waiting(cores, threads, deferred, paused, unreachable, cores + threads + deferred + frozen + unreachable)
+        if (nodes["state"] == at.HALTED).any():
+            abandoned = _by_node(state, _frozen(state)) - frozen
+    return Waiting(cores, threads, deferred, paused, unreachable, cores + threads + deferred + frozen + unreachable, abandoned)
+
+
+def unfinished(state: State) -> Unfinished:
+    """As things stand now."""
+    rows = open_requests(state)
+    return Unfinished(waiting(state), rows, np.intersect1d(_hanging(state), rows))
 
 
 def open_requests(state: State) -> Array:
@@ -54,8 +75,7 @@ def open_requests(state: State) -> Array:
     return _counted(state, rows)
 
 
-def hanging_requests(state: State) -> Array:
-    """The rows of those open requests that wait, without any timeout, for a paused instance or for a message that was lost."""
+def _hanging(state: State) -> Array:
     tasks, rows = state.tasks, np.concatenate(_stalled(state))
     found = [rows[:0]]
     while len(rows):
@@ -65,7 +85,7 @@ def hanging_requests(state: State) -> Array:
         callers = np.unique(callers[is_awaited])
         found.append(callers[tasks["parent"][callers] < 0])
         rows = callers[tasks["parent"][callers] >= 0]
-    return np.intersect1d(np.concatenate(found), open_requests(state))
+    return np.concatenate(found)
 
 
 def open_messages(state: State) -> tuple[Array, Array]:
@@ -121,6 +141,16 @@ def _stalled(state: State) -> tuple[Array, Array]:
     is_there = (tasks["arrived"][rows] >= 0) & (tasks["outcome"][rows] == at.UNDECIDED)
     is_cut = (state.cut[caller, node] > 0) | (state.cut[node, caller] > 0)
     return rows[is_there & (state.nodes["state"][node] == at.HALTED)], rows[is_lost & (is_cut | (tasks["timer"][callers] < 0))]
+
+
+def _frozen(state: State) -> Array:
+    """The rows of the calls at paused instances that are in no queue of the kernel."""
+    tasks = state.tasks
+    rows = np.flatnonzero(tasks["id"] >= 0)
+    rows = rows[state.nodes["state"][tasks["node"][rows]] == at.HALTED]
+    is_call = (tasks["frame"][rows] == rows) & (tasks["parent"][rows] >= 0) & ~IS_QUEUED[tasks["stage"][rows]]
+    found: Array = rows[is_call & (tasks["arrived"][rows] >= 0) & (tasks["outcome"][rows] == at.UNDECIDED)]
+    return found
 
 
 def _by_node(state: State, rows: Array) -> Array:

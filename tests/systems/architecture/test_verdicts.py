@@ -60,7 +60,7 @@ OVERLOADS = {
                                          service("app")), "gateway", "rate_limit", "gateway", "delayed"),
     "single flight that times out": (
         {"parts": [clients(100, things=1), {"kind": "cache", "target": "db", "shared": True}, store(1, read=constant(1500), cores=4)],
-         "links": [link("clients", "cache")]}, "cache", "single_flight", "cache", "single-flight"),
+         "links": [link("clients", "cache")]}, "db", "slow", "cache", "db is too slow"),
     "slow scaling": (in_a_row(clients(50), function("app", waits(2000), burst=1, growth_per_s=0.1, wait_s=600)), "app", "scaling", "app",
                      "cannot start environments"),
 }
@@ -74,6 +74,8 @@ REFUSALS = {
     "memory": (in_a_row(clients(100), service("app", constant(200), cores=100, memory_mb=5)), "app", "memory", "app"),
     "streams": (in_a_row(clients(100, people=1), GATEWAY | {"streams": 2}, service("app", constant(100), cores=9)), "gateway", "streams",
                 "gateway"),
+    "streams beside a rate": (in_a_row(clients(100, people=1), GATEWAY | {"streams": 2, "rate_per_s": 500, "burst": 500, "delay": None},
+                                       service("app", constant(100), cores=9)), "gateway", "streams", "gateway"),
     "rate of a function": (in_a_row(clients(50), function("app", waits(10), rate_per_s=20)), "app", "rate_limit", "app"),
     "connections of a store": (in_a_row(clients(100), store(50, cores=16, connections=2)), "db", "connections", "db"),
     "rate limit": (in_a_row(clients(100, people=2), GATEWAY | {"rate_per_s": 10}, service("app", at_rate(1000))), "gateway", "rate_limit",
@@ -143,6 +145,39 @@ def test_requests_that_hang_are_a_growing_queue(action, resource, threads):
     assert (found["stable"], found["served"], found["bottleneck"], found["bottleneck_details"]["resource"]) == (False, False, "db",
                                                                                                                 resource)
     assert f"{found['operations']['open']:,} requests wait for it" in found["stability"]
+
+
+def test_requests_that_have_only_just_begun_to_hang_are_a_growing_queue():
+    found = summary(in_a_row(clients(50), APP, store(1000)), (59, "pause", "db-0"))
+    assert (found["stable"], found["bottleneck"]) == (False, "db")
+
+
+def test_requests_that_hang_at_an_instance_that_gets_no_more_are_not_a_growing_queue():
+    balancer = {"kind": "balancer", "target": "app", "strategy": {"name": "least_connections"}}
+    found = summary(in_a_row(clients(300), balancer, service("app", constant(100), instances=2, cores=64)), (50, "pause", "app-0"))
+    assert (found["stable"], found["served"]) == (True, False) and found["parts"][2]["longest_queue"] > 30
+
+
+def test_calls_that_time_out_at_a_paused_instance_stay_in_its_queue():
+    run = go(built(in_a_row(clients(50), store(1000), timeout_ms=100)), 20, (10, "pause", "db-0"))
+    found, db = run.summary(), run.keyframe()["nodes"][1]["fields"]
+    assert db["waiting"] == found["parts"][1]["longest_queue"] == found["operations"]["fail"] + found["operations"]["open"] > 400
+
+
+@pytest.mark.parametrize(("target", "start"), [("remote-0", "remote cannot reach db; "), ("db-0", "db is unreachable; ")])
+def test_clients_that_are_cut_off_do_not_make_their_server_unreachable(target, start):
+    config = {"parts": [clients(50), clients(50, name="remote"), store(1000)], "links": [link("clients", "db"), link("remote", "db")]}
+    assert summary(config, (30, "isolate", target))["bottleneck_sentence"].startswith(start)
+
+
+@pytest.mark.parametrize(("instances", "words"), [(1, "of its cores"), (3, "of its busiest instance")])
+def test_only_a_replicated_store_has_a_busiest_instance(instances, words):
+    assert words in summary(in_a_row(clients(50), store(1000, instances=instances)), seconds=5)["bottleneck_sentence"]
+
+
+def test_a_load_that_ends_with_the_warm_up_is_not_measured():
+    run = built(in_a_row(clients(50), store(1000)), seconds=20, keep=False, warm_up_s=10)
+    assert go(run, 20, (5, "rate", "", {"factor": 0.0})).summary()["service"].startswith("Nothing was measured")
 
 
 def test_requests_that_hang_count_after_an_earlier_pause_that_was_longer():
@@ -235,6 +270,18 @@ def test_an_outbox_that_cannot_publish_is_not_served():
     orders = {"kind": "service", "endpoints": [{"steps": [{"do": "publish", "part": "db", "queue": "jobs", "way": "outbox"}]}]}
     found = summary({"parts": [clients(20), orders, store(1000), queue(), WORKER], "links": [link("db", "jobs")]}, (30, "crash", "jobs-0"))
     assert found["operations"]["fail"] == 0 and not found["served"]
+    assert found["service_values"]["messages"] == f"{found['operations']['ok']:,}"
+
+
+def test_experiments_and_sizings_count_users_who_hang():
+    users = {"kind": "clients", "arrivals": {"law": "closed", "clients": 5, "think_ms": 1}}
+    document = parse({"format": "distviz-scenario/1", "system": "architecture", "title": "Users", "duration_s": 20,
+                      "config": in_a_row(users, store(5000)), "objective": {"below_ms": 100},
+                      "actions": [{"at_ns": 15 * 10**9, "kind": "pause", "target": "db-0"}]})
+    made, latencies = record(document, 1, 0, {})
+    facts = cell.facts([made], latencies)
+    assert verdicts.served(facts, None).sentence.startswith("Not served: 5 of 5 users")
+    assert not verdicts.meets(facts, document.objective) and cell.unanswered_share(made) == 1
 
 
 @pytest.mark.parametrize(("worker", "served"), [(WORKER, True), (BROKEN, False)], ids=["works", "fails"])

@@ -11,6 +11,7 @@ from simulator.engine.clock import NEVER
 from simulator.parts.load import laws
 from simulator.parts.machine_code.inner import inline, plain
 from simulator.systems.architecture.kernel.connections import chosen, pinned
+from simulator.systems.architecture.kernel.counters import count_backoff, count_response, count_timeout
 from simulator.systems.architecture.kernel.draws import draw_of
 from simulator.systems.architecture.kernel.events import add_path, carry_on, free_row, later, number, take_row, wake, write_down
 from simulator.systems.architecture.kernel.instances import bury, fail, is_orphan, spend
@@ -140,6 +141,7 @@ def receive(s: Any, c: Any, a: int) -> None:
     if task.id == one.parent_id and task.awaits == one.id:
         c.event = one.back
         task.event, task.awaits, task.timer = c.event, -1, -1
+        count_response(s, a)
         if one.outcome == OK:
             if link.full > 0.0:
                 link.tokens = min(link.full, link.tokens + link.ratio)
@@ -159,6 +161,7 @@ def give_up(s: Any, c: Any, r: int) -> None:
     """Task r waits for an answer no longer."""
     task = s.tasks[r]
     spend(s, r, s.tasks[task.awaited].part, IN_VAIN, c.now - task.since)
+    count_timeout(s, r)
     abandon(s, c, r)
     try_again(s, c, r, TIMED_OUT)
 
@@ -223,6 +226,7 @@ def retry(s: Any, c: Any, r: int) -> None:
     """The pause before another attempt is over."""
     task, op = s.tasks[r], s.ops[s.tasks[r].pc]
     spend(s, r, s.links[op.link].target, IN_VAIN, c.now - task.since)
+    count_backoff(s, r)
     task.timer = -1
     if c.now >= task.deadline and not op.persistent:
         return do_without(s, c, r, TIMED_OUT)

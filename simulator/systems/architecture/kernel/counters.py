@@ -1,9 +1,9 @@
-"""What an instance counts for the verdicts: refusals by their cause, and what became of a queue's messages. Compiled by Numba."""
+"""Counters for the verdicts: refusals and failures by their cause, and what became of a queue's messages. Compiled by Numba."""
 
 from simulator.engine.clock import S
 from simulator.parts.machine_code.inner import plain
 from simulator.systems.architecture.kernel.connections import client_of
-from simulator.systems.architecture.kernel.layout import LATE, OK, REJECTED, State
+from simulator.systems.architecture.kernel.layout import AT_WORK, LATE, LOST, OK, PAUSING, REJECTED, STREAM, UP, State
 
 
 @plain
@@ -21,6 +21,8 @@ def count_refusal(s: State, r: int, outcome: int) -> None:
         node.throttled += 1
         if node.pool >= 0:
             node.unscaled += s.pools[node.pool].due - s.cells[0].now < S
+        else:
+            node.streams += s.ops[s.tasks[r].pc].code == STREAM
 
 
 @plain
@@ -30,10 +32,60 @@ def count_answer(s: State, r: int) -> None:
     node = s.nodes[call.node]
     if call.parent >= 0 or call.ask >= 0:
         node.done += 1
-        node.honest_done += not client_of(s, r).hostile
         node.failed += call.outcome != OK
+        if not client_of(s, r).hostile:
+            node.honest_done += 1
+            node.residence += call.left - call.arrived
     elif s.endpoints[call.endpoint].accepted:
         count_message(s, r)
+    elif s.endpoints[call.endpoint].durable:  # the relay of an outbox
+        node.counted_done += call.sent >= s.cells[0].warm and not client_of(s, r).hostile
+
+
+@plain
+def count_error(s: State, r: int) -> None:
+    """Task r has reached a FAIL operation: an error of its endpoint, unless it ends a saga's compensation."""
+    if not client_of(s, r).hostile and s.ops[s.tasks[r].pc].branch:
+        s.nodes[s.tasks[r].node].errors += 1
+
+
+@plain
+def count_response(s: State, a: int) -> None:
+    """The response to attempt a has reached a caller that still waits for it."""
+    one = s.tasks[a]
+    if client_of(s, a).hostile:
+        return
+    link, waited = s.links[one.link], one.done - one.sent
+    link.ended += 1
+    link.awaited += waited
+    if one.outcome != OK:
+        link.failures += 1
+        link.wasted += waited
+
+
+@plain
+def count_timeout(s: State, r: int) -> None:
+    """Task r stops waiting for its attempt. That says nothing about the speed of the target if the target has a fault, or if most of
+    the time until the deadline was spent before the attempt."""
+    task, one = s.tasks[r], s.tasks[s.tasks[r].awaited]
+    if client_of(s, r).hostile:
+        return
+    link, waited = s.links[one.link], s.cells[0].now - task.since
+    link.ended += 1
+    link.awaited += waited
+    if one.stage == LOST or one.node < 0 or s.nodes[one.node].state != UP:
+        return
+    needed = max(waited, one.due - task.since) if one.stage in (AT_WORK, PAUSING) else waited
+    if waited == link.timeout or 0 <= client_of(s, r).patience <= 2 * needed:
+        link.timeouts += 1
+        link.wasted += waited
+
+
+@plain
+def count_backoff(s: State, r: int) -> None:
+    """The back-off of task r is over."""
+    if not client_of(s, r).hostile:
+        s.links[s.ops[s.tasks[r].pc].link].wasted += s.cells[0].now - s.tasks[r].since
 
 
 @plain

@@ -49,9 +49,9 @@ KEPT = ("out", "back", "out_cause", "back_cause", "request", "ask", "parent", "n
 have come."""
 
 OP = record("code link endpoint law times branch place otherwise detour persistent", "share", "key salt")
-"""An operation of an endpoint's program. place: the how many-th of its calls and splits it is; salt: tells the random draws of its calls
-from those of all other operations; branch: what a SPLIT begins (first of
-`branches`), `times` of them, or where a jump leads; otherwise: where the program goes on when a call has failed (-1: it fails as well);
+"""An operation of an endpoint's program. place: its index among the endpoint's calls and splits; salt: tells the random draws of its calls
+from those of all other operations; branch: what a SPLIT begins (first of `branches`), `times` of them, where a jump leads, or 1 for a FAIL
+that is the endpoint's own error; otherwise: where the program goes on when a call has failed (-1: it fails as well);
 detour: where it goes on when nobody was there to answer (-1: that is a failure like any other);
 persistent: a call is made until it succeeds, whatever its link and the deadline say (STUBBORN), or once only (ONCE), or as one of
 `redeliveries` says, the one at `branch` (AS_EVENT); a STUBBORN pause outlasts the deadline."""
@@ -67,7 +67,7 @@ ENDPOINT = record("part first leads threaded durable accepted")
 must be done, or put aside."""
 IF_FREE, REPEATED, MENDED = 2, 1, 2
 LEADER, EACH = 1, 2
-"""leads: EACH: who reads asks several instances, the how many-th is the `branch` of its call."""
+"""leads: EACH: who reads asks several instances, and the `branch` of its call is the index of one."""
 
 PART = record("first count eligible turn leader connections")
 """first, count: its nodes; eligible: how many of them may be called; leader: the node that takes writes (-1: none now);
@@ -80,26 +80,30 @@ STRANGER = 0
 
 NODE = record("part state cores free head tail queued threads idle first_outside last_outside outside backlog shelf pool "
               "busy_area queue_area done failed refused most_queued first slots flushed "
-              "held_area outside_area rejected throttled unscaled expired refusals honest_done "
-              "accepted processed lost counted_done counted_failed longest", "stretch")
+              "held_area outside_area rejected throttled unscaled streams expired refusals honest_done "
+              "errors residence accepted processed lost counted_done counted_failed longest", "stretch")
 """An instance. free: idle cores; head .. queued: tasks that wait for one; threads: calls that it takes at once (-1: any), idle: those left;
 first_outside .. outside: calls that wait to be taken, backlog: at most so many (-1: any); shelf: of a cache, pool: of a function (-1:
 none); first, slots: of `slots`, one for each core where a strategy wants to know when they are done; stretch: ns that work of 1 ns takes;
 flushed: when the last flush of its disk is over. busy_area, queue_area, held_area, outside_area: the integrals over time of busy cores,
 queued tasks, threads in use and calls outside, each less its present value times now; cores of a paused instance are not busy.
 done, failed: calls that it has answered; refusals: those that it refused itself. honest_done: calls of non-hostile clients; of these,
-rejected: it refused them for lack of room; throttled: at a limit of their rate or, unscaled, of the rate at which environments start;
-expired: it gave them up at their deadline.
+rejected: it refused them for lack of room; throttled: at a limit of their rate (unscaled: of the rate at which environments start;
+streams: of a connection's streams); expired: it gave them up at their deadline; errors: they failed by the `errors` of their endpoint;
+residence: ns from their arrival to their response.
 Of a queue, in messages: accepted; refused: dead letters; processed; lost; counted_done, counted_failed: those of non-hostile clients after
 the warm-up that were processed, or were not; longest: the longest time that one took to be processed."""
 UP, DOWN, HALTED = range(3)
 
-LINK = record("source target law timeout tries backoff most retries learns serves layer tabled pins calls grpc_jitter",
+LINK = record("source target law timeout tries backoff most retries learns serves layer tabled pins calls grpc_jitter "
+              "ended failures timeouts awaited wasted",
               "a b multiplier tokens full ratio", "key backoff_key pick_key")
 """How one part calls another one. law, a, b: of the delay each way; timeout: of an attempt (-1: none); tries: attempts at most; backoff,
 most, multiplier: the pause before the next; tokens, full, ratio: the budget of retries (full 0: none); learns: its strategy wants to know
 of answers; serves: instances note something for it; layer: of `truth`; tabled: the size of its table; pins: how long a connection
-stays with its instance (0: each call is balanced); calls: attempts so far."""
+stays with its instance (0: each call is balanced); calls: attempts so far. For non-hostile clients: ended: attempts that are over for
+their caller; failures: those that returned an error; timeouts: those that were too slow (kernel/counters.py); awaited: ns for which callers
+waited for attempts; wasted: ns spent on failures, timeouts and back-off."""
 
 CLIENT = record("law sent first asks drawn patience arrival timer base base_nominal keys population audit waiting curved closed think_law "
                 "addresses resets anonymous hostile answered failed",
@@ -261,7 +265,7 @@ class State(NamedTuple):
     finished: Array  # int64[q, len(KEPT)]
     troubles: Array  # TROUBLE[r]
     threats: Array  # THREAT[KINDS]
-    tokens: Array  # int64[addresses]: the how many-th token each person has used last, -1: none yet
+    tokens: Array  # int64[addresses]: the number of the token that each person has used last, -1: none yet
 
 
 def empty_tasks(rows: int, first: int = 0) -> Array:

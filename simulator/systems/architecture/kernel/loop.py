@@ -13,6 +13,7 @@ from simulator.parts.machine_code.priority_queues import heap_drop
 from simulator.systems.architecture.kernel.admission import grow, leave_line
 from simulator.systems.architecture.kernel.calls import begin_life, call, give_up, interrupt, receive, retry
 from simulator.systems.architecture.kernel.clients import change_load, end_request, gather, schedule, send
+from simulator.systems.architecture.kernel.counters import count_error
 from simulator.systems.architecture.kernel.deeds import do, enter, flush, leave, settle, settle_copy, undo, write
 from simulator.systems.architecture.kernel.draws import derived
 from simulator.systems.architecture.kernel.environments import come_back, expire, provide
@@ -254,6 +255,7 @@ def operate(s: Any, c: Any, r: int) -> None:
     if code == DONE:
         return answer(s, c, r, OK)
     if code == FAIL and (s.ops[task.pc].share >= 1.0 or uniform(s.ops[task.pc].key, task.draw) < s.ops[task.pc].share):
+        count_error(s, r)
         return fail(s, c, r, FAILED)
     if code == LOOK:
         return look(s, c, r)

@@ -4,6 +4,7 @@ from typing import Any
 
 from simulator.parts.machine_code.inner import plain
 from simulator.systems.architecture.kernel.calls import abandon
+from simulator.systems.architecture.kernel.connections import client_of
 from simulator.systems.architecture.kernel.instances import answer
 from simulator.systems.architecture.kernel.layout import AT_WORK, TIMED_OUT, UP
 
@@ -21,4 +22,5 @@ def cut_off(s: Any, c: Any, r: int, sequence: int) -> None:
         node.busy_area += c.now * (node.state == UP)
     abandon(s, c, r)
     s.pools[node.pool].overrun += 1
+    s.links[call.link].timeouts += not client_of(s, r).hostile
     answer(s, c, r, TIMED_OUT)

@@ -7,7 +7,9 @@ import { lastSample } from "../../trace/gauges.js";
 import { latched, sampled, switched, windowOf } from "../../trace/progress.js";
 
 /** The values of the column `bottleneck_resource`. */
-const RESOURCES = ["cores", "threads", "connections", "concurrency", "deliveries", "rate_limit", "scaling", "paused", "unreachable", "down", "account", "memory", "streams", "single_flight"];
+const RESOURCES = ["cores", "threads", "connections", "concurrency", "deliveries", "rate_limit", "scaling", "paused", "unreachable", "down", "account", "memory", "streams", "single_flight", "slow", "errors"];
+/** Causes that are not a lack of capacity. */
+const FAILING = ["slow", "errors"];
 const LONG = 20; // queued requests, and at least three for each core
 const BUSY = 0.9;
 /** Linux gives up a half-open connection after so many seconds. A gateway with this timeout models the SYN backlog. */
@@ -64,8 +66,9 @@ export function pressure({ frame: { t_ns, nodes }, run, store }, failing) {
   const depth = (at_ns) => longestQueue(lastSample(store, at_ns), components).depth;
   const long = queue.count > 0 && (queue.depth >= 3 || latched(store, t_ns, (at_ns) => switched(Math.min(depth(at_ns), depth(at_ns - window_ns / 2)) >= 1 || depth(at_ns) >= 3, depth(at_ns) < 0.4)));
   const full = failing && fullGateway(nodes, run);
+  const named = FAILING.includes(saturated?.resource) && (failing || long);
   const refusing = failing && saturated?.refused > 0 && !(long && saturated.resource === "cores"); // the backlog names that
-  return [full || (refusing && limit(saturated)), long && backlog(store, t_ns, queue, saturated, depth)];
+  return [full || ((named || refusing) && limit(saturated)), long && backlog(store, t_ns, queue, saturated, depth)];
 }
 
 /** An overload from when the queue grows until it drains. */
@@ -75,7 +78,7 @@ function backlog(store, t_ns, { at, count }, saturated, depth) {
     const draining = now < 0.6 * earlier || (now < before && before < earlier && earlier < earliest);
     return switched(depth(at_ns) >= 3 && now > before && before > earlier && now > 1.1 * earliest, depth(at_ns) < 1.5 || draining);
   });
-  const working = [saturated?.component, saturated?.queuedAt].includes(at) && !["paused", "unreachable", "down"].includes(saturated.resource);
+  const working = [saturated?.component, saturated?.queuedAt].includes(at) && !["paused", "unreachable", "down", ...FAILING].includes(saturated.resource);
   const values = { count: number(count), at: shown(at.name), component: saturated && shown(saturated.component.name) };
   const queued = saturated?.resource === "unreachable" && saturated.component === at ? tn("{count} request to {at} hangs", "{count} requests to {at} hang", count, values)
     : at.kind === "queue" ? tn("{count} message is queued at {at}", "{count} messages are queued at {at}", count, values)
@@ -97,6 +100,8 @@ function limit({ component, resource }) {
     threads: () => t("{component} is out of threads and rejects calls", values),
     memory: () => t("{component} is out of memory and rejects calls", values),
     streams: () => t("{component} is at its limit of streams and rejects calls", values),
+    slow: () => t("{component} is too slow, so calls time out", values),
+    errors: () => t("calls fail at {component}", values),
     cores: () => t("{component} is saturated and rejects calls", values),
   };
   return resource in facts && cause(facts[resource]());

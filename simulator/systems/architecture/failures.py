@@ -1,0 +1,67 @@
+"""Why calls time out or fail where nothing is saturated: some component is too slow for its callers' timeouts, or returns errors.
+
+Errors are followed along the calls to the component at which they arise. Timeouts are followed to where most of the time is spent; if that
+is in a queue, the cause is saturation, which bottleneck.py names.
+"""
+
+from collections.abc import Sequence
+from typing import NamedTuple
+
+from simulator.systems.architecture.usage import Call, Usage
+
+ASYNCHRONOUS = ("queue", "store")
+"""Nobody who calls one of these waits for the calls that it makes."""
+FAILING, FAILURES_AT_LEAST = 0.01, 3
+
+
+class Origin(NamedTuple):
+    """resource: "slow" or "errors". share: of the calls to `seen_at`, which is the component or waits for it, that time out or fail."""
+
+    component: int
+    resource: str
+    seen_at: int
+    share: float
+
+
+class Failures:
+    """The failed calls of one window."""
+
+    def __init__(self, components: Sequence[Usage], calls: Sequence[Call]) -> None:
+        self._components, self._calls = components, calls
+
+    def origin(self, call: Call) -> Origin | None:
+        """Of the timeouts and errors on a link; None if they are few, or due to saturation or a fault."""
+        is_failing = max(call.timeouts, call.failures) >= max(FAILURES_AT_LEAST, FAILING * call.ended)
+        return self._origin(call, frozenset()) if is_failing else None
+
+    def _origin(self, call: Call, visited: frozenset[int]) -> Origin | None:
+        if 2 * call.timeouts >= call.failures:
+            return self._slowest(call, visited)
+        used = self._components[call.target]
+        if 2 * used.errors >= sum(other.failures for other in self._calls if other.target == call.target):
+            return Origin(call.target, "errors", call.target, min(1.0, used.errors / max(1, used.honest)))
+        onward = max(self._onward(call.target, visited), key=lambda other: other.timeouts + other.failures, default=None)
+        if onward is None or 2 * (onward.timeouts + onward.failures) < call.failures:
+            return None
+        return self._origin(onward, visited | {call.target})
+
+    def _slowest(self, call: Call, visited: frozenset[int]) -> Origin | None:
+        """By Little's law, the mean number of calls in each state is proportional to the time spent in it."""
+        seen, place = call, call.target
+        while True:
+            used, onward = self._components[place], self._onward(place, visited)
+            if used.deferred or used.paused or used.unreachable:
+                return None
+            present = max(used.present, sum(other.awaited for other in self._calls if other.target == place))
+            queued = used.cores.queued + used.pool.queued * (used.kind != "queue")
+            own = present - queued - sum(other.awaited for other in onward)
+            longest = max(onward, key=lambda other: other.awaited, default=None)
+            if longest is None or longest.awaited <= max(own, queued):
+                return Origin(place, "slow", seen.target, min(1.0, seen.timeouts / max(1, seen.ended))) if own > queued else None
+            seen, place, visited = longest if 2 * longest.timeouts >= seen.timeouts else seen, longest.target, visited | {place}
+
+    def _onward(self, place: int, visited: frozenset[int]) -> list[Call]:
+        """The calls that the callers of a component wait for."""
+        if self._components[place].kind in ASYNCHRONOUS:
+            return []
+        return [call for call in self._calls if call.source == place and call.target not in visited | {place}]

@@ -1,0 +1,92 @@
+"""A component that is too slow for its callers' timeouts, or returns errors, is named instead of the pool that fills because of it."""
+
+import random
+import re
+
+import pytest
+
+from tests.proof import seeds
+from tests.systems.architecture.drawings import at_rate, clients, constant, link, service
+from tests.systems.architecture.test_advice import diagram
+from tests.systems.architecture.test_verdicts import function, queue, summary, waits
+
+pytestmark = pytest.mark.xdist_group("architecture")
+
+
+def external(ms, **more):
+    return {"kind": "service", "name": "ext", "endpoints": [{"steps": [waits(ms)], **more}]}
+
+
+def behind_app(ext, users=None, threads=10, **to_ext):
+    return {"parts": [users or clients(100), service("app", at_rate(1000), "ext", threads=threads), ext],
+            "links": [link("clients", "app"), link("app", "ext", **to_ext)]}
+
+
+IMPATIENT, BACKOFF = clients(100, patience_ms=100), {"tries": 4, "backoff_ms": 200}
+CASES = {
+    "timeouts fill a pool": (behind_app(external(2000), timeout_ms=200),
+                             r"ext is too slow: 100 % of the calls to ext time out, and \S+ requests are queued at app\."),
+    "timeouts without a pool": (behind_app(external(2000), threads=None, timeout_ms=200),
+                                r"ext is too slow: 100 % of the calls to ext time out\."),
+    "deadline": (behind_app(external(500), IMPATIENT), r"ext is too slow: 100 % of the calls to ext time out.*"),
+    "deadline behind few threads": (behind_app(external(500), IMPATIENT, threads=2), r"ext is too slow: .*"),
+    "timeout further up": (
+        behind_app(external(500), threads=None) | {"links": [link("clients", "app", timeout_ms=100), link("app", "ext")]},
+        r"ext is too slow: 100 % of the calls to app time out\."),
+    "slow caller of a quick one": ({"parts": [clients(10), service("app", constant(2000), "ext", cores=64), external(60)],
+                                    "links": [link("clients", "app", timeout_ms=100)]}, r"app is too slow: .*"),
+    "timeout of a function": ({"parts": [clients(10), function("app", waits(2000), timeout_s=0.5)]}, r"app is too slow: 100 % .*"),
+    "back-off fills a pool": (behind_app(external(1, errors=1.0), **BACKOFF),
+                              r"ext returns errors for 100 % of its calls, and \S+ requests are queued at app\."),
+    "back-off fills a queue": ({"parts": [clients(100), queue(tries=4), service("worker", None, "ext"), external(1, errors=1.0)],
+                                "links": [link("jobs", "worker", backoff_ms=200)]},
+                               r"ext returns errors for 100 % of its calls, and \S+ messages are queued in jobs\."),
+    "too few threads for the deadline": (behind_app(external(50), clients(100, patience_ms=1000), threads=2),
+                                         r"app is saturated: all its threads are in use, .*"),
+    "a few errors in a full pool": (behind_app(external(200, errors=0.1)), r"app is saturated: all its threads are in use, .*"),
+    "retries make up for timeouts": (
+        behind_app(service("ext", at_rate(100), cores=64), threads=None, timeout_ms=30, tries=6, backoff_ms=1),
+        r"No component is saturated\. .*"),
+}
+
+
+@pytest.mark.parametrize("case", CASES)
+def test_the_sentence_names_the_cause(case):
+    config, pattern = CASES[case]
+    found = summary(config, seconds=20)
+    assert re.fullmatch(pattern, found["bottleneck_sentence"])
+    assert found["stable"] or found["bottleneck"] in found["stability"]
+
+
+def with_timeouts(config, dice):
+    """Either a timeout on each link, shorter further down, or a deadline."""
+    if dice.random() < 0.5:
+        return config | {"links": [one | {"timeout_ms": 2000 - 150 * int(one["target"][1:])} for one in config["links"]]}
+    return config | {"parts": [config["parts"][0] | {"patience_ms": 2000}, *config["parts"][1:]]}
+
+
+def with_a_slow_component(seed):
+    """(diagram, name): at a tenth of the load nothing is saturated, but one component pauses for longer than anybody waits."""
+    dice, config = random.Random(-seed), diagram(seed)
+    names = [part["name"] for part in config["parts"][1:] if part["kind"] in ("service", "function")]
+    if not names or config["parts"][1]["kind"] == "queue":
+        return None
+    name = dice.choice(names)
+    slow = {"kind": "service", "name": name, "endpoints": [{"steps": [waits(5000)]}]}
+    parts = [clients(10), *(slow if part["name"] == name else part for part in config["parts"][1:])]
+    return with_timeouts({"parts": parts, "links": [one for one in config["links"] if one["source"] != name]}, dice), name
+
+
+@pytest.mark.parametrize("some", seeds(4, 200))
+def test_a_planted_slow_component_is_named_in_a_random_diagram(some):
+    planted = {seed: found for seed in some if (found := with_a_slow_component(seed))}
+    named = {seed: summary(config, seconds=40)["bottleneck_details"] for seed, (config, _name) in planted.items()}
+    assert planted and {seed: (found["component"], found["resource"]) for seed, found in named.items()} == {
+        seed: (name, "slow") for seed, (_config, name) in planted.items()}
+
+
+@pytest.mark.parametrize("some", seeds(4, 200))
+def test_timeouts_of_an_overload_are_not_taken_for_a_slow_component(some):
+    found = {seed: summary(with_timeouts(diagram(seed), random.Random(-seed)), seconds=20) for seed in some}
+    assert any(one["outcomes"].get("timeout") for one in found.values())
+    assert [seed for seed, one in found.items() if one["bottleneck_details"]["resource"] in ("slow", "errors")] == []
