@@ -91,7 +91,7 @@ CALM = {"nemesis": ROUGH["nemesis"] | {"until_share": 0.3}, "network": ROUGH["ne
 def test_once_the_faults_are_over_and_nobody_writes_all_replicas_become_equal(design):
     """Faults end after .6 s, writes after .8 s, and 1.2 s are three anti-entropy periods; the last reads agree."""
     differed = 0
-    for seed in range(1, 17):
+    for seed in range(1, 41):
         protocol = built(rough(design, seed, replicas=4, write_until_s=0.8, keys=3, **CALM), seed, 2 * S)
         protocol.advance(800 * MS)
         differed += divergent(protocol.cluster) > 0
