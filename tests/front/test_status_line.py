@@ -132,6 +132,19 @@ def test_the_stage_a_screen_reader_and_results_lead_with_an_outage_and_the_next_
     assert {"kind": "restart", "target": "server-0"}.items() <= fake.acts()[0].items()
 
 
+def test_there_is_no_verdict_until_the_past_has_arrived(page, site):
+    fake = FakeCluster(scenario("raft", 4, {"servers": 3}, *crash(1, "server-0", "server-1")))
+    send, late = fake.send, []
+    fake.send = lambda socket, run, number: late.append((socket, run, number)) if number == 5 else send(socket, run, number)
+    fake.open(page, site, t_ns=3 * S)
+    said = [page.get_by_role("group", name="Current state"), page.locator(".lane [aria-live]")]
+    for text in said:
+        expect(text).to_have_text(re.compile("^Loading the run"))
+    send(*late[0])
+    for text in said:
+        expect(text).to_have_text(re.compile("^Outage: no quorum"))
+
+
 @pytest.mark.proof
 def test_a_dead_consumer_is_to_be_restarted(page, site):
     load(page, site, recorded(CASES["one consumer"][0]))

@@ -50,6 +50,13 @@ export const REQUESTS = {
   failed: (values) => t("{count} of {all} requests failed in the last {time}", values),
 };
 
+/** The status line of the lanes on the stage. It depends on the past, so there is no verdict while earlier segments are still on their way. */
+export function statusAt(lanes, t_ns, desk) {
+  const status = lanes.length === 1 ? desk.kernel.standing(lanes[0], t_ns, desk) : compared(lanes, t_ns, desk);
+  const loading = lanes.some(({ store }) => store.contiguous < store.shownAt(t_ns));
+  return status && loading ? { tone: "", words: t("Loading the run up to this moment…"), loading } : status;
+}
+
 /** Several lanes at a moment: the worst with its facts, then the state of the others, then the figures in which they differ. */
 export function compared(lanes, t_ns, desk) {
   const states = lanes.map((lane) => desk.kernel.standing(lane, t_ns, desk));

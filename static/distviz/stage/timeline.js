@@ -186,9 +186,12 @@ function draw(canvas, [width, height], lanes, theme, desk) {
   const x = (t_ns) => Math.max(-BESIDE, Math.min(width + BESIDE, shareOf(span, t_ns) * width));
   const foot = height - FOOT;
   drawReceived(context, lanes, x, foot, width, theme);
+  context.save();
+  clipToReceived(context, lanes, x, height);
   drawKey(context, lanes, x, [TOP, foot], theme, desk);
   drawFailed(context, lanes, foot, width, theme, desk);
   drawBands(context, lanes, x, foot, theme, kernel);
+  context.restore();
   drawScale(context, x, foot, width, theme, span, duration_ns);
   const { branch_at_ns: branch } = lanes[0].run;
   if (branch !== null && branch !== undefined) drawBranch(context, x(branch), foot, theme);
@@ -201,6 +204,13 @@ function drawReceived(context, lanes, x, foot, width, theme) {
   hatch(context, { x: 0, y: TOP, width, height: foot - TOP }, theme.line, 8);
   context.fillStyle = theme.surface;
   for (const [from, until] of lanes[0].store.ranges()) context.fillRect(x(from), TOP, x(until) - x(from), foot - TOP);
+}
+
+/** Curves and bands would otherwise bridge the segments that have not arrived. */
+function clipToReceived(context, lanes, x, height) {
+  context.beginPath();
+  for (const [from, until] of lanes[0].store.ranges()) context.rect(x(from) - 1, 0, x(until) - x(from) + 2, height);
+  context.clip();
 }
 
 /** What failed in all lanes, as red bars: as high as its share of the most that was ever sent. */

@@ -5,7 +5,7 @@ import { sentences } from "../lib/status.js";
 import { t } from "../lib/text.js";
 import { barred } from "./actions.js";
 import { openMenu } from "./commands.js";
-import { compared, concluded } from "./standing.js";
+import { concluded, statusAt } from "./standing.js";
 import { trials, tryOut } from "./trial.js";
 
 export function VerdictStrip({ desk, acting }) {
@@ -15,7 +15,7 @@ export function VerdictStrip({ desk, acting }) {
     for (const { store } of lanes) store.revision.value;
     return now_ns.value === null ? null : standingAt(desk, lanes, now_ns.value);
   }), []).value;
-  const next = found && nextStep(desk, acting, found);
+  const next = found && !found.loading && nextStep(desk, acting, found);
   return html`<div class=${`verdict-strip ${found?.tone ?? ""}`} role="group" aria-label=${t("Current state")}>
     <p title=${found && sentences(found.words, found.more)}>${found?.words}${found?.more && html` <span>${found.more}</span>`}</p>
     ${next && html`<button type="button" class="button small" onClick=${() => next.run(desk)}>${next.title}</button>`}
@@ -24,8 +24,8 @@ export function VerdictStrip({ desk, acting }) {
 
 /** Of several lanes, at the very end, what the whole came to. */
 function standingAt(desk, lanes, t_ns) {
-  if (lanes.length === 1) return desk.kernel.standing(lanes[0], t_ns, desk);
-  return (t_ns >= desk.duration_ns && concluded(lanes, desk)) || compared(lanes, t_ns, desk);
+  const status = statusAt(lanes, t_ns, desk);
+  return (lanes.length > 1 && !status?.loading && t_ns >= desk.duration_ns && concluded(lanes, desk)) || status;
 }
 
 /** What explains it, else the other choice, else what undoes the fault, else something to break. */

@@ -1,9 +1,9 @@
 // The status line of a distributed file system: missing blocks, the NameNode, and blocks that are short of replicas.
 
 import { number } from "../../lib/format.js";
-import { DEGRADED, FAILED, HEALTHY, OUTAGE, finding } from "../../lib/status.js";
+import { DEGRADED, FAILED, HEALTHY, OUTAGE, finding, named } from "../../lib/status.js";
 import { t, tn } from "../../lib/text.js";
-import { headOf } from "../../trace/files.js";
+import { headOf, livenessOf } from "../../trace/files.js";
 
 const counted = (count) => ({ count: number(count) });
 
@@ -11,12 +11,15 @@ const counted = (count) => ({ count: number(count) });
 function findings({ frame, progress, service, late, faults }) {
   const { lost, under_replicated: short, arriving } = frame.gauges;
   const failures = progress.failed + progress.failuresInARow > 0 ? service : faults.length ? late : [];
+  const liveness = livenessOf(frame.nodes);
+  const unregistered = frame.nodes.filter(({ id, state }) => state === "up" && liveness[id] === "dead");
   return [
     metadata(frame.nodes),
     lost > 0 && finding(FAILED, tn("{count} block has no live replica", "{count} blocks have no live replica", lost, counted(lost)), { label: t("Missing blocks") }),
     ...failures,
     short > 0 && finding(DEGRADED, tn("{count} block is under-replicated", "{count} blocks are under-replicated", short, counted(short))),
     ...faults,
+    unregistered.length > 0 && finding(DEGRADED, tn("{nodes} is running but declared dead", "{nodes} are running but declared dead", unregistered.length, { nodes: named(unregistered) }), { isCause: true }),
     arriving > 0 && finding(HEALTHY, tn("{count} shard is being moved", "{count} shards are being moved", arriving, counted(arriving))),
     lost === 0 && short === 0 && finding(HEALTHY, t("no block is missing or under-replicated"), { ifHealthy: true }),
   ];
