@@ -15,7 +15,7 @@ from simulator.systems.architecture.failures import ASYNCHRONOUS, Failures, Orig
 from simulator.systems.architecture.usage import POOLS, Call, Usage
 
 RESOURCES = ("cores", "threads", "connections", "concurrency", "deliveries", "rate_limit", "scaling", "paused", "unreachable", "down",
-             "account", "memory", "streams", "single_flight", "slow", "errors")
+             "account", "memory", "streams", "single_flight", "slow", "errors", "network")
 """What limits a component. Traces store the index, so new ones are appended."""
 FAULTS = ("paused", "unreachable", "down")
 SATURATED = 0.95
@@ -120,12 +120,13 @@ class Diagnosis:
 
     def _timeouts(self) -> list[Symptom]:
         """One for each slow component. Timeouts that retries make up for, and those of optional calls, limit nothing."""
-        lost: dict[int, float] = {}
+        lost: dict[Cause, float] = {}
         for call, origin in self._origins.items():
             count = min(max(call.timeouts, call.failures), self._failed)
-            if origin.resource == "slow" and count >= max(REFUSALS_AT_LEAST, REFUSING * call.ended):
-                lost[origin.component] = max(lost.get(origin.component, 0.0), count)
-        return [Symptom(place, Cause(WASTING, place, "slow"), count) for place, count in lost.items()]
+            if origin.resource != "errors" and count >= max(REFUSALS_AT_LEAST, REFUSING * call.ended):
+                cause = Cause(WASTING, origin.component, origin.resource)
+                lost[cause] = max(lost.get(cause, 0.0), count)
+        return [Symptom(cause.component, cause, count) for cause, count in lost.items()]
 
     def _wasting(self, place: int) -> Iterator[Cause]:
         """Components whose timeouts or errors, with the back-off after them, take at least half of a pool."""

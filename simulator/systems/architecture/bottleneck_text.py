@@ -58,12 +58,16 @@ CUT_OFF = N_("{where} cannot reach {part}; {count} requests wait for it.")
 FAILING = {
     "slow": N_("{part} is too slow: {share} % of the calls to {failing} time out."),
     "errors": N_("{part} returns errors for {share} % of its calls."),
+    "network": N_("Network delay to {part} makes {share} % of the calls to {failing} time out."),
 }
 FAILING_WITH_QUEUE = {
     "slow": (N_("{part} is too slow: {share} % of the calls to {failing} time out, and {count} requests are queued at {where}."),
              N_("{part} is too slow: {share} % of the calls to {failing} time out, and {count} messages are queued in {where}.")),
     "errors": (N_("{part} returns errors for {share} % of its calls, and {count} requests are queued at {where}."),
                N_("{part} returns errors for {share} % of its calls, and {count} messages are queued in {where}.")),
+    "network": (
+        N_("Network delay to {part} makes {share} % of the calls to {failing} time out, and {count} requests are queued at {where}."),
+        N_("Network delay to {part} makes {share} % of the calls to {failing} time out, and {count} messages are queued in {where}.")),
 }
 """(with requests, with messages)."""
 STORED = N_("Unstable: {part} is given more work than it can do, so its queues grow for as long as it lasts.")

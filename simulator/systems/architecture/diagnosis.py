@@ -9,7 +9,7 @@ from simulator.systems.architecture.bottleneck_text import sentence
 from simulator.systems.architecture.kernel import layout as at
 from simulator.systems.architecture.run import Run
 from simulator.systems.architecture.usage import Snapshot, Usage, calls, snapshot, usage
-from simulator.systems.architecture.waiting import Waiting
+from simulator.systems.architecture.waiting import Waiting, waiting
 
 
 def diagnose(run: Run, before: Snapshot, now: Snapshot) -> tuple[list[Usage], Diagnosis]:
@@ -35,7 +35,8 @@ def last_quarter(run: Run, there: Waiting) -> Diagnosis:
 
 def described(run: Run, found: Bottleneck) -> tuple[str, dict[str, str]]:
     """(template, values) of the sentence that names it."""
-    return sentence(found, run.config.parts, _cut_off(run) if found.resource == "unreachable" else "")
+    template, values = sentence(found, run.config.parts, _cut_off(run) if found.resource == "unreachable" else "")
+    return template, values | {"part": _stalled_instance(run, found) or values["part"]}
 
 
 def reported(run: Run, found: Bottleneck | None) -> dict[str, object]:
@@ -50,6 +51,16 @@ def reported(run: Run, found: Bottleneck | None) -> dict[str, object]:
                                "refused_at": names[found.refused_at], "refused_share": found.refused_share,
                                "failing_at": names[found.failing_at], "failing_share": found.failing_share},
         "bottleneck_sentence": template.format(**values), "bottleneck_sentence_template": template, "bottleneck_sentence_values": values}
+
+
+def _stalled_instance(run: Run, found: Bottleneck) -> str:
+    """The id of the instance that is paused or unreachable, if it is only one of several."""
+    instances = list(run.cluster.instances(found.component))
+    if found.resource not in ("paused", "unreachable") or len(instances) < 2:
+        return ""
+    there = waiting(run.state)
+    stalled = [node.id for node in instances if there.paused[node.index] or there.unreachable[node.index]]
+    return stalled[0] if len(stalled) == 1 else ""
 
 
 def _cut_off(run: Run) -> str:

@@ -1,4 +1,4 @@
-"""Why calls time out or fail where nothing is saturated: some component is too slow for its callers' timeouts, or returns errors.
+"""Why calls time out or fail where nothing is saturated: a component or a link is too slow for the timeouts, or a component returns errors.
 
 Errors are followed along the calls to the component at which they arise. Timeouts are followed to where most of the time is spent; if that
 is in a queue, the cause is saturation, which bottleneck.py names.
@@ -15,7 +15,7 @@ FAILING, FAILURES_AT_LEAST = 0.01, 3
 
 
 class Origin(NamedTuple):
-    """resource: "slow" or "errors". share: of the calls to `seen_at`, which is the component or waits for it, that time out or fail."""
+    """resource: "slow", "network" or "errors". share: of the calls to `seen_at`, which is the component or waits for it, that fail."""
 
     component: int
     resource: str
@@ -52,12 +52,16 @@ class Failures:
             used, onward = self._components[place], self._onward(place, visited)
             if used.deferred or used.paused or used.unreachable:
                 return None
-            present = max(used.present, sum(other.awaited for other in self._calls if other.target == place))
-            queued = used.cores.queued + used.pool.queued * (used.kind != "queue")
+            incoming = [other for other in self._calls if other.target == place]
+            present = max(used.present, sum(other.awaited for other in incoming))
+            queued = max(used.cores.queued + used.pool.queued, used.waiting) if used.kind != "queue" else used.cores.queued
+            share = min(1.0, seen.timeouts / max(1, seen.ended))
+            if 2 * sum(other.travelled for other in incoming) > max(present, queued):
+                return Origin(place, "network", seen.target, share)
             own = present - queued - sum(other.awaited for other in onward)
             longest = max(onward, key=lambda other: other.awaited, default=None)
             if longest is None or longest.awaited <= max(own, queued):
-                return Origin(place, "slow", seen.target, min(1.0, seen.timeouts / max(1, seen.ended))) if own > queued else None
+                return Origin(place, "slow", seen.target, share) if own > queued else None
             seen, place, visited = longest if 2 * longest.timeouts >= seen.timeouts else seen, longest.target, visited | {place}
 
     def _onward(self, place: int, visited: frozenset[int]) -> list[Call]:

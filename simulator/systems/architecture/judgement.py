@@ -18,6 +18,7 @@ from simulator.judges.stability import Stability
 from simulator.judges.tail import NOTHING, Tail, counted
 from simulator.systems.architecture import queues
 from simulator.systems.architecture.diagnosis import bottleneck, described, last_quarter, reported
+from simulator.systems.architecture.failure_origins import failure_origins
 from simulator.systems.architecture.kernel import layout as at
 from simulator.systems.architecture.kernel.layout import Array
 from simulator.systems.architecture.run import Run
@@ -208,6 +209,8 @@ def judged(run: Run) -> dict[str, Any]:
         whole = held_with_messages(objectives.judge(run.objective, steady.stable, requests), queued, most)
         whole = objectives.unless(whole, service.stuck(hanging_users(run, found.unfinished), most))
         held = objectives.report(run.objective, whole, requests, run.evidence.accounts)
+    limit = bottleneck(run, found.unfinished.waiting, found.growing)
     return {"stable": steady.stable, "stability": steady.sentence, "stability_template": steady.template, "stability_values": steady.params,
             "served": said.served, "service": said.sentence, "service_template": said.template, "service_values": said.params,
-            "objective": held, **reported(run, bottleneck(run, found.unfinished.waiting, found.growing))}
+            "overdue": missed - int(ended(run)[at.OK + 1:].sum()), "objective": held, **reported(run, limit),
+            **failure_origins(run, limit, said.served)}

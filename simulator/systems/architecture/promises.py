@@ -73,7 +73,8 @@ def at_stake(run: Run) -> list[str]:
     config, codes = run.config, {op["code"] for op in run.program.ops}
     kinds, functions = {part.kind for part in config.parts}, [part for part in config.parts if part.kind == "function"]
     about = {
-        at.LATE_WORK: True, at.TWICE: at.DO in codes, at.HALF_DONE: config.agreements, at.OLD_READ: "store" in kinds,
+        at.LATE_WORK: any(part.patience_ms for part in config.parts if part.kind == "clients"),
+        at.TWICE: at.DO in codes, at.HALF_DONE: config.agreements, at.OLD_READ: "store" in kinds,
         at.TOO_MANY: functions, at.CROWDED: functions, at.OVERDRAWN: functions and config.functions_at_work,
         at.TOO_LONG: any(part.timeout_s for part in functions), at.LEAKED: any(part.each_thing for part in functions),
         at.FORGOTTEN: "queue" in kinds, at.FALSE_WORD: max(codes) >= at.TOSS, at.UNFAIR: at.LIMIT in codes, at.COSTLY: at.LIMIT in codes,

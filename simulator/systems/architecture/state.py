@@ -101,7 +101,8 @@ def _work(program: Program, parts: int, warm_ns: int, keep: bool) -> dict[str, A
         "cells": cells, "tasks": at.empty_tasks(TASKS_AT_FIRST), "path": np.zeros((TASKS_AT_FIRST, parts * at.SPENT), np.int64),
         "heap": np.zeros(2 * TASKS_AT_FIRST + closed, at.EVENT), "ops": _records(at.OP, program.ops), "demands": np.array(program.works),
         "branches": np.array([*program.branches, 0], np.int64), "endpoints": _records(at.ENDPOINT, list(program.endpoints.values())),
-        "blame": np.zeros(parts * at.SPENT, np.int64), "finished": np.zeros((ROWS if keep else 0, len(at.KEPT)), np.int64),
+        "blame": np.zeros(parts * at.SPENT, np.int64), "origins": np.zeros(parts * at.OUTCOME_SLOTS, np.int64),
+        "finished": np.zeros((ROWS if keep else 0, len(at.KEPT)), np.int64),
         "troubles": np.zeros(TROUBLES, at.TROUBLE),
     }
 

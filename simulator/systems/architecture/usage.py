@@ -16,7 +16,7 @@ BUSY, QUEUED, HELD, OUTSIDE, PRESENT, ENDED = range(6)
 COUNTS = ("done", "refusals", "honest_done", "rejected", "throttled", "unscaled", "streams", "expired", "errors")
 """Rows of `Snapshot.totals`: integrals over time of busy cores, calls queued for one, threads in use, calls queued for one and calls in
 progress; then COUNTS."""
-LINK_COUNTS = ("calls", "retries", "ended", "failures", "timeouts", "awaited", "wasted")
+LINK_COUNTS = ("calls", "retries", "ended", "failures", "timeouts", "awaited", "wasted", "travelled")
 """Rows of `Snapshot.links`."""
 POOLS = {"service": "threads", "store": "connections", "gateway": "connections", "function": "concurrency", "queue": "deliveries"}
 EARLIER_CALLS = 1e-6
@@ -42,7 +42,7 @@ class Call(NamedTuple):
     """A link in a window. attempts: with a trace of the earlier ones, since a stalled caller makes none.
 
     in_order: its source has one endpoint, so a call that takes this link goes on to the source's later links.
-    ended, failures, timeouts: as in layout.LINK. awaited, wasted: the mean number of calls in those states.
+    ended, failures, timeouts: as in layout.LINK. awaited, wasted, travelled: the mean number of calls in those states.
     """
 
     source: int
@@ -54,6 +54,7 @@ class Call(NamedTuple):
     timeouts: float
     awaited: float
     wasted: float
+    travelled: float
 
 
 @dataclass(frozen=True, slots=True)

@@ -39,7 +39,8 @@ export function Outcome({ lane }) {
       <${Figure} name=${t("answered")} value=${number(operations.ok)} />
       <${Figure} name=${t("failed")} value=${number(operations.fail)} tone=${operations.fail > 0 ? "failed" : ""} more=${failureReasons(summary)} />
       <${Figure} name=${t("outcome unknown")} value=${number(operations.info)} tone=${operations.info > 0 ? "unknown" : ""} more=${[t("it may have happened")]} />
-      <${Figure} name=${t("still waiting")} value=${number(operations.open)} tone=${operations.open > 0 ? "unknown" : ""} />
+      <${Figure} name=${t("still waiting")} value=${number(operations.open)} tone=${operations.open > 0 ? "unknown" : ""}
+        more=${summary.overdue > 0 ? [t("{count} overdue, counted as not answered", { count: number(summary.overdue) })] : []} />
       <${Figure} name=${t("throughput")} value=${t("{rate}/s", { rate: three(summary.throughput_per_s) })} />
     </dl>`}
     ${summary.stable === false && html`<dl class="figures" aria-label=${t("Latency")}>

@@ -40,7 +40,7 @@ const PARTS = [
   { key: "waited", label: () => t("waiting"), say: ({ waited_ms }) => time(waited_ms) },
   { key: "worked", label: () => t("working"), say: ({ worked_ms }) => time(worked_ms) },
   { key: "travelled", label: () => t("on the way"), say: ({ travelled_ms }) => time(travelled_ms) },
-  { key: "in_vain", label: () => t("wasted"), say: ({ in_vain_ms }) => time(in_vain_ms) },
+  { key: "in_vain", label: () => t("failed attempts"), say: ({ in_vain_ms }) => time(in_vain_ms) },
   { key: "queue", label: () => t("longest queue"), say: ({ longest_queue }) => number(longest_queue) },
 ];
 

@@ -15,8 +15,8 @@ export function isServed({ served, stable, ok, failed, sent }) {
 export function Service({ summary }) {
   const served = isServed(summary);
   const why = !summary.stable && summary.service ? summary.stability : "";
-  const stop = gracefulStop(summary.graceful_stop);
-  return html`<div class=${`note ${served ? "success" : "warning"}`}><p>${summary.service ?? olderWords(summary, served)}</p>${why && html`<p>${why}</p>`}${stop && html`<p>${stop}</p>`}</div>`;
+  const more = [why, summary.failures, gracefulStop(summary.graceful_stop)].filter(Boolean);
+  return html`<div class=${`note ${served ? "success" : "warning"}`}><p>${summary.service ?? olderWords(summary, served)}</p>${more.map((words) => html`<p key=${words}>${words}</p>`)}</div>`;
 }
 
 /** What became of the requests that were in flight at the end of the timeline; empty without any, or without a graceful stop. */

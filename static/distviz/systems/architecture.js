@@ -127,6 +127,6 @@ export function headline({ nodes, t_ns }, store) {
     saturated && { key: "bottleneck", title: t("bottleneck"), value: saturated.replaceAll("_", " "), tone: "warn", hint: t("The component that limits throughput.") },
   ].filter(Boolean);
   if (!first) return lines;
-  const why = [t("waiting there"), t("working"), t("on the way"), t("wasted")][first.most];
+  const why = [t("waiting there"), t("working"), t("on the way"), t("failed attempts")][first.most];
   return [...lines, { key: "slowest", title: t("most of the time goes on"), value: `${names[first.part].replaceAll("_", " ")}, ${percent(first.share)}`, tone: first.most === 0 || first.most === 3 ? "warn" : "", hint: why }];
 }

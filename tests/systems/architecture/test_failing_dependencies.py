@@ -5,8 +5,9 @@ import re
 
 import pytest
 
+from simulator.systems.architecture.bottleneck import RESOURCES
 from tests.proof import seeds
-from tests.systems.architecture.drawings import at_rate, clients, constant, link, service
+from tests.systems.architecture.drawings import ROUGH, at_rate, built, clients, constant, go, link, service, shop
 from tests.systems.architecture.test_advice import diagram
 from tests.systems.architecture.test_verdicts import function, queue, summary, waits
 
@@ -35,6 +36,8 @@ CASES = {
         r"ext is too slow: 100 % of the calls to app time out\."),
     "slow caller of a quick one": ({"parts": [clients(10), service("app", constant(2000), "ext", cores=64), external(60)],
                                     "links": [link("clients", "app", timeout_ms=100)]}, r"app is too slow: .*"),
+    "slow link": (behind_app(external(1), threads=None, timeout_ms=200, delay={"law": "constant", "delay_ms": 150}),
+                  r"Network delay to ext makes 100 % of the calls to ext time out\."),
     "timeout of a function": ({"parts": [clients(10), function("app", waits(2000), timeout_s=0.5)]}, r"app is too slow: 100 % .*"),
     "back-off fills a pool": (behind_app(external(1, errors=1.0), **BACKOFF),
                               r"ext returns errors for 100 % of its calls, and \S+ requests are queued at app\."),
@@ -56,6 +59,43 @@ def test_the_sentence_names_the_cause(case):
     found = summary(config, seconds=20)
     assert re.fullmatch(pattern, found["bottleneck_sentence"])
     assert found["stable"] or found["bottleneck"] in found["stability"]
+
+
+OPTIONAL = [{"do": "call", "part": "ads", "needed": False}, {"do": "call", "part": "ext"}]
+ORIGINS = {
+    "errors": (behind_app(external(1, errors=0.3), tries=2), (), "100 % of the failures are errors that ext returned."),
+    "crash that is over": (behind_app(external(1)), ((2, "crash", "ext-0"), (6, "restart", "ext-0")),
+                           "100 % of the failures arose while instances of ext were down."),
+    "pause that is over": (behind_app(external(1), IMPATIENT, threads=None), ((2, "pause", "ext-0"), (6, "resume", "ext-0")),
+                           "100 % of the failures are timeouts while waiting for ext."),
+    "beside an optional overload": (
+        {"parts": [clients(100), {"kind": "service", "endpoints": [{"steps": OPTIONAL}]}, service("ads", at_rate(50)),
+                   external(1, errors=0.5)], "links": [link("clients", "service")]},
+        (), "100 % of the failures are errors that ext returned."),
+    "dead letters": ({"parts": [clients(5), queue(tries=2), service("worker", None, "ext"), external(1, errors=1.0)]}, (),
+                     "100 % of the failures are errors that ext returned."),
+    "explained by the bottleneck": (CASES["too few threads for the deadline"][0], (), None),
+}
+
+
+@pytest.mark.parametrize("case", ORIGINS)
+def test_failures_are_traced_to_where_they_arose(case):
+    config, actions, sentence = ORIGINS[case]
+    found = summary(config, *actions, seconds=20)
+    assert not found["served"] and found.get("failures") == sentence
+
+
+@pytest.mark.parametrize("some", seeds(2, 40))
+def test_every_failed_request_and_dead_letter_has_one_origin(some):
+    for seed in some:
+        found = go(built(shop(nemesis=ROUGH), seed, 20, keep=False), 20).summary()
+        assert sum(row["count"] for row in found["failure_origins"]) == found["operations"]["fail"] + found["queues"][0]["dead_letters"] > 0
+
+
+def test_a_backlog_after_a_pause_is_not_taken_for_a_slow_component():
+    config = {"parts": [clients(80), service("app", at_rate(100))], "links": [link("clients", "app", timeout_ms=500, tries=3)]}
+    run = go(built(config, seconds=20), 16.5, (10, "pause", "app-0"), (16, "resume", "app-0"))
+    assert RESOURCES.index("slow") not in run.recording.recent.take()["bottleneck_resource"]
 
 
 def with_timeouts(config, dice):
@@ -89,4 +129,4 @@ def test_a_planted_slow_component_is_named_in_a_random_diagram(some):
 def test_timeouts_of_an_overload_are_not_taken_for_a_slow_component(some):
     found = {seed: summary(with_timeouts(diagram(seed), random.Random(-seed)), seconds=20) for seed in some}
     assert any(one["outcomes"].get("timeout") for one in found.values())
-    assert [seed for seed, one in found.items() if one["bottleneck_details"]["resource"] in ("slow", "errors")] == []
+    assert [seed for seed, one in found.items() if one["bottleneck_details"]["resource"] in ("slow", "errors", "network")] == []

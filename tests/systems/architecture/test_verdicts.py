@@ -6,6 +6,7 @@ from simulator.judges.objective import Objective
 from simulator.scenarios.document import parse
 from simulator.scenarios.experiments import cell, verdicts
 from simulator.scenarios.experiments.replication import record
+from simulator.systems.architecture.measures import waiting
 from tests.systems.architecture.drawings import at_rate, built, chain, clients, constant, go, link, service
 
 pytestmark = pytest.mark.xdist_group("architecture")
@@ -156,11 +157,13 @@ def test_requests_that_hang_at_an_instance_that_gets_no_more_are_not_a_growing_q
     balancer = {"kind": "balancer", "target": "app", "strategy": {"name": "least_connections"}}
     found = summary(in_a_row(clients(300), balancer, service("app", constant(100), instances=2, cores=64)), (50, "pause", "app-0"))
     assert (found["stable"], found["served"]) == (True, False) and found["parts"][2]["longest_queue"] > 30
+    assert found["bottleneck_sentence"].startswith("app-0 does not respond") and found["overdue"] == int(found["service_values"]["failed"])
 
 
 def test_calls_that_time_out_at_a_paused_instance_stay_in_its_queue():
     run = go(built(in_a_row(clients(50), store(1000), timeout_ms=100)), 20, (10, "pause", "db-0"))
     found, db = run.summary(), run.keyframe()["nodes"][1]["fields"]
+    assert waiting(run.cluster) == db["waiting"]
     assert db["waiting"] == found["parts"][1]["longest_queue"] == found["operations"]["fail"] + found["operations"]["open"] > 400
 
 

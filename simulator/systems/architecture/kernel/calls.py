@@ -102,7 +102,7 @@ def begin_life(c: Any, task: Any) -> None:
     task.sent, task.arrived, task.began, task.left, task.done = c.now, -1, -1, -1, -1
     task.outcome, task.pc, task.turn, task.tries, task.awaits, task.timer = UNDECIDED, -1, 0, 0, -1, -1
     task.open, task.thread, task.counted, task.flies, task.ahead, task.wrote, task.saw, task.environment = 0, 0, 0, 0, 0, -1, -1, -1
-    task.expires, task.overdue, task.errors, task.stream, task.dead = -1, -1, 0, 0, 0
+    task.expires, task.overdue, task.errors, task.stream, task.dead, task.blamed, task.origin = -1, -1, 0, 0, 0, -1, -1
 
 
 @plain
@@ -215,6 +215,8 @@ def do_without(s: Any, c: Any, r: int, outcome: int) -> None:
     task, op = s.tasks[r], s.ops[s.tasks[r].pc]
     if op.otherwise == task.pc + 1:  # an optional call: its other repetitions are still made
         return next_turn(s, c, r)
+    if not is_orphan(s, r) and s.tasks[task.frame].origin < 0:
+        s.tasks[task.frame].origin = task.blamed
     if op.otherwise >= 0:
         task.pc, task.turn = op.otherwise, 0
         return carry_on(s, c, r, GOING)
@@ -237,7 +239,7 @@ def retry(s: Any, c: Any, r: int) -> None:
 def next_turn(s: Any, c: Any, r: int) -> None:
     """The call is over: it is made once more, or the task goes on with what follows."""
     task = s.tasks[r]
-    task.turn += 1
+    task.turn, task.blamed = task.turn + 1, -1
     if task.turn >= s.ops[task.pc].times:
         task.turn = 0
         task.pc += 1

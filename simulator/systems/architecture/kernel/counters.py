@@ -3,7 +3,20 @@
 from simulator.engine.clock import S
 from simulator.parts.machine_code.inner import plain
 from simulator.systems.architecture.kernel.connections import client_of
-from simulator.systems.architecture.kernel.layout import AT_WORK, LATE, LOST, OK, PAUSING, REJECTED, STREAM, UP, State
+from simulator.systems.architecture.kernel.layout import (
+    ASKING,
+    AT_WORK,
+    LATE,
+    LOST,
+    OK,
+    OUTCOME_SLOTS,
+    PAUSING,
+    REJECTED,
+    STREAM,
+    TIMED_OUT,
+    UP,
+    State,
+)
 
 
 @plain
@@ -36,6 +49,8 @@ def count_answer(s: State, r: int) -> None:
         if not client_of(s, r).hostile:
             node.honest_done += 1
             node.residence += call.left - call.arrived
+            if call.parent < 0 and call.origin >= 0 and call.sent >= s.cells[0].warm:
+                s.origins[call.origin] += 1
     elif s.endpoints[call.endpoint].accepted:
         count_message(s, r)
     elif s.endpoints[call.endpoint].durable:  # the relay of an outbox
@@ -53,11 +68,14 @@ def count_error(s: State, r: int) -> None:
 def count_response(s: State, a: int) -> None:
     """The response to attempt a has reached a caller that still waits for it."""
     one = s.tasks[a]
+    if one.outcome != OK:
+        s.tasks[one.parent].blamed = one.origin if one.origin >= 0 else one.part * OUTCOME_SLOTS + one.outcome
     if client_of(s, a).hostile:
         return
     link, waited = s.links[one.link], one.done - one.sent
     link.ended += 1
     link.awaited += waited
+    link.travelled += waited - (one.left - one.arrived)
     if one.outcome != OK:
         link.failures += 1
         link.wasted += waited
@@ -65,20 +83,32 @@ def count_response(s: State, a: int) -> None:
 
 @plain
 def count_timeout(s: State, r: int) -> None:
-    """Task r stops waiting for its attempt. That says nothing about the speed of the target if the target has a fault, or if most of
+    """Task r stops waiting for its attempt. That says nothing about the speed of the target if a fault holds it up, or if most of
     the time until the deadline was spent before the attempt."""
     task, one = s.tasks[r], s.tasks[s.tasks[r].awaited]
+    last = s.tasks[_holding_up(s, r)]
+    task.blamed = last.blamed if last.blamed >= 0 else last.part * OUTCOME_SLOTS + TIMED_OUT
     if client_of(s, r).hostile:
         return
     link, waited = s.links[one.link], s.cells[0].now - task.since
     link.ended += 1
     link.awaited += waited
-    if one.stage == LOST or one.node < 0 or s.nodes[one.node].state != UP:
+    if last.stage == LOST or last.node < 0 or s.nodes[last.node].state != UP:
         return
+    link.travelled += waited if one.arrived < 0 else waited - ((s.cells[0].now if one.left < 0 else one.left) - one.arrived)
     needed = max(waited, one.due - task.since) if one.stage in (AT_WORK, PAUSING) else waited
     if waited == link.timeout or 0 <= client_of(s, r).patience <= 2 * needed:
         link.timeouts += 1
         link.wasted += waited
+
+
+@plain
+def _holding_up(s: State, r: int) -> int:
+    """The call that holds up the attempt of task r, following those that have taken at least half of its time."""
+    now, row = s.cells[0].now, s.tasks[r].awaited
+    while s.tasks[row].stage == ASKING and s.tasks[row].awaits >= 0 and 2 * (now - s.tasks[row].since) >= now - s.tasks[r].since:
+        row = s.tasks[row].awaited
+    return int(row)
 
 
 @plain
@@ -101,3 +131,5 @@ def count_message(s: State, r: int) -> None:
     if task.sent >= c.warm and not client_of(s, r).hostile:
         node.counted_done += processed
         node.counted_failed += not processed
+        if task.dead and task.blamed >= 0:
+            s.origins[task.blamed] += 1

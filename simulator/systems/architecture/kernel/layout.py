@@ -27,7 +27,7 @@ clients together; defers: some queue delivers events."""
 TASK = record(
     "id request ask draw key source parent parent_id frame frame_id link part node endpoint attempt stage outcome deadline promised "
     "pc turn tries awaits awaited since due timer open next event counted thread flies ahead environment expires overdue errors wrote saw "
-    "lies truths stream caller dead "
+    "lies truths stream caller dead blamed origin "
     "sent out out_cause arrived began left back back_cause done", "demand")
 """A call at work at an instance, or one of its branches that run together. A request of a client is the first call of its tree.
 
@@ -42,7 +42,8 @@ came, where a strategy wants to know; flies: it fetches a key for others, too; e
 by which event; errors: how often an event has failed that a queue hands on; wrote, saw: the version that it wrote or read last; lies,
 truths: answers of the instances that it has asked at the same time; stream: it counts among those of its connection. out, back: the
 numbers of the messages with the call and with its answer. caller: the node of the parent, whose row may be another's by now; dead: its
-message is a dead letter."""
+message is a dead letter. blamed: where and how its last attempt failed, as an index of `origins`; origin: the same of the call that
+made it fail (-1: none did)."""
 KEPT = ("out", "back", "out_cause", "back_cause", "request", "ask", "parent", "node", "endpoint", "attempt", "outcome", "link",
         "sent", "arrived", "began", "left", "done", "due")
 """What is kept of a call that is over, in this order; in place of the parent its node (-1: none). due: when a message that was lost would
@@ -96,14 +97,14 @@ the warm-up that were processed, or were not; longest: the longest time that one
 UP, DOWN, HALTED = range(3)
 
 LINK = record("source target law timeout tries backoff most retries learns serves layer tabled pins calls grpc_jitter "
-              "ended failures timeouts awaited wasted",
+              "ended failures timeouts awaited wasted travelled",
               "a b multiplier tokens full ratio", "key backoff_key pick_key")
 """How one part calls another one. law, a, b: of the delay each way; timeout: of an attempt (-1: none); tries: attempts at most; backoff,
 most, multiplier: the pause before the next; tokens, full, ratio: the budget of retries (full 0: none); learns: its strategy wants to know
 of answers; serves: instances note something for it; layer: of `truth`; tabled: the size of its table; pins: how long a connection
 stays with its instance (0: each call is balanced); calls: attempts so far. For non-hostile clients: ended: attempts that are over for
 their caller; failures: those that returned an error; timeouts: those that were too slow (kernel/counters.py); awaited: ns for which callers
-waited for attempts; wasted: ns spent on failures, timeouts and back-off."""
+waited for attempts, travelled: while these were in transit; wasted: ns spent on failures, timeouts and back-off."""
 
 CLIENT = record("law sent first asks drawn patience arrival timer base base_nominal keys population audit waiting curved closed think_law "
                 "addresses resets anonymous hostile answered failed",
@@ -186,6 +187,7 @@ FLYING: it is on its way; LOST: it was lost there; STOPPED: its instance is halt
 
 UNDECIDED, OK, TIMED_OUT, CRASHED, REFUSED, REJECTED, NO_INSTANCE, LATE, LIMITED, FAILED = range(10)
 OUTCOMES = ("open", "ok", "timeout", "crashed", "refused", "rejected", "no_instance", "late", "limited", "failed")
+OUTCOME_SLOTS = 16
 
 CUT, DROPPED = -2, -3
 """In place of the time at which a message came: it met a cut, or was lost."""
@@ -260,6 +262,7 @@ class State(NamedTuple):
     idled: Array  # int64[f, things, minutes]: how often each function was idle for so long, or [1, 1, 1]
     idle: Array  # EVENT[f, 2 * most]: heaps of idle ones
     blame: Array  # int64[parts * SPENT]: the paths of all answered requests that count
+    origins: Array  # int64[parts * OUTCOME_SLOTS]: failed requests and dead letters that count, by where and how the failure arose
     outcomes: Array  # int64[a, 16]
     histogram: Array  # int64[a, b, 2]
     finished: Array  # int64[q, len(KEPT)]

@@ -7,9 +7,9 @@ import { lastSample } from "../../trace/gauges.js";
 import { latched, sampled, switched, windowOf } from "../../trace/progress.js";
 
 /** The values of the column `bottleneck_resource`. */
-const RESOURCES = ["cores", "threads", "connections", "concurrency", "deliveries", "rate_limit", "scaling", "paused", "unreachable", "down", "account", "memory", "streams", "single_flight", "slow", "errors"];
+const RESOURCES = ["cores", "threads", "connections", "concurrency", "deliveries", "rate_limit", "scaling", "paused", "unreachable", "down", "account", "memory", "streams", "single_flight", "slow", "errors", "network"];
 /** Causes that are not a lack of capacity. */
-const FAILING = ["slow", "errors"];
+const FAILING = ["slow", "errors", "network"];
 const LONG = 20; // queued requests, and at least three for each core
 const BUSY = 0.9;
 /** Linux gives up a half-open connection after so many seconds. A gateway with this timeout models the SYN backlog. */
@@ -101,6 +101,7 @@ function limit({ component, resource }) {
     memory: () => t("{component} is out of memory and rejects calls", values),
     streams: () => t("{component} is at its limit of streams and rejects calls", values),
     slow: () => t("{component} is too slow, so calls time out", values),
+    network: () => t("network delay to {component} makes calls time out", values),
     errors: () => t("calls fail at {component}", values),
     cores: () => t("{component} is saturated and rejects calls", values),
   };
