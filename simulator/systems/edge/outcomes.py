@@ -97,9 +97,10 @@ class Leg:
                 self._change(tracked, tracked.loss[1])
 
     def _change(self, tracked: Tracked, outcome: str) -> None:
-        self._count(tracked, -1)
+        for counts in (self.readings, self.alarms) if tracked.alarm else (self.readings,):
+            counts[tracked.outcome] -= tracked.readings
+            counts[outcome] += tracked.readings
         tracked.outcome = outcome
-        self._count(tracked, 1)
 
     def _count(self, tracked: Tracked, sign: int) -> None:
         self.readings[tracked.outcome] += sign * tracked.readings

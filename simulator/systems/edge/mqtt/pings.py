@@ -36,32 +36,32 @@ class Pings:
 
     def advance(self, now_ns: int) -> None:
         """Bring the times of both sides up to date. Call it before any real packet changes them."""
-        pings = 0
-        while (at_ns := min(self.client_due_ns, self.broker_due_ns)) <= now_ns:
-            self._deliver(at_ns)
+        client, broker, interval_ns, pings = self.client, self.broker, self.interval_ns, 0
+        while True:  # this runs for every packet, hence no calls of min and max
+            due_ns = self.client_due_ns if self.client_due_ns <= self.broker_due_ns else self.broker_due_ns
+            at_ns = due_ns if due_ns < now_ns else now_ns
+            if self.last_ns is not None:
+                arrives_ns = self.last_ns + self.there_ns
+                if broker.heard_ns < arrives_ns <= at_ns:
+                    broker.heard_ns = arrives_ns
+                if client.heard_ns < arrives_ns + self.back_ns <= at_ns:
+                    client.heard_ns = arrives_ns + self.back_ns
+            if due_ns > now_ns:
+                return
             if at_ns < self.client_due_ns:
-                deadline_ns = self.broker.heard_ns + round(GRACE * self.interval_ns)
-                self.broker_due_ns = deadline_ns if deadline_ns > at_ns else at_ns + self.interval_ns
+                deadline_ns = broker.heard_ns + round(GRACE * interval_ns)
+                self.broker_due_ns = deadline_ns if deadline_ns > at_ns else at_ns + interval_ns
                 continue
-            self.client_due_ns = min(self.client.sent_ns, self.client.heard_ns) + self.interval_ns
+            self.client_due_ns = (client.sent_ns if client.sent_ns < client.heard_ns else client.heard_ns) + interval_ns
             if self.client_due_ns <= at_ns:
                 pings += 1
-                skipped_ns = (now_ns - at_ns) // self.interval_ns * self.interval_ns if pings == PERIODIC_AFTER else 0
-                self._ping(at_ns, skipped_ns)
-        self._deliver(now_ns)
+                if pings == PERIODIC_AFTER:
+                    at_ns += self._skip((now_ns - at_ns) // interval_ns * interval_ns)
+                self.last_ns = client.sent_ns = at_ns
+                self.client_due_ns = at_ns + interval_ns
 
-    def _ping(self, at_ns: int, skipped_ns: int) -> None:
-        self.last_ns = self.client.sent_ns = at_ns + skipped_ns
-        self.client_due_ns = self.last_ns + self.interval_ns
+    def _skip(self, skipped_ns: int) -> int:
         self.broker_due_ns += skipped_ns
         self.client.heard_ns += skipped_ns
         self.broker.heard_ns += skipped_ns
-
-    def _deliver(self, now_ns: int) -> None:
-        if self.last_ns is None:
-            return
-        arrives_ns = self.last_ns + self.there_ns
-        if arrives_ns <= now_ns:
-            self.broker.heard_ns = max(self.broker.heard_ns, arrives_ns)
-        if arrives_ns + self.back_ns <= now_ns:
-            self.client.heard_ns = max(self.client.heard_ns, arrives_ns + self.back_ns)
+        return skipped_ns

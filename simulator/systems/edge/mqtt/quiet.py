@@ -70,7 +70,7 @@ def wake(node: Any, session: Session) -> None:
 def wake_if_congested(node: Any) -> None:
     """A batch has sent something: behind a long backlog its pings may come too late."""
     sessions = node.books.silent.get(node.id)
-    if sessions and _is_slow(node, node.site):
+    if sessions and _is_congested(node, node.site):
         for session in list(sessions.values()):
             wake(node, session)
 
@@ -112,12 +112,17 @@ def _calm(node: Any, peer: str) -> bool:
     if any(one.state != "up" or one.handling_ns or one.drift_ppm or one.disk.fsync_ns for one in (node, broker)):
         return False
     faulty = any(link.cut or link.loss or link.altered or link.network.reorder or not link.fifo for link in _links(node, peer))
-    return not faulty and not _is_slow(node, peer)
+    is_slow = max(map(_delay_ns, _links(node, peer))) > _limit_ns(node)
+    return not (faulty or is_slow or _is_congested(node, peer))
 
 
-def _is_slow(node: Any, peer: str) -> bool:
-    now_ns, limit_ns = node.cluster.now_ns, SLOW_LINK * S * node.options.mqtt.keep_alive_s
-    return any(max(link.last_ns - now_ns, _delay_ns(link)) > limit_ns for link in _links(node, peer))
+def _is_congested(node: Any, peer: str) -> bool:
+    there, back = _links(node, peer)
+    return bool(max(there.last_ns, back.last_ns) - node.cluster.now_ns > _limit_ns(node))
+
+
+def _limit_ns(node: Any) -> float:
+    return float(SLOW_LINK * S * node.options.mqtt.keep_alive_s)
 
 
 def _links(node: Any, peer: str) -> tuple[Any, Any]:
