@@ -69,7 +69,7 @@ CASES = {
         rf"Overload: worker is saturated; {N} messages are queued at jobs\."),
     "slow dependency": (
         TIMING_OUT, 8, "failed",
-        rf"Outage: no request has succeeded .*; ext is too slow, so calls time out; {N} requests are queued at app\."),
+        rf"Outage: no request has succeeded yet; {N} requests are queued at app; ext is too slow, so calls time out\."),
     "worker down": (
         diagram(20, 50, [JOBS, service("worker", work(4))], (2, "crash", "worker-0")), 15, "failed", r".*; worker-0 is down\."),
     "function at its limit": (

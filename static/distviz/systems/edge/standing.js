@@ -116,8 +116,11 @@ function lateness({ all }, { gauges }, ages) {
 }
 
 /** Of those that are down or install an update it is said otherwise. */
-function absence({ devices, all, installing }, { gauges: { connected } }, { grades }) {
-  if (!(connected + installing + sum(devices.filter(isGone), sizeOf) < all) || grades[AWAITED] === all) return false;
+/** Devices that have yet to connect for the first time are not missing. */
+function absence({ devices, all, installing }, { gauges: { connected }, t_ns, run: { config } }, { grades }) {
+  const missing = all - connected - installing - sum(devices.filter(isGone), sizeOf);
+  const joining = t_ns < 1e9 * ((config.devices.join_within_s ?? 0) + (config.reconnect?.first_within_s ?? 1) + 1) && missing <= grades[AWAITED];
+  if (!(missing > 0) || joining || grades[AWAITED] === all) return false;
   return degraded(all === 1 ? t("the device is not connected") : t("{connected} of {all} devices are connected", { connected: number(connected), all: number(all) }));
 }
 
