@@ -26,7 +26,7 @@ from simulator.systems.architecture.recording import Recording
 from simulator.systems.architecture.state import choosing_among, new_state, with_more_events, with_more_tasks
 from simulator.systems.architecture.summary import summary
 from simulator.systems.architecture.usage import billed
-from simulator.systems.architecture.waiting import waiting
+from simulator.systems.architecture.waiting import Waiting, waiting
 from simulator.systems.architecture.world import Instance, World
 
 if compiled.POSSIBLE:
@@ -57,6 +57,7 @@ class Architecture:
         self.recording = Recording(self, cut)
         self._agenda: list[tuple[int, int, Callable[..., None], tuple[Any, ...]]] = []
         self._expected = 0
+        self._waiting: tuple[int, Waiting] | None = None
         self.objective: Objective | None = None
         self.evidence = Evidence(self.state)
         self.deed(BEGIN, 0)
@@ -93,7 +94,7 @@ class Architecture:
                 _at, _order, effect, values = heappop(self._agenda)
                 effect(*values)
             if self.recording.next_ns == stop:
-                there = waiting(self.state)
+                there = self._who_waits()
                 self.recording.sample(there)
                 self.evidence.look(stop, self.state, there)
                 if stop % self.cut.window_ns == 0 or stop == self.cut.duration_ns:
@@ -102,6 +103,12 @@ class Architecture:
                 self._strike()
             if stop == until_ns:
                 return
+
+    def _who_waits(self) -> Waiting:
+        """Only an event or an action changes it, and many samples follow neither."""
+        if self._waiting is None or self._waiting[0] != self.events:
+            self._waiting = self.events, waiting(self.state)
+        return self._waiting[1]
 
     def _to(self, until_ns: int, deed: int = NOTHING, of: int = 0, factor: float = 1.0) -> None:
         """Let the kernel run, with more room whenever it asks for it."""
@@ -122,6 +129,7 @@ class Architecture:
 
     def deed(self, deed: int, of: int, factor: float = 1.0) -> None:
         """Have the kernel do something, now. It has not stopped without room for one more step."""
+        self._waiting = None
         self._to(self.now_ns, deed, of, factor)
 
     def expect(self, after_ns: int, effect: Callable[..., None], *values: Any) -> None:
@@ -137,6 +145,7 @@ class Architecture:
         self._do(action)
 
     def _do(self, action: Action, by: str = "") -> None:
+        self._waiting = None
         perform(self.cluster, self._specs[action.kind], action, by=by)
         self.cells["ailing"], self.cells["healthy"] = self.cluster.ailing(), self.now_ns
 

@@ -10,6 +10,7 @@ from simulator.systems.architecture.kernel.layout import Array, State
 
 IS_QUEUED = np.isin(np.arange(at.WANTING + 1), (at.QUEUED, at.OUTSIDE, at.WANTING))
 """By stage: whether a task is in a queue that the kernel counts itself."""
+IS_HELD = np.isin(np.arange(at.WANTING + 1), (at.PAUSING, at.WAITING))
 
 
 class Waiting(NamedTuple):
@@ -50,7 +51,7 @@ def waiting(state: State) -> Waiting:
         threads[nodes["pool"] >= 0] = state.pools["wanting"]
     deferred = paused = unreachable = frozen = abandoned = np.zeros(len(nodes), np.int64)
     if state.cells["defers"][0]:
-        deferred = _by_node(state, np.concatenate([_throttled_events(state), _held_calls(state)]))
+        deferred = _by_node(state, _deferred(state))
     if state.cells["ailing"][0] or state.cells["lost"][0] or state.cells["cut"][0]:
         at_paused, lost = _stalled(state)
         if len(at_paused):
@@ -70,13 +71,13 @@ def unfinished(state: State) -> Unfinished:
 
 def open_requests(state: State) -> Array:
     """The rows of the requests of non-hostile clients that were sent after the warm-up and have no outcome yet."""
-    tasks = state.tasks
+    tasks = _tasks(state)
     rows = np.flatnonzero((tasks["id"] >= 0) & (tasks["ask"] >= 0) & (tasks["parent"] < 0) & (tasks["outcome"] == at.UNDECIDED))
     return _counted(state, rows)
 
 
 def _hanging(state: State) -> Array:
-    tasks, rows = state.tasks, np.concatenate(_stalled(state))
+    tasks, rows = _tasks(state), np.concatenate(_stalled(state))
     found = [rows[:0]]
     while len(rows):
         callers = tasks["parent"][rows]
@@ -98,7 +99,7 @@ def open_messages(state: State) -> tuple[Array, Array]:
 
 
 def _counted(state: State, rows: Array) -> Array:
-    tasks = state.tasks
+    tasks = _tasks(state)
     is_hostile = state.clients["hostile"][tasks["request"][rows] % max(1, len(state.clients))] > 0
     found: Array = rows[~is_hostile & (tasks["sent"][rows] >= state.cells["warm"][0])]
     return found
@@ -106,32 +107,29 @@ def _counted(state: State, rows: Array) -> Array:
 
 def _background(state: State) -> Array:
     """The rows of the messages that a queue or the relay of an outbox has yet to deliver."""
-    tasks = state.tasks
+    tasks = _tasks(state)
     rows = np.flatnonzero((tasks["id"] >= 0) & (tasks["ask"] < 0) & (tasks["parent"] < 0) & (tasks["outcome"] == at.UNDECIDED))
     endpoints = state.endpoints[tasks["endpoint"][rows]]
     found: Array = rows[(endpoints["accepted"] > 0) | (endpoints["durable"] > 0)]
     return found
 
 
-def _throttled_events(state: State) -> Array:
-    """The pause after an error is as configured, and no sign of overload; that after a throttle or a refusal is."""
-    tasks, rows = state.tasks, _background(state)
-    is_event = state.endpoints["threaded"][tasks["endpoint"][rows]] == 0
-    found: Array = rows[is_event & (tasks["stage"][rows] == at.PAUSING) & (tasks["tries"][rows] > tasks["errors"][rows])]
-    return found
-
-
-def _held_calls(state: State) -> Array:
-    tasks = state.tasks
-    rows = np.flatnonzero((tasks["stage"] == at.PAUSING) | (tasks["stage"] == at.WAITING))
-    codes, is_hostile = state.ops["code"][tasks["pc"][rows]], state.clients["hostile"][tasks["request"][rows] % len(state.clients)] > 0
-    found: Array = rows[(codes == at.LOOK) | ((codes == at.LIMIT) & ~is_hostile)]
+def _deferred(state: State) -> Array:
+    tasks = _tasks(state)
+    rows = IS_HELD[tasks["stage"]].nonzero()[0]
+    if not len(rows):
+        return rows
+    held = tasks[rows]
+    codes, is_hostile = state.ops["code"][held["pc"]], state.clients["hostile"][held["request"] % len(state.clients)] > 0
+    # The pause after an error is as configured, and no sign of overload; that after a throttle or a refusal is.
+    is_event = (state.ops["persistent"][held["pc"]] == at.AS_EVENT) & (held["tries"] > held["errors"])
+    found: Array = rows[is_event | (codes == at.LOOK) | ((codes == at.LIMIT) & ~is_hostile)]
     return found
 
 
 def _stalled(state: State) -> tuple[Array, Array]:
     """The rows of awaited calls (at a paused instance, lost). A loss that a timeout will soon repair counts only on a link that is cut."""
-    tasks = state.tasks
+    tasks = _tasks(state)
     callers = (tasks["stage"] == at.ASKING).nonzero()[0]
     callers = callers[tasks["awaits"][callers] >= 0]
     rows = tasks["awaited"][callers]
@@ -145,12 +143,17 @@ def _stalled(state: State) -> tuple[Array, Array]:
 
 def _frozen(state: State) -> Array:
     """The rows of the calls at paused instances that are in no queue of the kernel."""
-    tasks = state.tasks
+    tasks = _tasks(state)
     rows = np.flatnonzero(tasks["id"] >= 0)
     rows = rows[state.nodes["state"][tasks["node"][rows]] == at.HALTED]
     is_call = (tasks["frame"][rows] == rows) & (tasks["parent"][rows] >= 0) & ~IS_QUEUED[tasks["stage"][rows]]
     found: Array = rows[is_call & (tasks["arrived"][rows] >= 0) & (tasks["outcome"][rows] == at.UNDECIDED)]
     return found
+
+
+def _tasks(state: State) -> Array:
+    """Without the rows that were never used: these functions run at every sample, and most rows are never needed."""
+    return state.tasks[:state.cells["used_rows"][0]]
 
 
 def _by_node(state: State, rows: Array) -> Array:

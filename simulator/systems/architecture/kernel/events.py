@@ -49,6 +49,7 @@ def take_row(s: Any, c: Any) -> int:
     task = s.tasks[r]
     c.free_row = task.next
     c.free_rows -= 1
+    c.used_rows = max(c.used_rows, r + 1)
     task.id = c.next_id
     c.next_id += 1
     clear_path(s, r)

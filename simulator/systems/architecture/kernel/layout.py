@@ -13,7 +13,7 @@ Array = NDArray[Any]
 CELLS = record("now event sequence events next_id free_row free_rows on_the_way first_ready last_ready rows troubles keep warm in_system "
                "area "
                "unaccounted altered version fresh ailing healthy hoards "
-               "crowds overlooks account lent shared wanting sent delivered cut lost cancels people defers")
+               "crowds overlooks account lent shared wanting sent delivered cut lost cancels people defers used_rows")
 """The single numbers. event: the number of what happens now, the cause of all that comes of it; on_the_way: size of the heap; first_ready,
 last_ready: tasks that go on at this very time; rows, troubles: calls that are over and breaches, not yet taken away; warm: from when on
 requests count; unaccounted: ns of answered requests that no part of their path explains; altered: whether some link is; version: of
@@ -22,7 +22,7 @@ healthy: since when all is well, or was last touched; hoards: functions save up 
 takes one call too many; overlooks: the time-out of a function does not count what its start takes; account: environments that all functions
 may have at work (0: any number), lent: those of them that nobody has reserved, shared: those at work; wanting: calls that wait for one;
 sent .. lost: messages, of which the last two count as soon as they are sent; cancels: work ends at its deadline; people: of all
-clients together; defers: some queue delivers events."""
+clients together; defers: some queue delivers events; used_rows: no task has had a row beyond these."""
 
 TASK = record(
     "id request ask draw key source parent parent_id frame frame_id link part node endpoint attempt stage outcome deadline promised "
