@@ -139,7 +139,7 @@ class Cluster(Ledger):
                 self._burst(until_ns)
             except Crashed:
                 self._after(self.node)
-            if self.next_event - self.telling.hashed > BURST:
+            if self.next_event - self.telling.settled_at > BURST:
                 self.settle()
         self.now_ns = until_ns
 

@@ -58,6 +58,7 @@ class Telling:
         self.values: list = []  # the whole values beside the rows of changes, until those are taken
         self._postponed: dict[str, Property] = {}  # to be asked once every node has started
         self.hashed = 0  # rows before this one are in the digest
+        self.settled_at = 0
         self._sent: Counter[int] = Counter()
         self.revision = 0  # grows with every change of a node and every row
 
@@ -212,6 +213,7 @@ class Telling:
 
     def settle(self, world) -> None:
         """Hash the rows that are final and before any that is not; without a Trace, forget them."""
+        self.settled_at = world.next_event  # a pending timer holds `hashed` back, and trying again at every event takes quadratic time
         if self._changes:
             self._flush()
         start = max(self.hashed, world.base)

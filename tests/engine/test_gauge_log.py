@@ -6,7 +6,7 @@ from math import nan
 
 import pytest
 
-from simulator.engine import gauge_log
+from simulator.engine import cluster, gauge_log
 from simulator.engine.clock import MS, S
 from simulator.engine.protocol import Protocol
 from simulator.engine.simulation import Plan, record
@@ -93,3 +93,13 @@ def test_the_table_has_the_gauges_of_a_built_in_system_between_its_samples(key):
             stopped.advance(t_ns)
         found = logged(segments, t_ns)
         assert found == measured(stopped, **{name: found[name] for name in UNTRACED if name in found}), t_ns
+
+
+def test_a_timer_that_stays_pending_does_not_make_every_instant_scan_the_rows(monkeypatch):
+    monkeypatch.setattr(cluster, "BURST", 16)
+    run, scans = toy(), []
+    run.cluster.later(10 * S, lambda: None)
+    monkeypatch.setattr(run.cluster, "settle", lambda settle=run.cluster.settle: scans.append(settle()))
+    for _segment in record(run, [], PLAN):
+        pass
+    assert 5 < len(scans) < run.cluster.next_event / 8
