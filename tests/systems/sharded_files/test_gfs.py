@@ -291,7 +291,7 @@ def test_clones_are_throttled():
 def test_runs_in_which_everything_breaks_keep_every_promise(tried):
     reached = Counter()
     for seed in tried:
-        run = played(rough(seed), seed, SPAN_S)
+        run = played(rough(seed), seed, 2 * SPAN_S)  # a duplicated record needs a timeout and a retry
         assert not breaches(run), (seed, run.cluster.telling.breaches)
         reached.update(list(run.cluster.telling.reached))
     assert min(reached[one] for one in ("a_record_twice", "a_chunk_is_padded", "a_stale_replica", "a_clone", "another_primary", "garbage_is_collected")) >= len(tried) / 50
