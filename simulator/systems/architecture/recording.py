@@ -1,5 +1,6 @@
 """What the viewer gets to see of a run: the messages of each window, requests of clients, and how the instances stand at even times."""
 
+from collections.abc import Callable
 from typing import Any
 
 import numpy as np
@@ -61,11 +62,11 @@ class Recording:
             answered = _requests(rows[rows[:, PLACE["outcome"]] == at.OK])
             self._latencies.append(answered[:, PLACE["done"]] - answered[:, PLACE["sent"]])
 
-    def sample(self, there: Waiting) -> None:
+    def sample(self, who_waits: Callable[[], Waiting]) -> None:
         """Note how things stand at next_ns, unless the run has no viewer."""
         if self._run.keep:
-            self.recent.sample(there)
-            self._note(there)
+            self.recent.sample(who_waits())
+            self._note(who_waits())
         self.next_ns = min(self.next_ns + self._cut.sample_ns, self._cut.duration_ns) if self.next_ns < self._cut.duration_ns else NEVER
 
     def _note(self, there: Waiting) -> None:

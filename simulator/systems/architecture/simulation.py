@@ -34,6 +34,8 @@ if compiled.POSSIBLE:
 
 INTERPRETED_AT_MOST = 1_000_000
 """Events that plain Python has done before the machine code for them is there, about: who asks for more is told to wait."""
+SAMPLES_A_LOOK = 4
+"""The verdicts need far fewer samples than a viewer, and in a hunt, which has none, finding who waits is most of the work."""
 
 
 class Architecture:
@@ -94,9 +96,9 @@ class Architecture:
                 _at, _order, effect, values = heappop(self._agenda)
                 effect(*values)
             if self.recording.next_ns == stop:
-                there = self._who_waits()
-                self.recording.sample(there)
-                self.evidence.look(stop, self.state, there)
+                self.recording.sample(self._who_waits)
+                if stop % (SAMPLES_A_LOOK * self.cut.sample_ns) == 0 or stop == self.cut.duration_ns:
+                    self.evidence.look(stop, self.state, self._who_waits())
                 if stop % self.cut.window_ns == 0 or stop == self.cut.duration_ns:
                     take_account(self)
             while self.nemesis.next_ns == stop:
