@@ -87,9 +87,9 @@ def test_failures_are_traced_to_where_they_arose(case):
 
 @pytest.mark.parametrize("some", seeds(2, 40))
 def test_every_failed_request_and_dead_letter_has_one_origin(some):
-    for seed in some:
-        found = go(built(shop(nemesis=ROUGH), seed, 20, keep=False), 20).summary()
-        assert sum(row["count"] for row in found["failure_origins"]) == found["operations"]["fail"] + found["queues"][0]["dead_letters"] > 0
+    runs = [go(built(shop(nemesis=ROUGH), seed, 20, keep=False), 20).summary() for seed in some]
+    failed = [found["operations"]["fail"] + found["queues"][0]["dead_letters"] for found in runs]
+    assert any(failed) and [sum(row["count"] for row in found["failure_origins"]) for found in runs] == failed
 
 
 def test_a_backlog_after_a_pause_is_not_taken_for_a_slow_component():

@@ -49,12 +49,19 @@ def count_answer(s: State, r: int) -> None:
         if not client_of(s, r).hostile:
             node.honest_done += 1
             node.residence += call.left - call.arrived
-            if call.parent < 0 and call.origin >= 0 and call.sent >= s.cells[0].warm:
-                s.origins[call.origin] += 1
+            if call.parent < 0 and call.outcome != OK and call.sent >= s.cells[0].warm:
+                s.origins[_origin(s, r)] += 1
     elif s.endpoints[call.endpoint].accepted:
         count_message(s, r)
     elif s.endpoints[call.endpoint].durable:  # the relay of an outbox
         node.counted_done += call.sent >= s.cells[0].warm and not client_of(s, r).hostile
+
+
+@plain
+def _origin(s: State, r: int) -> int:
+    """Where and how the failure of call r arose: in a call that it made, or else at its own component."""
+    call = s.tasks[r]
+    return int(call.origin if call.origin >= 0 else call.part * OUTCOME_SLOTS + call.outcome)
 
 
 @plain
@@ -69,7 +76,7 @@ def count_response(s: State, a: int) -> None:
     """The response to attempt a has reached a caller that still waits for it."""
     one = s.tasks[a]
     if one.outcome != OK:
-        s.tasks[one.parent].blamed = one.origin if one.origin >= 0 else one.part * OUTCOME_SLOTS + one.outcome
+        s.tasks[one.parent].blamed = _origin(s, a)
     if client_of(s, a).hostile:
         return
     link, waited = s.links[one.link], one.done - one.sent
