@@ -24,7 +24,7 @@ export function Overview({ desk }) {
   const sampled = frames.find((frame) => frame && frame.gauges_ns < frame.t_ns);
   const titled = (text, lane) => (many ? t("{title}: {lane}", { title: text, lane: lane.title }) : text);
   return html`${desk.scenario && !desk.story.beats.length && html`<${Scenario} scenario=${desk.scenario} />`}
-    ${lanes.map((lane, index) => html`<section key=${index}><h3>${titled(t("Promises"), lane)}</h3>
+    ${lanes.map((lane, index) => standing(lane, desk.system).length > 0 && html`<section key=${index}><h3>${titled(t("Promises"), lane)}</h3>
       <${Promises} desk=${desk} lane=${lane} index=${index} /></section>`)}
     <${LaneTable} lanes=${lanes} rows=${counters(desk, frames)} caption=${t("Counters at this moment")} />
     <p class="quiet-text small counters-note">${sampled && t("Levels are those of the last sample, at {time}.", { time: moment(sampled.gauges_ns, desk.duration_ns) })}
