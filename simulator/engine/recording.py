@@ -203,6 +203,7 @@ class Recording:
         names = ("t_ns", "sent", "delivered", "lost", "in_flight", "ok", "failed", "unknown", "mean_ms", "p99_ms")
         types = "d" + "I" * 7 + "ff"
         gauges = tuple(self._cluster.facts.gauges)
+        names = tuple(f"engine.{name}" if name in gauges else name for name in names)  # a gauge keeps its name, such as HDFS's "lost"
         columns = {name: array(kind, [one[place] for one in self._samples]) for place, (name, kind)
                    in enumerate(zip(names + gauges, types + "f" * len(gauges), strict=True))}
         self._samples = []

@@ -55,6 +55,15 @@ def test_the_table_has_the_gauges_of_every_moment_under_faults(seed):
         assert logged(segments, t_ns) == measured(stopped), t_ns
 
 
+@pytest.mark.parametrize("name", ["sent", "lost", "in_flight", "failed", "p99_ms"])
+def test_a_gauge_with_the_name_of_a_column_of_the_engine_leaves_that_column_intact(name):
+    namesake = Protocol(replace(TOY, gauges={name: ("Seven", "", lambda world: 7)}), toy().config, 1, PLAN, {"toy": True})
+    for plain, named in zip(record(toy(), [], PLAN), record(namesake, [], PLAN), strict=True):
+        samples = named.tables["samples"]
+        assert set(samples[name]) == {7}
+        assert samples[f"engine.{name}"].tobytes() == plain.tables["samples"][name].tobytes()
+
+
 def test_a_gauge_with_nothing_to_measure_is_unknown_and_an_age_needs_few_rows():
     first = next(record(toy(), [], PLAN))
     assert logged([first], 0)["mean"] == pytest.approx(nan, nan_ok=True)

@@ -11,6 +11,7 @@ from simulator.runs.codec import pack
 from simulator.runs.systems import systems
 from simulator.scenarios import play
 from simulator.scenarios.document import parse
+from tests.front.fake_cluster import FakeCluster
 from tests.front.synthetic import S
 from tests.front.synthetic_actors import Actors, system
 
@@ -177,6 +178,23 @@ def test_series_add_up_to_the_counts(trace):
     assert told[0] == 6
     assert told[1] == pytest.approx(sum(0 < row["sent_ns"] <= 3 * S for row in ACTORS.messages), abs=1)
     assert told[2] == pytest.approx(sum(row["fate"] > 1 and row["arrive_ns"] <= 3 * S for row in ACTORS.messages), abs=1)
+
+
+@pytest.mark.parametrize("is_older", [False, True])
+def test_lost_blocks_are_not_counted_as_lost_messages(page, site, is_older):
+    """A file system has a gauge "lost". Engines up to 6 stored it in place of the count of messages."""
+    crashes = [{"at_ns": S // 2, "kind": "crash", "target": f"data_node-{number}", "params": {}} for number in range(3)]
+    runs = FakeCluster({"format": "distviz-scenario/1", "system": "sharded_files", "title": "A run", "duration_s": 10, "seed": 1,
+                        "config": {}, "actions": crashes})
+    (run,) = runs.first
+    load(page, site, runs.payloads[run["id"]], run, runs.system)
+    charted, marked, blocks = page.evaluate("""(isOlder) => { const series = new ClusterSeries(store, store.system);
+      for (const one of store.segments()) { if (isOlder) delete one.tables.samples["engine.lost"]; series.add(one); }
+      const { lost, gauges } = series.columns(series.length);
+      return [lost[0], density(store, 1).failed[0], gauges.lost[0]] }""", is_older)
+    undelivered = sum(run["summary"]["messages"][fate] for fate in ("lost", "cut", "down"))
+    assert undelivered > 0 and blocks == 0
+    assert [charted, marked] == ([None, 0] if is_older else pytest.approx([undelivered / 10, undelivered]))
 
 
 def test_messages_far_from_the_cursor_are_dropped_and_come_back(trace):

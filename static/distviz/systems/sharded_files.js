@@ -169,7 +169,7 @@ function digitsOf(nodes) {
 export function headline(frame, store) {
   const head = headOf(frame.nodes);
   const counted = (name, title, tone) => {
-    const count = hasGauge(store, name) ? frame.gauges[name] : countOf(head?.fields[name]); // older runs lack some gauges
+    const count = name in frame.gauges && hasGauge(store, name) ? frame.gauges[name] : countOf(head?.fields[name]); // older runs lack some gauges
     return count === null ? null : { key: name, title, value: Number.isFinite(count) ? number(count) : t("unknown"), tone: count > 0 ? tone : "" };
   };
   const lines = [

@@ -1,5 +1,7 @@
 // One lane's time series of an actor system: samples of arriving Segments, folded into columns for the charts.
 
+import { engineColumn } from "./events.js";
+
 const RATES = ["sent", "delivered", "lost", "ok", "failed", "unknown"];
 const LEVELS = ["in_flight", "mean_ms", "p99_ms"];
 
@@ -12,17 +14,22 @@ export class ClusterSeries {
     this.version = 0; // grows with each Segment
     this.held = new Set();
     this.filled = new Uint8Array(this.length);
-    this.values = Object.fromEntries([...RATES, ...LEVELS, ...this.gauges].map((name) => [name, new Float32Array(this.length).fill(NaN)]));
+    const blank = (names) => Object.fromEntries(names.map((name) => [name, new Float32Array(this.length).fill(NaN)]));
+    [this.values, this.gaugeValues] = [blank([...RATES, ...LEVELS]), blank(this.gauges)];
   }
 
   /** Takes in one decoded Segment; one already held is ignored. */
   add({ number, tables: { samples } }) {
     if (this.held.has(number) || !samples?.t_ns.length) return;
     this.held.add(number);
+    const pairs = [
+      ...Object.entries(this.values).map(([name, column]) => [column, engineColumn(samples, name)]),
+      ...Object.entries(this.gaugeValues).map(([name, column]) => [column, samples[name]]),
+    ];
     samples.t_ns.forEach((t_ns, row) => {
       const place = this.placeOf(t_ns);
       this.filled[place] = 1;
-      for (const [name, column] of Object.entries(this.values)) if (name in samples) column[place] = samples[name][row];
+      for (const [column, given] of pairs) if (given) column[place] = given[row];
     });
     this.version += 1;
   }
@@ -48,22 +55,21 @@ export class ClusterSeries {
     for (let place = first; place < end; place += 1) if (this.filled[place]) places.push(place);
     const span_s = (places.length * this.plan.sample_ns) / 1e9;
     out.t.push(Math.min(end * this.plan.sample_ns, this.plan.duration_ns) / 1e9);
-    for (const name of RATES) out[name].push(places.length ? this.#sum(name, places) / span_s : null);
-    out.in_flight.push(this.#mean("in_flight", places));
-    out.mean_ms.push(this.#mean("mean_ms", places, "ok"));
+    for (const name of RATES) {
+      const rate = places.reduce((sum, place) => sum + this.values[name][place], 0) / span_s;
+      out[name].push(Number.isNaN(rate) ? null : rate);
+    }
+    out.in_flight.push(this.#mean(this.values.in_flight, places));
+    out.mean_ms.push(this.#mean(this.values.mean_ms, places, "ok"));
     out.p99_ms.push(this.#largest("p99_ms", places));
-    for (const name of this.gauges) out.gauges[name].push(this.#mean(name, places));
-  }
-
-  #sum(name, places) {
-    return places.reduce((sum, place) => sum + (this.values[name][place] || 0), 0);
+    for (const name of this.gauges) out.gauges[name].push(this.#mean(this.gaugeValues[name], places));
   }
 
   /** The mean of what is known, weighted with the column `weight`; null without any. */
-  #mean(name, places, weight = null) {
+  #mean(column, places, weight = null) {
     let [sum, weights] = [0, 0];
     for (const place of places) {
-      const value = this.values[name][place];
+      const value = column[place];
       if (Number.isNaN(value)) continue;
       const one = weight ? this.values[weight][place] || 0 : 1;
       sum += value * one;

@@ -90,16 +90,24 @@ export function courseOf(trace, name) {
   return { t_ns: times, values };
 }
 
+/** A column that the engine samples itself. If a gauge has its name, it is under "engine.NAME". Runs of engines up to 6 lack it then
+ *  (NaN), which shows in the type: counts are integers, gauges are floats. */
+export function engineColumn(samples, name) {
+  const isGauge = samples[name] instanceof Float32Array && !name.endsWith("_ms");
+  return samples[`engine.${name}`] ?? (isGauge ? samples.t_ns.map(() => NaN) : samples[name]);
+}
+
 /** How many requests were sent and failed in each of `bins` equal stretches of the Run. Of an actor system:
  *  how many messages were sent and lost. */
 export function density(trace, bins) {
   const sent = new Float64Array(bins);
   const failed = new Float64Array(bins);
   for (const { tables: { samples }, from_ns } of trace.segments()) {
+    const [all, lost] = ["sent", samples.lost ? "lost" : "failed"].map((name) => engineColumn(samples, name));
     let start = from_ns;
     for (let row = 0; row < samples.t_ns.length; row += 1) {
-      spread(sent, start, samples.t_ns[row], samples.sent[row], trace.duration_ns);
-      spread(failed, start, samples.t_ns[row], (samples.lost ?? samples.failed)[row], trace.duration_ns);
+      spread(sent, start, samples.t_ns[row], all[row] || 0, trace.duration_ns);
+      spread(failed, start, samples.t_ns[row], lost[row] || 0, trace.duration_ns);
       start = samples.t_ns[row];
     }
   }

@@ -1,5 +1,7 @@
 // The moments of a Run that matter: what was done to the system, broken promises, elections, and the first of each kind of thing.
 
+import { engineColumn } from "./events.js";
+
 export const [FIRST, ELECTION, ACTION, FLAG] = [1, 2, 3, 4];
 const STATUS = ["standing", "phase", "status", "mode", "state"];
 const LEADS = /^lead/;
@@ -44,6 +46,6 @@ function ofServers({ tables, from_ns }) {
 
 /** The beginning of the first sample in which something was counted under `name`. */
 function begun(samples, name, from_ns) {
-  const row = samples?.[name]?.findIndex((count) => count > 0) ?? -1;
+  const row = (samples && engineColumn(samples, name)?.findIndex((count) => count > 0)) ?? -1;
   return row < 0 ? [] : [{ at_ns: row ? samples.t_ns[row - 1] : from_ns, weight: FIRST, first: name }];
 }

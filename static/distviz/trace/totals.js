@@ -1,5 +1,6 @@
 // How many messages were sent, and what became of them, from the Run's start to t.
 
+import { engineColumn } from "./events.js";
 import { endAt } from "./messages.js";
 
 const OF_FATE = [null, "delivered", "lost", "cut", "down", "dropped", null];
@@ -46,7 +47,7 @@ function bySamples({ tables: { samples }, from_ns }, totals, t_ns) {
   let start = from_ns;
   for (let row = 0; row < samples.t_ns.length && start < t_ns; row += 1) {
     const share = Math.min(1, (t_ns - start) / (samples.t_ns[row] - start || 1));
-    for (const name of ["sent", "delivered", "lost"]) totals[name] += Math.round(samples[name][row] * share);
+    for (const name of ["sent", "delivered", "lost"]) totals[name] += Math.round((engineColumn(samples, name)[row] || 0) * share);
     start = samples.t_ns[row];
   }
   return totals;
