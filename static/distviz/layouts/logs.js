@@ -1,7 +1,7 @@
 // The logs of all nodes at the foot of a picture: a row each, aligned by index, with the columns that matter where there are too many.
 
 const SHARE = 0.34; // of the picture's height
-const NODES_NEED = { wide: 270, tall: 332, rows: 250 }; // px of height; on a phone more than RING_AT_MOST stand in rows
+const NODES_NEED = { wide: 270, tall: 316, rows: 250 }; // px of height; on a phone more than RING_AT_MOST stand in rows
 const RING_AT_MOST = 6;
 const ROW = { wide: [17, 46], tall: [15, 24] };
 const HEAD = 0.75; // of a row: the indices
