@@ -3,6 +3,7 @@
 import { fitText, roundRect } from "../lib/canvas.js";
 import { moment } from "../lib/format.js";
 import { t } from "../lib/text.js";
+import { statusAt } from "../stage/standing.js";
 
 const MARGIN = 16;
 const GAP = 12;
@@ -66,7 +67,7 @@ export class Sheet {
     const room = width - 2 * MARGIN - context.measureText(now).width - GAP;
     context.font = `650 17px ${theme.font}`;
     write(context, fitText(context, titleOf(desk), room), MARGIN, 23, context.font, theme.ink);
-    const found = standingOf(desk, t_ns);
+    const found = statusAt(desk.lanes.peek(), t_ns, desk);
     if (!found) return;
     context.font = `500 13px ${theme.font}`;
     write(context, fitText(context, found.words, width - 2 * MARGIN), MARGIN, 43, context.font, found.tone === "ok" ? theme.ink2 : theme[found.tone] ?? theme.ink2);
@@ -87,12 +88,6 @@ export class Sheet {
 /** What is on the stage, as its page is called. */
 export function titleOf(desk) {
   return desk.comparison?.peek()?.title || desk.lanes.peek()[0].run.title;
-}
-
-/** How things stand at a moment, as the stage says it. */
-function standingOf(desk, t_ns) {
-  const lanes = desk.lanes.peek();
-  return lanes.length === 1 ? desk.kernel.standing(lanes[0], t_ns, desk) : desk.kernel.standings(lanes, t_ns, desk);
 }
 
 /** Where the pictures of so many lanes stand: side by side, four in two rows. */

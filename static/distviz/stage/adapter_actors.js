@@ -17,7 +17,6 @@ import * as anomalies from "../history/anomalies.js";
 import { History } from "../history/history.js";
 import { Body } from "../inspector/content_actors.js";
 import { fateWords } from "../inspector/message.js";
-import { compared } from "./standing.js";
 import { figures, findings, standing, workload } from "./standing_actors.js";
 import { log, logKinds } from "./event_log_actors.js";
 import { measures } from "../results/measures_actors.js";
@@ -84,7 +83,6 @@ export const actors = {
   measures,
   verdict,
   standing,
-  standings: compared,
   findings,
   workload,
   figures,

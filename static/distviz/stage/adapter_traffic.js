@@ -15,7 +15,6 @@ import { METRICS } from "../results/metrics_traffic.js";
 import { keyOf } from "./key_measure.js";
 import { Told } from "./screen_reader_text_traffic.js";
 import { Outcome, Verdict } from "../results/outcome_traffic.js";
-import { compared } from "./standing.js";
 import { figures, standing } from "./standing_traffic.js";
 import { nextOf } from "./next_event.js";
 import { verdict } from "../results/conclusion_traffic.js";
@@ -73,7 +72,6 @@ export const traffic = {
   measures: measuresOf,
   verdict,
   standing,
-  standings: compared,
   figures,
   note: () => t("★ best in its row; percentages are relative to the first lane. Seed, arrivals, service demands and actions are the same in all lanes. This is one run of each, so a small difference may be chance."),
   signs: () => [

@@ -12,7 +12,6 @@
 //   tabs(), order                 [{key, title, View}] beside the usual ones, View takes {desk}; the keys of all in order
 //   Body, titleOf(desk, target)   the inspector: its content ({desk, selection, t_ns, version}) and its heading
 //   standing(lane, t_ns, desk)    the status line of a lane: `statusOf` of lib/status.js, with `more`: a second sentence, and `leader`; or null
-//   standings(lanes, t_ns, desk)  the same of several lanes together
 //   findings(context)             of actors: its findings, from {frame, run, store, system, progress, service, late, faults}; the last three are findings too
 //   workload                      of actors: which operations count, and their name; see standing_actors.js. `of(run, segment)`: what differs in a run
 //   figures(lanes, t_ns)          a sentence with the numbers in which lanes differ
