@@ -89,7 +89,7 @@ export function headline({ nodes, gauges }) {
   if (!partitionsOf(nodes).length) return [];
   const counted = (key, title, tone, least = 0) => (Number.isFinite(gauges[key]) ? [{ key, title, value: number(gauges[key]), tone: gauges[key] > least ? tone : "" }] : []);
   return [
-    ...counted("offline", t("offline partitions"), "bad"),
+    ...counted("offline", t("offline partitions"), "bad").map((line) => ({ ...line, hint: t("As the controller sees it: a crashed leader counts once it is fenced.") })),
     ...counted("under_replicated", t("under-replicated"), "warn"),
     ...counted("lag", t("still to be read"), "warn", LONG),
     ...(gauges.lag > LONG && gauges.lag_gone_in !== 0 ? [{ key: "lag_gone_in", title: t("caught up"), value: prospect(gauges.lag_gone_in), tone: "" }] : []),
