@@ -11,7 +11,7 @@ from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass, replace
 from typing import NamedTuple
 
-from simulator.systems.architecture.failures import ASYNCHRONOUS, Failures, Origin
+from simulator.systems.architecture.failures import ASYNCHRONOUS, FAILING, FAILURES_AT_LEAST, Failures, Origin
 from simulator.systems.architecture.usage import POOLS, Call, Usage
 
 RESOURCES = ("cores", "threads", "connections", "concurrency", "deliveries", "rate_limit", "scaling", "paused", "unreachable", "down",
@@ -19,7 +19,6 @@ RESOURCES = ("cores", "threads", "connections", "concurrency", "deliveries", "ra
 """What limits a component. Traces store the index, so new ones are appended."""
 FAULTS = ("paused", "unreachable", "down")
 SATURATED = 0.95
-REFUSING, REFUSALS_AT_LEAST = 0.01, 3
 MATERIAL = 0.1
 """The share of a pool that another component must hold to be a possible cause."""
 STANDING = 0.01
@@ -101,14 +100,14 @@ class Diagnosis:
         if fault := self._fault(place):
             yield Symptom(place, fault, used.waiting + used.paused + max(0, used.calls - used.ended * (fault.resource != "down")))
             return
-        if used.deferred and used.kind != "queue" and (grows or (used.kind == "gateway" and used.deferred >= REFUSALS_AT_LEAST)):
+        if used.deferred and used.kind != "queue" and (grows or (used.kind == "gateway" and used.deferred >= FAILURES_AT_LEAST)):
             yield Symptom(place, self._behind_held_calls(place), used.deferred + used.throttled)
             return
         cores, pool, in_pool = used.cores, used.pool, used.waiting > 0 and used.pool.growth + used.deferred > used.cores.growth
         if (cores.utilisation >= SATURATED and cores.queued >= 1) or (grows and not in_pool):
             yield Symptom(place, Cause(cores.utilisation, place, "cores"), max(0, cores.growth) + STANDING * cores.queued + used.expired)
         is_full = max(pool.utilisation, used.account) >= SATURATED and pool.queued >= 1
-        redelivers = used.kind == "queue" and used.deferred >= REFUSALS_AT_LEAST
+        redelivers = used.kind == "queue" and used.deferred >= FAILURES_AT_LEAST
         is_blocked = in_pool and self._behind_pool(place, frozenset()).resource in FAULTS
         if is_full or redelivers or is_blocked or _refuses(used, used.rejected) or (grows and in_pool and not _scales(used)):
             excess = max(0, pool.growth) + STANDING * pool.queued + used.rejected + used.deferred + used.expired * is_full
@@ -123,7 +122,7 @@ class Diagnosis:
         lost: dict[Cause, float] = {}
         for call, origin in self._origins.items():
             count = min(max(call.timeouts, call.failures), self._failed)
-            if origin.resource != "errors" and count >= max(REFUSALS_AT_LEAST, REFUSING * call.ended):
+            if origin.resource != "errors" and count >= max(FAILURES_AT_LEAST, FAILING * call.ended):
                 cause = Cause(WASTING, origin.component, origin.resource)
                 lost[cause] = max(lost.get(cause, 0.0), count)
         return [Symptom(cause.component, cause, count) for cause, count in lost.items()]
@@ -286,7 +285,7 @@ def _served(used: Usage) -> int:
 
 
 def _refuses(used: Usage, count: int) -> bool:
-    return count >= max(REFUSALS_AT_LEAST, REFUSING * used.honest)
+    return count >= max(FAILURES_AT_LEAST, FAILING * used.honest)
 
 
 def _refused_share(used: Usage) -> float:

@@ -30,7 +30,7 @@ class Evidence:
         there = there or waiting(state)
         self.times.append(now_ns)
         self._queues.append(there.total.astype(np.int32))
-        self.longest = np.maximum(self.longest, there.total + there.abandoned)
+        self.longest = np.maximum(self.longest, there.length)
         if len(self.times) % self._stride == 0:
             self._snapshots.append(snapshot(state, there))
         if len(self._snapshots) > SNAPSHOTS_AT_MOST:

@@ -12,6 +12,7 @@ from simulator.systems.architecture.usage import Call, Usage
 ASYNCHRONOUS = ("queue", "store")
 """Nobody who calls one of these waits for the calls that it makes."""
 FAILING, FAILURES_AT_LEAST = 0.01, 3
+"""From this share and count on, failed or refused calls need an explanation."""
 
 
 class Origin(NamedTuple):

@@ -36,7 +36,12 @@ class Verdict(NamedTuple):
     unfinished: Unfinished
 
 
-def verdict(run: Run, since_ns: int) -> Verdict:
+def verdict(run: Run, since_ns: int) -> Stability:
+    """Whether a queue has kept growing since then."""
+    return assess(run, since_ns).stability
+
+
+def assess(run: Run, since_ns: int) -> Verdict:
     """Of those who have waited since then. Each component is checked by itself; the sentence names the bottleneck behind its queue."""
     (times, levels), left = run.evidence.queues(since_ns), unfinished(run.state)
     if len(times) <= stability.BATCHES_AT_LEAST:
@@ -108,8 +113,9 @@ def ended(run: Run) -> Array:
     return found
 
 
-def older(run: Run, rows: Array, than_ns: int) -> int:
-    """How many of these open requests have waited for their answer for longer than that."""
+def older(run: Run, than_ns: int, rows: Array | None = None) -> int:
+    """How many open requests have waited for their answer for longer than that. rows: open_requests(), where it is known."""
+    rows = open_requests(run.state) if rows is None else rows
     return int((run.state.tasks["sent"][rows] < run.now_ns - than_ns).sum())
 
 
@@ -144,14 +150,15 @@ def kinds(run: Run) -> list[Kind]:
     return found
 
 
-def unanswered(run: Run, left: Unfinished) -> int:
-    """How many requests that count stayed without an answer."""
+def unanswered(run: Run, left: Unfinished | None = None) -> int:
+    """How many requests that count stayed without an answer. left: unfinished(), where it is known."""
+    left = left or unfinished(run.state)
     over, asks = ended(run), run.state.asks[honest(run)]
     longest = int(asks["latency_max"].max()) if len(asks) else 0
     ok = int(over[at.OK])
     failed = int(over.sum()) - ok
     backlog = queues.left_over(min(len(left.open), int(left.waiting.total.sum())), ok + failed + len(left.open))
-    return max(service.unanswered(ok, failed, older(run, left.open, service.PATIENCE * longest)), failed + max(backlog, len(left.hanging)))
+    return max(service.unanswered(ok, failed, older(run, service.PATIENCE * longest, left.open)), failed + max(backlog, len(left.hanging)))
 
 
 def messages(run: Run, found: Verdict) -> dict[str, list[int]]:
@@ -164,6 +171,12 @@ def hanging_users(run: Run, left: Unfinished) -> Users:
     clients = run.state.clients
     senders = run.state.asks["client"][run.state.tasks["ask"][left.hanging]]
     return Users(int((clients["closed"][senders] > 0).sum()), int(clients["closed"][clients["hostile"] == 0].sum()))
+
+
+def served(run: Run, found: Stability) -> Service:
+    """Whether enough of the requests and messages were processed, given that verdict on the queues."""
+    whole = assess(run, run.warm_ns)._replace(stability=found)
+    return _served(run, whole, unanswered(run, whole.unfinished), messages(run, whole))
 
 
 def _served(run: Run, found: Verdict, missed: int, queued: Queues) -> Service:
@@ -188,7 +201,7 @@ def account(run: Run, objective: Objective, missed: int, latencies: Tail | None 
     if objective.below_ms is None:
         return Account(ok + missed, ok, missed)
     limit_ns = round(objective.below_ms * MS)
-    late = int(over.sum()) - ok + older(run, open_requests(run.state), limit_ns)
+    late = int(over.sum()) - ok + older(run, limit_ns)
     return Account(ok + max(missed, late), (latencies or tail(run)).within(limit_ns), missed)
 
 
@@ -201,7 +214,7 @@ def take_account(run: Run) -> None:
 
 def judged(run: Run) -> dict[str, Any]:
     """The verdicts, as the summary has them."""
-    found = verdict(run, run.warm_ns)
+    found = assess(run, run.warm_ns)
     missed, queued = unanswered(run, found.unfinished), messages(run, found)
     said, held, steady = _served(run, found, missed, queued), None, found.stability
     if run.objective is not None:

@@ -16,7 +16,7 @@ from simulator.systems.architecture.recorded import recorded
 def waiting(world: Any) -> float:
     """Requests and messages that are queued, or that hang at an instance which is paused or unreachable, timed out or not."""
     there = world.run.recording.recent.waiting
-    return float(there.total.sum() + there.abandoned.sum())
+    return float(there.length.sum())
 
 
 def busiest(world: Any) -> float:

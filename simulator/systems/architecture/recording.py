@@ -77,7 +77,7 @@ class Recording:
         self._samples.append((self.next_ns, *spent[:3].tolist(), int(now[0] - now[1] - now[2]), *spent[3:5].tolist(), 0,
                               *spent[5:].tolist(), *_latency(ended),
                               *[measure(self._run.cluster) for _title, _unit, measure in self._run.facts.gauges.values()]))
-        nodes, queued, environments = state.nodes, there.total + there.abandoned - there.threads, np.zeros(len(state.nodes), np.int64)
+        nodes, queued, environments = state.nodes, there.length - there.threads, np.zeros(len(state.nodes), np.int64)
         queued[self._clients], environments[nodes["pool"] >= 0] = state.clients["waiting"], state.pools["started"]
         taken = np.where(nodes["threads"] < 0, 0, nodes["threads"] - nodes["idle"])
         unfinished = nodes["accepted"] - nodes["processed"] - nodes["refused"] - nodes["lost"]
@@ -108,7 +108,7 @@ class Recording:
         """The visible state, complete, as JSON."""
         run = self._run
         nodes, there = run.state.nodes, waiting(run.state)
-        fields = zip(_busy(run.state).tolist(), nodes["cores"].tolist(), (there.total + there.abandoned).tolist(),
+        fields = zip(_busy(run.state).tolist(), nodes["cores"].tolist(), there.length.tolist(),
                      run.state.in_flight.sum(axis=0).tolist(), nodes["done"].tolist(), nodes["failed"].tolist(), strict=True)
         return {"nodes": [{
             "id": node.id, "role": node.role, "state": node.state, "slow_ms": 0.0, "skew_ms": 0.0, "drift_ppm": 0.0, "fsync_ms": 0.0,

@@ -12,7 +12,7 @@ from simulator.engine.replication import Order, Replication
 from simulator.engine.simulation import Plan
 from simulator.engine.system import System
 from simulator.judges.tail import NOTHING
-from simulator.systems.architecture.judgement import account, ended, hanging_users, honest, kinds, messages, tail, unanswered, verdict
+from simulator.systems.architecture.judgement import account, assess, ended, hanging_users, honest, kinds, messages, tail, unanswered
 from simulator.systems.architecture.kernel import layout as at
 from simulator.systems.architecture.kernel.layout import Array
 from simulator.systems.architecture.simulation import Architecture
@@ -73,7 +73,7 @@ def _counts(run: Architecture) -> Counts:
 
 def _measured(run: Architecture, order: Order, times: Array, levels: Array, before: Counts) -> Replication:
     # The beginning counts here: a queue that grows has grown from the first request on, and the longer the look, the surer.
-    checked, over, now = verdict(run, 0), ended(run), _counts(run)
+    checked, over, now = assess(run, 0), ended(run), _counts(run)
     stability = checked.stability
     span_ns, ok, sent = run.now_ns - run.warm_ns, int(over[at.OK]), now.sent - before.sent
     busy = _busy(run, (now.busy_ns - before.busy_ns) / span_ns, (now.functions_ns - before.functions_ns) / span_ns)

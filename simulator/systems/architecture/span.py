@@ -43,7 +43,7 @@ def since(run: Run, before: Mark) -> dict[str, Any]:
     own = {"retries": now.retries - before.retries, "hits": (now.hits - before.hits) / looked if looked else None}
     return {
         "breaches": [row for key, row in run.cluster.telling.breaches.items() if key not in before.breaches],
-        "stable": verdict(run, before.at_ns).stability.stable,
+        "stable": verdict(run, before.at_ns).stable,
         "latency_ms": _latency(latencies.sum(axis=0), longest), "messages": {"sent": now.sent - before.sent},
         "operations": _ended(outcomes.sum(axis=0)) | {"open": int(run.cells["in_system"])},
         "metrics": [row | {"value": own[row["key"]]} for row in whole["metrics"] if row["key"] in own],

@@ -111,7 +111,7 @@ def _load(program: Program, seed: int) -> dict[str, Array]:
     """Who sends what, and what has become of it."""
     clients, gaps, asks = _clients(program, seed)
     return {"clients": clients, "gaps": gaps, "asks": asks, "curves": _curves(program, clients),
-            "outcomes": np.zeros((len(asks), 16), np.int64), "histogram": np.zeros((len(asks), BUCKETS, 2), np.int64)}
+            "outcomes": np.zeros((len(asks), at.OUTCOME_SLOTS), np.int64), "histogram": np.zeros((len(asks), BUCKETS, 2), np.int64)}
 
 
 def _between(config: Any, nodes: Array) -> dict[str, Array]:

@@ -31,6 +31,12 @@ class Waiting(NamedTuple):
     total: Array
     abandoned: Array
 
+    @property
+    def length(self) -> Array:
+        """The queue length that is shown: with the abandoned calls."""
+        found: Array = self.total + self.abandoned
+        return found
+
 
 class Unfinished(NamedTuple):
     """What has no outcome yet. open: the rows of the requests of non-hostile clients that were sent after the warm-up.
