@@ -125,6 +125,9 @@ CASES = {
     "no rounds": (
         scenario("federated_learning", 20, {"clients": 2}, *crash(0.1, "client-0", "client-1")), 19, "failed",
         r"No progress: the server reaches no client; client-0 and client-1 are down\."),
+    "DataNode back but not registered": (
+        scenario("sharded_files", 120, {"clients": 1, "design": {"name": "hdfs", "recheck_s": 0}}, *crash(1, "data_node-0"),
+                 (100, "restart", "data_node-0")), 100.0001, "unknown", r"Degraded: .*data_node-0 is running but declared dead\."),
     "site cut off": (
         scenario("edge", 20, FLEET, (5, "cut_uplink", "site-1")), 15, "unknown",
         r"Degraded: the data of 1 of 2 devices is stale, up to \d+ s old; site-1 is cut off from the region.*"),

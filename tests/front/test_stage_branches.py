@@ -1,5 +1,9 @@
 """What stands beside the stage of a branch, and of a run that an older engine knew."""
 
+import re
+import zlib
+
+import msgpack
 import pytest
 from playwright.sync_api import expect
 
@@ -12,6 +16,12 @@ SLOWER = {"key": "latency_ms.p99", "title": "p99", "unit": "ms", "better": -1, "
 FAILED = {"key": "failed", "title": "Failed", "unit": "", "better": -1, "before": 0, "after": 13}
 SAME = {"key": "ok", "title": "Answered", "unit": "", "better": 1, "before": 90, "after": 90}
 CHANGE = {"from_ns": S, "disturbed": True, "recovered_ns": 700_000_000, "measures": [SLOWER, FAILED, SAME]}
+
+
+def with_stride(payload, stride):
+    segment = msgpack.unpackb(zlib.decompress(payload))
+    segment.get("meta", segment["tables"].get("meta"))["requests"]["stride"] = stride
+    return zlib.compress(msgpack.packb(segment))
 
 
 @pytest.fixture
@@ -60,14 +70,15 @@ def test_a_run_that_is_no_branch_says_nothing_of_it(shown):
 
 
 @pytest.mark.proof
-def test_counts_between_two_samples_are_exact_or_say_about(shown, page):
-    inspector = shown(t_ns=2 * S)  # where a window begins
-    expect(inspector.get_by_role("row", name="waiting")).not_to_contain_text("about")
-    inspector = shown(t_ns=int(1.52 * S))
-    expect(inspector.get_by_role("row", name="waiting")).to_contain_text("about")
-    expect(inspector.get_by_role("row", name="sent")).not_to_contain_text("about")
-    page.keyboard.press("ArrowRight")
-    expect(inspector.get_by_role("row", name="waiting")).not_to_contain_text("about")
+@pytest.mark.parametrize(("stride", "t_s", "words"), [(1, 1.52, ""), (2, 1.52, "about "), (2, 2, "")])
+def test_counts_between_two_samples_are_exact_or_say_about(page, site, stride, t_s, words):
+    """A window that keeps only every second request cannot be counted, so its samples are interpolated."""
+    page.set_viewport_size({"width": 1440, "height": 900})
+    fake = FakeStage([("", PLAIN)])
+    fake.payloads = {id: [with_stride(payload, stride) for payload in payloads] for id, payloads in fake.payloads.items()}
+    fake.open(page, site, t_ns=round(t_s * S))
+    row = page.get_by_role("complementary", name="Inspector").get_by_role("row", name="waiting")
+    expect(row).to_have_text(re.compile(rf"^waiting{words}\d+$"))
 
 
 @pytest.mark.proof

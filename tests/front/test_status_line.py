@@ -146,6 +146,25 @@ def test_there_is_no_verdict_until_the_past_has_arrived(page, site):
 
 
 @pytest.mark.proof
+def test_the_timeline_draws_nothing_across_a_segment_that_has_not_arrived(page, site):
+    fake = FakeCluster(scenario("raft", 4, {"servers": 3}, *crash(1, "server-0")))
+    send, late, run = fake.send, [], fake.first[0]
+    fake.send = lambda socket, run, number: late.append((socket, run, number)) if number == 8 else send(socket, run, number)
+    fake.open(page, site, t_ns=run["duration_ns"])
+    has_curve = """(share) => { const canvas = document.querySelector(".timeline-track canvas");
+      const copy = new OffscreenCanvas(canvas.width, canvas.height).getContext("2d");
+      copy.drawImage(canvas, 0, 0);
+      const { data } = copy.getImageData(share * canvas.width, 0, 1, 0.6 * canvas.height);
+      return data.some((red, place) => place % 4 === 0 && data[place + 1] - red > 30) }"""
+    gap, after = ((number + 0.5) * run["window_ns"] / run["duration_ns"] for number in (8, 10))
+    expect(page.locator(".timeline-track canvas")).to_be_visible()
+    page.wait_for_function(has_curve, arg=after)
+    assert not page.evaluate(has_curve, gap)
+    send(*late[0])
+    page.wait_for_function(has_curve, arg=gap)
+
+
+@pytest.mark.proof
 def test_a_dead_consumer_is_to_be_restarted(page, site):
     load(page, site, recorded(CASES["one consumer"][0]))
     before, after = lines(page, [7 * S, 25 * S])
