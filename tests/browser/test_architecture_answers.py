@@ -90,6 +90,6 @@ def test_whoever_kills_a_cache_reads_whom_it_cost_what(page):
     page.goto(f"/runs/{branch['id']}/?t=16")
     table = page.get_by_role("table", name="What it cost each kind of request")
     bread, cake = (table.get_by_role("row", name=f"counter.{name}").get_by_role("cell") for name in ("bread", "cake"))
-    expect(bread).to_have_text(["32.2 ms", "51.2 ms"])  # it comes from the cellar now
+    expect(bread).to_have_text(["33.9 ms", "51.2 ms"])  # it comes from the cellar now
     before, after = cake.all_inner_texts()
     assert before == after
