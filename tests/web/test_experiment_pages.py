@@ -59,7 +59,8 @@ def test_the_first_paint_holds_the_sentence_and_every_cell(visitor, done):
     said = visitor.get(f"/api/experiments/{done.pk}/").json()
     text = visitor.get(f"/experiments/{done.pk}/").content.decode()
     assert said["answer"]["sentence"] in text and "http-equiv" not in text
-    assert text.count('<th scope="row">') == 4 and "Random · 40 requests/s" in text and "2 × 2 cells, 2 seeds each" in text
+    assert text.count('<th scope="row">') == 4 and "Random · 40 requests/s" in text
+    assert "2 × 2 cells, 2 seeds and a pilot run each" in text and said["total"] == 2 * 2 * 3
     assert data_in(text)["experiment"] == said
 
 
