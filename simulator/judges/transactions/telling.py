@@ -70,11 +70,11 @@ def link(observed: Observed, edge: Edge, inferred: bool = False) -> Link:
     if kind == RW:
         written = _written(observed, target, key)
         values |= {"old": _read(observed, source, key, written), "value": _told(written[-1])}
-        if inferred:
+        if inferred and not _overwrote(observed, target, key, str(values["old"])):
             template = N_("{one} read {old} from {key} and did not see {value}, which {other} wrote. "
                           "No read shows that {value} is the later version, but the other order is impossible too.")
             return Link(source, target, kind, key, template, values, True)
-        return Link(source, target, kind, key, N_("{one} read {old} from {key} and did not see {value}, which {other} wrote."), values)
+        return Link(source, target, kind, key, N_("{one} read {old} from {key} and did not see {value}, which {other} wrote."), values, inferred)
     before, after = _neighbours(observed, source, target, key)
     values |= {"old": _told(before), "value": _told(after)}
     if inferred:
@@ -84,6 +84,12 @@ def link(observed: Observed, edge: Edge, inferred: bool = False) -> Link:
         template = N_("{one} read {key} without seeing {value} of {other} and wrote {old}, which comes first unless an update was lost.")
         return Link(source, target, kind, key, template, values)
     return Link(source, target, kind, key, N_("In {key}, {value} of {other} follows {old} of {one}."), values)
+
+
+def _overwrote(observed: Observed, place: int, key: str, old: str) -> bool:
+    """Whether a transaction read this value before it wrote the key, which shows the order of the two versions."""
+    first = next(step for step in observed.transactions[place].steps if step.key == key)
+    return first.f == READ and not isinstance(first.value, list) and _told(named(first.value)) == old
 
 
 def _written(observed: Observed, place: int, key: str) -> list[Name]:

@@ -91,7 +91,13 @@ FACTS = {
 }
 
 MISSED = "{one} read {old} from {key} and did not see {value}, which {other} wrote."
-FACTS[f"{MISSED} No read shows that {{value}} is the later version, but the other order is impossible too."] = FACTS[MISSED]
+FACTS[f"{MISSED} No read shows that {{value}} is the later version, but the other order is impossible too."] = (
+    lambda **values: FACTS[MISSED](**values) and not overwrote(**values))
+
+
+def overwrote(other, key, old, **_):
+    """Whether the writer's own read of a register shows which version came first."""
+    return next(step for step in other.steps if step[1] == key) == ["r", key, old] and other.outcome == "ok" and not isinstance(old, list)
 
 
 def missed(links):
