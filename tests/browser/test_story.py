@@ -5,14 +5,20 @@ from playwright.sync_api import expect
 
 from tests.browser.conftest import run_scenario, wait_until_done
 
+NEXT_AND_SKIP = """async (button) => {
+  button.click();
+  await new Promise(requestAnimationFrame);
+  if (button.isConnected && button.textContent.includes("Skip")) button.click();
+}"""
+"""In one call: once playback reaches the beat, the same button says "Next" again, and a late click would go one beat too far."""
+
 
 @pytest.mark.proof
 def test_a_visitor_plays_the_story_of_the_slow_server_to_its_end(page):
     told = run_scenario(page, "One slow server")
     panel = page.get_by_role("region", name="What is going on")
     for number in (1, 2, 3, 4):
-        panel.get_by_role("button", name="Next").click()
-        panel.get_by_role("button", name="Skip").click()
+        panel.get_by_role("button", name="Next").evaluate(NEXT_AND_SKIP)
         expect(panel.get_by_text(f"{number} of 4")).to_be_visible()
     panel.get_by_role("button", name="Crash server-9").click()
     page.wait_for_url(lambda url: told not in url)
