@@ -96,11 +96,13 @@ def _refused(key, register: Register, steps: list[Step], troubled: list[Step], b
     sources = sources_of(part, concerned)
     conflict = sorted([step.id for step in part] + sources)
     values = {"key": key, "count": len(conflict)}
-    return Verdict(MODEL, NO, _sentence(key, len(conflict)), values, key=key, conflict=tuple(conflict), steps=budget.taken + room.taken, smallest=whole,
+    return Verdict(MODEL, NO, _sentence(key, len(conflict), register.lists), values, key=key, conflict=tuple(conflict), steps=budget.taken + room.taken, smallest=whole,
                    more={"stuck": max(part, key=lambda step: step.ends).id, "sources": sources})
 
 
-def _sentence(key, count: int) -> str:
+def _sentence(key, count: int, lists: bool) -> str:
+    if count == 1 and lists and key is not None:
+        return N_("{key}: no order of the appends that respects real time explains the answer of this operation.")
     if count == 1:
         return ALONE if key is None else N_("{key}: nothing that was written explains the answer of this operation.")
     return N_("No order of these {count} operations explains their answers and respects real time, whatever the others did.") if key is None else N_(

@@ -56,11 +56,14 @@ def _written(found: Observed) -> dict[str, Key]:
 
 def _write(found: Observed, key: Key, place: int, value: Name) -> None:
     """Note that a transaction wrote `value`. An aborted one counts only where nobody else wrote the same."""
-    before = key.writers.get(value)
+    before, previous = key.writers.get(value), key.last.get(place)
     key.last[place] = value
     if before is None or (before != place and found.transactions[before].outcome == "fail"):
         key.writers.pop(value, None)  # so that values stand in the order in which they were written
         key.writers[value] = place
+        key.previous.pop(value, None)
+        if previous is not None:
+            key.previous[value] = previous
     elif key.lists if before == place else found.transactions[place].outcome != "fail":
         key.several[value] = True
 
@@ -85,7 +88,7 @@ class _Walk:
             if step.key in self.first and step.key not in self.own:
                 there, key = self.first[step.key], self.keys[step.key]
                 version = there[-1] if there else NULL
-                if version not in key.several and (there or version not in key.writers):
+                if version not in key.several and (key.writers.get(version) != self.place if there else version not in key.writers):
                     self.found.updated[step.key, version, len(there)].append(self.place)
             if step.f == APPEND:
                 self.own.setdefault(step.key, []).append(named(step.value))

@@ -35,7 +35,7 @@ class Key:
     """What was done to one key. lists: whether it is appended to.
 
     writers: who wrote each value; last: the last value that each transaction wrote; several: values that were written more
-    than once. reads: (reader, what it read, how much of that others had written).
+    than once. reads: (reader, what it read, how much of that others had written). previous: by value, what its writer wrote before it.
     """
 
     name: str
@@ -44,6 +44,7 @@ class Key:
     last: dict[int, Name] = field(default_factory=dict)
     several: dict[Name, bool] = field(default_factory=dict)
     reads: list[tuple[int, list[Name], int]] = field(default_factory=list)
+    previous: dict[Name, Name] = field(default_factory=dict)
 
 
 @dataclass

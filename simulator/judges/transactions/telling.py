@@ -70,11 +70,11 @@ def link(observed: Observed, edge: Edge, inferred: bool = False) -> Link:
     if kind == RW:
         written = _written(observed, target, key)
         values |= {"old": _read(observed, source, key, written), "value": _told(written[-1])}
+        template = N_("{one} read {old} from {key} and did not see {value}, which {other} wrote.")
         if inferred and not _overwrote(observed, target, key, str(values["old"])):
             template = N_("{one} read {old} from {key} and did not see {value}, which {other} wrote. "
                           "No read shows that {value} is the later version, but the other order is impossible too.")
-            return Link(source, target, kind, key, template, values, True)
-        return Link(source, target, kind, key, N_("{one} read {old} from {key} and did not see {value}, which {other} wrote."), values, inferred)
+        return Link(source, target, kind, key, template, values, inferred)
     before, after = _neighbours(observed, source, target, key)
     values |= {"old": _told(before), "value": _told(after)}
     if inferred:

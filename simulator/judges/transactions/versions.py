@@ -13,12 +13,19 @@ def versions(found: Observed, key: Key) -> Versions:
     if key.lists:
         shown = longest(key)
         known.shown = shown[:_check_lists(found, key, witness, shown)]
+    places = {value: place for place, value in reversed(list(enumerate(longest(key))))} if key.lists else {}
     for reader, told, others in key.reads:
-        writer = _source(found, key, reader, told[others - 1]) if others else INITIAL
-        if writer is not None:
+        writer = _source(found, key, reader, told[others - 1], told) if others else INITIAL
+        if writer is not None and not _ends_too_early(told, others, places):
             known.readers[writer].append(reader)
     known.chain = _chain(found, key, witness, known.shown)
     return known
+
+
+def _ends_too_early(told: list[Name], length: int, places: dict[Name, int]) -> bool:
+    """Whether the last of these elements comes before another of them in the longest list, so that the read is of no one version."""
+    end = places.get(told[length - 1], length - 1) if length else -1
+    return end != length - 1 and any(places.get(value, -1) > end for value in told[:length])
 
 
 def longest(key: Key) -> list[Name]:
@@ -37,10 +44,15 @@ def _chain(found: Observed, key: Key, witness: int, shown: list[Name]) -> list[i
     chain: list[int] = []
     turns = {value: turn for turn, value in enumerate(key.writers)}
     before: Name | None = None
+    present = dict.fromkeys(longest(key))
     for value in dict.fromkeys(shown):
         writer = key.writers.get(value)
         if writer is None or not found.committed[writer] or value in key.several:
             continue
+        if key.previous.get(value, value) not in present:
+            template = N_("{reader} read {value} from {key} without {before}, which {writer} had appended before it.")
+            values = _values(found, key, witness, value, writer) | {"before": str(key.previous[value])}
+            found.note("incompatible-order", template, values, (writer, witness))
         if chain[-1:] != [writer]:
             chain.append(writer)
         elif before is not None and turns[value] < turns[before]:
@@ -57,8 +69,8 @@ def _values(found: Observed, key: Key, reader: int, value: Name, writer: int | N
     return values if writer is None else values | {"writer": found.called(writer)}
 
 
-def _source(found: Observed, key: Key, reader: int, value: Name) -> int | None:
-    """Who wrote the version that was read; None where that is no version, or nobody knows."""
+def _source(found: Observed, key: Key, reader: int, value: Name, read: list[Name]) -> int | None:
+    """Who wrote the version that was read; None where that is no version, or nobody knows. read: all that the read returned."""
     writer = key.writers.get(value)
     if value in key.several:
         found.repeated = found.repeated or (key.name, value)
@@ -82,9 +94,10 @@ def _source(found: Observed, key: Key, reader: int, value: Name) -> int | None:
         found.note("G1a", template, values, (writer, reader), (link,))
         return None
     found.committed[writer] = True
-    if key.last[writer] != value:
+    last = key.last[writer]
+    if last != value and (last not in read or last in key.several):  # a list that has both is out of order instead
         template = N_("{reader} read {value} from {key} in the middle of {writer}, which went on to write {last}.")
-        found.note("G1b", template, values | {"last": str(key.last[writer])}, (writer, reader), (link,))
+        found.note("G1b", template, values | {"last": str(last)}, (writer, reader), (link,))
     return writer
 
 
@@ -150,6 +163,6 @@ def _check_elements(found: Observed, key: Key, reader: int, told: list[Name]) ->
             seen[value] = True
             continue
         elif place < len(told) - 1:
-            _source(found, key, reader, value)
+            _source(found, key, reader, value, told)
         faulty = min(faulty, place)
     return faulty

@@ -70,7 +70,7 @@ FACTS = {
         lambda reader, writer, key, value, **_: reader.saw(key, value) and value in writer.wrote(key) and writer.outcome == "fail",
     "{reader} read {value} from {key} in the middle of {writer}, which went on to write {last}.":
         lambda reader, writer, key, value, last, **_:
-            any(read[-1:] == [value] or reader.wrote(key) for read in reader.reads(key) if value in read)
+            any(read[-1:] == [value] or reader.wrote(key) for read in reader.reads(key) if value in read and last not in read)
             and value in writer.wrote(key)[:-1] and last == writer.wrote(key)[-1],
     "{reader} read {value} from {key} before writing it itself.":
         lambda reader, key, value, **_: reader.saw(key, value) and value in reader.wrote(key),
@@ -80,6 +80,10 @@ FACTS = {
     "{reader} read {value} after {before} from {key}, but {writer} appended them the other way round.":
         lambda reader, writer, key, value, before, **_:
             shown_before([reader], key, before, value) and writer.wrote(key).index(value) < writer.wrote(key).index(before),
+    "{reader} read {value} from {key} without {before}, which {writer} had appended before it.":
+        lambda reader, writer, key, value, before, **_:
+            any(value in read and before not in read for read in reader.reads(key))
+            and writer.wrote(key).index(before) < writer.wrote(key).index(value),
     "{one} and {other} read lists from {key}, of which neither is the beginning of the other.":
         lambda one, other, key, **_: any(a[:len(b)] != b and b[:len(a)] != a for a in one.reads(key) for b in other.reads(key)),
     "{who} read {value} from {key}, without what it had written there itself.":
