@@ -46,6 +46,7 @@ def _unread(partition: Partition, committed: dict[int, Reading]) -> Iterator[Unr
     last = at_offset[max(at_offset)] if at_offset else None
     newest_first = [(senders[0], read[record]) for record, senders in reversed(partition.senders.items()) if record in read]
     last_of = {sending.operation.id: (sending, reading) for sending, reading in reversed(newest_first)}
+    last_by = {sending.operation.client: (sending, reading) for sending, reading in reversed(newest_first)}
     for record, senders in partition.senders.items():
         if record in read or record in partition.perhaps_read:
             continue
@@ -60,6 +61,8 @@ def _unread(partition: Partition, committed: dict[int, Reading]) -> Iterator[Unr
                 passed = at_offset.get(sending.offset, last if behind else None)
             elif sibling is not None and not partition.began:
                 passed = _appended_later(sending, sibling, last_of.get(sending.operation.id), newest_first[0] if newest_first else None)
+            elif not partition.began and (later := last_by.get(sending.operation.client)) and _sent_after(later[0], sending):
+                passed = later[1]
             found.append(Unread(partition.name, sending, passed, sibling))
         yield from sorted(found, key=lambda candidate: candidate.passed is None)[:1]
 
@@ -74,6 +77,11 @@ def _appended_later(sending: Sending, sibling: Reading, own: tuple[Sending, Read
     return None
 
 
+def _sent_after(later: Sending, sending: Sending) -> bool:
+    """Of one producer. Without an offset, an acknowledgement may precede the append (acks=0), so other producers prove nothing."""
+    return later.step > sending.step if later.operation is sending.operation else later.operation.begins > _end(sending.operation)
+
+
 def _end(operation: Operation) -> int:
-    assert operation.ends is not None, "only completed polls count as reads"
+    assert operation.ends is not None, "only completed operations are compared"
     return operation.ends

@@ -57,6 +57,7 @@ BROKEN = {
 OVERWRITTEN = N_("{partition}: record {record} was acknowledged at offset {offset} and never read: {client} read record {other} there.")
 TORN = N_("{partition}: torn transaction. Its record {other} was read, so it committed, but its record {record} was never read, "
           "although {client} read offset {last}.")
+OVERTAKEN = N_("{partition}: record {record} was acknowledged and never read, but {client} read record {other}, which was sent after it.")
 COLLIDED = N_("{partition}: records {record} and {other} were both acknowledged at offset {offset} and never read, so one of them is lost.")
 UNREAD = N_("Undecided: no completed poll returned a record.")
 
@@ -131,6 +132,8 @@ def _lost(record: Unread, passed: Reading) -> Breach:
     values = {"record": sending.record, "client": passed.operation.client, "last": passed.offset}
     if sibling is not None:
         return Breach("lost-write", (sending.operation, sibling.operation, passed.operation), values | {"other": sibling.record}, TORN)
+    if sending.offset is None:
+        return Breach("lost-write", (sending.operation, passed.operation), values | {"other": passed.record}, OVERTAKEN)
     values["offset"] = sending.offset
     if passed.offset == sending.offset:
         return Breach("lost-write", (sending.operation, passed.operation), values | {"other": passed.record}, OVERWRITTEN)

@@ -120,6 +120,23 @@ def torn_within_a_partition(kafka, a, _b, x, y, _z):
     kafka.poll(a=[[a + 1, y]])
 
 
+def skipped_without_offsets(kafka, a, _b, x, y, z):
+    for place, record in enumerate((x, y, z)):
+        kafka.send(("a", a + place, record), offsets=False)
+    kafka.poll(a=[[a, x], [a + 1, z]])
+
+
+def skipped_within_a_transaction_without_offsets(kafka, a, _b, x, y, _z):
+    kafka.send(("a", a, x), ("a", a + 1, y), offsets=False)
+    kafka.poll(a=[[a, y]])
+
+
+def overtaken_by_another_producer_without_offsets(kafka, a, _b, x, y, _z):
+    kafka.send(("a", a, x), offsets=False)
+    kafka.send(("a", a, y), offsets=False, process=6)
+    kafka.poll(a=[[a, y]])
+
+
 def never_sent(kafka, a, _b, x, _y, _z):
     kafka.poll(a=[[a, x]])
 

@@ -12,6 +12,8 @@ EXPECTED = {
     kafka.skipped: LOST | {"in_order": "poll-skip"},
     kafka.skipped_by_one_consumer: {"in_order": "poll-skip"},
     kafka.torn: LOST, kafka.torn_without_offsets: LOST, kafka.torn_within_a_partition: LOST,
+    kafka.skipped_without_offsets: LOST, kafka.skipped_within_a_transaction_without_offsets: LOST,
+    kafka.overtaken_by_another_producer_without_offsets: {},
     kafka.never_sent: {"one_log": "thin-air-read"}, kafka.in_the_wrong_partition: {"one_log": "thin-air-read"},
     kafka.read_before_sent: {"one_log": "future-read"}, kafka.aborted: {"one_log": "aborted-read"},
     kafka.read_by_its_own_transaction: {"one_log": "precommitted-read"}, kafka.read_each_other: {"one_log": "G1c"},
