@@ -11,7 +11,7 @@ from simulator.engine.actor import Crashed, Node
 from simulator.engine.checked_node import RESERVED_NAME, NodeError, check_type, detached, hidden_method, install_checks
 from simulator.engine.cluster import Cluster
 from simulator.engine.edits import edit
-from simulator.engine.field_values import FINITE_SCALARS, Snapshot
+from simulator.engine.field_values import FINITE_SCALARS, Snapshot, identical
 from simulator.engine.log import Log
 from simulator.engine.words import N_
 
@@ -19,10 +19,12 @@ IN_PLACE = N_("{name} was changed in place: assign a new value to the field inst
 SHARED = N_("{name} is a class attribute that was changed, and all nodes and runs share it: make it a field in begin().")
 NO_FIELD = N_("{name} is persisted but is not a field: give it a first value in begin().")
 DURABLE = N_("{name} must be a tuple of field names; a single name needs a comma after it.")
+DIFFERENT = object()
+"""Replaces the previous value of a field where the engine's comparison would miss a change."""
 
 
 class CheckedCluster(Cluster):
-    """A Cluster that raises NodeError in the event in which a node breaks a rule. It computes the same run as a Cluster."""
+    """A Cluster that raises NodeError in the event in which a node breaks a rule. Otherwise it behaves as a Cluster."""
 
     @cached_property
     def _fields(self) -> dict[str, "_Fields"]:
@@ -100,7 +102,11 @@ class _Fields:
         self._shared.check()
         if fields.get("role", self._role) != self._role:
             raise NodeError(RESERVED_NAME, name=self._named("role"))
+        seen = self._node.seen
         for name, value in fields.items():
+            old = seen.get(name, value)
+            if old is not value and (name[0] != "_" or name in self._watched) and old == value and not identical(old, value):
+                seen[name] = DIFFERENT
             if value.__class__ in FINITE_SCALARS:
                 if name in current:
                     del current[name]

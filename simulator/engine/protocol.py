@@ -3,7 +3,7 @@
 from simulator.engine.action import Action, ActionRefused
 from simulator.engine.faults import perform, specs
 from simulator.engine.checked_cluster import CheckedCluster
-from simulator.engine.checked_watches import check_watches
+from simulator.engine.checked_declarations import check_names, check_watches
 from simulator.engine.cluster import Cluster
 from simulator.engine.failure import located
 from simulator.engine.nemesis import Nemesis
@@ -53,6 +53,7 @@ class Protocol:
         kernel = CheckedCluster if facts.check_nodes else Cluster
         self.cluster = kernel(facts, config, seed, config.network.law(), config.setup(), self.trace if keep else None)
         if facts.check_nodes:
+            check_names(self.cluster)
             check_watches(self.cluster)
         kinds = [kind for kind in self._specs if kind not in facts.refuses]
         self.nemesis = Nemesis(config.nemesis, seed, cut.duration_ns, kinds, tuple(facts.points))

@@ -93,7 +93,39 @@ def refusal(**parts) -> str:
     return str(refused.value)
 
 
+# Equal values
+
+
+class Other(NamedTuple):
+    body: object
+
+
+@both_modes
+@pytest.mark.parametrize(("before", "after", "is_change"), [
+    ("Data(1)", "Other(1)", True), ("1", "True", True), ("{'a': 1, 'b': 2}", "{'b': 2, 'a': 1}", True),
+    ("{'a': (Data(1),)}", "{'a': (Other(1),)}", True), ("frozenset([Data(1)])", "frozenset([Other(1)])", True),
+    ("Table({'a': 0})", "Table({'a': False})", True), ("Log().plus([Data(1)])", "Log().plus([Other(1)])", True),
+    ("Data((1, 2))", "Data((1, 2))", False), ("1", "1.0", False)])
+def test_an_equal_value_of_another_type_is_a_change(keep, before, after, is_change):
+    run = start(f"self.mode = {before}", f"self.mode = {after}", keep=keep, watch=("mode",),
+                check=lambda world: Breach("It changed.") if world.node.ticks else None)
+    run.advance(3 * MS)
+    assert bool(run.cluster.telling.breaches) == is_change
+
+
 # Names
+
+
+@pytest.mark.parametrize("name", ["Start", "Restart"])
+def test_a_message_whose_handler_is_the_engines_is_refused_by_name(name):
+    with pytest.raises(NodeError, match=f"The message {name} would be handled by on_{name.lower()}"):
+        again(replace(start().facts, messages=(NamedTuple(name, [("body", int)]),)))
+
+
+def test_two_properties_with_one_name_are_refused():
+    facts = start().facts
+    with pytest.raises(NodeError, match="Two properties are called <lambda>"):
+        again(replace(facts, properties=facts.properties * 2))
 
 
 @both_modes

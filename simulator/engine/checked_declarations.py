@@ -1,9 +1,12 @@
-"""Refuses a property of a custom system that watches no existing field: it would never be checked, and so never be violated."""
+"""Refuses declarations of a custom system that would have no effect, such as a property that watches no existing field."""
 
 import sys
-from collections.abc import Iterable, Iterator
+from collections import Counter
+from collections.abc import Callable, Iterable, Iterator
+from inspect import signature
 from types import CodeType, FunctionType
 
+from simulator.engine.actor import snake
 from simulator.engine.checked_node import NodeError
 from simulator.engine.cluster import Cluster
 from simulator.engine.words import N_
@@ -11,6 +14,29 @@ from simulator.engine.words import N_
 EVENTS = ("operations", "health")
 """What a property may watch beside fields."""
 NOT_WATCHED = N_("{property} would never be checked: it watches {name}, which is no field of any node.")
+SAME_NAME = N_("Two properties are called {name}, so one would hide the other: give each function its own name.")
+TAKEN_HANDLER = N_("The message {name} would be handled by {handler}, which the engine calls without a message: rename the message.")
+
+
+def check_names(cluster: Cluster) -> None:
+    """NodeError if two properties share a name, or a message shares its handler with the start of a node."""
+    for name, count in Counter(checked.key for checked in cluster.telling.properties).items():
+        if count > 1:
+            raise NodeError(SAME_NAME, name=name)
+    for message in cluster.message_kinds:
+        handler = f"on_{snake(message.__name__)}"
+        if handler in ("on_start", "on_restart"):
+            methods = [getattr(node, handler) for node in cluster.ordered]
+            if not (all(_accepts(method, 0) for method in methods) and any(_accepts(method, 2) for method in methods)):
+                raise NodeError(TAKEN_HANDLER, name=message.__name__, handler=handler)
+
+
+def _accepts(method: Callable[..., object], count: int) -> bool:
+    try:
+        signature(method).bind(*[None] * count)
+    except TypeError:
+        return False
+    return True
 
 
 def check_watches(cluster: Cluster) -> None:
