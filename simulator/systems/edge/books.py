@@ -77,6 +77,7 @@ class Books:
     owed: packet id -> the Account that owes it. local: whether each packet id is that of a reading on its way from its device.
     packets: how many were sent in the exchanges of those.
     reached: for each serial of a reading, how far it has come. delays_ns: until it was at the region.
+    summarised: by the serial of a mean on its way, when each of its readings was made.
     silent: node -> client -> session, see mqtt/quiet.py. lost_changes: (writer, change) of the shared value.
     installed: firmware -> the devices that have ever run it. broken: those that an update has ever broken.
     commanded: the serials of the alarms whose command has reached its device.
@@ -90,6 +91,7 @@ class Books:
     packets: int = 0
     reached: bytearray = field(default_factory=bytearray)
     delays_ns: "array[int]" = field(default_factory=lambda: array("q"))
+    summarised: dict[int, "array[int]"] = field(default_factory=dict)
     silent: dict[str, dict[str, Any]] = field(default_factory=dict)
     lost_changes: set[tuple[str, int]] = field(default_factory=set)
     installed: dict[int, set[int]] = field(default_factory=dict)

@@ -53,7 +53,8 @@ class Region(Station):
         books.outcomes.to_region.finish(reading.serial)
         if self.options.cloud.readings:
             books.outcomes.to_cloud.begin(reading, alarm)
-        books.delays_ns.append(now_ns - reading.made_ns)
+        for made_ns in books.summarised.pop(reading.serial, (reading.made_ns,)):
+            books.delays_ns.append(now_ns - made_ns)
         books.ages.hear(reading, now_ns)
         batch = reading.device % len(self.untold)
         self.untold[batch] += 1

@@ -1,5 +1,7 @@
 """An edge site: the broker of its devices, local control, and a bridge that stores and forwards to the region."""
 
+from array import array
+
 from simulator.engine.clock import ns_from_s
 from simulator.engine.words import N_
 from simulator.systems.edge import placement, register
@@ -111,6 +113,7 @@ class Site(Station):
                            round(tenths / len(readings) / 10, 2), len(readings))
             for reading in readings:
                 self.books.outcomes.to_region.finish(reading.serial)
+            self.books.summarised[mean.serial] = array("q", [one.made_ns for one in readings])
             self.books.outcomes.to_region.begin(mean, False)
             self._forward(Message(topic, mean, self.options.readings.size_bytes, self.options.readings.qos, urgent=False))
 

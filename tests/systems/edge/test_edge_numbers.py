@@ -142,6 +142,8 @@ def test_a_mean_for_each_sensor_needs_the_uplink_once_a_window(sensors, size, su
     assert raw["uplink_b_s"] == pytest.approx(sensors * size, rel=0.01)
     assert means["uplink_b_s"] == pytest.approx(sensors * size / summary_s, rel=0.01)
     assert means["arrived"] + means["queued"] == pytest.approx(means["made"], abs=1)
+    waits_ms = [means[key] - raw[key] for key in ("delay_ms", "delay_p99_ms")]
+    assert waits_ms == pytest.approx([500 * summary_s, 990 * summary_s], rel=0.05), "readings wait evenly for the end of their window"
 
 
 # Wills, and the age of data
