@@ -8,7 +8,7 @@ from simulator.engine.clock import S
 from simulator.engine.measure import Measure
 from simulator.engine.words import N_
 from simulator.systems.replicated_log.groups import figures
-from simulator.systems.replicated_log.groups.classic_protocol import STABLE
+from simulator.systems.replicated_log.groups.classic_protocol import EMPTY, STABLE
 from simulator.systems.replicated_log.groups.history import past
 from simulator.systems.replicated_log.groups.lag import followed
 
@@ -48,7 +48,7 @@ def metrics(world: Any) -> list[tuple[str, str, Any, str]]:
         ("unassigned", UNASSIGNED, figures.unassigned(world), ""),
         ("groups_stable", N_("NumGroupsStable: groups that are stable"), sum(phase == STABLE for phase in phases), ""),
         ("groups_rebalancing", N_("NumGroupsPreparingRebalance, NumGroupsCompletingRebalance: groups that share anew"),
-         sum(phase != STABLE for phase in phases), ""),
+         sum(phase not in (STABLE, EMPTY) for phase in phases), ""),
         ("moves", N_("Partitions that went to another consumer"), known.counts["moves"], ""),
         ("unread", N_("Time without a reader, all partitions together"), unread_ns / S, "s"),
         ("stopped", N_("Longest time that a running consumer had nothing to read"), max(stopped.values(), default=0) / S, "s"),

@@ -35,6 +35,13 @@ def test_a_backlog_grows_until_a_dead_consumer_is_missed_and_is_worked_off_by_th
     assert found["lag_worked_off"] == pytest.approx(piled / ((count - 1) * capacity - rate), rel=0.2)
 
 
+@every_protocol
+def test_a_group_without_members_is_neither_stable_nor_rebalancing(protocol):
+    run = built(config(PROTOCOLS[protocol] | {"count": 1}, 1, 1))
+    go(run, 15, (5, "crash", "consumer-0"))
+    assert [measured(run)[key] for key in ("groups_stable", "groups_rebalancing")] == [0, 0]
+
+
 @pytest.mark.proof
 def test_who_can_do_less_than_comes_in_never_catches_up():
     run = built(config(NEW | {"work": constant(1000 / 250)}, rate=600))
