@@ -95,8 +95,10 @@ def _source(found: Observed, key: Key, reader: int, value: Name, read: list[Name
         return None
     found.committed[writer] = True
     last = key.last[writer]
-    if last != value and (last not in read or last in key.several):  # a list that has both is out of order instead
+    if last != value:
         template = N_("{reader} read {value} from {key} in the middle of {writer}, which went on to write {last}.")
+        if last in read and last not in key.several:
+            template = N_("{reader} read a state of {key} that ends with {value}, but the last append of {writer} was {last}.")
         found.note("G1b", template, values | {"last": str(last)}, (writer, reader), (link,))
     return writer
 

@@ -72,6 +72,10 @@ FACTS = {
         lambda reader, writer, key, value, last, **_:
             any(read[-1:] == [value] or reader.wrote(key) for read in reader.reads(key) if value in read and last not in read)
             and value in writer.wrote(key)[:-1] and last == writer.wrote(key)[-1],
+    "{reader} read a state of {key} that ends with {value}, but the last append of {writer} was {last}.":
+        lambda reader, writer, key, value, last, **_:
+            any(read[-1:] == [value] or reader.wrote(key) for read in reader.reads(key) if value in read)
+            and value in writer.wrote(key)[:-1] and last == writer.wrote(key)[-1],
     "{reader} read {value} from {key} before writing it itself.":
         lambda reader, key, value, **_: reader.saw(key, value) and value in reader.wrote(key),
     "{reader} found {value} twice in {key}, but {writer} appended it once.":
