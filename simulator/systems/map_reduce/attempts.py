@@ -46,6 +46,7 @@ def run(master: Master, task: Task, host: Host) -> None:
     if task.redone:
         task.redone = False
         master.count("again")
+        master.cluster.ghost.setdefault("to_redo", {})[task.number] = True
     if task.kind == REDUCE:
         return master.send(host.id, RunReduce(attempt.id, task.number))
     holders = job.plan.holders[task.number]

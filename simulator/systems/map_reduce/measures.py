@@ -1,5 +1,6 @@
 """What is measured: how long the job and its maps took, what ran more than once, what travelled, and how even the reducers' shares are."""
 
+from collections import Counter
 from typing import Any, NamedTuple
 
 from simulator.engine.clock import S
@@ -26,6 +27,15 @@ def note_map(worker: Worker, split: int, mapped: Mapped, skipped: int) -> None:
     made = worker.cluster.ghost.setdefault("made", {})
     if split not in made or made[split].job <= worker.job:
         made[split] = Made(worker.job, mapped, skipped)
+
+
+def note_map_start(worker: Worker, split: int) -> None:
+    """An attempt at a map starts. A master counts what it assigns, also to workers that are dead."""
+    ghost = worker.cluster.ghost
+    starts = ghost.setdefault("map_starts", Counter())
+    starts["all"] += 1
+    starts["local"] += worker.number in plan(worker.cluster).holders[split]
+    starts["again"] += ghost.get("to_redo", {}).pop(split, False)
 
 
 def latest_job(world: Any) -> Job | None:
@@ -111,10 +121,10 @@ def metrics(world: Any) -> list[tuple[str, str, Any, str]]:
     outputs = [each.mapped for each in made]
     records = [sum(len(output.pieces[part]) for output in outputs) for part in range(world.options.reducers)] if known.has_records else []
     ended = [operation.completed_ns - operation.invoked_ns for operation in world.operations if operation.outcome == "ok"]
-    placed = {name: tallied(world, name) for name in ("local", "rack", "remote")}
+    starts = world.ghost.get("map_starts", Counter())
     mapped_ns = world.ghost.get("mapped_ns", {}).get(world.of("client")[0].submitted)
     map_s = None if mapped_ns is None else (mapped_ns - world.operations[-1].invoked_ns) / S
-    local = placed["local"] / sum(placed.values()) if any(placed.values()) else None
+    local = starts["local"] / starts["all"] if starts else None
     weights = known.weights.values()
     return [
         ("job_s", N_("Time of the job"), ended[-1] / S if ended else None, "s"),
@@ -123,7 +133,7 @@ def metrics(world: Any) -> list[tuple[str, str, Any, str]]:
         ("reduces", N_("Finished reducers"), finished(world, REDUCE), ""),
         ("copies", N_("Backup copies"), tallied(world, "copies"), ""),
         ("won", N_("Backup copies that were first"), tallied(world, "won"), ""),
-        ("again", N_("Finished maps that ran again"), tallied(world, "again"), ""),
+        ("again", N_("Finished maps that ran again"), starts["again"], ""),
         ("failed", N_("Failed attempts"), tallied(world, "failed"), ""),
         *outcomes(world),
         ("skipped", N_("Skipped records"), sum(each.skipped for each in made), ""),

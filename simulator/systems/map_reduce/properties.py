@@ -70,7 +70,7 @@ def a_copy_wins(world: Any) -> bool:
     return "won" in world.node._tally
 
 
-@sometimes(N_("A finished map runs again."), watch=("_tally",))
+@sometimes(N_("A finished map is scheduled again."), watch=("_tally",))
 def a_map_runs_again(world: Any) -> bool:
     return "again" in world.node._tally
 

@@ -243,6 +243,7 @@ class Worker(Node):
             return
         errand = self.errands[m.attempt] = Errand(m.attempt, MAP, m.split, self.cluster.now_ns, turn=m.turn, skip=m.skip)
         measures.note_attempt(self, errand)
+        measures.note_map_start(self, m.split)
         if self.number in plan(self.cluster).holders[m.split]:
             self._map(errand, self.options.split_mb)
         else:

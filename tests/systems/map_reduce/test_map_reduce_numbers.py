@@ -76,3 +76,9 @@ def test_a_disk_at_a_thirtieth_of_its_speed_delays_whoever_reads_from_it(where):
     slow = tuple((0, "slow_disk", f"worker-{nth}", {"fsync_ms": 1000 - 1000 / 30}) for nth in range(2))
     before, after = summary(usual, 60, seed=source), summary(usual, 60, slow, seed=source)
     assert after["map_s"] - before["map_s"] == pytest.approx(29 + 29 / 30, abs=0.01), "30 MB are read, and a forced write ends it"
+
+
+def test_maps_that_are_assigned_to_dead_workers_do_not_count_as_run():
+    before = summary({}, 16)
+    found = summary({}, 900, tuple((16, "crash", f"worker-{number}") for number in range(6)))
+    assert found["attempts"] > before["attempts"] and (found["again"], found["local"]) == (0, before["local"])

@@ -61,12 +61,13 @@ def test_a_scenario(key):
     run = replay(key)
     assert_recount(run)
     outputs = {m.body["output"]["map"]: m for m in run.sent("MapDone")}
-    local = [m for m in run.sent("RunMap") if m.body["attempt"] not in {read.body["attempt"] for read in run.sent("ReadSplit")}]
-    again = [m for m in run.sent("RunMap") if any(done.body["output"]["map"] == m.body["split"] and done.at_ns <= m.sent_ns
-                                                  for done in run.delivered("MapDone"))]
+    started = run.delivered("RunMap")
+    local = [m for m in started if m.body["attempt"] not in {read.body["attempt"] for read in run.sent("ReadSplit")}]
+    again = [m for m in started if any(done.body["output"]["map"] == m.body["split"] and done.at_ns <= m.sent_ns
+                                       for done in run.delivered("MapDone"))]
     assert run.metrics["pairs"] == sum(m.body["output"]["pairs"] for m in outputs.values())
     assert run.metrics["records"] == sum(m.body["output"]["records"] for m in outputs.values())
-    assert run.metrics["local"] == pytest.approx(len(local) / len(run.sent("RunMap")))
+    assert run.metrics["local"] == pytest.approx(len(local) / len(started))
     assert run.metrics["again"] == len(again)
     assert run.metrics["unfetched"] == sum(len(m.body["outputs"]) for m in run.delivered("FetchFailed"))
     assert run.metrics["reduces"] == len(run.at(run.end_ns, "file_system-0", "parts")) or run.violated()
