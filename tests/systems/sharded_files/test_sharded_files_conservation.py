@@ -32,6 +32,14 @@ def test_every_operation_ends_once(design, seed):
     assert_operations_end(Replay(document(DESIGNS[design], nemesis=NEMESIS), seed), seed)
 
 
+@pytest.mark.parametrize("crashed", [1, 4, 6])
+def test_blocks_are_unavailable_before_the_name_node_knows(crashed):
+    crashes = tuple((1, "crash", f"data_node-{number}") for number in range(crashed))
+    run = Replay(document(DESIGNS["hdfs"], 2, crashes, files=20, mix=READS_ONLY), 1)
+    unavailable = run.metrics["blocks"] - len(replicas(run, "data_node"))
+    assert (run.metrics["unavailable"], run.metrics["lost"]) == (unavailable, 0) and (unavailable > 0) == (crashed > 1)
+
+
 def test_a_request_without_a_timeout_is_noticed(monkeypatch):
     monkeypatch.setattr(HdfsClient, "_try", lambda client: client.send("name_node-0", client._asked))
     with pytest.raises(AssertionError, match="hangs"):

@@ -32,6 +32,16 @@ def lost(world) -> int | None:
     return known(world, "lost")
 
 
+def unavailable(world) -> int | None:
+    """Whole blocks that no running DataNode can serve, whether or not the NameNode has noticed; None while no NameNode is up."""
+    name = leader(world)
+    if not name.active or name.state != "up":
+        return None
+    running = [node for node in past(world).data_nodes() if node.state == "up"]
+    there = {number: True for node in running for number, replica in node.shelf.items() if replica.whole and number not in node.damaged}
+    return sum(block.whole and number not in there for number, block in name.space.blocks.items())
+
+
 def dead(world) -> int | None:
     """DataNodes that the last active NameNode has declared dead."""
     name = leader(world)
@@ -61,9 +71,10 @@ def metrics(world) -> list[tuple]:
     name = leader(world)
     healthy_ns = health(world).longest_ns if health(world).since_ns is None else None  # unknown until it is over
     return [
-        ("under_replicated", N_("Under-replicated blocks at the end"), under_replicated(world), ""),
-        ("lost", N_("Lost blocks at the end"), lost(world), ""),
-        ("most_under_replicated", N_("Under-replicated blocks, peak"), health(world).peak, ""),
+        ("under_replicated", N_("Under-replicated blocks at the end, as the NameNode knows"), under_replicated(world), ""),
+        ("lost", N_("Lost blocks at the end, as the NameNode knows"), lost(world), ""),
+        ("unavailable", N_("Blocks without a good replica on a running DataNode at the end"), unavailable(world), ""),
+        ("most_under_replicated", N_("Under-replicated blocks, peak, as the NameNode knows"), health(world).peak, ""),
         ("safe_mode", N_("Blocks that safe mode is still waiting for at the end"), name.awaited_blocks() if name.safe_mode else None, ""),
         ("healthy_s", N_("Longest time to full replication"), healthy_ns / S if healthy_ns is not None else None, "s"),
         ("moved_gb", N_("Copied between data nodes"), round(moved_mb(world) / 1000, 6), "GB"),
@@ -80,7 +91,7 @@ def metrics(world) -> list[tuple]:
 MEASURES = (
     Measure("metrics.lost", better=-1), Measure("metrics.under_replicated", better=-1), Measure("metrics.most_under_replicated", better=-1),
     Measure("metrics.healthy_s", better=-1), Measure("metrics.moved_gb", better=-1, grows=True), Measure("metrics.recoveries", grows=True),
-    Measure("metrics.turns", grows=True), Measure("metrics.trimmed", grows=True),
+    Measure("metrics.turns", grows=True), Measure("metrics.trimmed", grows=True), Measure("metrics.unavailable", better=-1),
 )
 
 GAUGES = {
