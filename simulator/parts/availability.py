@@ -16,7 +16,7 @@ def at_least(k: int, n: int, p: float) -> float:
 
 
 def nines(availability: float | None) -> float | None:
-    """How many nines: .99 is 2, .999 is 3; None where nothing failed, or all did."""
-    if availability is None or not 0 < availability < 1:
+    """How many nines: .99 is 2, .999 is 3; None where nothing failed."""
+    if availability is None or availability >= 1:
         return None
-    return -log(1 - availability) / log(10)
+    return abs(log(1 - availability)) / log(10)
