@@ -14,7 +14,7 @@ when, over the whole run, its second half or its last quarter, all of these hold
    exponential with scale variance / (2 (1 - load) capacity): Kingman 1962) and what any load
    below 100 % shows in so short a run (a reflected Brownian motion without drift). The variance
    is measured in the run itself;
-2. serving what it rose by would take at least 1 % of that time, in which 20 requests could be served;
+2. serving what it rose by would take at least 1 % of that time, in which 20 requests could be served or have piled up;
 3. the rise is steady: the increments of 32 batches have a mean above 0 by a t-test;
 4. no earlier fall was half as deep, so it is not the crest of a wave (a burst, a pause);
 5. it is not falling when the run ends, as after a crash that was mended.
@@ -252,8 +252,8 @@ def _rising(part, length, rates):
 
 def _material(part, length, rates):
     """Condition 2."""
-    could = length * rates
-    return (part[-1] - part[0] > MATERIAL * could) & (could >= SERVICES_AT_LEAST)
+    could, rise = length * rates, part[-1] - part[0]
+    return (rise > MATERIAL * could) & (np.maximum(could, rise) >= SERVICES_AT_LEAST)
 
 
 def _steps(part):

@@ -27,7 +27,8 @@ def told_summary(summary: dict | None) -> dict | None:
     if not summary or "stability_template" not in summary:
         return summary
     said = {name: Phrase(summary[f"{name}_template"], **summary[f"{name}_values"]).say(gettext)
-            for name in ("stability", "service", "failures", "bottleneck_sentence") if f"{name}_template" in summary}  # older versions say nothing of the service
+            for name in ("stability", "service", "failures", "bottleneck_sentence", "unused_link")
+            if f"{name}_template" in summary}  # older versions say nothing of the service
     objective = summary.get("objective")
     if objective:
         said["objective"] = {**objective, "sentence": Phrase(objective["template"], **objective["values"]).say(gettext)}

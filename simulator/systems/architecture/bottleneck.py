@@ -68,9 +68,14 @@ class Symptom(NamedTuple):
 
 
 class Diagnosis:
-    """The components in one window. down: those that were called and cannot serve. failed: requests and messages that failed for good."""
+    """The components in one window. down: those that were called and cannot serve. failed: requests and messages that failed for good.
 
-    def __init__(self, components: Sequence[Usage], calls: Sequence[Call], down: Collection[int], failed: int) -> None:
+    optional: components whose refusals fail no request.
+    """
+
+    def __init__(self, components: Sequence[Usage], calls: Sequence[Call], down: Collection[int], failed: int,
+                 optional: Collection[int] = ()) -> None:
+        self._optional = optional
         self._components, self._calls, self._down, self._failed = components, calls, down, failed
         failures = Failures(components, calls)
         self._origins = {call: origin for call in calls if (origin := failures.origin(call))}
@@ -94,11 +99,12 @@ class Diagnosis:
         return self._described([symptom for symptom in symptoms if symptom.cause.component == chosen])
 
     def _symptoms(self, place: int, grows: bool) -> Iterator[Symptom]:
-        used = self._components[place]
+        used, weight = self._components[place], STANDING if place in self._optional else 1.0
         if used.kind == "clients":
             return
         if fault := self._fault(place):
-            yield Symptom(place, fault, used.waiting + used.paused + max(0, used.calls - used.ended * (fault.resource != "down")))
+            unserved = max(0, used.calls - used.ended * (fault.resource != "down"))
+            yield Symptom(place, fault, used.waiting + used.paused + weight * unserved)
             return
         if used.deferred and used.kind != "queue" and (grows or (used.kind == "gateway" and used.deferred >= FAILURES_AT_LEAST)):
             yield Symptom(place, self._behind_held_calls(place), used.deferred + used.throttled)
@@ -110,12 +116,12 @@ class Diagnosis:
         redelivers = used.kind == "queue" and used.deferred >= FAILURES_AT_LEAST
         is_blocked = in_pool and self._behind_pool(place, frozenset()).resource in FAULTS
         if is_full or redelivers or is_blocked or _refuses(used, used.rejected) or (grows and in_pool and not _scales(used)):
-            excess = max(0, pool.growth) + STANDING * pool.queued + used.rejected + used.deferred + used.expired * is_full
+            excess = max(0, pool.growth) + STANDING * pool.queued + weight * used.rejected + used.deferred + used.expired * is_full
             yield Symptom(place, self._behind_pool(place, frozenset()), excess)
         elif _scales(used):
             yield Symptom(place, Cause(1.0, place, "scaling"), max(0, pool.growth) + STANDING * pool.queued)
         if _refuses(used, used.throttled):
-            yield Symptom(place, Cause(1.0, place, _throttle(used)), used.throttled)
+            yield Symptom(place, Cause(1.0, place, _throttle(used)), weight * used.throttled)
 
     def _timeouts(self) -> list[Symptom]:
         """One for each slow component. Timeouts that retries make up for, and those of optional calls, limit nothing."""

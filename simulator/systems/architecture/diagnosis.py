@@ -15,7 +15,7 @@ from simulator.systems.architecture.waiting import Waiting, waiting
 def diagnose(run: Run, before: Snapshot, now: Snapshot) -> tuple[list[Usage], Diagnosis]:
     """How each component was used in the window that ends now, and what follows from that."""
     components, links = usage(run.state, run.config.parts, before, now), calls(run.state, run.config.parts, before, now)
-    return components, Diagnosis(components, links, _down(run, components), now.failed - before.failed)
+    return components, Diagnosis(components, links, _down(run, components), now.failed - before.failed, run.optional)
 
 
 def bottleneck(run: Run, there: Waiting, growing: Collection[int] = ()) -> Bottleneck | None:

@@ -51,15 +51,16 @@ class Failures:
         seen, place = call, call.target
         while True:
             used, onward = self._components[place], self._onward(place, visited)
-            if used.deferred or used.paused or used.unreachable:
+            is_cache = used.kind == "cache"  # calls that it holds for a single-flight fetch wait for its target
+            if (used.deferred and not is_cache) or used.paused or used.unreachable:
                 return None
             incoming = [other for other in self._calls if other.target == place]
             present = max(used.present, sum(other.awaited for other in incoming))
-            queued = max(used.cores.queued + used.pool.queued, used.waiting) if used.kind != "queue" else used.cores.queued
+            queued = max(used.cores.queued + used.pool.queued, used.waiting) if used.kind not in ("queue", "cache") else used.cores.queued
             share = min(1.0, seen.timeouts / max(1, seen.ended))
             if 2 * sum(other.travelled for other in incoming) > max(present, queued):
                 return Origin(place, "network", seen.target, share)
-            own = present - queued - sum(other.awaited for other in onward)
+            own = used.cores.used if is_cache else present - queued - sum(other.awaited for other in onward)
             longest = max(onward, key=lambda other: other.awaited, default=None)
             if longest is None or longest.awaited <= max(own, queued):
                 return Origin(place, "slow", seen.target, share) if own > queued else None

@@ -21,6 +21,7 @@ from simulator.systems.architecture.diagnosis import bottleneck, described, last
 from simulator.systems.architecture.failure_origins import failure_origins
 from simulator.systems.architecture.kernel import layout as at
 from simulator.systems.architecture.kernel.layout import Array
+from simulator.systems.architecture.link_use import unused_link
 from simulator.systems.architecture.run import Run
 from simulator.systems.architecture.usage import busy_ns
 from simulator.systems.architecture.waiting import Unfinished, Waiting, open_requests, unfinished
@@ -157,8 +158,17 @@ def unanswered(run: Run, left: Unfinished | None = None) -> int:
     longest = int(asks["latency_max"].max()) if len(asks) else 0
     ok = int(over[at.OK])
     failed = int(over.sum()) - ok
-    backlog = queues.left_over(min(len(left.open), int(left.waiting.total.sum())), ok + failed + len(left.open))
+    backlog = _backlog(run, left)
     return max(service.unanswered(ok, failed, older(run, service.PATIENCE * longest, left.open)), failed + max(backlog, len(left.hanging)))
+
+
+def _backlog(run: Run, left: Unfinished) -> int:
+    """Queued requests that count as unanswered: those of all kinds together, or of a kind that a busier one would hide."""
+    queued, over = int(left.waiting.total.sum()), run.state.outcomes.sum(axis=1) * honest(run)
+    still_open = np.bincount(run.state.tasks["ask"][left.open], minlength=len(over))
+    together, *each = (queues.left_over(min(int(count), queued), int(count + done))
+                       for count, done in [(still_open.sum(), over.sum()), *zip(still_open, over, strict=True)])
+    return max(together, min(queued, sum(each)))
 
 
 def messages(run: Run, found: Verdict) -> dict[str, list[int]]:
@@ -226,4 +236,4 @@ def judged(run: Run) -> dict[str, Any]:
     return {"stable": steady.stable, "stability": steady.sentence, "stability_template": steady.template, "stability_values": steady.params,
             "served": said.served, "service": said.sentence, "service_template": said.template, "service_values": said.params,
             "overdue": missed - int(ended(run)[at.OK + 1:].sum()), "objective": held, **reported(run, limit),
-            **failure_origins(run, limit, said.served)}
+            **failure_origins(run, limit, said.served), **unused_link(run.program)}

@@ -1,6 +1,7 @@
 """What became of the messages that queues accepted: each is processed, a dead letter, lost, or still pending."""
 
 from collections.abc import Collection
+from math import sqrt
 
 import numpy as np
 
@@ -11,8 +12,9 @@ from simulator.systems.architecture.kernel.layout import Array
 from simulator.systems.architecture.run import Run
 from simulator.systems.architecture.waiting import Waiting, open_messages
 
-LEFT_SHARE, LEFT_AT_LEAST = 0.1, 100
-"""A backlog of this size is unfinished work even if it is shrinking. A queue at 95 % load has 100 waiting less than 1 % of the time."""
+LEFT_SHARE, LEFT_SQUARED = 0.1, 10
+"""A backlog is unfinished work, even if it is shrinking, from this share of all n requests and from sqrt(LEFT_SQUARED * n) on:
+100 of 1,000, or 20 of 40. A queue at 95 % load has that many waiting in about 1 % of the runs or fewer."""
 
 
 def pending(nodes: Array) -> int:
@@ -64,4 +66,4 @@ def _downstream(run: Run, queue: int) -> list[int]:
 
 def left_over(queued: int, count: int) -> int:
     """The requests or messages, of `count`, that are still queued at the end, if they are too many to call the load served; else 0."""
-    return queued if queued >= max(LEFT_AT_LEAST, LEFT_SHARE * count) else 0
+    return queued if queued >= max(HANGING_AT_LEAST, sqrt(LEFT_SQUARED * count), LEFT_SHARE * count) else 0

@@ -16,6 +16,7 @@ class Run(Protocol):
     facts: System
     config: Any
     program: Program
+    optional: frozenset[int]
     state: State
     trace: Trace
     keep: bool

@@ -19,6 +19,7 @@ from simulator.systems.architecture.judgement import take_account
 from simulator.systems.architecture.kernel import layout as at
 from simulator.systems.architecture.kernel.interpretation import interpreted
 from simulator.systems.architecture.kernel.layout import BEGIN, NOTHING
+from simulator.systems.architecture.link_use import optional_components
 from simulator.systems.architecture.measures import expected_calls
 from simulator.systems.architecture.program import Program
 from simulator.systems.architecture.recorded import recorded
@@ -46,6 +47,7 @@ class Architecture:
         self.facts, self.config, self.cut, self.keep = facts, config, cut, keep
         self.trace, self.warm_ns, self.now_ns = Trace(header), int(header.get("warm_up_ns", 0)), 0
         self.program = Program(config, seed)
+        self.optional = optional_components(self.program)
         self.state = new_state(self.program, seed, self.warm_ns, keep, recorded(config, inputs))
         self.interpreted = True
         self._look_for_machine_code()

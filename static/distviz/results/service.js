@@ -15,7 +15,7 @@ export function isServed({ served, stable, ok, failed, sent }) {
 export function Service({ summary }) {
   const served = isServed(summary);
   const why = !summary.stable && summary.service ? summary.stability : "";
-  const more = [why, summary.failures, gracefulStop(summary.graceful_stop)].filter(Boolean);
+  const more = [why, summary.failures, summary.unused_link, gracefulStop(summary.graceful_stop)].filter(Boolean);
   return html`<div class=${`note ${served ? "success" : "warning"}`}><p>${summary.service ?? olderWords(summary, served)}</p>${more.map((words) => html`<p key=${words}>${words}</p>`)}</div>`;
 }
 

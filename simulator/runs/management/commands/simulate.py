@@ -21,7 +21,7 @@ from simulator.scenarios.document import ScenarioDocument, parse
 from simulator.scenarios.library import builtin
 from simulator.scenarios.promise import EXAMPLE, promised
 
-VERDICTS = ("stability", "service", "objective", "failures", "bottleneck_sentence")
+VERDICTS = ("stability", "service", "objective", "failures", "bottleneck_sentence", "unused_link")
 """What the judges say of a load comes first, a sentence each."""
 
 ANSWERS = {
