@@ -1,28 +1,35 @@
-"""Refuses declarations of a custom system that would have no effect, such as a property that watches no existing field."""
+"""Repairs or refuses declarations of a custom system that would have no effect, such as a property that watches no existing field."""
 
 import sys
-from collections import Counter
 from collections.abc import Callable, Iterable, Iterator
+from dataclasses import replace
 from inspect import signature
+from itertools import count
 from types import CodeType, FunctionType
 
 from simulator.engine.actor import snake
 from simulator.engine.checked_node import NodeError
 from simulator.engine.cluster import Cluster
+from simulator.engine.properties import Property
 from simulator.engine.words import N_
 
 EVENTS = ("operations", "health")
 """What a property may watch beside fields."""
 NOT_WATCHED = N_("{property} would never be checked: it watches {name}, which is no field of any node.")
-SAME_NAME = N_("Two properties are called {name}, so one would hide the other: give each function its own name.")
 TAKEN_HANDLER = N_("The message {name} would be handled by {handler}, which the engine calls without a message: rename the message.")
 
 
-def check_names(cluster: Cluster) -> None:
-    """NodeError if two properties share a name, or a message shares its handler with the start of a node."""
-    for name, count in Counter(checked.key for checked in cluster.telling.properties).items():
-        if count > 1:
-            raise NodeError(SAME_NAME, name=name)
+def with_distinct_keys(properties: Iterable[Property]) -> tuple[Property, ...]:
+    """Functions from one factory share a name, and one would hide the other: the second is called NAME_2, and so on."""
+    found: dict[str, Property] = {}
+    for declared in properties:
+        key = next(key for number in count(1) if (key := f"{declared.key}_{number}" if number > 1 else declared.key) not in found)
+        found[key] = declared if key == declared.key else replace(declared, key=key)
+    return tuple(found.values())
+
+
+def check_messages(cluster: Cluster) -> None:
+    """NodeError if a message shares its handler with the start of a node."""
     for message in cluster.message_kinds:
         handler = f"on_{snake(message.__name__)}"
         if handler in ("on_start", "on_restart"):
@@ -31,9 +38,9 @@ def check_names(cluster: Cluster) -> None:
                 raise NodeError(TAKEN_HANDLER, name=message.__name__, handler=handler)
 
 
-def _accepts(method: Callable[..., object], count: int) -> bool:
+def _accepts(method: Callable[..., object], arguments: int) -> bool:
     try:
-        signature(method).bind(*[None] * count)
+        signature(method).bind(*[None] * arguments)
     except TypeError:
         return False
     return True

@@ -3,7 +3,7 @@
 from simulator.engine.action import Action, ActionRefused
 from simulator.engine.faults import perform, specs
 from simulator.engine.checked_cluster import CheckedCluster
-from simulator.engine.checked_declarations import check_names, check_watches
+from simulator.engine.checked_declarations import check_messages, check_watches, with_distinct_keys
 from simulator.engine.cluster import Cluster
 from simulator.engine.failure import located
 from simulator.engine.nemesis import Nemesis
@@ -28,6 +28,7 @@ def actors(**facts):
 
         build.__module__ = cast.__module__
         own = facts.pop("actions", ())
+        facts["properties"] = with_distinct_keys(facts.get("properties", ()))
         every = specs(facts.get("points", {}), facts.get("joins", {}), own)
         system(**{"estimate": _unknown, **facts, "measures": (*MEASURES, *facts.get("measures", ()))}, kernel="actors", cast=cast, actions=every)(build)
         return cast
@@ -53,7 +54,7 @@ class Protocol:
         kernel = CheckedCluster if facts.check_nodes else Cluster
         self.cluster = kernel(facts, config, seed, config.network.law(), config.setup(), self.trace if keep else None)
         if facts.check_nodes:
-            check_names(self.cluster)
+            check_messages(self.cluster)
             check_watches(self.cluster)
         kinds = [kind for kind in self._specs if kind not in facts.refuses]
         self.nemesis = Nemesis(config.nemesis, seed, cut.duration_ns, kinds, tuple(facts.points))

@@ -13,6 +13,7 @@ import pytest
 
 from simulator.engine.action import Action
 from simulator.engine.actor import Node
+from simulator.engine.checked_declarations import with_distinct_keys
 from simulator.engine.checked_node import RESERVED, NodeError
 from simulator.engine.clock import MS
 from simulator.engine.log import Log
@@ -122,10 +123,12 @@ def test_a_message_whose_handler_is_the_engines_is_refused_by_name(name):
         again(replace(start().facts, messages=(NamedTuple(name, [("body", int)]),)))
 
 
-def test_two_properties_with_one_name_are_refused():
-    facts = start().facts
-    with pytest.raises(NodeError, match="Two properties are called <lambda>"):
-        again(replace(facts, properties=facts.properties * 2))
+def test_two_properties_with_one_name_are_reported_apart():
+    limits = [always("Few ticks.", watch=("ticks",))(lambda world, most=most: Breach("Many.") if world.node.ticks > most else None)
+              for most in (99, 1)]
+    run = again(replace(start().facts, properties=with_distinct_keys(limits)))
+    run.advance(5 * MS)
+    assert list(run.cluster.telling.breaches) == ["<lambda>_2"]
 
 
 @both_modes
