@@ -180,6 +180,7 @@ def test_series_add_up_to_the_counts(trace):
     assert told[2] == pytest.approx(sum(row["fate"] > 1 and row["arrive_ns"] <= 3 * S for row in ACTORS.messages), abs=1)
 
 
+@pytest.mark.proof
 @pytest.mark.parametrize("is_older", [False, True])
 def test_lost_blocks_are_not_counted_as_lost_messages(page, site, is_older):
     """A file system has a gauge "lost". Engines up to 6 stored it in place of the count of messages."""
