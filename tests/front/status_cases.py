@@ -125,6 +125,9 @@ CASES = {
     "no rounds": (
         scenario("federated_learning", 20, {"clients": 2}, *crash(0.1, "client-0", "client-1")), 19, "failed",
         r"No progress: the server reaches no client; client-0 and client-1 are down\."),
+    "all DataNodes down": (
+        scenario("sharded_files", 20, {"racks": 1, "nodes_per_rack": 3, "clients": 1},
+                 *crash(5, "data_node-0", "data_node-1", "data_node-2")), 15, "failed", "Outage: no node that stores data is running; .*"),
     "DataNode back but not registered": (
         scenario("sharded_files", 120, {"clients": 1, "design": {"name": "hdfs", "recheck_s": 0}}, *crash(1, "data_node-0"),
                  (100, "restart", "data_node-0")), 100.0001, "unknown", r"Degraded: .*data_node-0 is running but declared dead\."),

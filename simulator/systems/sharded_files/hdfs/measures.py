@@ -71,10 +71,10 @@ def metrics(world) -> list[tuple]:
     name = leader(world)
     healthy_ns = health(world).longest_ns if health(world).since_ns is None else None  # unknown until it is over
     return [
-        ("under_replicated", N_("Under-replicated blocks at the end, as the NameNode knows"), under_replicated(world), ""),
-        ("lost", N_("Lost blocks at the end, as the NameNode knows"), lost(world), ""),
-        ("unavailable", N_("Blocks without a good replica on a running DataNode at the end"), unavailable(world), ""),
-        ("most_under_replicated", N_("Under-replicated blocks, peak, as the NameNode knows"), health(world).peak, ""),
+        ("under_replicated", N_("Under-replicated at the end (NameNode's view)"), under_replicated(world), ""),
+        ("lost", N_("Lost blocks at the end (NameNode's view)"), lost(world), ""),
+        ("unavailable", N_("Unavailable blocks at the end"), unavailable(world), ""),
+        ("most_under_replicated", N_("Under-replicated, peak (NameNode's view)"), health(world).peak, ""),
         ("safe_mode", N_("Blocks that safe mode is still waiting for at the end"), name.awaited_blocks() if name.safe_mode else None, ""),
         ("healthy_s", N_("Longest time to full replication"), healthy_ns / S if healthy_ns is not None else None, "s"),
         ("moved_gb", N_("Copied between data nodes"), round(moved_mb(world) / 1000, 6), "GB"),
