@@ -20,4 +20,4 @@ def test_redundancy_pays_only_where_one_is_up_more_often_than_not():
 def test_nines_and_the_share_of_the_time():
     assert steady(99, 1) == 0.99
     assert nines(0.99) == pytest.approx(2) and nines(0.99999) == pytest.approx(5)
-    assert nines(1.0) is None and nines(0.0) is None and nines(None) is None
+    assert nines(1.0) is None and nines(0.0) == 0 and nines(None) is None
