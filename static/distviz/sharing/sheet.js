@@ -3,7 +3,6 @@
 import { fitText, roundRect } from "../lib/canvas.js";
 import { moment } from "../lib/format.js";
 import { t } from "../lib/text.js";
-import { statusAt } from "../stage/standing.js";
 
 const MARGIN = 16;
 const GAP = 12;
@@ -67,7 +66,7 @@ export class Sheet {
     const room = width - 2 * MARGIN - context.measureText(now).width - GAP;
     context.font = `650 17px ${theme.font}`;
     write(context, fitText(context, titleOf(desk), room), MARGIN, 23, context.font, theme.ink);
-    const found = statusAt(desk.lanes.peek(), t_ns, desk);
+    const found = desk.statusAt(t_ns);
     if (!found) return;
     context.font = `500 13px ${theme.font}`;
     write(context, fitText(context, found.words, width - 2 * MARGIN), MARGIN, 43, context.font, found.tone === "ok" ? theme.ink2 : theme[found.tone] ?? theme.ink2);

@@ -8,6 +8,7 @@ import { pacing } from "../trace/pacing.js";
 import { TraceStore } from "../trace/store.js";
 import { isGoing } from "./run_progress.js";
 import { wholeOf } from "./timeline_span.js";
+import { statusAt } from "./standing.js";
 
 const WATCHED_AT_MOST_S = 600;
 const PACED_MS = 300; // how often what came in may change the pace
@@ -216,6 +217,11 @@ export class Desk {
   /** The states of all lanes at the readout; null where one has none there. */
   frames() {
     return this.lanes.peek().map((lane, index) => this.frame(index));
+  }
+
+  /** The status line of all lanes at a moment. */
+  statusAt(t_ns) {
+    return statusAt(this.lanes.peek(), t_ns, this);
   }
 
   /** Whether another engine has begun a Run on the stage anew: what is here does not go on. */
