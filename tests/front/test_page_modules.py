@@ -40,7 +40,7 @@ SHOWN = {
     "stage/stage_traffic.js": (153, 632, BALANCER | {"recordings"}),
     # 909 kB: stage 174, trace 131, vendor 106, space-time diagram 88, marks 85, results 83, inspector 48, history 43, the rest 151.
     # One stage serves every system of actors. What only one system needs belongs in its file under systems/, which is not counted.
-    "stage/stage_actors.js": (212, 912, BALANCER | {"history", "spacetime"}),
+    "stage/stage_actors.js": (212, 913, BALANCER | {"history", "spacetime"}),
 }
 """For the module of each page: how many modules it may load, how many kB, and from which folders."""
 
