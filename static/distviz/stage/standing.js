@@ -58,7 +58,7 @@ export function statusAt(lanes, t_ns, desk) {
 }
 
 /** Several lanes at a moment: the worst with its facts, then the state of the others, then the figures in which they differ. */
-function compared(lanes, t_ns, desk) {
+export function compared(lanes, t_ns, desk) {
   const states = lanes.map((lane) => desk.kernel.standing(lane, t_ns, desk));
   if (states.includes(null)) return null;
   const worst = states.reduce((found, state) => (state.level > found.level ? state : found));
