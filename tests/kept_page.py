@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 
 import pytest
-from playwright.sync_api import Browser, ConsoleMessage, Page
+from playwright.sync_api import Browser, ConsoleMessage, Error, Page
 
 STILL = """() => { localStorage.clear(); sessionStorage.clear(); }"""
 
@@ -33,7 +33,12 @@ class KeptPage:
         page.unroute_all(behavior="ignoreErrors")
         page.mouse.move(0, 0)
         if page.url != self.home:
-            page.goto(self.home)
+            try:
+                page.goto(self.home)
+            except Error as error:
+                if "interrupted by another navigation" not in error.message:
+                    raise
+                return self.close()  # the test ended while its page was about to load again
         page.evaluate(STILL)
         page.context.clear_cookies()
         page.context.clear_permissions()
