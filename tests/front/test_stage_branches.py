@@ -77,8 +77,12 @@ def test_counts_between_two_samples_are_exact_or_say_about(page, site, stride, t
     fake = FakeStage([("", PLAIN)])
     fake.payloads = {id: [with_stride(payload, stride) for payload in payloads] for id, payloads in fake.payloads.items()}
     fake.open(page, site, t_ns=round(t_s * S))
-    row = page.get_by_role("complementary", name="Inspector").get_by_role("row", name="waiting")
-    expect(row).to_have_text(re.compile(rf"^waiting{words}\d+$"))
+    inspector = page.get_by_role("complementary", name="Inspector")
+    expect(inspector.get_by_role("row", name="waiting")).to_have_text(re.compile(rf"^waiting{words}\d+$"))
+    if not words:
+        expect(inspector.get_by_role("row", name="sent")).not_to_contain_text("about")
+    page.keyboard.press("ArrowRight")
+    expect(inspector.get_by_role("row", name="waiting")).not_to_contain_text("about")
 
 
 @pytest.mark.proof
