@@ -9,7 +9,7 @@ from pathlib import Path
 from csp.constants import NONE, SELF
 from django.utils.translation import gettext_lazy as _
 
-from distviz import environment, mail, places
+from distviz import environment, mail, openid, places
 
 BASE_DIR = Path(__file__).resolve().parent.parent
 VAR = places.data()
@@ -128,11 +128,8 @@ if DISTVIZ_BEHIND_PROXY:
     SECURE_PROXY_SSL_HEADER = ("HTTP_X_FORWARDED_PROTO", "https")
 
 # Sign-in through an organisation, by OpenID Connect: off without an issuer.
-OIDC_ISSUER = os.environ.get("OIDC_ISSUER", "")
-OIDC_RP_CLIENT_ID = os.environ.get("OIDC_CLIENT_ID", "")
-OIDC_RP_CLIENT_SECRET = os.environ.get("OIDC_CLIENT_SECRET", "")
-OIDC_NAME = os.environ.get("OIDC_NAME", "")
-if OIDC_ISSUER:
+globals().update(openid.settings())
+if os.environ.get("OIDC_ISSUER"):
     AUTHENTICATION_BACKENDS += ["simulator.web.accounts.openid.Organisation"]
 
 # Mail, for forgotten passwords: none without a server.
@@ -172,6 +169,7 @@ SPECTACULAR_SETTINGS = {
 # Work. Prefork only: threads and solo ignore time limits. The hard limit stays below the visibility
 # timeout, or a long task would be handed out a second time while it still runs.
 DISTVIZ_TASK_S = environment.number("DISTVIZ_TASK_S", 200)
+DISTVIZ_MEMORY_MB = environment.number("DISTVIZ_MEMORY_MB", 2048)
 DISTVIZ_LEASE_S = environment.number("DISTVIZ_LEASE_S", 20)
 DISTVIZ_KEEP_DAYS = environment.limit("DISTVIZ_KEEP_DAYS")
 DISTVIZ_QUOTA_MB = environment.limit("DISTVIZ_QUOTA_MB")

@@ -115,7 +115,7 @@ def valkey(var: Path, environment: dict) -> Child:
 
 
 def _environment(var: Path) -> dict:
-    environment = {**os.environ, "DISTVIZ_VAR": str(var), "DJANGO_SETTINGS_MODULE": "distviz.settings",
+    environment = {"DISTVIZ_SINGLE_USER": "1", **os.environ, "DISTVIZ_VAR": str(var), "DJANGO_SETTINGS_MODULE": "distviz.settings",
                    "PYTHONUNBUFFERED": "1"}
     for name in ("REDIS_URL", "MAKELEVEL", "MAKEFLAGS"):
         if not environment.get(name):
