@@ -15,6 +15,8 @@ BASE_DIR = Path(__file__).resolve().parent.parent
 VAR = places.data()
 DISTVIZ_OPEN = environment.flag("DISTVIZ_OPEN")
 DEPLOYED = not DISTVIZ_OPEN
+# All requests from this machine are one person's. simulator/web/single_user.py ignores it where other machines are admitted.
+DISTVIZ_SINGLE_USER = environment.flag("DISTVIZ_SINGLE_USER")
 # A folder of systems and strategies on one's own machine. Whoever may write there decides what runs here, so a deployment reads none.
 DISTVIZ_SYSTEMS = os.environ.get("DISTVIZ_SYSTEMS", "") if DISTVIZ_OPEN else ""
 
@@ -114,6 +116,7 @@ CONTENT_SECURITY_POLICY = {"DIRECTIVES": {
     "connect-src": [SELF], "object-src": [NONE], "frame-ancestors": [NONE], "base-uri": [SELF], "form-action": [SELF],
 }}
 X_FRAME_OPTIONS = "DENY"
+SESSION_ENGINE = "simulator.web.sessions"
 SESSION_COOKIE_SAMESITE = CSRF_COOKIE_SAMESITE = "Lax"
 SESSION_COOKIE_SECURE = CSRF_COOKIE_SECURE = DEPLOYED
 SECURE_SSL_REDIRECT = DEPLOYED

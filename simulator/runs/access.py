@@ -9,7 +9,7 @@ from typing import Any
 from django.db.models import Q, QuerySet
 
 from simulator.engine.words import N_
-from simulator.runs import Forbidden
+from simulator.runs import Forbidden, owner_keys
 from simulator.runs.owned import Owned, Visibility
 
 MB = 1024 * 1024
@@ -49,11 +49,22 @@ BUDGETS = {
 
 @dataclass(frozen=True, slots=True)
 class Who:
-    """A person as the rules see them. `session_key` stands for a visitor; it is never shown to anybody."""
+    """A person as the rules see them. `session_key` stands for a visitor (owner_keys.py); it is never shown to anybody.
+
+    single_user: the local user, who also owns what earlier releases stored under any session. browser_key: the key of the browser's own
+    session, where new work is stored under another key.
+    """
 
     user: Any = None
     session_key: str = ""
     open_mode: bool = False
+    single_user: bool = False
+    browser_key: str = ""
+
+    @property
+    def keys(self) -> set[str]:
+        """The owner keys of this person's work without an account."""
+        return owner_keys.aliases(self.session_key, self.browser_key)
 
     @property
     def signed_in(self) -> bool:
@@ -81,7 +92,7 @@ class Who:
         """Whether `thing` is this person's own."""
         if self.signed_in and thing.owner_id == self.user.pk:
             return True
-        return bool(self.session_key) and thing.owner_id is None and thing.session_key == self.session_key
+        return thing.owner_id is None and (thing.session_key in self.keys or (self.single_user and owner_keys.is_local(thing.session_key)))
 
     def marks(self) -> dict:
         """The fields that make a new thing this person's."""
@@ -136,8 +147,7 @@ def mine(who: Who, things: QuerySet) -> QuerySet:
 
 
 def _own(who: Who) -> Q:
-    if who.signed_in and who.session_key:
-        return Q(owner=who.user) | Q(owner=None, session_key=who.session_key)
-    if who.signed_in:
-        return Q(owner=who.user)
-    return Q(owner=None, session_key=who.session_key) if who.session_key else Q(pk__in=[])
+    own = Q(owner=None, session_key__in=sorted(who.keys))
+    if who.single_user:
+        own |= owner_keys.local_work()
+    return own | Q(owner=who.user) if who.signed_in else own

@@ -10,6 +10,7 @@ from django.db.models import QuerySet
 from simulator.engine.words import N_
 from simulator.runs import Mistake
 from simulator.runs.access import Who
+from simulator.runs.owner_keys import BROWSER
 
 LONGEST = 255
 
@@ -36,7 +37,7 @@ def attempt(key: str, body: Any, who: Who) -> Attempt | None:
         return None
     if len(key) > LONGEST:
         raise Mistake("Idempotency-Key", N_("An Idempotency-Key must have at most 255 characters."))
-    person = f"user {who.user.pk}" if who.signed_in else f"visitor {who.session_key}"
+    person = f"user {who.user.pk}" if who.signed_in else f"visitor {who.session_key.removeprefix(BROWSER)}"
     return Attempt(_hash([person, key]), _hash(body))
 
 

@@ -19,6 +19,7 @@ from simulator.runs.experiments.presentation import cell_json, experiment_entry,
 from simulator.runs.histories.brought import Said, typed
 from simulator.runs.histories.verdicts import judge_file, judge_text, verdicts
 from simulator.runs.hunts.creation import cancel_hunt, create_hunt, hunt_json, proposed_hunt
+from simulator.runs.ownership import adopt
 from simulator.runs.quota import most_bytes, stored_bytes
 from simulator.runs.recordings.storage import described, endpoints_of, formats_of_logs, traffic_of
 from simulator.runs.recordings.uploads import preview_recording, store_architecture, store_recording
@@ -31,7 +32,7 @@ from simulator.runs.runs.exports import (
 )
 from simulator.runs.runs.patience import standing
 from simulator.runs.runs.presentation import run_json, segment_payload, summary
-from simulator.runs.shelf import adopt, change_scenario, delete, load_builtin, parsed, save_scenario, set_visibility
+from simulator.runs.shelf import change_scenario, delete, load_builtin, parsed, save_scenario, set_visibility
 from simulator.runs.systems import systems
 
 __all__ = [

@@ -8,9 +8,7 @@ from simulator.engine.words import N_
 from simulator.runs import Mistake, Phrase, versions
 from simulator.runs.access import Who, needs_change, needs_create
 from simulator.runs.consequences import needs_consent, of_deleting, of_sharing
-from simulator.runs.models import (
-    UNFINISHED, Assignment, Challenge, Comparison, Experiment, HandIn, Hunt, Recording, Run, Scenario, Try,
-)
+from simulator.runs.models import UNFINISHED, Comparison, Experiment, Hunt, Recording, Run, Scenario
 from simulator.runs.owned import Owned, Visibility
 from simulator.scenarios.document import ScenarioDocument, parse
 from simulator.scenarios.library import builtin
@@ -105,15 +103,6 @@ def delete(thing: Scenario | Recording | Run | Comparison | Hunt | Experiment, w
         raise Mistake("experiment", N_("This is still being computed: cancel it first."), status=409)
     needs_consent(of_deleting(thing, who), confirmed)
     thing.delete()
-
-
-def adopt(session_key: str, user) -> None:
-    """What a visitor made becomes the user's, who has just signed in from the same browser."""
-    with transaction.atomic():
-        theirs = Recording.objects.filter(owner=user).values("key")
-        Recording.objects.filter(owner=None, session_key=session_key, key__in=list(theirs)).delete()
-        for kind in (Scenario, Recording, Comparison, Run, Hunt, Experiment, Challenge, Assignment, Try, HandIn):
-            kind.objects.filter(owner=None, session_key=session_key).update(owner=user, session_key="")
 
 
 def _lanes(thing: Run | Comparison):

@@ -107,6 +107,8 @@ from django.utils.translation import gettext as _
 
 from simulator.runs import Mistake, access, service
 from simulator.runs.models import UNFINISHED, Comparison, Experiment, Recording, Run, Scenario
+from simulator.runs.owner_keys import LOCAL
+from simulator.runs.ownership import has_work
 from simulator.web import home, lookup, own_systems, shown
 from simulator.web.catalogue import choices
 from simulator.web.challenges.presentation import played
@@ -179,7 +181,8 @@ def runs(request: HttpRequest):
     listed.object_list = _rows(list(listed.object_list), who)
     moving = [run for row in listed.object_list for run in row["runs"] if run["state"] in UNFINISHED]
     return render(request, "runs.html", {
-        "page": listed, "keep_days": settings.DISTVIZ_KEEP_DAYS, "stored": _stored(who), "page_data": data_of(request, runs=moving)})
+        "page": listed, "keep_days": settings.DISTVIZ_KEEP_DAYS, "stored": _stored(who), "page_data": data_of(request, runs=moving),
+        "single_user": who.single_user, "local_work": who.open_mode and not who.signed_in and not who.single_user and has_work(LOCAL)})
 
 
 def _stored(who) -> dict | None:

@@ -13,6 +13,7 @@ from simulator.runs.access import Who, mine, needs_change, needs_create
 from simulator.runs.challenges.tries import count_of, note, verdict
 from simulator.runs.models import Assignment, Challenge, HandIn, Run, State
 from simulator.runs.owned import Visibility
+from simulator.runs.owner_keys import of_session
 from simulator.runs.told import kept
 
 CHALLENGES_AT_MOST = 50
@@ -107,7 +108,7 @@ def students(assignment: Assignment, who: Who) -> list[Student]:
     needs_change(who, assignment)
     rows: dict[tuple[int | None, str, str], list[HandIn]] = {}
     for one in assignment.hand_ins.select_related("owner", "run", "challenge"):
-        rows.setdefault((one.owner_id, "" if one.owner_id else one.session_key, "" if one.owner_id else one.name), []).append(one)
+        rows.setdefault((one.owner_id, "" if one.owner_id else of_session(one.session_key), "" if one.owner_id else one.name), []).append(one)
     found = [Student(some[-1].name, some[-1].owner.get_username() if some[-1].owner else "", _best(some)) for some in rows.values()]
     return sorted(found, key=lambda student: (student.name.casefold(), student.account))
 

@@ -13,6 +13,7 @@ from simulator.runs import Mistake, Phrase
 from simulator.runs.access import Who, can_see, needs_create
 from simulator.runs.models import Recording
 from simulator.runs.owned import Owned, Visibility
+from simulator.runs.owner_keys import same_owner
 from simulator.runs.quota import needs_quota
 from simulator.runs.shelf import save_scenario
 from simulator.runs.told import kept
@@ -119,7 +120,7 @@ def traffic_of(document: dict, owner: Owned) -> dict | None:
     """
     key = ((document.get("config") or {}).get("arrivals") or {}).get("recording")
     rows = Recording.objects.defer("arrays").filter(key=key) if key else Recording.objects.none()
-    own = rows.filter(owner=owner.owner_id, session_key=owner.session_key).first()
+    own = rows.filter(same_owner(owner)).first()
     row = own or rows.exclude(visibility=Visibility.PRIVATE).first()
     return row and {name: value for name, value in reading_of(row).items() if name not in recordings.OF_LINES}
 

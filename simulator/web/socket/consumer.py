@@ -29,7 +29,7 @@ from simulator.web.socket.send_window import Window
 from simulator.web.socket.shared_state import Snapshot, live
 from simulator.web.socket.subscription import Bucket, Watch
 from simulator.web.throttling import address_of
-from simulator.web.who import made
+from simulator.web.who import who_of_socket
 
 RUNS_AT_MOST = 8
 
@@ -67,7 +67,7 @@ class Socket:
         self.closed = False
         self.queue = queue
         self.live = live()
-        self.who = made(scope["user"], scope["session"])
+        self.who = who_of_socket(scope)
         self.language = spoken(scope)
         forwarded = dict(scope["headers"]).get(b"x-forwarded-for", b"").decode("latin1")
         self.address = address_of((scope.get("client") or [""])[0], forwarded)

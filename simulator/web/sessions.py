@@ -1,0 +1,58 @@
+"""The session engine: Django's database sessions, except that in open mode the session of a visitor does not expire.
+
+A visitor's session key owns their work, so the cookie is all the proof there is. Sign-ins expire as usual.
+"""
+
+import re
+
+from django.conf import settings
+from django.contrib.auth import SESSION_KEY
+from django.contrib.sessions.backends import db
+from django.utils import timezone
+
+from simulator.runs.owner_keys import BROWSER, of_session
+from simulator.runs.ownership import has_work
+
+VISITOR = "visitor"
+"""Where the session keeps the key under which its visitor makes things: signing in changes the session's own."""
+
+RENEWED = "renewed"
+COOKIE_AGE_S = 400 * 24 * 3600
+"""The longest that browsers keep a cookie."""
+
+KEY = re.compile(rf"({BROWSER})?[a-z0-9]{{32}}")
+
+
+class SessionStore(db.SessionStore):
+    """The name of this class is part of the signature of stored sessions, so it must be the same as Django's."""
+
+    def load(self) -> dict[str, object]:
+        """The stored data. A session that has expired or was deleted is restored, signed out, if its key owns work."""
+        key = self.session_key
+        data: dict[str, object] = super().load()
+        if not settings.DISTVIZ_OPEN:
+            return data
+        if self.session_key is None and key and KEY.fullmatch(key) and has_work(of_session(key)):
+            self.model.objects.update_or_create(session_key=key, defaults={
+                "session_data": self.encode({}), "expire_date": self.get_expiry_date(expiry=COOKIE_AGE_S)})
+            self._session_key = key
+        if self.session_key and SESSION_KEY not in data:
+            data.setdefault(VISITOR, self.session_key)  # also after a change of SECRET_KEY, which makes the stored data unreadable
+        return data
+
+    def get_session_cookie_age(self) -> int:
+        """The lifetime of the cookie and of the stored session, in seconds."""
+        visitor = settings.DISTVIZ_OPEN and SESSION_KEY not in self
+        return COOKIE_AGE_S if visitor else int(super().get_session_cookie_age())
+
+    def keep_alive(self) -> None:
+        """Create the session if there is none, and renew a visitor's cookie once a day."""
+        signed_in, today = SESSION_KEY in self, timezone.now().date().isoformat()  # reading drops a key that is not ours
+        if not self.session_key:
+            self.create()
+            self[VISITOR] = self.session_key
+        if not signed_in and self.get(RENEWED) != today:
+            self[RENEWED] = today
+
+    def _get_new_session_key(self) -> str:
+        return BROWSER + str(super()._get_new_session_key())
