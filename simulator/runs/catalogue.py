@@ -7,6 +7,7 @@ from dataclasses import dataclass
 from django.db.models.fields.json import KT
 
 from simulator.runs.access import Who, visible
+from simulator.runs.discretion import discreet
 from simulator.runs.models import Recording, Scenario
 from simulator.runs.owned import Visibility
 from simulator.runs.told import in_language
@@ -42,7 +43,7 @@ def lines(who: Who) -> list[Line]:
     keys = {row.replays for row in rows if row.replays}
     there = set(visible(who, Recording.objects.filter(key__in=keys)).values_list("key", flat=True)) if keys else set()
     return [Line(
-        key=row.key, title=told(row.title), about=first_sentence(told(row.text or "")),
+        key=row.key, title=_readable(told(row.title), row, who), about=first_sentence(_readable(told(row.text or ""), row, who)),
         system=row.system, place=int(row.place or 0), bug=(row.faulty or "none") != "none",
         playable=not row.replays or row.replays in there, builtin=row.builtin, mine=not row.builtin and who.made(row),
         public=row.builtin or row.visibility == Visibility.PUBLIC) for row in rows]
@@ -52,9 +53,15 @@ def texts(who: Who) -> dict[str, str]:
     """By the key of each of those Scenarios all that it tells in the language in force, for a search."""
     told_in = ("title", "text", "watch_for")
     wanted = {name: KT(f"document__{name}") for name in told_in}
-    rows = visible(who, Scenario.objects.annotate(**{f"told_{name}": text for name, text in wanted.items()}))
-    return {key: " ".join(told(text) for text in parts if text)
-            for key, *parts in rows.values_list("key", *(f"told_{name}" for name in told_in))}
+    rows = Scenario.objects.defer("document").annotate(
+        replays=KT(f"document__{WANTED['replays']}"), **{f"told_{name}": text for name, text in wanted.items()})
+    return {row.key: " ".join(_readable(told(text), row, who) for name in told_in if (text := getattr(row, f"told_{name}")))
+            for row in visible(who, rows)}
+
+
+def _readable(text: str, row: Scenario, who: Who) -> str:
+    """`text` as `who` may read it. Only here is a document read: that of somebody else's replay of a recording."""
+    return str(discreet(text, row, who)) if row.replays and not (row.builtin or who.made(row)) else text
 
 
 def told(text: str) -> str:

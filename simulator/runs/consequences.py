@@ -1,7 +1,5 @@
 """What a person should know before a thing is deleted or shared: sentences that name what else it touches."""
 
-import json
-import re
 from collections import Counter
 from collections.abc import Iterable
 
@@ -13,12 +11,11 @@ from simulator.runs import Mistake, Phrase
 from simulator.runs.access import Who, can_see
 from simulator.runs.models import Assignment, Challenge, Comparison, Experiment, HandIn, Hunt, Recording, Run, Scenario
 from simulator.runs.owned import Owned, Visibility
+from simulator.runs.owner_keys import usable_by_owner
+from simulator.runs.private_sources import recording_keys, with_parts
 from simulator.runs.told import in_language
 
 NAMED_AT_MOST = 5
-RECORDING = re.compile(r'"recording": "(\w+)"')
-"""How the config of a run names one, as JSON."""
-
 WIDTH = [Visibility.PRIVATE, Visibility.UNLISTED, Visibility.PUBLIC]
 
 
@@ -55,12 +52,24 @@ def of_leaving(person: AbstractBaseUser, who: Who) -> list[Phrase]:
 
 
 def of_sharing(thing: Owned, visibility: str) -> Phrase | None:
-    """What others get to see with `thing` beside itself; None where that is nothing that was kept from them."""
-    if not isinstance(thing, Run | Comparison) or WIDTH.index(Visibility(visibility)) <= WIDTH.index(Visibility(thing.visibility)):
+    """What others get to see with `thing`, of any model, beside itself; None where that is nothing that was kept from them."""
+    if WIDTH.index(Visibility(visibility)) <= WIDTH.index(Visibility(thing.visibility)):
         return None
-    private = _private_recordings(thing.runs.all() if isinstance(thing, Comparison) else [thing])
-    return Phrase(N_("Whoever sees this also gets the requests of a private recording, with the time at which each arrived: {names}."),
-                  names=", ".join(private)) if private else None
+    return of_showing(thing)
+
+
+def of_showing(thing: Owned, already: Iterable[str] = ()) -> Phrase | None:
+    """The same for showing `thing` to somebody new, whatever its visibility. already: keys of recordings that need no confirmation."""
+    names = ", ".join(_private_names(thing, set(already)))
+    if not names:
+        return None
+    if isinstance(thing, Run | Comparison):  # a run can be exported with its requests
+        return Phrase(N_("Whoever sees this also gets the requests of a private recording, with the time at which each arrived: {names}."),
+                      names=names)
+    if isinstance(thing, Scenario):
+        return Phrase(N_("Whoever sees this scenario also sees its address, {key}, and statistics of a private recording: {names}."),
+                      key=thing.key, names=names)
+    return Phrase(N_("Whoever sees this also sees statistics of a private recording and results computed from it: {names}."), names=names)
 
 
 def needs_consent(sentence: Phrase | None, confirmed: bool) -> None:
@@ -89,10 +98,9 @@ def _named(things: Iterable[Run | Experiment], who: Who) -> str:
     return ", ".join([*shown, *([f"+{more}"] if more else [])])
 
 
-def _private_recordings(runs: Iterable[Run]) -> list[str]:
-    """The recordings that `runs` replay and that nobody has shared, as the maker of the runs calls them."""
-    makers = {key: (run.owner_id, run.session_key) for run in runs for key in RECORDING.findall(json.dumps(run.document["config"]))}
-    rows = Recording.objects.filter(key__in=makers).defer("arrays")
-    shared = {row.key for row in rows if row.visibility != Visibility.PRIVATE}
-    names = {row.key: row.name for row in rows if (row.owner_id, row.session_key) == makers[row.key]}
-    return sorted(names.get(key, key) for key in {row.key for row in rows} - shared)
+def _private_names(thing: Owned, already: set[str]) -> list[str]:
+    """The recordings that `thing` is based on and that nobody has shared, as its maker calls them."""
+    rows = Recording.objects.filter(key__in={key for part in with_parts(thing) for key in recording_keys(part)} - already)
+    shared = rows.exclude(visibility=Visibility.PRIVATE).values("key")
+    names = dict(rows.filter(usable_by_owner(thing)).values_list("key", "name"))
+    return sorted(names.get(key, key) for key in set(rows.exclude(key__in=shared).values_list("key", flat=True)))

@@ -4,15 +4,16 @@ Mistake (field, sentence, HTTP status) is the user's slip; Forbidden is what the
 """
 
 from simulator.runs import Forbidden, Mistake
-from simulator.runs.challenges.drafts import challenge_of, draft
+from simulator.runs.challenges.guarded import branch, challenge_of, compute_anew, draft, explanations, why
 from simulator.runs.challenges.hand_ins import alike, delete_assignment, give, hand_in, own, students, with_teachers
 from simulator.runs.challenges.presentation import challenge_json, lesson
+from simulator.runs.challenges.secret import hides_bug
 from simulator.runs.challenges.shelf import change_challenge, delete_challenge, export_challenge, save_challenge
 from simulator.runs.challenges.tries import begin, judged, option_of, solved, try_of
 from simulator.runs.codec import version as version_of_segment
 from simulator.runs.codec import written_out
 from simulator.runs.consequences import needs_consent, of_deleting, of_leaving, of_sharing
-from simulator.runs.discretion import discreet, discreet_document, hidden_names, private_recordings
+from simulator.runs.discretion import discreet, discreet_document, hidden_from, hidden_names, known_scenario
 from simulator.runs.experiments.creation import cancel_experiment, create_experiment, proposed_experiment, run_cell
 from simulator.runs.experiments.exports import export_cells, export_parquet, export_replications, export_results, like_replications
 from simulator.runs.experiments.presentation import cell_json, experiment_entry, experiment_json
@@ -20,13 +21,14 @@ from simulator.runs.histories.brought import Said, typed
 from simulator.runs.histories.verdicts import judge_file, judge_text, verdicts
 from simulator.runs.hunts.creation import cancel_hunt, create_hunt, hunt_json, proposed_hunt
 from simulator.runs.ownership import adopt
+from simulator.runs.private_sources import private_recordings
 from simulator.runs.quota import most_bytes, stored_bytes
 from simulator.runs.recordings.storage import described, endpoints_of, formats_of_logs, traffic_of
 from simulator.runs.recordings.uploads import preview_recording, store_architecture, store_recording
 from simulator.runs.retention import last_days, set_kept
 from simulator.runs.runs.carried import carried
-from simulator.runs.runs.creation import branch, branch_comparison, cancel, compute_anew, create_comparison, create_run
-from simulator.runs.runs.explanation import explained, explanations, in_words, why
+from simulator.runs.runs.creation import branch_comparison, cancel, create_comparison, create_run
+from simulator.runs.runs.explanation import explained, in_words
 from simulator.runs.runs.exports import (
     engine_of_export, export_document, export_history, export_messages, export_requests, export_series, export_text, import_document,
 )
@@ -47,5 +49,5 @@ __all__ = [
     "parsed", "preview_recording", "private_recordings", "save_challenge", "solved", "students", "try_of", "with_teachers",
     "proposed_experiment", "proposed_hunt", "run_cell", "run_json", "save_scenario", "segment_payload",
     "set_kept", "set_visibility", "standing", "store_architecture", "store_recording", "stored_bytes", "summary", "systems", "traffic_of", "typed", "verdicts", "version_of_segment", "why",
-    "written_out",
+    "written_out", "hidden_from", "hides_bug", "known_scenario",
 ]

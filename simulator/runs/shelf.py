@@ -7,9 +7,10 @@ from django.utils.text import slugify
 from simulator.engine.words import N_
 from simulator.runs import Mistake, Phrase, versions
 from simulator.runs.access import Who, needs_change, needs_create
-from simulator.runs.consequences import needs_consent, of_deleting, of_sharing
+from simulator.runs.consequences import needs_consent, of_deleting, of_sharing, of_showing
 from simulator.runs.models import UNFINISHED, Comparison, Experiment, Hunt, Recording, Run, Scenario
 from simulator.runs.owned import Owned, Visibility
+from simulator.runs.private_sources import recording_keys
 from simulator.scenarios.document import ScenarioDocument, parse
 from simulator.scenarios.library import builtin
 
@@ -44,11 +45,16 @@ def load_own(documents: dict[str, ScenarioDocument], systems: list[str]) -> None
 
 
 def save_scenario(document: dict, who: Who, key: str | None = None, visibility: str = Visibility.PRIVATE,
-                  origin: Scenario | None = None) -> Scenario:
-    """Keep a Scenario of one's own, under `key` or under one made from its title. `origin`: what it is a copy of."""
+                  origin: Scenario | None = None, confirmed: bool = False) -> Scenario:
+    """Keep a Scenario of one's own, under `key` or under one made from its title. `origin`: what it is a copy of.
+
+    Mistake (409, field confirm) where it shares something of a private Recording, unless that is `confirmed`.
+    """
     needs_create(who)
     checked = parse(document)
     made = Scenario(key=key or _key(checked), document=checked.document(), visibility=_visibility(visibility), origin=origin, **who.marks())
+    if visibility != Visibility.PRIVATE:
+        needs_consent(of_showing(made), confirmed)
     try:
         with transaction.atomic():
             made.save(force_insert=True)
@@ -57,16 +63,20 @@ def save_scenario(document: dict, who: Who, key: str | None = None, visibility: 
     return made
 
 
-def change_scenario(scenario: Scenario, who: Who, document: dict | None = None, visibility: str | None = None) -> Scenario:
+def change_scenario(scenario: Scenario, who: Who, document: dict | None = None, visibility: str | None = None,
+                    confirmed: bool = False) -> Scenario:
     """Replace the document, who may see it, or both. Runs made from it keep what they were made from."""
     needs_change(who, scenario)
     if scenario.builtin:
         raise Mistake("key", N_("A built-in scenario stays as it is: save a copy under another key."), status=409)
-    before = scenario.document
+    before, replayed = scenario.document, recording_keys(scenario)
     if document is not None:
         scenario.document = parse(document).document()
     if visibility is not None:
-        scenario.visibility = _visibility(visibility)
+        needs_consent(of_sharing(scenario, _visibility(visibility)), confirmed)
+        scenario.visibility = visibility
+    if scenario.visibility != Visibility.PRIVATE:
+        needs_consent(of_showing(scenario, already=replayed), confirmed)
     with transaction.atomic():
         scenario.save()
         versions.keep_changed(scenario, before, who)
@@ -117,5 +127,6 @@ def _visibility(visibility: str) -> str:
 
 
 def _key(document: ScenarioDocument) -> str:
-    stem = slugify(document.told("en")["title"])[:KEY_LENGTH] or "scenario"
+    # The title of a replay contains the name of its recording, which may be private; an address cannot be hidden later.
+    stem = "replay" if document.recordings() else slugify(document.told("en")["title"])[:KEY_LENGTH] or "scenario"
     return f"{stem}-{get_random_string(6, 'abcdefghjkmnpqrstuvwxyz23456789')}"

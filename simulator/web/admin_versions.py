@@ -28,7 +28,7 @@ def view(request: HttpRequest, scenario: Scenario, context: dict[str, Any]) -> H
     if request.method == "POST":
         version = version_of(scenario.versions.all(), request.POST.get("version", ""))
         try:
-            service.change_scenario(scenario, who_of(request), with_story(version.document))
+            service.change_scenario(scenario, who_of(request), with_story(version.document), confirmed=True)
         except Mistake as slip:
             messages.error(request, slip.say(_))
         else:

@@ -45,7 +45,7 @@ def _system(key: str, _language: str) -> dict:
 def card(scenario: Scenario, who) -> dict:
     """A CARD (see pages.py)."""
     document = service.parsed(scenario)
-    return {
+    return service.discreet({
         "key": scenario.key, **document.told(language()),
         "system": document.system, "system_title": translated(document.facts.title, visible=True),
         "kernel": document.facts.kernel, "nodes": nodes_of(document.document()),
@@ -58,7 +58,7 @@ def card(scenario: Scenario, who) -> dict:
         "compare_url": f"{reverse('compare-new')}?scenario={scenario.key}",
         "hunt_url": f"{reverse('hunt-new')}?scenario={scenario.key}" if document.facts.properties else None,
         "experiment_url": f"{reverse('experiment-new')}?scenario={scenario.key}" if document.facts.has_experiments else None,
-    }
+    }, scenario, who)
 
 
 def cards(rows, who) -> list[dict]:
@@ -75,7 +75,8 @@ def cards(rows, who) -> list[dict]:
 def whole_card(scenario: Scenario, who) -> dict:
     """A CARD with "document": the whole Scenario, every default spelled out."""
     document = service.parsed(scenario).document()
-    return {**card(scenario, who), "document": document, "recording": told.told_reading(service.traffic_of(document, scenario))}
+    whole = {"document": document, "recording": told.told_reading(service.traffic_of(document, scenario))}
+    return {**card(scenario, who), **service.discreet(whole, scenario, who)}
 
 
 def missing(document, who) -> str | None:
@@ -89,7 +90,19 @@ def missing(document, who) -> str | None:
 def run(run: Run, who) -> dict:
     """A RUN (see pages.py)."""
     return {**service.run_json(run, who), "url": reverse("run", args=[run.pk]),
-            "scenario": run.scenario.key if run.scenario and access.can_see(who, run.scenario) else None}
+            "scenario": scenario_key(run, who)}
+
+
+def scenario_key(thing, who) -> str | None:
+    """The key of the Scenario that `thing` was made from; None where there is none that `who` may see."""
+    scenario = service.known_scenario(thing, who)
+    return scenario and scenario.key
+
+
+def scenario_card(thing, who) -> dict | None:
+    """The CARD of that Scenario."""
+    scenario = service.known_scenario(thing, who)
+    return next(iter(cards([scenario] if scenario else [], who)), None)
 
 
 def story(run: Run) -> list[dict[str, Any]]:

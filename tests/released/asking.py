@@ -48,7 +48,7 @@ def operations(openapi: dict, known: dict[str, list[str]]) -> Iterator[tuple[str
     for path, methods in openapi["paths"].items():
         if "get" in methods:
             needed = [one["name"] for one in methods["get"].get("parameters", ()) if one["in"] == "query" and one.get("required")]
-            query = {name: asked[name] for name in needed} | ({"confirm": "true"} if path.endswith("file.html") else {})
+            query = {name: asked[name] for name in needed} | ({"confirm": "true"} if path.endswith(("file.html", "report.html")) else {})
             for one in known.get(path.split("/")[2], ()) if "{" in path else [""]:
                 yield path, re.sub(r"\{\w+\}", one, path.replace("{number}", "0")) + ("?" + urlencode(query) if query else "")
 

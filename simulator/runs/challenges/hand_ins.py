@@ -11,6 +11,7 @@ from simulator.engine.words import N_
 from simulator.runs import Forbidden, Mistake, Phrase
 from simulator.runs.access import Who, mine, needs_change, needs_create
 from simulator.runs.challenges.tries import count_of, note, verdict
+from simulator.runs.consequences import needs_consent, of_sharing
 from simulator.runs.models import Assignment, Challenge, HandIn, Run, State
 from simulator.runs.owned import Visibility
 from simulator.runs.owner_keys import of_session
@@ -52,7 +53,8 @@ def delete_assignment(assignment: Assignment, who: Who) -> None:
     assignment.delete()
 
 
-def hand_in(assignment: Assignment, challenge: Challenge, run: Run, who: Who, name: str = "", answer: str = "") -> HandIn:
+def hand_in(assignment: Assignment, challenge: Challenge, run: Run, who: Who, name: str = "", answer: str = "",
+            confirmed: bool = False) -> HandIn:
     """Judge `run` and give it to the teacher, solved or not. The same one again changes nothing.
 
     Mistake (409) where somebody has handed it in under another name. After the deadline it is marked as late.
@@ -69,6 +71,7 @@ def hand_in(assignment: Assignment, challenge: Challenge, run: Run, who: Who, na
     if earlier and earlier.name != name:
         sentence = N_("{name} has handed in this run: solve the challenge with a run of your own.")
         raise Mistake("name", Phrase(sentence, name=earlier.name), status=409)
+    needs_consent(of_sharing(run, str(Visibility.UNLISTED)), confirmed)  # the teacher gets to see the run
     judgement = verdict(challenge, run, answer)
     if earlier and (earlier.met or not judgement.met):
         return earlier
@@ -108,7 +111,7 @@ def students(assignment: Assignment, who: Who) -> list[Student]:
     needs_change(who, assignment)
     rows: dict[tuple[int | None, str, str], list[HandIn]] = {}
     for one in assignment.hand_ins.select_related("owner", "run", "challenge"):
-        rows.setdefault((one.owner_id, "" if one.owner_id else of_session(one.session_key), "" if one.owner_id else one.name), []).append(one)
+        rows.setdefault((one.owner_id, of_session(one.session_key), "" if one.owner_id else one.name), []).append(one)
     found = [Student(some[-1].name, some[-1].owner.get_username() if some[-1].owner else "", _best(some)) for some in rows.values()]
     return sorted(found, key=lambda student: (student.name.casefold(), student.account))
 

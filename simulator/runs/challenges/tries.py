@@ -9,14 +9,12 @@ from simulator.runs import Mistake
 from simulator.runs.access import Who, mine
 from simulator.runs.challenges.evidence import evidence_of
 from simulator.runs.challenges.presentation import verdict_json
+from simulator.runs.challenges.secret import secret_of, try_of
 from simulator.runs.challenges.shelf import parsed
 from simulator.runs.models import Assignment, Challenge, Run, Try
 from simulator.runs.runs.creation import create_run
 from simulator.scenarios.challenges.judging import Judgement, judge
 from simulator.scenarios.challenges.options import value_at
-
-BRANCHES_AT_MOST = 20
-"""So many Runs back it is looked for what somebody plays."""
 
 
 def begin(challenge: Challenge, who: Who, options: dict[str, Any] | None = None, assignment: Assignment | None = None) -> Run:
@@ -25,21 +23,6 @@ def begin(challenge: Challenge, who: Who, options: dict[str, Any] | None = None,
     run = create_run(document.document(), who)
     Try.objects.create(challenge=challenge, run=run, assignment=assignment, **who.marks())
     return run
-
-
-def try_of(run: Run) -> Try | None:
-    """What `run`, or what it was branched from, was begun for. Runs of a Scenario are for none."""
-    if run.scenario_id is not None or run.comparison_id is not None:
-        return None
-    key = run.pk
-    for _step in range(BRANCHES_AT_MOST):
-        found = Try.objects.select_related("challenge", "assignment").filter(run=key).first()
-        if found:
-            return found
-        key = Run.objects.filter(pk=key).values_list("parent_id", flat=True).first()
-        if key is None:
-            return None
-    return None
 
 
 def judged(challenge: Challenge, run: Run, who: Who, answer: str = "") -> dict[str, Any]:
@@ -53,7 +36,9 @@ def judged(challenge: Challenge, run: Run, who: Who, answer: str = "") -> dict[s
 
 def verdict(challenge: Challenge, run: Run, answer: str) -> Judgement:
     """Whether `run` solves `challenge`; Mistake where it is not done, or `answer` is no bug of the system."""
-    document = parsed(challenge)
+    document, secret = parsed(challenge), secret_of(run)
+    if secret and secret.attempt.challenge_id != challenge.pk:  # a student's own challenge would confirm guesses without counting them
+        raise Mistake("run", N_("This run belongs to another challenge."), status=409)
     if answer and answer not in document.facts.twins:
         raise Mistake("answer", N_("answer must be the key of one of the rules that are offered."))
     return judge(document, evidence_of(run, answer))
@@ -81,6 +66,8 @@ def solved(who: Who) -> set[str]:
 
 def option_of(run: Run, path: str, otherwise: Any) -> Any:
     """What `run` has for the option at `path`, or `otherwise`."""
+    if path == "faulty" and secret_of(run):
+        return otherwise
     try:
         return value_at(run.document["config"], path)
     except KeyError:

@@ -8,6 +8,7 @@ from django.utils.translation import gettext
 from simulator.engine.clock import S
 from simulator.judges.objective import Objective
 from simulator.runs.access import Who
+from simulator.runs.discretion import discreet
 from simulator.runs.experiments import metrics
 from simulator.runs.experiments.parquet import parquet
 from simulator.runs.experiments.presentation import RATES, REPLICATION, experiment_json, replication_json
@@ -61,7 +62,8 @@ def export_results(row: Experiment, who: Who) -> dict:
     whole = experiment_json(row, who)
     for mine in ("mine", "stamp", "visibility"):
         del whole[mine]
-    return {"format": FORMAT, "engine_version": row.engine_version, "document": row.document, "plan": row.plan, **whole}
+    inputs = discreet({"document": row.document, "plan": row.plan}, row, who)
+    return {"format": FORMAT, "engine_version": row.engine_version, **inputs, **whole}
 
 
 def _place(document: ScenarioDocument, plan: dict, cell: ExperimentCell) -> dict:

@@ -11,6 +11,7 @@ from simulator.judges.objective import Objective
 from simulator.judges.tail import unpacked
 from simulator.runs import compiler
 from simulator.runs.access import Who, can_change
+from simulator.runs.discretion import discreet
 from simulator.runs.experiments import metrics
 from simulator.runs.experiments.stages import phase, probes
 from simulator.runs.models import Experiment, ExperimentCell
@@ -38,7 +39,7 @@ REPLICATION = ("sent", "ok", "failed", *LATENCIES.values(), "throughput_per_s", 
 def experiment_entry(row: Experiment, who: Who) -> dict:
     """An Experiment as a list shows it."""
     document, plan = parse(row.document), row.plan
-    return {
+    return discreet({
         "id": str(row.pk), "state": row.state, "phase": phase(row), "kind": plan["kind"], "title": in_language(row.document["title"]),
         "system": row.document["system"], "config": row.document["config"], "duration_ns": ns_from_s(row.document["duration_s"]),
         "warm_up_s": plan["warm_up_s"], "first_seed": plan["first_seed"], "seeds": plan["seeds"],
@@ -47,7 +48,7 @@ def experiment_entry(row: Experiment, who: Who) -> dict:
         "unattended": unattended(row),
         "engine_version": row.engine_version, "events": row.events, "requests": row.requests, "seconds": _seconds(row), "stamp": row.stamp,
         "error": told(row.error) or None, "visibility": row.visibility, "mine": can_change(who, row), "created": row.created.isoformat(),
-    }
+    }, row, who)
 
 
 def _compiled(row: Experiment) -> float | None:
@@ -60,12 +61,12 @@ def experiment_json(row: Experiment, who: Who, since: int = -1) -> dict:
     """An Experiment whole; of its Cells those that changed after the stamp `since`."""
     document = parse(row.document)
     cells = row.cells.filter(stamp__gt=since).order_by("number").defer("records", "tail")
-    return experiment_entry(row, who) | {
+    return experiment_entry(row, who) | discreet({
         "remaining_s": _remaining(row), **(metrics.heading(row, document) if document.facts.studied else {}),
         "cells": [_cell(cell, row, document) for cell in cells], "answer": answer_json(row, document),
         "assumptions": [sentence.say(gettext) for sentence in assumptions(document, row.plan)],
         "recording": told_reading(traffic_of(row.document, row)),
-    }
+    }, row, who)
 
 
 def cell_json(cell: ExperimentCell) -> dict:

@@ -13,7 +13,7 @@ from simulator.runs import Mistake, Phrase
 from simulator.runs.access import Who, can_see, needs_create
 from simulator.runs.models import Recording
 from simulator.runs.owned import Owned, Visibility
-from simulator.runs.owner_keys import same_owner
+from simulator.runs.owner_keys import same_owner, usable_by_owner
 from simulator.runs.quota import needs_quota
 from simulator.runs.shelf import save_scenario
 from simulator.runs.told import kept
@@ -62,7 +62,7 @@ def keep(read: recordings.Recording, who: Who, visibility: str = Visibility.PRIV
         return Recording.objects.defer("arrays").get(pk=own.pk)
     with transaction.atomic():
         if replay:
-            save_scenario(recordings.replay(read, read.today), who, visibility=visibility)
+            save_scenario(recordings.replay(read, read.today), who, visibility=visibility, confirmed=True)
         return Recording.objects.create(key=read.key, name=read.name[:200], rows=read.rows, span_ns=read.span_ns,
                                         demand=read.demand_ns is not None, visibility=visibility, **facts, **who.marks())
 
@@ -121,7 +121,7 @@ def traffic_of(document: dict, owner: Owned) -> dict | None:
     key = ((document.get("config") or {}).get("arrivals") or {}).get("recording")
     rows = Recording.objects.defer("arrays").filter(key=key) if key else Recording.objects.none()
     own = rows.filter(same_owner(owner)).first()
-    row = own or rows.exclude(visibility=Visibility.PRIVATE).first()
+    row = own or rows.exclude(visibility=Visibility.PRIVATE).first() or rows.filter(usable_by_owner(owner)).first()
     return row and {name: value for name, value in reading_of(row).items() if name not in recordings.OF_LINES}
 
 

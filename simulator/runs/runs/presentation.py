@@ -24,11 +24,11 @@ CHANGE = "change"
 def run_json(run: Run, who: Who) -> dict:
     """The Run as REST and sockets send it; texts in the language in force.
 
-    Asks the database nothing but `private_recordings`, and that once.
+    Asks the database nothing but what discretion.py needs, and that once.
     """
-    return {
+    return discreet({
         "id": str(run.id), "state": run.state, "compiled": compiled_share(run), "unattended": unattended(run),
-        "title": discreet(in_language(run.document["title"]), run, who),
+        "title": in_language(run.document["title"]),
         "system": run.document["system"], "seed": run.seed,
         "duration_ns": run.duration_ns, "window_ns": run.window_ns, "sample_ns": run.sample_ns,
         "segments": run.segment_count, "progress_ns": run.progress_ns,
@@ -40,7 +40,7 @@ def run_json(run: Run, who: Who) -> dict:
         "engine_version": run.engine_version, "outdated": run.engine_version != engine_of(run.document), "older": older(run), "change": change(run),
         "visibility": run.visibility, "kept": run.kept is not None, "mine": can_change(who, run), "can_act": may_create(who) and can_see(who, run),
         "created": run.created.isoformat(),
-    }
+    }, run, who)
 
 
 def older(run: Run) -> dict | None:

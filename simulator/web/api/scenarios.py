@@ -8,7 +8,7 @@ from simulator.runs import access, service
 from simulator.runs.models import Scenario
 from simulator.web import lookup, shown
 from simulator.web.api import shapes
-from simulator.web.api.base import PAGING, Api, checked, paged
+from simulator.web.api.base import CONFIRM, PAGING, Api, checked, confirmed, paged
 from simulator.web.api.schema import operation
 
 
@@ -26,10 +26,10 @@ class Scenarios(Api):
 
     @operation(
         N_("Save a scenario of your own."),
-        shapes.WholeScenario, 400, 409, 413, 415, status=201, body=shapes.NewScenario)
+        shapes.WholeScenario, 400, 409, 413, 415, status=201, body=shapes.NewScenario, parameters=CONFIRM)
     def post(self, request):
         wanted = checked(shapes.NewScenario, request)
-        made = service.save_scenario(wanted["document"], self.who, wanted.get("key"), wanted["visibility"])
+        made = service.save_scenario(wanted["document"], self.who, wanted.get("key"), wanted["visibility"], confirmed=confirmed(request))
         return Response(shown.whole_card(made, self.who), status=201)
 
 
@@ -53,11 +53,11 @@ class OneScenario(Api):
 
     @operation(
         N_("Replace the document, change who may see it, or both."),
-        shapes.WholeScenario, 400, 413, 415, body=shapes.ChangedScenario)
+        shapes.WholeScenario, 400, 409, 413, 415, body=shapes.ChangedScenario, parameters=CONFIRM)
     def patch(self, request, key):
         scenario = lookup.scenario(key, self.who)
         wanted = checked(shapes.ChangedScenario, request)
-        changed = service.change_scenario(scenario, self.who, wanted.get("document"), wanted.get("visibility"))
+        changed = service.change_scenario(scenario, self.who, wanted.get("document"), wanted.get("visibility"), confirmed(request))
         return Response(shown.whole_card(changed, self.who))
 
     @operation(N_("Delete one of your scenarios; runs made from it stay."), None, status=204)

@@ -15,7 +15,7 @@ from simulator.runs import Mistake, access, service
 from simulator.runs.models import Assignment, Challenge
 from simulator.web import lookup, shown
 from simulator.web.api import shapes
-from simulator.web.api.base import PAGING, Api, checked, paged
+from simulator.web.api.base import CONFIRM, PAGING, Api, checked, confirmed, paged
 from simulator.web.api.schema import operation
 from simulator.web.api.throttles import Heavy
 from simulator.web.challenges import presentation
@@ -149,7 +149,7 @@ class HandIns(Api):
 
     @operation(
         N_("Hand in a run of your own: the server judges it."),
-        challenge_shapes.HandInShape, 400, 409, 415, status=201, body=challenge_shapes.NewHandIn)
+        challenge_shapes.HandInShape, 400, 409, 415, status=201, body=challenge_shapes.NewHandIn, parameters=CONFIRM)
     def post(self, request: Request, id: UUID) -> Response:
         wanted = checked(challenge_shapes.NewHandIn, request)
         assignment = lookup.assignment(id, self.who)
@@ -157,7 +157,7 @@ class HandIns(Api):
         if challenge is None:
             raise Mistake("challenge", N_("This challenge is not part of the assignment."))
         run = lookup.run(wanted["run"], self.who)
-        made = service.hand_in(assignment, challenge, run, self.who, wanted["name"], wanted["answer"])
+        made = service.hand_in(assignment, challenge, run, self.who, wanted["name"], wanted["answer"], confirmed(request))
         return Response(presentation.hand_in(made), status=201)
 
 

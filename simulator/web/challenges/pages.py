@@ -171,6 +171,8 @@ def edit(request: HttpRequest, key: str) -> HttpResponse:
     """Change the texts of a challenge of one's own."""
     who = remembered(request)
     row = lookup.challenge(key, who)
+    if request.method != "POST":
+        access.needs_change(who, row)  # the form contains the lesson, which gives the solution away
     typed, refused = form.typed(row.document), ""
     if request.method == "POST":
         try:

@@ -39,7 +39,8 @@ def played(run: Run, who: Who) -> dict[str, Any] | None:
         shown = challenge(attempt.challenge, who, attempt.assignment)
     except Mistake:
         return None
-    return {**shown, "answer": attempt.answer, "assignment": attempt.assignment and brief(attempt.assignment, who), "run": str(run.pk),
+    answer = attempt.answer if who.made(attempt) or not service.hides_bug(run, who) else ""
+    return {**shown, "answer": answer, "assignment": attempt.assignment and brief(attempt.assignment, who), "run": str(run.pk),
             "own": who.made(run)}
 
 

@@ -10,7 +10,7 @@ from simulator.runs.idempotency import attempt
 from simulator.runs.models import Experiment, ExperimentCell, State
 from simulator.web import lookup
 from simulator.web.api import shapes
-from simulator.web.api.base import PAGING, Api, checked, paged
+from simulator.web.api.base import CONFIRM, PAGING, Api, checked, confirmed, paged
 from simulator.web.api.schema import operation
 from simulator.web.experiments import presentation as experiment_presentation, shapes as experiment_shapes
 
@@ -49,7 +49,7 @@ class Proposal(Api):
                parameters=[OpenApiParameter("scenario", str, required=True)])
     def get(self, request):
         row = lookup.scenario(request.query_params.get("scenario", ""), self.who)
-        return Response(experiment_presentation.proposal(row.document, self.who))
+        return Response(service.discreet(experiment_presentation.proposal(row.document, self.who), row, self.who))
 
 
 class OneExperiment(Api):
@@ -63,10 +63,11 @@ class OneExperiment(Api):
             raise Mistake("since", N_("since must be a stamp of the experiment, a whole number."))
         return Response(experiment_presentation.experiment(lookup.experiment(id, self.who), self.who, int(since) if since else -1))
 
-    @operation(N_("Change who may see it."), experiment_shapes.ExperimentShape, 400, 415, body=shapes.VisibilityOnly)
+    @operation(N_("Change who may see it."), experiment_shapes.ExperimentShape, 400, 409, 415, body=shapes.VisibilityOnly,
+               parameters=CONFIRM)
     def patch(self, request, id):
         row = lookup.experiment(id, self.who)
-        service.set_visibility(row, checked(shapes.VisibilityOnly, request)["visibility"], self.who)
+        service.set_visibility(row, checked(shapes.VisibilityOnly, request)["visibility"], self.who, confirmed(request))
         return Response(experiment_presentation.experiment(row, self.who))
 
     @operation(N_("Delete one of your experiments."), None, 409, status=204)
@@ -89,7 +90,7 @@ class OneCell(Api):
 
     @operation(N_("One cell with its Config, its replications, and the tail of its latencies if it has any."), experiment_shapes.ANY_WHOLE_CELL)
     def get(self, request, id, number):
-        return Response(experiment_presentation.cell(cell_of(id, number, self.who)))
+        return Response(experiment_presentation.cell(cell_of(id, number, self.who), self.who))
 
 
 class RunCell(Api):

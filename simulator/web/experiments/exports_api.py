@@ -6,12 +6,14 @@ from drf_spectacular.types import OpenApiTypes
 
 from simulator.runs import service
 from simulator.runs.models import Experiment
+from simulator.runs.owned import Visibility
 from simulator.web import lookup
-from simulator.web.api.base import Api
+from simulator.web.api.base import CONFIRM, Api, confirmed
 from simulator.web.api.schema import BINARY, operation
 from simulator.web.api.throttles import Heavy
 from simulator.web.experiments import notebook, report
 from simulator.web.runs.exports_api import as_csv
+from simulator.web.sharing.display import STRANGE
 
 PARQUET = "application/vnd.apache.parquet"
 
@@ -29,9 +31,14 @@ class Table(Api):
         """The Experiment."""
         return lookup.experiment(id, self.who)
 
+    def table(self, id, export) -> list[dict]:
+        """The rows that `export` makes of the Experiment, as the asker may read them."""
+        row = self.experiment(id)
+        return service.discreet({"rows": export(row)}, row, self.who)["rows"]
+
     def rows(self, id) -> list[dict]:
         """The rows of the table."""
-        return service.export_cells(self.experiment(id))
+        return self.table(id, service.export_cells)
 
     def csv(self, id) -> HttpResponse:
         """The table as CSV."""
@@ -84,7 +91,7 @@ class ReplicationsCSV(Table):
 
     def rows(self, id):
         """One row per seed of every cell."""
-        return service.export_replications(self.experiment(id))
+        return self.table(id, service.export_replications)
 
     def like(self, id):
         """Before the first seed there is none."""
@@ -117,9 +124,12 @@ class Report(Table):
 
     name = "report"
 
-    @operation(N_("A report in one HTML file: tables, plots, assumptions; needs no network."), OpenApiTypes.STR, media="text/html")
+    @operation(N_("A report in one HTML file: tables, plots, assumptions; needs no network."), OpenApiTypes.STR, 409, media="text/html",
+               parameters=CONFIRM)
     def get(self, request, id):
-        return self.file(id, report.html(self.experiment(id), self.who), "html", "text/html; charset=utf-8")
+        row = self.experiment(id)  # like the HTML file of a run, a report is made to be sent to others
+        service.needs_consent(service.of_sharing(row, str(Visibility.UNLISTED)), confirmed(request))
+        return self.file(id, report.html(row, STRANGE), "html", "text/html; charset=utf-8")
 
 
 class Notebook(Table):

@@ -22,7 +22,7 @@ from django.http import HttpRequest
 from django.shortcuts import render
 
 from simulator.runs import access, service
-from simulator.runs.models import Experiment, Recording, Scenario
+from simulator.runs.models import Experiment, Recording, Run
 from simulator.runs.search import called
 from simulator.web import lookup, shown
 from simulator.web.catalogue import choices
@@ -68,10 +68,10 @@ def _subject(request: HttpRequest, who) -> tuple[dict | None, dict | None, dict 
     """(CARD or null, the document that is varied or null, ENTRY of the experiment that is made again or null)."""
     if request.GET.get("experiment"):
         row = lookup.experiment(request.GET["experiment"], who)
-        return _card(row.scenario, who), row.document, experiment_presentation.entry(row, who)
+        return _card(row, who), service.discreet_document(row, who), experiment_presentation.entry(row, who)
     if request.GET.get("run"):
         run = lookup.run(request.GET["run"], who)
-        return _card(run.scenario, who), service.parsed(run.document).document(), None
+        return _card(run, who), service.parsed(service.discreet_document(run, who)).document(), None
     if request.GET.get("scenario"):
         card = shown.whole_card(lookup.scenario(request.GET["scenario"], who), who)
         return card, card["document"], None
@@ -81,10 +81,10 @@ def _subject(request: HttpRequest, who) -> tuple[dict | None, dict | None, dict 
     return None, None, None
 
 
-def _card(scenario: Scenario | None, who) -> dict | None:
-    """The CARD of the Scenario that something was made of, with its own "document"; None where there is none that one may see."""
-    card = next(iter(shown.cards([scenario] if scenario and access.can_see(who, scenario) else [], who)), None)
-    return card and {**card, "document": service.parsed(scenario).document()}
+def _card(thing: Experiment | Run, who) -> dict | None:
+    """The CARD of the Scenario that `thing` was made of, with its own "document"; None where there is none that one may see."""
+    card = shown.scenario_card(thing, who)
+    return card and {**card, "document": service.discreet(service.parsed(thing.scenario).document(), thing.scenario, who)}
 
 
 @page("GET")
@@ -93,7 +93,7 @@ def experiment(request: HttpRequest, id):
     who = remembered(request)
     row = lookup.experiment(id, who)
     facts = experiment_presentation.experiment(row, who)
-    card = next(iter(shown.cards([row.scenario] if row.scenario else [], who)), None)
+    card = shown.scenario_card(row, who)
     return render(request, "experiment.html", {
         "experiment": facts, "facts": facts_of(facts), "scenario": card, "page_data": data_of(request, experiment=facts),
     })

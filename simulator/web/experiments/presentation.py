@@ -21,12 +21,12 @@ log = logging.getLogger(__name__)
 
 def experiment(row: Experiment, who, since: int = -1) -> dict:
     """An EXPERIMENT; of its Cells those that changed after the stamp `since`."""
-    return service.experiment_json(row, who, since) | _beside(row)
+    return service.experiment_json(row, who, since) | _beside(row, who)
 
 
 def entry(row: Experiment, who) -> dict:
     """An ENTRY."""
-    return service.experiment_entry(row, who) | _beside(row)
+    return service.experiment_entry(row, who) | _beside(row, who)
 
 
 def entries(rows: Iterable[Experiment], who) -> list[dict]:
@@ -40,9 +40,9 @@ def entries(rows: Iterable[Experiment], who) -> list[dict]:
     return made
 
 
-def cell(row: ExperimentCell) -> dict:
+def cell(row: ExperimentCell, who) -> dict:
     """A WHOLE_CELL."""
-    return service.cell_json(row)
+    return service.discreet(service.cell_json(row), row.experiment, who)
 
 
 def proposal(document: dict, who) -> dict:
@@ -63,8 +63,8 @@ def _path(option: dict) -> dict:
     return {**option, "title": option["title"].say(gettext), "choices": choices}
 
 
-def _beside(row: Experiment) -> dict:
-    return {"url": _url(row), "scenario": row.scenario.key if row.scenario else None}
+def _beside(row: Experiment, who) -> dict:
+    return {"url": _url(row), "scenario": shown.scenario_key(row, who)}
 
 
 def _url(row: Experiment) -> str:

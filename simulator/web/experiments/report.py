@@ -47,7 +47,7 @@ def html(row: Experiment, who) -> str:
         traffic(facts["recording"]), _sizes(facts), _plots(facts), _tails(row, facts), _cells(facts), _pairs(facts), _loads(facts)]
     parts = [_head(facts), _setting(facts), *results,
              _list(_("Assumptions"), facts["assumptions"]), _list(_("What is modelled"), system["modelled"]),
-             _list(_("What is left out"), system["left_out"]), _again(row)]
+             _list(_("What is left out"), system["left_out"]), _again(row, who)]
     body = format_html_join("\n", "{}", ((part,) for part in parts))
     return format_html('<!doctype html>\n<html lang="{}"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width">'
                        "<title>{}</title><style>{}</style></head><body>\n{}\n</body></html>\n",
@@ -298,9 +298,9 @@ def _list(title: str, sentences) -> SafeString:
     return format_html("<h2>{}</h2><ul>{}</ul>", title, format_html_join("", "<li>{}</li>", ((sentence,) for sentence in sentences)))
 
 
-def _again(row: Experiment) -> SafeString:
+def _again(row: Experiment, who) -> SafeString:
     """What makes the same numbers again."""
     plan = {name: value for name, value in row.plan.items() if value is not None}
-    body = json.dumps({"document": row.document, **plan}, ensure_ascii=False, indent=1)
+    body = json.dumps(service.discreet({"document": row.document, **plan}, row, who), ensure_ascii=False, indent=1)
     return format_html("<h2>{}</h2><details><summary>{}</summary><pre>{}</pre></details>", _("How to reproduce it"),
                        _("Posted to /api/experiments/, this makes the same numbers, digit by digit."), body)

@@ -8,7 +8,7 @@ from simulator.runs import access, service
 from simulator.runs.models import Hunt, State
 from simulator.web import lookup
 from simulator.web.api import shapes
-from simulator.web.api.base import PAGING, Api, checked, paged
+from simulator.web.api.base import CONFIRM, PAGING, Api, checked, confirmed, paged
 from simulator.web.api.schema import operation
 from simulator.web.hunts import presentation as hunt_presentation, shapes as hunt_shapes
 
@@ -43,10 +43,11 @@ class OneHunt(Api):
     def get(self, request, id):
         return Response(hunt_presentation.hunt(lookup.hunt(id, self.who), self.who))
 
-    @operation(N_("Change who may see it and the runs it made."), hunt_shapes.HuntShape, 400, 415, body=shapes.VisibilityOnly)
+    @operation(N_("Change who may see it and the runs it made."), hunt_shapes.HuntShape, 400, 409, 415, body=shapes.VisibilityOnly,
+               parameters=CONFIRM)
     def patch(self, request, id):
         hunt = lookup.hunt(id, self.who)
-        service.set_visibility(hunt, checked(shapes.VisibilityOnly, request)["visibility"], self.who)
+        service.set_visibility(hunt, checked(shapes.VisibilityOnly, request)["visibility"], self.who, confirmed(request))
         return Response(hunt_presentation.hunt(hunt, self.who))
 
     @operation(N_("Delete one of your hunts; the runs it made stay."), None, 409, status=204)

@@ -56,12 +56,12 @@ def new(request: HttpRequest):
     """Choose seeds, bug and faults; a POST starts the search."""
     who = remembered(request)
     before = lookup.hunt(request.GET["hunt"], who) if request.GET.get("hunt") else None
-    key = request.GET.get("scenario") or (before.scenario.key if before and before.scenario else "")
+    key = request.GET.get("scenario") or (before and shown.scenario_key(before, who))
     row = lookup.scenario(key, who) if key else None
     if row is None and before is None:
         offered = choices(who, "hunt-new", lambda system: system["properties"])
         return render(request, "hunt_new.html", {"scenario": None, "form": None, "choices": offered, "page_data": data_of(request)})
-    document = before.document if before else row.document
+    document = service.discreet_document(before or row, who)
     system = shown.system(document["system"])
     values, refused = None, ""
     if request.method == "POST":
@@ -88,7 +88,7 @@ def hunt(request: HttpRequest, id):
     who = remembered(request)
     row = lookup.hunt(id, who)
     facts = hunt_presentation.hunt(row, who)
-    card = next(iter(shown.cards([row.scenario] if row.scenario else [], who)), None)
+    card = shown.scenario_card(row, who)
     return render(request, "hunt.html", {
         "hunt": facts, "facts": facts_of(facts, shown.system(facts["system"])), "scenario": card,
         "page_data": data_of(request, hunt={"id": facts["id"], "unfinished": row.unfinished}),
@@ -112,7 +112,7 @@ def run(request: HttpRequest, id):
         return redirect(f"{reverse('login')}?next={reverse('hunt', args=[id])}")
     try:
         seed, at_ns = _moment(request.POST.get("moment", ""))
-        made = service.create_run(row.document, who, seed, row.scenario)
+        made = service.create_run(service.discreet_document(row, who), who, seed, row.scenario)
     except Mistake as slip:
         messages.error(request, slip.say(_))
         return redirect("hunt", id=id)

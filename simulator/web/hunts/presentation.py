@@ -22,10 +22,10 @@ def hunt(row: Hunt, who) -> dict:
         if facts[part] and facts[part]["actions"] is not None:
             actions = [{**action, "said": words(system, action)} for action in facts[part]["actions"]]
             facts[part] = {**facts[part], "actions": actions}
-    return {
-        **facts, "url": reverse("hunt", args=[row.pk]), "scenario": row.scenario.key if row.scenario else None,
+    return service.discreet({
+        **facts, "url": reverse("hunt", args=[row.pk]), "scenario": shown.scenario_key(row, who),
         "worst_run": moment(facts["worst_run"], facts["worst"]), "run": moment(facts["run"], facts["shrunk"]),
-    }
+    }, row, who)
 
 
 def moment(run: str | None, at: dict | None) -> str | None:

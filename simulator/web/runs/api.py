@@ -161,7 +161,7 @@ class Why(Api):
         event = request.query_params.get("event", "")
         if not (event.isascii() and event.isdecimal()) or len(event) > DIGITS:
             raise Mistake("event", N_("event must be the number of an event, a whole number from 0."))
-        return Response(service.why(run, int(event)))
+        return Response(service.why(run, int(event), self.who))
 
 
 class Summary(Api):
@@ -169,7 +169,8 @@ class Summary(Api):
 
     @operation(N_("The summary; 404 until the run has one."), OpenApiTypes.OBJECT)
     def get(self, request, id):
-        summary = service.summary(lookup.run(id, self.who))
+        run = lookup.run(id, self.who)
+        summary = service.discreet(service.summary(run), run, self.who)
         if summary is None:
             raise Http404("no summary yet")
         return Response(summary)

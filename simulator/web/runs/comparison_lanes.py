@@ -32,18 +32,21 @@ def _first_choice(document: dict, system: dict) -> list[dict]:
     return []
 
 
-def trial(run: Run, system: dict, who: Who) -> dict:
-    """What the stage of a Run begins a Comparison with, for `who`.
+def trial(run: Run, system: dict, who: Who) -> dict | None:
+    """What the stage of a Run begins a Comparison with, for `who`; None where that would reveal the bug of a challenge.
 
     scenario: the key of the one that it ran as it is, else None; document: what it ran; lanes: as `proposed` gives them;
     suggested: whether the scenario itself names them, its best choice last.
     """
+    if service.hides_bug(run, who):
+        return None
     document = run.document
     known = run.scenario is not None and can_see(who, run.scenario)
     unchanged = known and _but_seed(run.scenario.document) == _but_seed(document)
     suggested = service.parsed(document).lanes(language())
+    lanes = service.discreet({"lanes": suggested or _first_choice(document, system)}, run, who)
     return {"scenario": run.scenario.key if unchanged else None, "document": service.discreet_document(run, who),
-            "lanes": suggested or _first_choice(document, system), "suggested": bool(suggested)}
+            **lanes, "suggested": bool(suggested)}
 
 
 def _but_seed(document: dict) -> dict:

@@ -37,7 +37,8 @@ class Snapshot:
     def text(self, who: access.Who, language: str) -> str:
         """The socket message {"is": "run", ...} for this viewer; made once for all viewers alike."""
         knows_scenario = self.run.scenario is not None and access.can_see(who, self.run.scenario)
-        kind = (who.made(self.run), access.can_change(who, self.run), who.may_create, knows_scenario, *service.hidden_names(self.run, who), language)
+        kind = (who.made(self.run), access.can_change(who, self.run), who.may_create, knows_scenario,
+                service.hidden_from(self.run, who), language)
         if kind not in self.texts:
             with translation.override(language):
                 self.texts[kind] = orjson.dumps({"is": "run", "run": shown.run(self.run, who)}).decode()
@@ -125,7 +126,7 @@ def _looked_at(run_id: UUID) -> Run | None:
     if run is not None:
         service.with_teachers(run)
         service.standing(run)
-        service.private_recordings(run)
+        service.hidden_from(run, access.Who())
     return run
 
 

@@ -3,6 +3,7 @@
 import { html, useState } from "../lib/html.js";
 import { t } from "../lib/text.js";
 import { Copy } from "../controls/copy_button.js";
+import { savePage } from "../sharing/file_download.js";
 
 export function Assumptions({ sentences }) {
   if (!sentences?.length) return null;
@@ -12,6 +13,11 @@ export function Assumptions({ sentences }) {
 
 export function Files({ experiment, url }) {
   const [snippet, setSnippet] = useState("");
+  const [refused, setRefused] = useState("");
+  const report = async (event) => { // the server may ask for a confirmation, which a plain link cannot give
+    event.preventDefault();
+    setRefused(await savePage(`${url}report.html`));
+  };
   const link = () => new URL(experiment.url, location.href).href;
   const files = [
     ["results.csv", t("cells (CSV)")], ["results.json", t("cells (JSON)")], ["results.parquet", t("cells (Parquet)")],
@@ -23,8 +29,10 @@ export function Files({ experiment, url }) {
     setSnippet(answer?.ok ? await answer.text() : "");
   };
   return html`<section class="panel" aria-labelledby="files-title"><h2 id="files-title">${t("Export")}</h2>
-    <div class="results-files">${files.map(([name, title]) => html`<a key=${name} class="button small" href=${url + name} download>${title}</a>`)}
+    <div class="results-files">${files.map(([name, title]) => html`<a key=${name} class="button small" href=${url + name} download
+      onClick=${name === "report.html" ? report : undefined}>${title}</a>`)}
       <${Copy} text=${link} label=${t("Copy the link")} /></div>
+    ${refused && html`<p class="field-error" role="alert">${refused}</p>`}
     <details class="experiment-notebook" onToggle=${load}><summary>${t("For notebooks")}</summary>
       <pre tabindex="0"><code>${snippet}</code></pre>
       ${snippet && html`<${Copy} text=${() => snippet} label=${t("Copy the snippet")} />`}

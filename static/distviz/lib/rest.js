@@ -38,13 +38,13 @@ export function keyOf(body) {
 }
 
 /** Whether it was done: where the server names something to know before, the person may still say no. */
-export async function askSure(method, url, body) {
+export async function askSure(method, url, body, options) {
   try {
-    await ask(method, url, body);
+    await ask(method, url, body, options);
   } catch (error) {
     if (error.field !== "confirm") throw error;
     if (!window.confirm(error.message)) return false;
-    await ask(method, `${url}?confirm=true`, body);
+    await ask(method, `${url}?confirm=true`, body, options);
   }
   return true;
 }

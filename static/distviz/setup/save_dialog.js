@@ -18,9 +18,13 @@ export function SaveDialog({ url, document, scenario, close, fail }) {
     event.preventDefault();
     if (!title.trim()) return setWrong({ field: "title", message: t("This must not be empty.") });
     return start(t("Saving"), async ({ signal }) => {
+      const post = (query) => ask("POST", url + query, { document: { ...document, title, text }, visibility }, { signal });
       try {
-        const made = await ask("POST", url, { document: { ...document, title, text }, visibility }, { signal });
-        window.location.assign(made.url ?? `/scenarios/${made.key}/`);
+        const made = await post("").catch((error) => {
+          if (error.field !== "confirm") throw error;
+          return window.confirm(error.message) && post("?confirm=true");
+        });
+        if (made) window.location.assign(made.url ?? `/scenarios/${made.key}/`);
       } catch (error) {
         if (error.field === undefined) throw error;
         if (/^(document\.)?(title|text|visibility)$/.test(error.field) || !error.field) return setWrong(error);

@@ -2,7 +2,7 @@
 
 import { effect, html, render, useState } from "../lib/html.js";
 import { t } from "../lib/text.js";
-import { ask } from "../lib/rest.js";
+import { ask, askSure } from "../lib/rest.js";
 import { same } from "../lib/schema.js";
 import { icon } from "../lib/icons.js";
 import { useAttempt } from "../controls/submit.js";
@@ -44,7 +44,7 @@ function deeds({ data, form, tools }) {
       window.location.assign(`${scenario.experiment_url}&draft=1`);
     }),
     keep: () => ready(t("Saving"), async ({ signal }) => {
-      await ask("PATCH", `${urls.scenarios}${scenario.key}/`, { document: form.document.value }, { signal });
+      if (!(await askSure("PATCH", `${urls.scenarios}${scenario.key}/`, { document: form.document.value }, { signal }))) return;
       form.base.value = form.document.value;
     }),
     upload: async (file) => {

@@ -2,7 +2,7 @@
 
 import { html, useState } from "../lib/html.js";
 import { t } from "../lib/text.js";
-import { ask } from "../lib/rest.js";
+import { ask, askSure } from "../lib/rest.js";
 
 export function OwnScenario({ scenario, url }) {
   const [visibility, setVisibility] = useState(scenario.visibility);
@@ -16,9 +16,10 @@ export function OwnScenario({ scenario, url }) {
       setWrong(error.message);
     }
   };
-  const show = (wanted) => guarded(async () => {
-    await ask("PATCH", url, { visibility: wanted });
-    setVisibility(wanted);
+  const show = (select) => guarded(async () => {
+    const wanted = select.value;
+    if (await askSure("PATCH", url, { visibility: wanted })) setVisibility(wanted);
+    else select.value = visibility;
   });
   const remove = () => window.confirm(t("Delete “{title}” for good? Its runs are kept.", { title: scenario.title })) && guarded(async () => {
     await ask("DELETE", url);
@@ -26,7 +27,7 @@ export function OwnScenario({ scenario, url }) {
   });
   return html`<div class="own-scenario">
     <div class="field"><label for="own-visibility">${t("Who may see it")}</label>
-      <select class="select" id="own-visibility" value=${visibility} onChange=${(event) => show(event.target.value)}>
+      <select class="select" id="own-visibility" value=${visibility} onChange=${(event) => show(event.target)}>
         <option value="private">${t("only me")}</option><option value="unlisted">${t("anyone with the link")}</option><option value="public">${t("everybody")}</option>
       </select></div>
     <button type="button" class="button quiet danger" onClick=${remove}>${t("Delete this scenario")}</button>

@@ -8,13 +8,13 @@ import { Copy } from "../controls/copy_button.js";
 import { isGoing } from "../stage/run_progress.js";
 import { AUTO } from "../trace/clock.js";
 import { open } from "../lib/visit.js";
-import { saveFile } from "./file_download.js";
-import { hide, isOwn, share, show, visibilityOf } from "./link.js";
+import { savePage } from "./file_download.js";
+import { apiOf, hide, isOwn, share, show, visibilityOf } from "./link.js";
 
 /** What can be saved, in this order: {key, title, about, save(desk), early: whether also while the run is computed}. save() resolves to a sentence that says
  *  why nothing came of it, or to "". */
 const FILES = [
-  { key: "html", title: () => t("Save as one HTML file"), about: () => t("Plays in any browser, without a server and without a network."), save: saveFile, early: false },
+  { key: "html", title: () => t("Save as one HTML file"), about: () => t("Plays in any browser, without a server and without a network."), save: (desk) => savePage(`${apiOf(desk)}file.html`), early: false },
   { key: "svg", title: () => t("Save this moment as a picture (SVG)"), about: () => t("Sharp at every size, for papers and slides."), save: (desk) => picture(desk, "moment"), early: true },
   { key: "gif", title: () => t("Save a stretch as an animation (GIF)…"), about: () => t("Plays in slides, chats and course pages."), save: (desk) => picture(desk, "animation"), early: true },
 ];

@@ -7,8 +7,8 @@ import { t } from "../lib/text.js";
 /** What can be tried beside the one Run on the stage: [{title, config: what differs}], the best first; [] in a Comparison.
  *  `desk.trial`: {scenario, document, lanes, suggested} as the page gives it (simulator/web/runs/comparison_lanes.py). */
 export function trials(desk) {
-  const { lanes, suggested } = desk.trial ?? { lanes: [] };
-  if (desk.lanes.value.length > 1 || !desk.who.may_create) return [];
+  if (!desk.trial || desk.lanes.value.length > 1 || !desk.who.may_create) return [];
+  const { lanes, suggested } = desk.trial;
   const { config } = desk.lanes.value[0].run;
   const cured = config.faulty && config.faulty !== "none" ? [{ title: t("Without the bug"), config: { faulty: "none" } }] : [];
   if (!suggested && desk.system.kernel === "actors") return cured; // its first option need not be what matters

@@ -1,0 +1,61 @@
+"""Operations on runs that could reveal the graded bug of a challenge. `service` offers these instead of the unguarded ones."""
+
+from collections.abc import Iterable, Mapping, Sequence
+
+from django.db import transaction
+from django.utils.translation import gettext as _
+
+from simulator.runs.access import Who
+from simulator.runs.challenges import drafts
+from simulator.runs.challenges.secret import hides_bug, secret_of
+from simulator.runs.discretion import needs_known_bug
+from simulator.runs.models import Challenge, Run, Try
+from simulator.runs.runs import creation, explanation
+
+
+def branch(run: Run, at_ns: int, action: dict[str, object], who: Who) -> Run:
+    """A run that shares the past of `run` and has `action` at `at_ns`."""
+    with transaction.atomic():
+        return _inheriting(creation.branch(run, at_ns, action, who), run, who)
+
+
+def compute_anew(run: Run, who: Who) -> Run:
+    """The same run, computed by the current engine."""
+    with transaction.atomic():
+        return _inheriting(creation.compute_anew(run, who), run, who)
+
+
+def why(run: Run, event: int, who: Who | None = None) -> dict[str, object]:
+    """The explanation of an event for `who`, by default a stranger. It points to the step that violates a rule without naming the rule."""
+    found = explanation.why(run, event)
+    if not found["broken_rule"] or not hides_bug(run, who or Who()):
+        return found
+    return found | {"broken_rule": found["broken_rule"] | {"sentence": _("The missing rule would have prevented this step.")}}
+
+
+def explanations(run: Run, moments_ns: Iterable[int] = ()) -> list[dict[str, object]]:
+    """The explanations that are stored in a file, which anybody may read."""
+    found = explanation.explanations(run, moments_ns)
+    return [one | {"broken_rule": None} for one in found] if secret_of(run) else found
+
+
+def draft(run: Run, who: Who) -> dict[str, object]:
+    """What a new challenge could be made of."""
+    needs_known_bug(run, who)
+    return drafts.draft(run, who)
+
+
+def challenge_of(run: Run, who: Who, texts: Mapping[str, object], goals: Sequence[str], actions: Sequence[str], most: int) -> Challenge:
+    """A new challenge whose solution is `run`. Its author can export it, bug included."""
+    needs_known_bug(run, who)
+    return drafts.challenge_of(run, who, texts, goals, actions, most)
+
+
+def _inheriting(made: Run, source: Run, who: Who) -> Run:
+    """Tie `made` to the challenge of `source` with a row of its own, which outlives the deletion of `source`."""
+    secret = secret_of(source)
+    if secret is not None:
+        before = secret.attempt
+        answer = before.answer if who.made(before) else ""
+        Try.objects.create(run=made, challenge=before.challenge, assignment=before.assignment, answer=answer, **who.marks())
+    return made

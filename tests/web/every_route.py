@@ -1,0 +1,55 @@
+"""Requests every GET route of the OpenAPI document and every page, so that a test of what must stay hidden covers new routes too."""
+
+import json
+import re
+import zlib
+from collections.abc import Iterator
+from html import unescape
+
+from django.test import Client
+from django.urls import URLPattern
+
+from simulator.web import urls
+from simulator.web.api.docs import document
+from tests.web.test_html_file import BLOCK, content_of, segments_of
+
+PARAMETER = re.compile(r"\{\w+\}|<[\w:]+>")
+QUERIES = ("run", "scenario", "experiment", "hunt", "recording", "assignment")
+"""The query parameters with which forms are opened for an existing object."""
+
+COLLECTIONS = {"compare": "comparisons"}
+NO_OBJECTS = ("accounts", "follow", "systems", "admin", "schema", "docs", "jsi18n")
+"""Routes that show no stored object. A lesson (`follow`) redirects to the page of a run."""
+
+
+def addresses(objects: dict[str, list[str]], events: tuple[int, ...] = (0,)) -> list[str]:
+    """All addresses for `objects`, {REST collection: ids or keys}. It must name every collection that has routes."""
+    api = [path for path, methods in document()["paths"].items() if "get" in methods]
+    pages = [f"/{one.pattern}" for one in urls.urlpatterns if isinstance(one, URLPattern)]
+    return [address for route in api + pages for address in _filled(route, objects, events)]
+
+
+def _filled(route: str, objects: dict[str, list[str]], events: tuple[int, ...]) -> Iterator[str]:
+    first = re.sub("^/(api/|embed/)?", "", route).partition("/")[0]
+    if first in NO_OBJECTS:
+        return
+    if not PARAMETER.search(route):
+        yield route
+        if route.endswith(("/new/", "/proposal/")):
+            yield from (f"{route}?{name}={key}" for name in QUERIES for key in objects[f"{name}s"])
+        return
+    for key in objects[COLLECTIONS.get(first, first)]:
+        address = PARAMETER.sub(key, route.replace("{number}", "0"))
+        yield from (f"{address}?event={event}" for event in events) if route.endswith("/why/") else [address]
+
+
+def read(client: Client, address: str) -> tuple[int, str]:
+    """The status, and everything in the headers and the body as plain text: decompressed and without escapes."""
+    response = client.get(address)
+    body = b"".join(response) if response.streaming else response.content
+    if response.get("Content-Type") == "application/octet-stream":
+        body = zlib.decompress(body)
+    text = body.decode(errors="replace")
+    if BLOCK.search(text):
+        text = BLOCK.sub("", text) + json.dumps(content_of(text)["languages"], ensure_ascii=False) + str(segments_of(text))
+    return response.status_code, unescape(text) + str(dict(response.headers))

@@ -1,0 +1,113 @@
+"""The bug that a challenge asks for reaches a student by no route before they have solved it."""
+
+import asyncio
+
+import pytest
+
+from simulator.runs import service
+from simulator.runs.access import Who
+from simulator.runs.models import Challenge, Run
+from simulator.runs.runs import worker
+from simulator.runs.runs.worker import prepare
+from simulator.scenarios.challenges.library import challenges
+from tests.web.conftest import who_of
+from tests.web.every_route import addresses, read
+from tests.web.test_discretion import _watched
+from tests.web.test_html_file import texts_once  # noqa: F401  (a fixture)
+
+KEY = "raft-bug"
+BUG = "reads_without_asking"
+GRADED = [key for key, one in challenges().items() if any(goal.kind == "bug" for goal in one.goals)]
+
+
+def stored(key: str = KEY, **marks) -> Challenge:
+    return Challenge.objects.create(key=key, document=challenges()[key].document(), builtin=not marks, visibility="public", **marks)
+
+
+def post(client, address: str, body: dict | None = None):
+    return client.post(address, body or {}, "application/json")
+
+
+def bug_in(client, run: Run | str) -> str:
+    return client.get(f"/api/runs/{getattr(run, 'pk', run)}/").json()["config"]["faulty"]
+
+
+def violating(challenge: Challenge, who: Who) -> Run:
+    """A finished run with the faults of the stored solution."""
+    run = service.begin(challenge, who)
+    worker.execute(run.pk, "here")
+    for action in challenges()[challenge.key].solution.journal:
+        run = service.branch(Run.objects.get(pk=run.pk), action.at_ns, action.model_dump(), who)
+        worker.execute(run.pk, "here")
+    return Run.objects.get(pk=run.pk)
+
+
+@pytest.mark.proof
+@pytest.mark.parametrize("key", GRADED)
+def test_no_route_singles_out_the_bug(visitor, key):
+    """Pages list all bugs of a system, so the right one must appear exactly as often as some wrong one."""
+    challenge, document = stored(key), challenges()[key]
+    run = violating(challenge, who_of(visitor))
+    service.set_visibility(run, "unlisted", who_of(visitor))
+    assignment = service.give("My own", [challenge], who_of(visitor))
+    service.hand_in(assignment, challenge, run, who_of(visitor), "Me")
+    objects = {name: [] for name in ("scenarios", "comparisons", "hunts", "experiments", "recordings")}
+    objects |= {"runs": [str(run.pk)], "challenges": [key], "assignments": [str(assignment.pk)]}
+    breaches = tuple(row["event"] for row in prepare(run).story().breaches[:1])
+    bug, twins = document.solution.answer, document.facts.twins
+    answers = {address: read(visitor, address) for address in addresses(objects, breaches)}
+    for address, (_status, text) in answers.items():
+        assert text.count(bug) <= min(map(text.count, twins)), address
+        assert text.count(twins[bug]) <= min(map(text.count, twins.values())), address
+        assert document.told("en")["lesson"] not in text, address
+    assert breaches and answers[f"/api/runs/{run.pk}/why/?event={breaches[0]}"][0] == 200
+    assert [answers[f"/api/runs/{run.pk}/{name}"][0] for name in ("file.html", "shiviz.log", "document.json")] == [200, 200, 409]
+
+
+def test_branches_and_recomputed_runs_keep_the_secret_after_the_original_is_deleted(visitor):
+    stored()
+    begun = post(visitor, f"/api/challenges/{KEY}/runs/").json()
+    branch = post(visitor, f"/api/runs/{begun['id']}/branch/", {"at_ns": 0, "action": {"kind": "crash", "target": "server-0"}}).json()
+    anew = post(visitor, f"/api/runs/{begun['id']}/anew/").json()
+    assert [run["config"]["faulty"] for run in (begun, branch, anew)] == ["hidden"] * 3
+    post(visitor, f"/api/runs/{begun['id']}/cancel/")
+    assert visitor.delete(f"/api/runs/{begun['id']}/?confirm=true").status_code == 204
+    assert [bug_in(visitor, run["id"]) for run in (branch, anew)] == ["hidden"] * 2
+
+
+def test_a_challenge_of_the_students_own_does_not_extract_it(visitor):
+    run = service.begin(stored(), who_of(visitor))
+    own = stored("commit-bug", **who_of(visitor).marks())
+    assert "another challenge" in post(visitor, f"/api/challenges/{own.key}/judge/", {"run": str(run.pk), "answer": BUG}).json()["error"]
+    refused = visitor.post(f"/challenges/new/?run={run.pk}", {"goal": '{"kind":"bug"}'})
+    assert refused.status_code == 409 and b"Solve the challenge first" in refused.content
+    assert service.option_of(run, "faulty", "none") == "none"
+
+
+def test_the_author_and_staff_read_it_and_an_ordinary_run_shows_its_bug(visitor, boss, person, client_of):
+    author = person()
+    run = service.begin(stored(owner=author), who_of(visitor))
+    service.set_visibility(run, "unlisted", who_of(visitor))
+    assert [bug_in(client, run) for client in (client_of(author), boss, visitor)] == [BUG, BUG, "hidden"]
+    assert bug_in(visitor, service.create_run(run.document, who_of(visitor))) == BUG
+
+
+@pytest.mark.proof
+def test_solving_reveals_it_to_the_student_and_the_teacher_but_not_to_a_classmate(visitor, person, client_of):
+    challenge, teacher, who = stored(), person(), who_of(visitor)
+    assignment, run = service.give("Week 3", [challenge], Who(teacher)), violating(challenge, who)
+    service.set_visibility(run, "unlisted", who)
+    viewers = (visitor, client_of(teacher), client_of())
+    assert not service.hand_in(assignment, challenge, run, who, "Ada", "lease_is_too_long").met
+    assert [bug_in(client, run) for client in viewers] == ["hidden"] * 3
+    assert service.hand_in(assignment, challenge, run, who, "Ada", BUG).met
+    assert [bug_in(client, run) for client in viewers] == [BUG, BUG, "hidden"]
+    assert [client.get(f"/api/runs/{run.pk}/document.json").status_code for client in viewers] == [200, 200, 409]
+    assert [client.get(f"/runs/{run.pk}/").context["page_data"]["challenge"]["answer"] for client in viewers] == [BUG, BUG, ""]
+
+
+@pytest.mark.proof
+@pytest.mark.django_db(transaction=True)
+def test_the_websocket_hides_it(visitor):
+    run = service.begin(stored(), who_of(visitor))
+    assert asyncio.run(_watched(visitor, run))["run"]["config"]["faulty"] == "hidden"

@@ -1,0 +1,160 @@
+"""Everything that can be shared treats a private recording and a private scenario alike: it asks first, and then hides their names."""
+
+import io
+import json
+
+import pytest
+
+from simulator.runs import Mistake, service
+from simulator.runs.models import Assignment, Challenge, Comparison, Experiment, HandIn, Hunt, Recording, Run, Scenario, Try
+from simulator.runs.ownership import owned_models
+from simulator.runs.runs import worker
+from simulator.scenarios.challenges.library import challenges
+from tests.web.conftest import DOCUMENT, who_of
+from tests.web.every_route import addresses, read
+from tests.web.test_experiments import finish
+from tests.web.test_html_file import texts_once  # noqa: F401  (a fixture)
+
+NAME, ENDPOINTS = "Payments of ACME", ("/basket", "/refunds")
+SECRETS = (NAME, "payments-of-acme", "hush-hush", *ENDPOINTS)
+LOG = "".join(f'10.0.0.1 - - [10/Oct/2020:13:55:{n // 8:02d} +0000] "GET {ENDPOINTS[n % 2]} HTTP/1.1" 200 5 "-" "-"\n' for n in range(40))
+LANES = [{"title": "a", "config": {}}, {"title": "b", "config": {"strategy": {"name": "random"}}}]
+COLLECTIONS = {Run: "runs", Comparison: "comparisons", Experiment: "experiments", Hunt: "hunts", Scenario: "scenarios"}
+"""The models that can be based on a recording or a scenario."""
+
+WITHOUT_RECORDINGS = {Recording, Challenge, Assignment, Try, HandIn}
+"""The recording itself; a challenge cannot replay one; the others only point to challenges and runs. See the tests at the end."""
+
+
+@pytest.fixture
+def owner(visitor):
+    visitor.who = who_of(visitor)
+    service.store_recording(io.BytesIO(LOG.encode()), "access.log", None, NAME, visitor.who)
+    visitor.replay = Scenario.objects.get()
+    return visitor
+
+
+@pytest.fixture
+def things(owner) -> list:
+    """Private objects of every kind, made from private scenarios. All but the hunt, which cannot, replay the private recording."""
+    who, document = owner.who, owner.replay.document
+    source = service.save_scenario(document, who, "hush-hush")
+    classes = {"path": "classes", "values": [document["config"]["classes"], []]}
+    sizing = {"kind": "sizing", "axes": [], "seeds": 3, "sizing": {"low": 9, "high": 10, "below_ms": 100_000}}
+    protocol = service.save_scenario(DOCUMENT | {"system": "paxos", "duration_s": 1, "config": {}}, who, "hush-hush-too")
+    return [
+        owner.replay, service.create_run(document, who, scenario=source), service.create_comparison(document, LANES, who, source),
+        service.create_experiment(document, who, {"axes": [classes], "seeds": 3, "warm_up_s": 0}, source),
+        service.create_experiment(document, who, sizing | {"warm_up_s": 0}, source),
+        service.create_hunt(protocol.document, who, 2, scenario=protocol)]
+
+
+def key_of(thing) -> str:
+    return thing.key if isinstance(thing, Scenario) else str(thing.pk)
+
+
+def address_of(thing) -> str:
+    return f"/api/{COLLECTIONS[type(thing)]}/{key_of(thing)}/"
+
+
+def secrets_in(text: str) -> list[str]:
+    return [word for word in SECRETS if word in text]
+
+
+def test_every_owned_model_is_accounted_for():
+    assert set(owned_models()) == COLLECTIONS.keys() | WITHOUT_RECORDINGS
+
+
+@pytest.mark.proof
+def test_sharing_any_kind_asks_first_and_then_hides_names(owner, things, client_of):
+    assert {type(thing) for thing in things} == COLLECTIONS.keys()
+    for thing in (thing for thing in things if not isinstance(thing, Hunt)):
+        address, wanted = address_of(thing), {"visibility": "unlisted"}
+        refused = owner.patch(address, wanted, "application/json")
+        assert (refused.status_code, refused.json()["field"]) == (409, "confirm") and NAME in refused.json()["error"], address
+        assert client_of().get(address).status_code == 404
+        assert owner.patch(f"{address}?confirm=true", wanted, "application/json").status_code == 200
+        status, text = read(client_of(), address)
+        assert (status, secrets_in(text)) == (200, []), address
+        assert NAME in read(owner, address)[1]
+
+
+@pytest.mark.proof
+def test_no_route_shows_a_stranger_a_name_or_an_endpoint(owner, things, client_of):
+    crash = {"kind": "crash", "target": "server-0"}
+    worker.execute(things[1].pk, "here")
+    things.append(service.branch(Run.objects.get(pk=things[1].pk), 10**9, crash, owner.who))
+    for run in Run.objects.filter(state="queued"):
+        worker.execute(run.pk, "here")
+    objects = {name: [] for name in ("challenges", "assignments", *COLLECTIONS.values())} | {"recordings": [Recording.objects.get().key]}
+    for thing in things:
+        if isinstance(thing, Experiment):
+            finish(thing.pk)
+        service.set_visibility(thing, "public", owner.who, confirmed=True)
+        objects[COLLECTIONS[type(thing)]].append(key_of(thing))
+    assert {*Run.objects.values_list("state", flat=True), *Experiment.objects.values_list("state", flat=True)} == {"done"}
+    stranger = client_of()
+    answers = {address: read(stranger, address) for address in addresses(objects)}
+    assert {address: secrets_in(text) for address, (_status, text) in answers.items() if secrets_in(text)} == {}
+    assert sum(status == 200 for status, _text in answers.values()) > 70
+    assert ENDPOINTS[0] in read(owner, f"{address_of(things[1])}summary/")[1]
+
+
+@pytest.mark.proof
+def test_a_stranger_imports_the_same_results_under_aliases(owner, client_of):
+    run = service.create_run(owner.replay.document, owner.who, visibility="unlisted")
+    worker.execute(run.pk, "here")
+    stranger = client_of()
+    exported = json.loads(b"".join(stranger.get(f"/api/runs/{run.pk}/document.json")))
+    copy = stranger.post("/api/runs/import/", exported, "application/json").json()
+    worker.execute(copy["id"], "here")
+    classes = stranger.get(f"/api/runs/{copy['id']}/summary/").json()["classes"]
+    assert classes == exported["summary"]["classes"] and [one["name"] for one in classes] == ["endpoint-1", "endpoint-2"]
+    assert exported["digest"] is None and stranger.get(f"/api/runs/{copy['id']}/").json()["older"] is None
+
+
+@pytest.mark.proof
+def test_a_report_asks_first_and_names_nothing(owner, things):
+    address = f"{address_of(things[3])}report.html"
+    assert owner.get(address).json()["field"] == "confirm"
+    status, text = read(owner, f"{address}?confirm=true")
+    assert (status, secrets_in(text)) == (200, [])
+
+
+def test_a_hunt_cannot_replay_a_recording(owner):
+    clients = {"name": "users", "kind": "clients", "arrivals": owner.replay.document["config"]["arrivals"], "asks": [{"part": "shop"}]}
+    document = DOCUMENT | {"system": "architecture", "config": {"parts": [clients, {"name": "shop", "kind": "service"}]}}
+    with pytest.raises(Mistake, match="no recording"):
+        service.create_hunt(document, owner.who, 2)
+
+
+def test_a_scenario_asks_when_it_is_created_shared_or_gains_a_recording(owner):
+    replay, plain = ({"document": document, "visibility": "public"} for document in (owner.replay.document, DOCUMENT))
+    assert owner.post("/api/scenarios/", replay, "application/json").status_code == 409
+    assert owner.post("/api/scenarios/?confirm=true", replay, "application/json").status_code == 201
+    address = f"/api/scenarios/{owner.post('/api/scenarios/', plain, 'application/json').json()['key']}/"
+    statuses = [owner.patch(address + query, replay, "application/json").status_code for query in ("", "?confirm=true", "")]
+    assert statuses == [409, 200, 200]
+
+
+def test_deleting_the_recording_does_not_publish_its_name(owner, client_of):
+    run = service.create_run(owner.replay.document, owner.who, visibility="unlisted")
+    Recording.objects.all().delete()
+    assert secrets_in(read(client_of(), address_of(run))[1]) == [] and NAME in read(owner, address_of(run))[1]
+
+
+def test_whoever_uploaded_the_same_log_reads_their_own_endpoints(owner, person, client_of):
+    user = person()
+    other = client_of(user)
+    service.store_recording(io.BytesIO(LOG.encode()), "access.log", None, "Mine", who_of(other, user))
+    run = service.create_run(Scenario.objects.get(owner=user).document, who_of(other, user))
+    assert secrets_in(read(other, address_of(run))[1]) == list(ENDPOINTS)
+
+
+def test_a_challenge_cannot_replay_a_recording_and_a_hand_in_asks_first(owner):
+    document = challenges()["slow-server"].document()
+    with pytest.raises(Mistake, match="cannot replay a recording"):
+        service.save_challenge(document | {"scenario": owner.replay.document}, owner.who)
+    assignment = service.give("Week 1", [Challenge.objects.create(key="slow", document=document)], owner.who)
+    body = {"challenge": "slow", "run": str(service.create_run(owner.replay.document, owner.who).pk), "name": "Ada"}
+    assert owner.post(f"/api/assignments/{assignment.pk}/hand-ins/", body, "application/json").json()["field"] == "confirm"
