@@ -109,7 +109,7 @@ class Stack:
         self.environment = {name: value for name, value in os.environ.items() if name not in (
             "SECRET_KEY", "REDIS_URL", "DATABASE_URL", "DJANGO_SETTINGS_MODULE", "MAKELEVEL")} | {
             "DISTVIZ_VAR": str(var), "DISTVIZ_OPEN": "1", "PORT": str(self.port), "DISTVIZ_LEASE_S": "5",
-            "DISTVIZ_ON_DEMAND": "1", "DISTVIZ_SINGLE_USER": "0"} | environment  # tests share a stack, and each client is a person of its own
+            "DISTVIZ_ON_DEMAND": "1", "DISTVIZ_SINGLE_USER": "0"} | environment  # each client of a test is a separate person
         self.lines: list[str] = []  # what it said since its last start
         self.past: list[str] = []  # and before
         self.started_s = 0.0
