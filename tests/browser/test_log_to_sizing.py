@@ -74,8 +74,10 @@ def test_an_ingress_log_becomes_a_sizing_with_calibration_and_objective(page, tm
     hand.click("button", "Find the number of servers")
     page.wait_for_url(re.compile("/experiments/[0-9a-f-]{36}/"))
     expect(page.locator(".experiment-size-answer").first).to_be_visible()
+    page.once("dialog", lambda dialog: dialog.accept())  # the report has statistics of a private recording
     with page.expect_download() as download:
         hand.click("link", "report (HTML)")
+    page.troubles[:] = [trouble for trouble in page.troubles if "409" not in trouble]  # the request for that confirmation
     report = Path(download.value.path()).read_text()
     for told in ("Kubernetes ingress-nginx", "Calibration", "within 400 ms", "Servers needed"):
         assert told in report

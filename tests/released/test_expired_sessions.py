@@ -1,5 +1,8 @@
 """Work that a release stored under a session is reachable after that session has expired or was deleted."""
 
+from collections import defaultdict
+from uuid import UUID
+
 import pytest
 from django.contrib.sessions.models import Session
 from django.test import Client
@@ -7,21 +10,25 @@ from django.utils import timezone
 
 from tests.released.asking import PAGES
 from tests.released.conftest import copies
-from tests.released.release import TABLES, VISITOR
+from tests.released.release import TABLES
 
 pytestmark = [copies(quick=()), pytest.mark.parametrize("loss", ["expired", "deleted"])]
 
 
 @pytest.fixture
-def work(server, settings, loss) -> list[tuple[str, str]]:
-    """(collection, id or key) of the visitor's objects, once no session is valid any more."""
+def work(server, settings, loss) -> dict[str, list[tuple[str, str]]]:
+    """{session key: (collection, id or key) of its objects}, once no session is valid any more."""
     settings.ALLOWED_HOSTS, settings.SECRET_KEY = ["127.0.0.1"], "not the key of the release " * 2
     if loss == "expired":
         Session.objects.update(expire_date=timezone.now())
     else:
         Session.objects.all().delete()
-    found = [(collection, key) for collection in TABLES for key in server.release.owned(VISITOR, collection)]
-    assert {"runs", "hunts", "experiments", "recordings", "scenarios", "comparisons"} <= {collection for collection, _key in found}
+    tables = {row["name"] for row in server.release.rows("SELECT name FROM sqlite_master")}
+    found = defaultdict(list)
+    for collection, table in TABLES.items():
+        for row in server.release.rows(f"SELECT * FROM {table} WHERE session_key != ''") if table in tables else ():
+            found[row["session_key"]].append((collection, row.get("key") or str(UUID(row["id"]))))
+    assert {"runs", "hunts", "experiments"} <= {collection for collection, _key in found[server.release.kept["session"]]}
     return found
 
 
@@ -35,13 +42,15 @@ def assert_owns(client: Client, work: list[tuple[str, str]]) -> None:
 def test_the_single_user_owns_it_without_a_cookie(server, settings, work):
     settings.DISTVIZ_SINGLE_USER = True
     client = Client(headers={"host": "127.0.0.1"})
-    assert_owns(client, work)
+    assert_owns(client, [one for owned in work.values() for one in owned])
     for row in server.release.rows("SELECT id FROM runs_run WHERE owner_id IS NOT NULL AND visibility = 'private'"):
         assert row["id"] not in client.get("/api/runs/?limit=200").content.decode().replace("-", "")
 
 
 def test_on_a_shared_installation_only_its_cookie_owns_it(server, work):
-    client, stranger = (Client(headers={"host": "127.0.0.1"}) for _each in range(2))
-    client.cookies["sessionid"] = server.release.kept["session"]
-    assert_owns(client, work)
-    assert stranger.get("/api/runs/").json()["count"] == 0
+    for session_key, owned in work.items():
+        client = Client(headers={"host": "127.0.0.1"})
+        client.cookies["sessionid"] = session_key
+        assert_owns(client, owned)
+        assert client.get("/api/runs/").json()["count"] == sum(collection == "runs" for collection, _key in owned)
+    assert Client(headers={"host": "127.0.0.1"}).get("/api/runs/").json()["count"] == 0

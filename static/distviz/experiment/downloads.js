@@ -3,7 +3,6 @@
 import { html, useState } from "../lib/html.js";
 import { t } from "../lib/text.js";
 import { Copy } from "../controls/copy_button.js";
-import { savePage } from "../sharing/file_download.js";
 
 export function Assumptions({ sentences }) {
   if (!sentences?.length) return null;
@@ -16,6 +15,7 @@ export function Files({ experiment, url }) {
   const [refused, setRefused] = useState("");
   const report = async (event) => { // the server may ask for a confirmation, which a plain link cannot give
     event.preventDefault();
+    const { savePage } = await import("../sharing/file_download.js");
     setRefused(await savePage(`${url}report.html`));
   };
   const link = () => new URL(experiment.url, location.href).href;
