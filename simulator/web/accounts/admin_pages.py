@@ -2,7 +2,9 @@
 
 admin_class.html    GET, POST /admin/auth/user/import/
     form        the file, and a group for those in it
-    people      [Person, ...] once a file was read; `fresh` of them get an account, `kept` is the form field that holds them
+    people      [Person, ...] once a file was read; `fresh` of them get an account, `refused` cannot be imported,
+                and `kept` is the form field that holds the others
+    notes       how the file was read, and which lines were skipped
 
 admin_links.html    after accounts were made, and by the action of the list
     people      [{"person": User, "link"}, ...]; `kept` is the form field that holds them for the download
@@ -15,16 +17,16 @@ from typing import Any
 
 from django import forms
 from django.conf import settings
-from django.contrib.auth.models import Group, User
+from django.contrib.auth.models import User
 from django.core import signing
 from django.core.exceptions import PermissionDenied
-from django.db import transaction
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy as __
+from django.utils.translation import gettext_noop as N_
 
-from simulator.runs import Mistake
+from simulator.runs import Mistake, Phrase
 from simulator.web.accounts import class_list
 from simulator.web.accounts.links import link_for
 from simulator.web.errors import answer
@@ -36,13 +38,17 @@ CLASS, LINKS = "people of a class", "people with links"
 KEPT_S = 3600
 """How long a list that was read, or shown, can be gone on with."""
 
+KEPT_BYTES = 2 << 20
+"""The signed list must come back in a form, and Django reads 2.5 MB of one."""
+
 DAY_S = 24 * 3600
 
 
 class ClassForm(forms.Form):
     """Who is in the class."""
 
-    file = forms.FileField(label=__("A CSV file with a column called username or email"))
+    file = forms.FileField(label=__("A CSV file with a column called username or email"),
+                           help_text=__("Up to 5,000 people and 4 MB. Exports of Canvas, Moodle, Blackboard and others work as they are."))
     group = forms.CharField(label=__("Group"), required=False, max_length=150,
                             help_text=__("Optional: puts everybody in the list into this group, so that you find them again."))
 
@@ -57,14 +63,20 @@ def import_class(request: HttpRequest) -> HttpResponse:
     context: dict[str, Any] = {"form": form}
     if request.method == "POST" and form.is_valid():
         try:
-            people = class_list.read(form.cleaned_data["file"])
-        except Mistake as slip:
-            form.add_error("file", slip.say(_))
-        else:
-            fresh = [person for person in people if not (person.known or person.wrong)]
-            context |= {"people": people, "fresh": len(fresh), "group": form.cleaned_data["group"],
-                        "kept": signing.dumps([people, form.cleaned_data["group"]], salt=CLASS, compress=True)}
+            context |= _preview(class_list.read(form.cleaned_data["file"]), form.cleaned_data["group"])
+        except Mistake as error:
+            form.add_error("file", error.say(_))
     return render(request, "admin_class.html", context)
+
+
+def _preview(people: class_list.ClassList, group: str) -> dict[str, object]:
+    valid = [person for person in people if not person.wrong]
+    kept = signing.dumps([[person[:4] for person in valid], group], salt=CLASS, compress=True)
+    if len(kept) > KEPT_BYTES:
+        raise Mistake("file", N_("This list is too large to import at once. Split it into several files."), status=413)
+    return {"people": [person._replace(wrong=person.wrong.say(_)) if isinstance(person.wrong, Phrase) else person for person in people],
+            "fresh": sum(not person.known for person in valid), "refused": len(people) - len(valid),
+            "notes": [note.say(_) for note in people.notes], "group": group, "kept": kept}
 
 
 def links(request: HttpRequest, people: Iterable[User]) -> HttpResponse:
@@ -90,7 +102,7 @@ def download(request: HttpRequest) -> HttpResponse:
     rows = csv.writer(file)
     rows.writerow(["username", "email", "first_name", "last_name", "link"])
     for person in User.objects.filter(pk__in=chosen).order_by("pk"):
-        rows.writerow([person.username, person.email, plain(person.first_name), plain(person.last_name), link_for(person, request)])
+        rows.writerow(map(plain, [person.username, person.email, person.first_name, person.last_name, link_for(person, request)]))
     return file
 
 
@@ -106,17 +118,6 @@ def _make(request: HttpRequest) -> HttpResponse:
     kept = _kept(request, CLASS)
     if kept is None:
         return answer(request, 400, _("This list was read too long ago: choose the file again."))
-    people, named = [class_list.Person(*row) for row in kept[0]], kept[1]
-    with transaction.atomic():
-        accounts = [_account(person) for person in people if not person.wrong]
-        if named:
-            Group.objects.get_or_create(name=named)[0].user_set.add(*accounts)
-    waiting = User.objects.filter(pk__in=[one.pk for one in accounts], identities=None).order_by("pk")
+    names = class_list.create_accounts([class_list.Person(*row) for row in kept[0]], kept[1])
+    waiting = User.objects.filter(username__in=names, identities=None).order_by("pk")
     return links(request, [one for one in waiting if not one.has_usable_password()])
-
-
-def _account(person: class_list.Person) -> User:
-    """The account of `person`: the one that is there, for the same list may be sent twice, or a new one."""
-    found = User.objects.filter(username__iexact=person.known or person.username).first()
-    about = {"email": person.email, "first_name": person.first_name, "last_name": person.last_name}
-    return found or User.objects.create_user(person.username, **about)

@@ -55,7 +55,7 @@ def test_a_chinese_list_is_read():
 
 def test_addresses_alone_are_enough():
     assert people(b"Ada Lovelace <Ada@example.org>;\nbob@example.org") == [
-        ("ada@example.org", "Ada@example.org", "", ""), ("bob@example.org", "bob@example.org", "", "")]
+        ("ada@example.org", "Ada@example.org", "Ada", "Lovelace"), ("bob@example.org", "bob@example.org", "", "")]
 
 
 @pytest.mark.parametrize(("content", "words"), [
@@ -111,3 +111,38 @@ def test_an_administrator_gives_a_link_to_who_forgot_the_password(boss, person, 
 def test_staff_without_the_right_get_neither(person, client_of):
     client = client_of(person("helper", is_staff=True))
     assert client.get("/admin/auth/user/import/").status_code == client.post("/admin/auth/user/links/").status_code == 403
+
+
+def test_the_preview_shows_conflicts_and_skipped_lines_and_imports_the_rest(boss):
+    page, _done = sent(boss, b"Summer term\nusername,email,points\nada,ada@example.org,1\nada,other@example.org,2\n,,3\n")
+    for words in ("Conflict: line 3 has the same user name", "1 row cannot be imported", "The header is in line 2",
+                  "Columns ignored: “points”", "name no student: 5."):
+        assert words in page.content.decode()
+    assert list(User.objects.exclude(username="boss").values_list("username", "email")) == [("ada", "ada@example.org")]
+
+
+def test_an_existing_account_with_another_address_is_pointed_out(person):
+    person("Ünal", email="old@example.org")
+    found = read(ContentFile("username,email\nünal,new@example.org".encode()))
+    assert found[0].known == "Ünal" and "another e-mail address, which is kept: 2." in found.notes[-1]
+
+
+def test_downloaded_links_guard_every_cell_and_import_again(boss):
+    _page, done = sent(boss, b"username,email,first name,last name\n-1-1,=1+1@example.org,@ada,'=2\n")
+    file = boss.post("/admin/auth/user/links/", {"people": done.context["kept"]}).content
+    assert list(csv.reader(io.StringIO(file.decode("utf-8-sig"))))[1][:4] == ["'-1-1", "'=1+1@example.org", "'@ada", "'=2"]
+    assert [tuple(one)[:5] for one in read(ContentFile(file))] == [("-1-1", "=1+1@example.org", "@ada", "=2", "-1-1")]
+
+
+@pytest.mark.parametrize("count", [100, pytest.param(5000, marks=pytest.mark.proof)])
+def test_accounts_are_created_in_batches(boss, count, django_assert_max_num_queries):
+    content = text([ROWS[0], *([f"s{number}", f"s{number}@example.org", "Ada", f"L{number}"] for number in range(count))]).encode()
+    with django_assert_max_num_queries(30 + count // 50):
+        _page, done = sent(boss, content, group="Summer")
+    assert len(done.context["people"]) == Group.objects.get().user_set.count() == count
+
+
+def test_a_list_that_would_not_fit_the_confirmation_form_is_refused(boss, monkeypatch):
+    monkeypatch.setattr("simulator.web.accounts.admin_pages.KEPT_BYTES", 10)
+    page = boss.post("/admin/auth/user/import/", {"file": ContentFile(text().encode(), "class.csv")})
+    assert "Split it into several files" in page.content.decode()

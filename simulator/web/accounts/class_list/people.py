@@ -1,0 +1,179 @@
+"""The people in a class list. Every row is listed, with the reason if it cannot be an account, or is mentioned in a note."""
+
+import re
+import unicodedata
+from collections.abc import Callable, Iterable
+from typing import NamedTuple
+
+from django.contrib.auth.validators import UnicodeUsernameValidator
+from django.core.exceptions import ValidationError
+from django.core.validators import validate_email
+from django.utils.translation import gettext_noop as N_
+
+from simulator.runs import Mistake, Phrase
+from simulator.web.accounts.class_list.addresses import mailbox
+from simulator.web.accounts.class_list.names import first_and_last
+from simulator.web.accounts.class_list.records import Row
+from simulator.web.accounts.class_list.table import rows_of
+from simulator.web.accounts.class_list.text import LINES_AT_MOST, lines_of
+from simulator.web.spreadsheet import unguarded
+
+PEOPLE_AT_MOST = 5_000
+NAME_LENGTH_AT_MOST = 150
+EMAIL_LENGTH_AT_MOST = 254
+
+_CELL_LENGTH_AT_MOST = 700
+_LINES_SHOWN = 20
+_MISSING = frozenset({"-", "--", "–", "—", "?", "n/a", "N/A", "#N/A", "#NV", "NULL", "NaN", "\\N"})
+_MISSING_ID = frozenset({"NA", "null", "nan", "None"})
+_SUMMARY_ROWS = frozenset({"points possible", "points", "date", "class average", "average", "overall average", "total", "sum", "summe",
+                           "gesamt", "mögliche punkte", "points possibles", "puntos posibles", "合计", "总计", "满分"})
+_USERNAME = UnicodeUsernameValidator()
+
+
+class Person(NamedTuple):
+    """One row. `known` is the user name of their existing account; `wrong` says why the row cannot be imported."""
+
+    username: str
+    email: str
+    first_name: str
+    last_name: str
+    known: str = ""
+    wrong: str = ""
+    line: int = 0
+
+
+class ClassList(list[Person]):
+    """The people in the order of the file. `notes` say how the file was read and what was skipped."""
+
+    def __init__(self, people: Iterable[Person], notes: list[Phrase]) -> None:
+        super().__init__(people)
+        self.notes = notes
+
+
+def parse(content: bytes) -> ClassList:
+    """Everybody in the file, without a look at the database. Raises Mistake, and nothing else, for a file that cannot be read."""
+    lines, notes = lines_of(content)
+    people: list[Person] = []
+    places: dict[tuple[str, str], int] = {}
+    skipped: list[int] = []
+    repeated: list[int] = []
+    for row in rows_of(lines, notes):
+        person = _person(row)
+        if person is None:
+            skipped.append(row.line)
+        elif not _add(person, people, places):
+            repeated.append(row.line)
+        if len(people) > PEOPLE_AT_MOST or len(repeated) + len(skipped) > LINES_AT_MOST:
+            raise Mistake("file", Phrase(N_("A list may hold {most:,} people."), most=PEOPLE_AT_MOST), status=413)
+    if not people:
+        raise Mistake("file", N_("Nobody is in this list."))
+    if skipped:
+        notes.append(Phrase(N_("Lines skipped because they name no student: {lines}."), lines=line_numbers(skipped)))
+    if repeated:
+        notes.append(Phrase(N_("Lines that repeat an earlier person: {lines}."), lines=line_numbers(repeated)))
+    return ClassList(people, notes)
+
+
+def line_numbers(lines: list[int]) -> str:
+    """The first of them for a note, and how many more there are."""
+    shown = ", ".join(map(str, lines[:_LINES_SHOWN]))
+    return f"{shown}, … (+{len(lines) - _LINES_SHOWN})" if len(lines) > _LINES_SHOWN else shown
+
+
+def _add(person: Person, people: list[Person], places: dict[tuple[str, str], int]) -> bool:
+    """Appends the person, marked if in conflict with an earlier row. False if the row only repeats or completes an earlier one."""
+    if person.wrong:
+        people.append(person)
+        return True
+    by_name, by_address = places.get(("username", person.username)), places.get(("email", person.email.lower()))
+    if by_address not in (None, by_name):
+        sentence = N_("Conflict: line {line} has the same e-mail address with another user name.")
+        people.append(person._replace(wrong=Phrase(sentence, line=people[by_address or 0].line)))
+        return True
+    if by_name is None:
+        place = len(people)
+        people.append(person)
+    else:
+        place, earlier = by_name, people[by_name]
+        if any(old and new and old.casefold() != new.casefold() for old, new in zip(earlier[1:4], person[1:4], strict=True)):
+            sentence = N_("Conflict: line {line} has the same user name with another e-mail address or name.")
+            people.append(person._replace(wrong=Phrase(sentence, line=earlier.line)))
+            return True
+        people[place] = earlier._replace(email=earlier.email or person.email, first_name=earlier.first_name or person.first_name,
+                                         last_name=earlier.last_name or person.last_name)
+    places["username", person.username] = place
+    if person.email:
+        places["email", person.email.lower()] = place
+    return by_name is None
+
+
+def _person(row: Row) -> Person | None:
+    """None for a row that is about no student: points possible, a total, a platform's test student."""
+    cells = {field: _cleaned(text) for field, text in row.cells.items()}
+    login, email = ("" if (text := cells.get(field, "")) in _MISSING_ID else text for field in ("username", "email"))
+    if (found := mailbox(email))[1]:
+        email = found[1]
+        cells["full_name"] = cells.get("full_name") or found[0]
+    first, last = first_and_last(cells)
+    username = _username(login or email)
+    if _is_placeholder(username, email, f"{first} {last}".strip(), several_columns=len(row.cells) > 1):
+        return None
+    wrong = _problem(login, username, email, first, last)
+    if row.overlong:
+        wrong = N_("This row has more cells than the header. Put quotes around values that contain the separator.")
+    elif any(len(text) > _CELL_LENGTH_AT_MOST for text in cells.values()):
+        wrong = wrong or N_("A first or last name may have at most 150 characters.")
+    return Person(username, email, first, last, wrong=Phrase(wrong) if wrong else "", line=row.line)
+
+
+def _cleaned(cell: str) -> str:
+    """Without padding, and without the marks that keep a spreadsheet from interpreting it."""
+    text = " ".join(unguarded(cell.strip()).split())[:_CELL_LENGTH_AT_MOST + 1]
+    if text.startswith('="') and text.endswith('"'):
+        text = text[2:-1].strip()
+    return "" if text in _MISSING else unicodedata.normalize("NFC", text)
+
+
+def _username(text: str) -> str:
+    name = unicodedata.normalize("NFKC", unicodedata.normalize("NFKC", text).lower())
+    if "@" in name and _valid(validate_email, name):
+        return re.sub(r"[^\w.@+-]", "_", name.removeprefix("#"))  # an address may hold characters that a user name may not, as in o'brien@
+    name = name.removeprefix("#")  # Brightspace puts it before every id
+    return match[1] if (match := re.fullmatch(r"'?(\d++)(?:[.,]00?)?", name)) else name
+
+
+def _is_placeholder(username: str, email: str, name: str, several_columns: bool) -> bool:
+    if username.endswith("_previewuser"):  # Blackboard
+        return True
+    if email:
+        return False
+    if name == "Test Student":  # Canvas
+        return not username or bool(re.fullmatch("[0-9a-f]{32,40}", username))
+    if username:
+        return several_columns and not name and username in _SUMMARY_ROWS
+    return not name or name.casefold() in _SUMMARY_ROWS
+
+
+def _problem(login: str, username: str, email: str, first: str, last: str) -> str:
+    if not username:
+        return N_("There is neither a user name nor an address.")
+    if email and (len(email) > EMAIL_LENGTH_AT_MOST or not _valid(validate_email, email)):
+        return N_("This is no e-mail address.")
+    if re.fullmatch(r"\d[.,]\d+[eE]\+\d+", login):
+        return N_("A spreadsheet has rounded this number. Format the column as text and export the list again.")
+    if not _valid(_USERNAME, username):
+        return N_("A user name has letters, digits and @ . + - _ only.")
+    if len(username) > NAME_LENGTH_AT_MOST:
+        return N_("A user name has 150 letters at most.")
+    if max(len(first), len(last)) > NAME_LENGTH_AT_MOST:
+        return N_("A first or last name may have at most 150 characters.")
+    return ""
+
+
+def _valid(check: Callable[[str], None], value: str) -> bool:
+    try:
+        check(value)
+    except ValidationError:
+        return False
+    return True
