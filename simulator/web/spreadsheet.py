@@ -8,8 +8,13 @@ Value = TypeVar("Value")
 FORMULAS = ("=", "+", "-", "@", "\t", "\r", "\n", "＝", "＋", "－", "＠", "﹦", "﹢", "﹣", "﹫")
 
 _BLANK = r"\s\x00-\x1f\u200b-\u200f\u2060\ufeff"
-_FORMULA = re.compile(rf"'*+(?:[\t\r\n]|[{_BLANK}]*+[{re.escape(''.join(FORMULAS))}])")
-_NUMBER = re.compile(r"-(?:[0-9]++(?:\.[0-9]*+)?|\.[0-9]++)(?:[eE][-+]?[0-9]++)?")
+_SIGNS = re.escape("".join(sign for sign in FORMULAS if not sign.isspace()))
+_FORMULA = rf"'*(?:[\t\r\n]|[{_BLANK}]*[{_SIGNS}])"
+_NUMBER = r"-(?:[0-9]+(?:\.[0-9]*)?|\.[0-9]+)(?:[eE][-+]?[0-9]+)?"
+_NEEDS_GUARD = re.compile(f"(?!{_NUMBER}\\Z){_FORMULA}")
+
+GUARD = f"\\A'(?={_NEEDS_GUARD.pattern})"
+"""A pattern that matches the apostrophe which `plain` added."""
 
 
 def plain(text: str) -> str:
@@ -18,7 +23,7 @@ def plain(text: str) -> str:
     Leading blanks do not hide a formula, because some programs trim them. Text that already looks guarded gets another apostrophe,
     so that `unguarded` restores every text exactly.
     """
-    return f"'{text}" if _needs_guard(text) else text
+    return f"'{text}" if _NEEDS_GUARD.match(text) else text
 
 
 def cell(value: Value) -> Value | str:
@@ -28,8 +33,4 @@ def cell(value: Value) -> Value | str:
 
 def unguarded(text: str) -> str:
     """The text that `plain` was given."""
-    return text[1:] if text.startswith("'") and _needs_guard(text[1:]) else text
-
-
-def _needs_guard(text: str) -> bool:
-    return bool(_FORMULA.match(text)) and not _NUMBER.fullmatch(text)
+    return re.sub(GUARD, "", text) if text.startswith("'") else text

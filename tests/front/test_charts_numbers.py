@@ -198,3 +198,5 @@ def test_values_that_read_alike_are_equally_good(ask):
 def test_a_title_cannot_become_a_formula_in_the_exported_table(ask):
     got = ask(f"(() => {{ const lane = {LANE}; return tableCsv(measures(), [lane('=1+1', 10), lane('a,\"b', 20)]); }})()")
     assert got.splitlines()[0] == "measure,'=1+1,\"a,\"\"b\""
+    got = ask("tableCsv([], [' =1', '＝1', '-1.5', '-1-1'].map((title) => ({ title })))")
+    assert got.splitlines()[0] == "measure,' =1,'＝1,-1.5,'-1-1"

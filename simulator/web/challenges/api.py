@@ -20,7 +20,7 @@ from simulator.web.api.schema import operation
 from simulator.web.api.throttles import Heavy
 from simulator.web.challenges import presentation
 from simulator.web.challenges import shapes as challenge_shapes
-from simulator.web.spreadsheet import plain
+from simulator.web.spreadsheet import cell
 
 
 class Played(Api):
@@ -175,6 +175,6 @@ class ResultsCSV(Api):
         for student in students:
             for key, one in sorted(student["hand_ins"].items()):
                 address = request.build_absolute_uri(one["url"]) if one["url"] else ""
-                lines.writerow([plain(student["name"]), plain(student["account"]), key, "yes" if one["met"] else "no", one["created"],
-                                "yes" if one["late"] else "no", one["faults"], one["tries"], address, plain(", ".join(one["alike"]))])
+                lines.writerow(map(cell, [student["name"], student["account"], key, "yes" if one["met"] else "no", one["created"],
+                                          "yes" if one["late"] else "no", one["faults"], one["tries"], address, ", ".join(one["alike"])]))
         return answer

@@ -1,0 +1,25 @@
+"""No exported cell is a formula, numbers stay numbers, and the guard can be undone."""
+
+import pytest
+from hypothesis import given, seed, settings
+from hypothesis import strategies as st
+
+from simulator.web.spreadsheet import cell, plain, unguarded
+
+
+@pytest.mark.parametrize("text", ["=1+1", "+1", "-1-1", "@a", "\t1", "\r1", "\n=1", "  =1", "\u3000=1", "\ufeff=1", "＝1", "＋1", "－1",
+                                  "＠a", "-", "-1e", "'=1"])
+def test_a_formula_is_guarded(text):
+    assert cell(text) == f"'{text}"
+
+
+@pytest.mark.parametrize("value", [-1, -1.5e-9, None, True, "", "-1", "-0.5", "-1e-09", "a=b", " a", "'tis", '{"a": -1}'])
+def test_numbers_and_other_text_are_unchanged(value):
+    assert cell(value) is value
+
+
+@seed(31)
+@settings(max_examples=60, deadline=None, database=None)
+@given(st.text("'=-1 a\t＝", max_size=5))
+def test_the_guard_can_be_undone(text):
+    assert unguarded(plain(text)) == text
