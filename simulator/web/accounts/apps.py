@@ -1,6 +1,9 @@
 """The Django app of accounts."""
 
 from django.apps import AppConfig
+from django.core import checks
+
+from simulator.web.accounts.checks import admission
 
 
 class AccountsConfig(AppConfig):
@@ -9,3 +12,7 @@ class AccountsConfig(AppConfig):
     name = "simulator.web.accounts"
     label = "accounts"
     verbose_name = "distviz"
+
+    def ready(self) -> None:
+        """Registers the system checks."""
+        checks.register(admission)

@@ -6,20 +6,23 @@ The provider's own description names its addresses, so that the issuer, a client
 from functools import lru_cache
 from typing import Any, NoReturn
 
+import jwt
 import requests
 from django.conf import settings
 from django.contrib.auth.models import User
 from django.core.exceptions import SuspiciousOperation
-from django.db import IntegrityError, transaction
-from django.http import HttpRequest
-from jwt import PyJWTError
+from django.http import HttpRequest, HttpResponse
 from mozilla_django_oidc.auth import OIDCAuthenticationBackend
 from mozilla_django_oidc.views import OIDCAuthenticationCallbackView, OIDCAuthenticationRequestView
 
-from simulator.web.accounts.models import Identity
+from simulator.web.accounts.admission import account_for
+from simulator.web.accounts.client_auth import request_tokens
 
 TIMEOUT_S = 10
-TROUBLE = (requests.RequestException, SuspiciousOperation, PyJWTError, KeyError)
+LEEWAY_S = 120
+"""How far the provider's clock may differ from ours."""
+
+TROUBLE = (requests.RequestException, SuspiciousOperation, jwt.PyJWTError, KeyError)
 """What comes of a provider that is away, or does not keep to the protocol."""
 
 ADDRESSES = {"OIDC_OP_AUTHORIZATION_ENDPOINT": "authorization_endpoint", "OIDC_OP_TOKEN_ENDPOINT": "token_endpoint",
@@ -68,43 +71,26 @@ class Organisation(OIDCAuthenticationBackend):
         return said
 
     def get_or_create_user(self, access_token: str, id_token: str, payload: dict[str, Any]) -> User | None:
-        """The user with this subject; at their first visit, the only one with the address that the provider has verified, or a new one."""
-        claims = payload | self.get_userinfo(access_token, id_token, payload)
-        if claims["sub"] != payload["sub"]:
-            raise SuspiciousOperation("the provider tells of somebody else")
-        named = {"issuer": payload["iss"], "subject": payload["sub"]}
-        known = Identity.objects.filter(**named).select_related("user").first()
-        if known:
-            return known.user
-        with transaction.atomic():
-            user = _invited(claims) or _new(claims)
-            Identity.objects.create(user=user, **named)
-        return user
+        """The account of the person. Raises NotAdmitted."""
+        userinfo = self.get_userinfo(access_token, id_token, payload)
+        if userinfo.get("sub", payload["sub"]) != payload["sub"]:
+            raise SuspiciousOperation("the userinfo response is about another subject")
+        return account_for(payload, userinfo)
 
+    def get_user(self, user_id: int) -> User | None:
+        """None for a deactivated account, which ends its sessions. The library's own method does not check that."""
+        return User.objects.filter(pk=user_id, is_active=True).first()
 
-def _invited(claims: dict[str, Any]) -> User | None:
-    """The account that was made for this address. An address gives nobody the rights of staff."""
-    address = _address(claims)
-    found = list(User.objects.filter(email__iexact=address, identities=None, is_staff=False)[:2]) if address else []
-    return found[0] if len(found) == 1 else None
+    def get_token(self, payload: dict[str, str]) -> dict[str, object]:
+        """Exchanges the authorization code for tokens."""
+        supported = described(settings.OIDC_ISSUER).get("token_endpoint_auth_methods_supported") or ()
+        response = request_tokens(self.OIDC_OP_TOKEN_ENDPOINT, payload, supported, TIMEOUT_S)
+        self.raise_token_response_error(response)
+        return response.json()
 
-
-def _address(claims: dict[str, Any]) -> str:
-    """The e-mail address, where the provider has verified that it is this person's."""
-    return str(claims.get("email") or "") if claims.get("email_verified") is True else ""
-
-
-def _new(claims: dict[str, Any]) -> User:
-    about = {"first_name": str(claims.get("given_name") or "")[:150], "last_name": str(claims.get("family_name") or "")[:150],
-             "email": _address(claims)}
-    wanted = str(claims.get("preferred_username") or claims.get("email") or claims["sub"])[:140]
-    for number in range(1, 100):
-        try:
-            with transaction.atomic():
-                return User.objects.create_user(wanted if number == 1 else f"{wanted}-{number}", **about)
-        except IntegrityError:
-            continue  # somebody else is called so here
-    raise SuspiciousOperation("too many accounts of one name")
+    def get_payload_data(self, token: str, key: jwt.PyJWK) -> dict[str, object]:
+        """The claims of a correctly signed token, allowing for clock skew. `verify_token` checks issuer and audience."""
+        return jwt.decode(token, key, algorithms=[self.OIDC_RP_SIGN_ALGO], leeway=LEEWAY_S, options={"verify_aud": False})
 
 
 class Asking(OIDCAuthenticationRequestView):
@@ -117,6 +103,14 @@ class Coming(OIDCAuthenticationCallbackView):
     """From the provider."""
 
     get_settings = staticmethod(setting)
+
+    def get(self, request: HttpRequest) -> HttpResponse:
+        """An error signs nobody out, as it would in the library: any link can lead here."""
+        if not request.GET.get("error"):
+            return super().get(request)
+        if request.session.get("oidc_states", {}).pop(request.GET.get("state"), None):
+            request.session.modified = True
+        raise SuspiciousOperation(f"error {request.GET['error'][:100]}: {request.GET.get('error_description', '')[:300]}")
 
     def login_failure(self) -> NoReturn:
         """It is told like other trouble."""

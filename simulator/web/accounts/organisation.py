@@ -8,6 +8,8 @@ from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import redirect
 from django.utils.translation import gettext as _
 
+from simulator.web.accounts.admission import NotAdmitted
+from simulator.web.errors import answer
 from simulator.web.page import page
 
 log = logging.getLogger(__name__)
@@ -32,6 +34,9 @@ def _guarded(request: HttpRequest, view: str) -> HttpResponse:
 
     try:
         return getattr(openid, view).as_view()(request)
+    except NotAdmitted as refusal:
+        log.warning("sign-in through %s refused: %s", settings.OIDC_ISSUER, refusal)
+        return answer(request, 403, _(refusal.sentence))
     except openid.TROUBLE as trouble:
         log.warning("sign-in through %s failed: %r", settings.OIDC_ISSUER, trouble)
         messages.error(request, _("Signing in through your organisation did not work. Try again, or ask whoever runs this site."))

@@ -39,6 +39,12 @@ LOOK_S = 2.0
 STUCK, FLOOD, BROKEN = 4408, 4429, 1011
 """Close codes: acknowledged nothing for 30 s; spoke too often; our own mistake."""
 
+SIGNED_OUT = 4401
+"""Close code: the account was deactivated or deleted. The browser reconnects as a visitor."""
+
+FREQUENT = frozenset({"ping", "ack", "need", "unwatch", "lead"})
+"""Messages that cost no query of the account; `watch_account` closes their socket within a second."""
+
 log = logging.getLogger(__name__)
 
 
@@ -53,14 +59,14 @@ async def socket(scope, receive, send) -> None:
         client = Socket(scope, scope.get("wire", send), await belongings.enter_async_context(subscribe()))
         belongings.push_async_callback(client.attendance.over)
         await client.emit({"type": "websocket.accept"})
-        for work in (client.listen(), client.send_segments(), client.look_after()):
+        for work in (client.listen(), client.send_segments(), client.look_after(), client.watch_account()):
             belongings.push_async_callback(_end, asyncio.create_task(client.work(work)))
         while (message := await receive())["type"] != "websocket.disconnect":
             await client.hear(message.get("text"))
 
 
 class Socket:
-    """One browser. Three tasks beside its messages: hear announcements, send Segments, look after what is silent."""
+    """One browser. Four tasks beside its messages: hear announcements, send Segments, look after what is silent, watch the account."""
 
     def __init__(self, scope, send, queue: Queue):
         self._send = send
@@ -100,7 +106,7 @@ class Socket:
         if self.closed or not await self._allowed(message):
             return
         try:
-            if message is not None:
+            if message is not None and (message.do in FREQUENT or await self._signed_in()):
                 await getattr(self, f"do_{message.do}")(message)
         except Exception as failure:  # the outermost edge: whatever it is, the connection stays
             trouble = failure
@@ -172,6 +178,19 @@ class Socket:
             return True
         await self.close(FLOOD)
         return False
+
+    async def _signed_in(self) -> bool:
+        """False, and the socket is closed, if it belongs to an account that is no longer active."""
+        if self.who.user is None or await self.live.accounts.is_active(self.who.user.pk):
+            return True
+        await self.close(SIGNED_OUT)
+        return False
+
+    async def watch_account(self) -> None:
+        """Close the socket when its account is deactivated or deleted."""
+        if self.who.user is not None:
+            await self.live.accounts.deactivation(self.who.user.pk)
+            await self.close(SIGNED_OUT)
 
     def _drop(self, run: UUID) -> None:
         self.queue.unwatch(run)

@@ -15,6 +15,7 @@ from simulator.runs import access, service
 from simulator.runs.models import Run
 from simulator.runs.reader import Pointer
 from simulator.web import shown
+from simulator.web.socket.active_accounts import ActiveAccounts
 from simulator.web.socket.frames import Frames, payload_in
 
 READS_AT_MOST, DEEDS_AT_MOST = 4, 2
@@ -61,6 +62,7 @@ class Live:
         self.frames = Frames(self._payload)
         self.written_out = Frames(self._written_out, WRITTEN_OUT_AT_MOST)
         self.writing = asyncio.Semaphore(1)
+        self.accounts = ActiveAccounts(self.read)
         self.snapshots = {}
         self.coming = {}
 

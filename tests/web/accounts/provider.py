@@ -3,10 +3,10 @@
 import json
 import threading
 import time
-from base64 import urlsafe_b64encode
+from base64 import b64decode, urlsafe_b64encode
 from hashlib import sha256
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
-from urllib.parse import parse_qs, parse_qsl, urlencode, urlsplit
+from urllib.parse import parse_qs, parse_qsl, unquote_plus, urlencode, urlsplit
 
 import jwt
 from cryptography.hazmat.primitives.asymmetric import rsa
@@ -15,7 +15,10 @@ KEY = rsa.generate_private_key(65537, 2048)
 
 
 class Provider(ThreadingHTTPServer):
-    """claims: what it says of who signs in. lies: what its ID token says instead of the truth."""
+    """claims: what it says of who signs in. lies: what its ID token says instead of the truth.
+
+    supported: the client authentication methods that it announces; registered: the one that it accepts; used: those that it saw.
+    """
 
     daemon_threads = True
 
@@ -23,6 +26,7 @@ class Provider(ThreadingHTTPServer):
         super().__init__(("127.0.0.1", 0), Answer)
         self.url = f"http://127.0.0.1:{self.server_port}"
         self.claims, self.lies, self.asked = {}, {}, {}
+        self.supported, self.registered, self.secret, self.used = None, "client_secret_basic", "hidden", []
         threading.Thread(target=self.serve_forever, args=(0.01,), daemon=True).start()
 
     def authorise(self, address: str) -> str:
@@ -32,10 +36,20 @@ class Provider(ThreadingHTTPServer):
         assert parts.path == "/authorize" and self.asked["client_id"] == "distviz" and "openid" in self.asked["scope"].split()
         return f"{self.asked['redirect_uri']}?{urlencode({'code': 'a code', 'state': self.asked['state']})}"
 
+    def knows_client(self, body: dict, authorization: str | None) -> bool:
+        """Whether the client authenticates as it is registered."""
+        self.used.append("client_secret_basic" if authorization else "client_secret_post")
+        if authorization:
+            assert "client_secret" not in body
+            given = [unquote_plus(part) for part in b64decode(authorization.removeprefix("Basic ")).decode().split(":")]
+        else:
+            given = [body["client_id"], body["client_secret"]]
+        return self.used[-1] == self.registered and given == ["distviz", self.secret]
+
     def token(self, body: dict) -> dict:
         """The tokens for the code."""
         proof = urlsafe_b64encode(sha256(body["code_verifier"].encode()).digest()).rstrip(b"=").decode()
-        assert (body["code"], body["client_secret"], proof) == ("a code", "hidden", self.asked["code_challenge"])
+        assert (body["code"], proof) == ("a code", self.asked["code_challenge"])
         told = {"iss": self.url, "aud": "distviz", "sub": self.claims["sub"], "nonce": self.asked["nonce"], "exp": time.time() + 60}
         return {"access_token": "access", "token_type": "Bearer", "id_token": jwt.encode(told | self.lies, KEY, "RS256", {"kid": "one"})}
 
@@ -48,16 +62,21 @@ class Answer(BaseHTTPRequestHandler):
         self.say({
             "/.well-known/openid-configuration": {
                 "issuer": url, "authorization_endpoint": f"{url}/authorize", "token_endpoint": f"{url}/token",
-                "userinfo_endpoint": f"{url}/userinfo", "jwks_uri": f"{url}/keys"},
+                "userinfo_endpoint": f"{url}/userinfo", "jwks_uri": f"{url}/keys",
+                **({"token_endpoint_auth_methods_supported": self.server.supported} if self.server.supported else {})},
             "/keys": {"keys": [json.loads(jwt.algorithms.RSAAlgorithm.to_jwk(KEY.public_key())) | {"kid": "one", "alg": "RS256"}]},
             "/userinfo": self.server.claims}[self.path])
 
     def do_POST(self):
         body = self.rfile.read(int(self.headers["Content-Length"])).decode()
-        self.say(self.server.token({name: value for name, (value,) in parse_qs(body).items()}))
+        form = {name: value for name, (value,) in parse_qs(body).items()}
+        if self.server.knows_client(form, self.headers["Authorization"]):
+            self.say(self.server.token(form))
+        else:
+            self.say({"error": "invalid_client"}, 401)
 
-    def say(self, value):
-        self.send_response(200)
+    def say(self, value, status=200):
+        self.send_response(status)
         self.send_header("Content-Type", "application/json")
         self.end_headers()
         self.wfile.write(json.dumps(value).encode())
