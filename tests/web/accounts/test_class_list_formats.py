@@ -39,6 +39,7 @@ READ = {
     "line breaks in cells": (f'"First\nname",Last name,Email,Remark\nMax,"von\nTest",{MAIL},"late,\nill"', BY_MAIL),
     "a number with a point": ("student id,name\n2026.0,Max von Test", ("2026", "", "Max", "von Test")),
     "Excel's text formula": ('student id,name\n="007",Max von Test', ("007", "", "Max", "von Test")),
+    "terminal colours": ("username,name\n\x1b[32mmtest\x1b[0m,Max von Test", WITHOUT_MAIL),
     "Outlook": (f"von Test, Max <{MAIL}>;", BY_MAIL),
     "no header": (f"Students\n1,Max von Test,{MAIL}", BY_MAIL),
     "an apostrophe without a header": ("o'b@example.org", ("o_b@example.org", "o'b@example.org", "", "")),

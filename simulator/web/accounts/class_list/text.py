@@ -19,10 +19,12 @@ _BYTE_ORDER_MARKS = {codecs.BOM_UTF32_LE: "utf-32", codecs.BOM_UTF32_BE: "utf-32
 _CODE_PAGES = {"cp1252": "Windows-1252", "gb18030": "GBK", "mac_roman": "Mac OS Roman", "cp850": "DOS 850"}
 _GZIP_MEMBERS_AT_MOST = 100
 _BYTES_SAMPLED = 65_536
+_WORDS_SAMPLED = 2_000
 _WORD = re.compile(r"[A-Za-z\x80-\x9f\xa1-\U0010ffff]{1,40}")
 _PUNCTUATION = re.compile("(?<=[A-Za-z])[’´](?=[A-Za-z])|^[„“«‘¿¡]|[“”»’°ºª…]$|^[–—€£§°·×•]$")
 _INVISIBLE = re.compile("[\0\x1a\xad\u200b\u200e\u200f\u202a-\u202e\u2060\ufeff]")
 _CONTROL = re.compile(r"[\x01-\x08\x0e-\x19\x1b-\x1f]")
+_TERMINAL_COLOUR = re.compile(r"\x1b\[[\d;]*+[A-Za-z]")
 _NOT_TEXT = N_("The file is not text. Save the list as CSV and upload that.")
 
 
@@ -37,6 +39,7 @@ def lines_of(content: bytes) -> tuple[list[str], list[Phrase]]:
     if content.startswith((b"%PDF", b"\x89PNG", b"\xff\xd8\xff")):
         raise Mistake("file", _NOT_TEXT)
     text, notes = _decoded(content)
+    text = _TERMINAL_COLOUR.sub("", text)
     if _CONTROL.search(text):
         raise Mistake("file", _NOT_TEXT)
     text = _INVISIBLE.sub("", text).replace("\r\n", "\n").replace("\r", "\n").rstrip(" \t\n,;|")
@@ -104,7 +107,7 @@ def _code_page(content: bytes) -> str:
     for encoding in _CODE_PAGES:
         with suppress(UnicodeDecodeError):
             content.decode(encoding)
-            words = [word for word in _WORD.findall(sample.decode(encoding, "ignore")) if not word.isascii()]
+            words = [word for word in _WORD.findall(sample.decode(encoding, "ignore")) if not word.isascii()][:_WORDS_SAMPLED]
             if encoding == "cp1252" and any(map(_is_utf8, words)):
                 return ""  # UTF-8 and a code page in one file
             shares[encoding] = sum(_is_plausible(word, encoding) for word in words) / len(words) if words else 1
