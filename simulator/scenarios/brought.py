@@ -4,7 +4,9 @@ import re
 from collections.abc import Callable
 from typing import Any, BinaryIO, Literal
 
+from simulator.engine.words import N_
 from simulator.scenarios.compose import read_compose, scenario_of_compose
+from simulator.scenarios.document import parse
 from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.scenarios.recordings.lines import Limits, decoded
 from simulator.scenarios.traces import call_graph, read_traces, scenario_of_traces
@@ -37,7 +39,13 @@ def kind_of_file(file: BinaryIO, filename: str) -> Kind | None:
 def scenario_of_file(file: BinaryIO, filename: str) -> tuple[dict[str, Any], tuple[Phrase, ...]]:
     """The Scenario document of the architecture that the file shows, and what to know before relying on it. Mistake says what is wrong."""
     name = _ENDINGS.sub("", "".join(letter for letter in filename if letter.isprintable())).strip() or "file"
-    return _MAKERS[kind_of_file(file, filename) or "traces"](file, name)
+    document, remarks = _MAKERS[kind_of_file(file, filename) or "traces"](file, name)
+    try:
+        parse(document)
+    except Mistake as invalid:
+        sentence = N_("The scenario made from this file exceeds a limit. {reason}")
+        raise Mistake("file", Phrase(sentence, reason=invalid.sentence), invalid.status) from invalid
+    return document, remarks
 
 
 def _of_traces(file: BinaryIO, name: str) -> tuple[dict[str, Any], tuple[Phrase, ...]]:

@@ -3,7 +3,6 @@
 from collections.abc import Mapping
 from typing import BinaryIO
 
-from simulator.engine.words import N_
 from simulator.scenarios.compose.composition import Composition, Link, Part
 from simulator.scenarios.compose.document import documents
 from simulator.scenarios.compose.kinds import PartKind, kind_by_name, kind_of, watches
@@ -11,7 +10,7 @@ from simulator.scenarios.compose.links import links
 from simulator.scenarios.compose.scenario import scenario_of_compose
 from simulator.scenarios.compose.services import Service, as_mapping, services
 from simulator.scenarios.compose.sizes import cpus, instances, memory_bytes
-from simulator.scenarios.mistake import Mistake, Phrase
+from simulator.scenarios.mistake import Phrase
 
 __all__ = ["Composition", "Link", "Part", "PartKind", "kind_of", "read_compose", "scenario_of_compose"]
 
@@ -19,10 +18,7 @@ __all__ = ["Composition", "Link", "Part", "PartKind", "kind_of", "read_compose",
 def read_compose(file: BinaryIO, variables: Mapping[str, str] | None = None) -> Composition:
     """What `file` describes; variables: those of the .env file beside it. Mistake says what is wrong."""
     remarks: list[Phrase] = []
-    try:
-        found = services(documents(file), variables or {}, remarks)
-    except RecursionError:
-        raise Mistake("file", N_("The YAML in the file is nested too deeply.")) from None
+    found = services(documents(file), variables or {}, remarks)
     parts = tuple(_part(name, service) for name, service in found.items())
     return Composition(parts, links(found, {part.name: part.kind for part in parts}), tuple(dict.fromkeys(remarks)))
 

@@ -10,6 +10,7 @@ from graphlib import TopologicalSorter
 from math import ceil
 
 from simulator.engine.words import N_
+from simulator.scenarios.compose.bounds import check_components
 from simulator.scenarios.compose.composition import Composition, Link, Part
 from simulator.scenarios.compose.drawn import Json, Names, rounded
 from simulator.scenarios.compose.rows import in_a_row
@@ -41,19 +42,20 @@ class Drawing:
         self._parts = {part.name: part for part in composition.parts if not _left_out(part)}
         self.left = [part.name for part in composition.parts if part.name not in self._parts]
         mine = [name for name, part in self._parts.items() if part.kind in ("service", "proxy")]
-        if not mine:
-            raise Mistake("file", N_("The file names no service that could answer requests."))
         self._asks, self.cut = _without_circles(self._parts, composition.links)
         self._named = Names("clients", *[f"clients_{number}" for number in range(2, 10)])
         self.names = {name: self._named.part(name) for name in self._parts}
         self._takers = {name: self._readers(name) for name, part in self._parts.items() if part.kind == "queue"}
         self._doors = {name: [self.names[name], *[self._named.part(name) for _further in takers[1:]]]
                        for name, takers in self._takers.items()}
+        check_components(sum(map(len, self._doors.values())))
         caches = [name for name, part in self._parts.items() if part.kind == "cache"]
         self._before = {name: store for name in caches if (store := self._behind(name))}
         self.alike = [self.names[name] for name in caches if name not in self._before]
         asked = {one for targets in (*self._asks.values(), *self._takers.values(), self._before.values()) for one in targets}
         self.entries = [name for name in mine if name not in asked]
+        if not self.entries:
+            raise Mistake("file", N_("The file names no service that could answer requests."))
         self.alone = [self.names[name] for name in self._parts if name not in asked and name not in self.entries]
         self.parts = [drawn for part in self._parts.values() for drawn in self._drawn(part)]
 
@@ -132,23 +134,17 @@ def _left_out(part: Part) -> bool:
 def _without_circles(parts: dict[str, Part], links: Iterable[Link]) -> tuple[dict[str, list[str]], list[tuple[str, str]]]:
     """Whom each part asks, and the links that are left out: parts that wait for each other would wait for ever."""
     asks: dict[str, list[str]] = {name: [] for name in parts}
+    reaches = {name: {name} for name in parts}
     cut = []
     for link in sorted(links, key=lambda one: not one.is_call):  # addresses are better evidence than who starts first
         if link.source not in parts or link.target not in parts or parts[link.source].kind not in ("service", "proxy"):
             continue
-        if _leads(asks, link.target, link.source):
+        if link.source in reaches[link.target]:
             cut.append((link.source, link.target))
-        else:
-            asks[link.source].append(link.target)
+            continue
+        asks[link.source].append(link.target)
+        for reached in reaches.values():
+            if link.source in reached and link.target not in reached:
+                reached |= reaches[link.target]
     places = {name: place for place, name in enumerate(parts)}
     return {name: sorted(targets, key=places.__getitem__) for name, targets in asks.items()}, cut
-
-
-def _leads(asks: dict[str, list[str]], source: str, target: str) -> bool:
-    """Whether `source` asks `target`, itself or through others."""
-    seen, ahead = {source}, [source]
-    while ahead:
-        new = [one for one in asks[ahead.pop()] if one not in seen]
-        seen.update(new)
-        ahead += new
-    return target in seen

@@ -18,6 +18,7 @@ LANGUAGES = {"en": " ", "zh-hans": ""}
 
 NAME_LENGTH, ASKS_AT_MOST = 31, 20
 _NAMED_AT_MOST = 5
+_QUOTED_LENGTH = 200
 
 
 class Names:
@@ -25,6 +26,7 @@ class Names:
 
     def __init__(self, *taken: str, at_most: int = NAME_LENGTH):
         self._taken, self._at_most = set(taken), at_most
+        self._numbers: dict[str, int] = {}
 
     def part(self, name: str) -> str:
         """`name` as a part of a drawing can have it: small letters, digits and _."""
@@ -33,11 +35,13 @@ class Names:
 
     def new(self, name: str) -> str:
         """`name`, cut where it is too long, with a number behind it where it is taken."""
-        found, number = name[:self._at_most], 1
+        found = stem = name[:self._at_most]
+        number = self._numbers.get(stem, 1)
         while found in self._taken:
             number += 1
             found = f"{name[:self._at_most - len(str(number)) - 1]}_{number}"
         self._taken.add(found)
+        self._numbers[stem] = number
         return found
 
 
@@ -69,10 +73,21 @@ def spoken(time_ns: float) -> str:
     return f"{rounded(time_ns / S, 3):,.10g} s" if time_ns >= S else f"{rounded(time_ns / MS, 3):.10g} ms"
 
 
+def storable(text: str) -> str:
+    """`text` with U+FFFD for NUL and for unpaired surrogates, which escapes can produce and no database or response can hold."""
+    valid = text if text.isascii() else text.encode("utf-16", "surrogatepass").decode("utf-16", "replace")
+    return valid.replace("\0", "\ufffd")
+
+
+def shortened(text: str) -> str:
+    """Text from a file, short enough to be quoted in a sentence."""
+    return text if len(text) <= _QUOTED_LENGTH else f"{text[:_QUOTED_LENGTH]}…"
+
+
 def listed(names: Iterable[str]) -> str:
     """The first few names, and a sign that there are more."""
     found = list(names)
-    return ", ".join(found[:_NAMED_AT_MOST]) + (", …" if len(found) > _NAMED_AT_MOST else "")
+    return ", ".join(map(shortened, found[:_NAMED_AT_MOST])) + (", …" if len(found) > _NAMED_AT_MOST else "")
 
 
 def told(file: Path, said: Iterable[Said]) -> dict[str, str]:

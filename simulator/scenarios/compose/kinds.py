@@ -25,7 +25,12 @@ _TOOLS = re.compile(
     r"\b(?:exporter|g?ui|web|express|commander|admin|console|connect|rest|manager|backup|cli|insight|init|setup|schema|seed|client)\b")
 """Words of images that only look at a store or fill one: redis-commander is none."""
 
-_TAG = re.compile(r"@.*|:[^/{}]*\Z")
+
+def _untagged(image: str) -> str:
+    """Without digest and tag. A colon before the last slash or brace belongs to a port or a variable."""
+    name = image.partition("@")[0]
+    colon = name.find(":", max(map(name.rfind, "/{}")) + 1)
+    return name if colon < 0 else name[:colon]
 
 
 def kind_of(image: str, built: bool = False) -> PartKind:
@@ -33,7 +38,7 @@ def kind_of(image: str, built: bool = False) -> PartKind:
 
     built: the image is made for this part. Then "postgres-with-words" is a store, and "reader-for-kafka" no queue.
     """
-    name = _TAG.sub("", image.lower()).removesuffix("/server").rsplit("/", 1)[-1].replace("_", "-")
+    name = _untagged(image.lower()).removesuffix("/server").rsplit("/", 1)[-1].replace("_", "-")
     if _TOOLS.search(name):
         return "service"
     words = re.findall(r"[a-z0-9]+", name)

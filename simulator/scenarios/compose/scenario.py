@@ -4,24 +4,20 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
-from simulator.engine.words import N_
+from simulator.scenarios.compose.bounds import check_diagram
 from simulator.scenarios.compose.composition import Composition
 from simulator.scenarios.compose.drawing import CORES, WORK_MS, Drawing
 from simulator.scenarios.compose.drawn import Said, clients, duration_s, listed, told
 from simulator.scenarios.document import FORMAT
-from simulator.scenarios.mistake import Mistake, Phrase
 
-PARTS_AT_MOST = 100
 _SENTENCES = Path(__file__).parent / "scenario.json"
 
 
 def scenario_of_compose(composition: Composition, name: str) -> dict[str, Any]:
     """A Scenario document (for `parse`) of the architecture that the file describes; `name`: its own. Mistake where there is none."""
-    if len(composition.parts) >= PARTS_AT_MOST:
-        sentence = N_("The file names {count:,} services; a drawing has at most {most:,} parts.")
-        raise Mistake("file", Phrase(sentence, count=len(composition.parts), most=PARTS_AT_MOST - 1), status=413)
     drawing = Drawing(composition)
     senders = clients([(drawing.names[entry], "", 1.0) for entry in drawing.entries], drawing.rate_per_s)
+    check_diagram([*senders, *drawing.parts])
     return {
         "format": FORMAT, "system": "architecture", "title": told(_SENTENCES, [("title", {"name": name[:100]})]),
         "text": told(_SENTENCES, _text(drawing)), "watch_for": told(_SENTENCES, [("try", {})]),

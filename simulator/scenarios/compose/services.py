@@ -5,12 +5,14 @@ from collections.abc import Mapping
 from typing import Any
 
 from simulator.engine.words import N_
+from simulator.scenarios.compose.drawn import shortened
+from simulator.scenarios.compose.expansion import Budget
 from simulator.scenarios.compose.variables import filled
 from simulator.scenarios.mistake import Mistake, Phrase
 
 Service = dict[str, Any]
 
-VALUES_AT_MOST = 500_000
+SERVICES_AT_MOST = 99
 _READ = ("image", "build", "deploy", "scale", "cpus", "cpu_count", "cpu_quota", "cpu_period", "mem_limit", "profiles", "depends_on",
          "links", "networks", "hostname", "container_name")
 """What is read of a service, beside its environment and commands."""
@@ -20,41 +22,32 @@ _MAPPED = ("environment", "depends_on", "networks", "labels")
 _ADDRESS = re.compile(r"(\w+?)_(?:SERVICE_)?(?:ADDR|ADDRESS|HOST|HOSTNAME|URL|URI|ENDPOINT)")
 
 
-class Values:
-    """Counts what is made out of the file: by anchors and by extension a short one can say endlessly much."""
-
-    def __init__(self) -> None:
-        self.left = VALUES_AT_MOST
-
-    def take(self, count: int) -> None:
-        """Allow for so many more."""
-        self.left -= count
-        if self.left < 0:
-            raise Mistake("file", Phrase(N_("Written out, the YAML in the file has more than {most:,} values."), most=VALUES_AT_MOST))
-
-
 def services(documents: list[dict[str, Any]], variables: Mapping[str, str], remarks: list[Phrase]) -> dict[str, Service]:
     """{name: service}. `remarks` tell what the file leaves to others."""
     written: dict[str, Service] = {}
-    values = Values()
+    values = Budget()
     for document in documents:
         for name, service in _written(document).items():
             written[str(name)] = merged(written.get(str(name), {}), _mapping(service), values)
         if isinstance(others := document.get("include"), list):
             names = ", ".join(one if isinstance(one, str) else str(_mapping(one).get("path")) for one in others)
-            remarks.append(Phrase(N_("The file includes others that are not here: {names}."), names=names))
+            remarks.append(Phrase(N_("The file includes others that are not here: {names}."), names=shortened(names)))
     if not written:
         raise _no_compose_file(documents)
-    found = {name: _extended(name, written, (), remarks, values) for name in written}
+    if len(written) > SERVICES_AT_MOST:
+        sentence = N_("The file names {count:,} services; a drawing has at most {most:,} parts.")
+        raise Mistake("file", Phrase(sentence, count=len(written), most=SERVICES_AT_MOST), status=413)
+    extending = _Extending(written, remarks, values)
+    found = {name: extending.service(name) for name in written}
     filling = _Filling(variables, found, values)
     found = {name: filling.service(service) for name, service in found.items()}
     if filling.unset:
-        names = ", ".join(sorted(filling.unset)[:10]) + (", …" if len(filling.unset) > 10 else "")
+        names = ", ".join(map(shortened, sorted(filling.unset)[:10])) + (", …" if len(filling.unset) > 10 else "")
         remarks.append(Phrase(N_("Variables without a value: {names}."), names=names))
     return found
 
 
-def merged(base: Any, over: Any, values: Values) -> Any:
+def merged(base: Any, over: Any, values: Budget) -> Any:
     """`base` with what `over` adds and replaces, as compose merges files and services that extend one another."""
     if isinstance(base, list) and isinstance(over, list):
         values.take(len(base) + len(over))
@@ -97,29 +90,44 @@ def _no_compose_file(documents: list[dict[str, Any]]) -> Mistake:
     return Mistake("file", N_("The file is no compose file: it names no services."))
 
 
-def _extended(name: str, written: dict[str, Service], heirs: tuple[str, ...], remarks: list[Phrase], values: Values) -> Service:
-    """The service with what it takes over from the one that it extends."""
-    service, field = written[name], f"services.{name}.extends"
-    if name in heirs:
-        raise Mistake(field, Phrase(N_("{name} extends itself: {names}."), name=name, names=" → ".join((*heirs, name))))
-    base = service.get("extends")
-    if not base:
-        return service
-    file, base = (_mapping(base).get("file"), str(_mapping(base).get("service", ""))) if isinstance(base, dict) else (None, str(base))
-    if file:
-        remarks.append(Phrase(N_("{name} extends a service of {file}, which is not here."), name=name, file=str(file)))
-        return service
-    if base not in written:
-        raise Mistake(field, Phrase(N_("{name} extends {base}, which is not in the file."), name=name, base=base))
-    own = {key: value for key, value in service.items() if key != "extends"}
-    inherited: Service = merged(_extended(base, written, (*heirs, name), remarks, values), own, values)
-    return inherited
+class _Extending:
+    """Resolves `extends`, each service once, and counts every service with all that it inherits."""
+
+    def __init__(self, written: dict[str, Service], remarks: list[Phrase], values: Budget):
+        self.written, self.remarks, self.values = written, remarks, values
+        self.resolved: dict[str, Service] = {}
+
+    def service(self, name: str, heirs: tuple[str, ...] = ()) -> Service:
+        """The service with what it inherits; heirs: the services that are being resolved through it."""
+        if name not in self.resolved:
+            self.resolved[name] = self._extended(name, heirs)
+            self.values.take_all(self.resolved[name])
+        return self.resolved[name]
+
+    def _extended(self, name: str, heirs: tuple[str, ...]) -> Service:
+        service, shown = self.written[name], shortened(name)
+        field = f"services.{shown}.extends"
+        if name in heirs:
+            raise Mistake(field, Phrase(N_("{name} extends itself: {names}."), name=shown, names=shortened(" → ".join((*heirs, name)))))
+        base = service.get("extends")
+        if not base:
+            return service
+        file, base = (base.get("file"), str(base.get("service", ""))) if isinstance(base, dict) else (None, str(base))
+        if file:
+            sentence = N_("{name} extends a service of {file}, which is not here.")
+            self.remarks.append(Phrase(sentence, name=shown, file=shortened(str(file))))
+            return service
+        if base not in self.written:
+            raise Mistake(field, Phrase(N_("{name} extends {base}, which is not in the file."), name=shown, base=shortened(base)))
+        own = {key: value for key, value in service.items() if key != "extends"}
+        inherited: Service = merged(self.service(base, (*heirs, name)), own, self.values)
+        return inherited
 
 
 class _Filling:
     """Fills variables into whatever a service says. unset: the names of those that have no value."""
 
-    def __init__(self, variables: Mapping[str, str], names: Mapping[str, Service], values: Values):
+    def __init__(self, variables: Mapping[str, str], names: Mapping[str, Service], values: Budget):
         self.variables, self.names, self.values = variables, names, values
         self.unset: set[str] = set()
 
@@ -134,12 +142,11 @@ class _Filling:
 
     def all(self, value: Any) -> Any:
         """`value` with its variables filled in."""
-        self.values.take(1)
         if isinstance(value, dict):
             return {name: self.all(inner) for name, inner in value.items()}
         if isinstance(value, list):
             return [self.all(one) for one in value]
-        return filled(value, self.variables, self.missing) if isinstance(value, str) else value
+        return filled(value, self.variables, self.missing, self.values) if isinstance(value, str) else value
 
     def missing(self, name: str) -> str:
         """CART_ADDR is the address of cart, if there is such a service; any other stays as it is written."""

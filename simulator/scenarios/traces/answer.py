@@ -1,5 +1,6 @@
 """Makes the steps of an endpoint out of its visits."""
 
+from bisect import bisect_left
 from collections.abc import Iterable, Sequence
 from typing import NamedTuple
 
@@ -56,12 +57,14 @@ class _Steps:
         starts: list[list[tuple[int, int]]] = [[] for _visit in self.visits]
         for at, step in enumerate(self.series):
             for number, start in self.starts(step).items():
-                starts[number].append((start, at))
+                if not starts[number] or start > starts[number][-1][0]:  # only such a step can be the first to begin after some time
+                    starts[number].append((start, at))
         for number, visit in enumerate(self.visits):
             for doing in visit.work:
                 if doing.place not in self.of:
-                    at = next((at for start, at in starts[number] if start >= doing.end_ns), len(self.series))
-                    own[at][number] += doing.end_ns - doing.start_ns
+                    after = bisect_left(starts[number], (doing.end_ns, 0))
+                    at = starts[number][after][1] if after < len(starts[number]) else len(self.series)
+                    own[at][number] = min(_MOST_NS, int(own[at][number]) + doing.end_ns - doing.start_ns)
         return own
 
     def starts(self, step: Place | Beside) -> dict[int, int]:
@@ -109,7 +112,7 @@ class _Steps:
     def call(self, place: Place) -> Call:
         """The calls of one endpoint."""
         made = [done.doings for done in self.of[place].values()]
-        network = [one.network_ns for doings in made for one in doings if one.network_ns >= 0]
+        network = [min(_MOST_NS, one.network_ns) for doings in made for one in doings if one.network_ns >= 0]
         times = sum(map(len, made)) / len(made)
         return Call(*place, len(made) / len(self.visits), times, self.at_once(place), np.array(network, np.int64))
 

@@ -4,7 +4,9 @@ import re
 from collections.abc import Mapping
 from typing import Any, NamedTuple
 
+from simulator.scenarios.compose.drawn import storable
 from simulator.scenarios.compose.kinds import PartKind, kind_by_name, kind_of
+from simulator.scenarios.traces.fields import scalar
 from simulator.scenarios.traces.span import Peer, SpanKind
 
 _FAILED = ("error", "otel.status_code", "status.code")
@@ -19,7 +21,7 @@ READ = frozenset((*_FAILED, *_STATUS, *_ROUTE, *_NAMED, *_SYSTEMS, *_OTHERS))
 
 _HOST = re.compile(r"(?:\w+://)?(?:[^/@]*@)?([^/:?,]+)")
 _PATH = re.compile(r"(?:\w+://[^/?]*)?([^?#]*)")
-_NO_NAME = re.compile(r"[\d.]+|localhost|.*[\[\]].*|")
+_NO_NAME = re.compile(r"[\d.]+|localhost|[^\[\]]*+[\[\]].*|", re.S)
 _KINDS: dict[str, SpanKind] = {"client": "client", "server": "server", "producer": "producer", "consumer": "consumer",
                                "2": "server", "3": "client", "4": "producer", "5": "consumer"}
 
@@ -49,17 +51,17 @@ def _failed(tags: Mapping[str, Any]) -> bool:
 
 
 def _route(tags: Mapping[str, Any]) -> str:
-    written = next((str(tags[name]) for name in _ROUTE if tags.get(name)), "")
+    written = next((scalar(tags[name]) for name in _ROUTE if tags.get(name)), "")
     path = _PATH.match(written)
     return path[1] if path else ""
 
 
 def _peer(tags: Mapping[str, Any]) -> Peer | None:
     """By its name if it has one, else by what it is: a store that is reached by a number is called "postgresql"."""
-    system, kind = next(((str(tags[name]), kind) for name, kind in _SYSTEMS.items() if tags.get(name)), ("", None))
-    hosts = (_HOST.match(str(tags[name])) for name in _NAMED if tags.get(name))
+    system, kind = next(((scalar(tags[name]), kind) for name, kind in _SYSTEMS.items() if tags.get(name)), ("", None))
+    hosts = (_HOST.match(scalar(tags[name])) for name in _NAMED if tags.get(name))
     name = next((host[1] for host in hosts if host and not _NO_NAME.fullmatch(host[1])), system)
     if not name:
         return None
     known = kind_of(system or name)
-    return Peer(name, known if known != "service" else kind or kind_by_name(name))
+    return Peer(storable(name), known if known != "service" else kind or kind_by_name(name))

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator
 
+from simulator.scenarios.compose.bounds import check_components
 from simulator.scenarios.traces.graph import CallGraph
 from simulator.scenarios.traces.names import Place
 from simulator.scenarios.traces.steps import calls_in
@@ -28,6 +29,7 @@ def cast(graph: CallGraph) -> tuple[list[list[Place]], set[Loop]]:
         if mine == len(parts):
             parts.append([])
             asked.append(set())
+            check_components(len(parts))
         parts[mine].append(place)
         asked[mine] |= direct
         of[place] = mine

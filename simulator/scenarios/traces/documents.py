@@ -9,6 +9,7 @@ from typing import Any
 from simulator.engine.words import N_
 from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.scenarios.traces.attributes import READ
+from simulator.scenarios.traces.limits import bounded_json, check_documents
 
 _BETWEEN = re.compile(r"(?:[\s,;]++|(?:```|//|#)[^\n]*+)*+")
 """What may stand between documents: blanks, commas, and the fences and comments of whoever pasted them."""
@@ -21,13 +22,14 @@ def documents(pieces: Iterator[str], remarks: list[Phrase]) -> Iterator[Any]:
     """Each document, without what nobody reads. Where only the last one is cut off, `remarks` tell it."""
     held: list[str] = []
     size = enough = line = found = 0
-    for piece in chain(pieces, [None]):
+    for piece in chain(bounded_json(pieces), [None]):
         if piece is not None:
             held.append(piece)
             size += len(piece)
             if size < enough:
                 continue  # a document that has not ended is read again when far more of it is there, not with each piece
         text, at = "".join(held), 0
+        held.clear()
         while (at := _end(text, at)) < len(text):
             try:
                 value, at = _DECODER.raw_decode(text, at)
@@ -36,13 +38,19 @@ def documents(pieces: Iterator[str], remarks: list[Phrase]) -> Iterator[Any]:
                     _refuse(wrong, line, found, remarks)
                 break
             except (RecursionError, ValueError):
-                raise Mistake("file", N_("The JSON in the file is nested too deeply, or has a number that is far too long.")) from None
+                raise too_deep() from None
             found += 1
+            check_documents(found)
             yield value
         line += text.count("\n", 0, at)
         held = [text[at:]]
         size = len(held[0])
-        enough = 8 * size
+        enough = 32 * size
+
+
+def too_deep() -> Mistake:
+    """The error for JSON that exceeds the interpreter's limits on nesting or on digits."""
+    return Mistake("file", N_("The JSON in the file is nested too deeply, or has a number that is far too long."))
 
 
 def _end(text: str, at: int) -> int:
@@ -66,6 +74,8 @@ def _refuse(wrong: json.JSONDecodeError, line: int, found: int, remarks: list[Ph
 
 def _lean(found: dict[str, Any]) -> dict[str, Any] | None:
     """`found` without what no reader asks for: attributes, logs and events are most of an export. Attributes become {name: value}."""
+    if not found:
+        return None
     if "key" in found and "value" not in found and (typed := next(filter(found.__contains__, _TYPED), None)):
         found["value"] = found.pop(typed)
     if "key" in found and "value" in found:

@@ -8,11 +8,12 @@ from typing import Any, NamedTuple
 import numpy as np
 
 from simulator.engine.clock import MS, S
+from simulator.scenarios.compose.bounds import check_calls, check_components
 from simulator.scenarios.compose.drawn import Json, Names, rounded
 from simulator.scenarios.compose.rows import in_a_row, side_by_side
 from simulator.scenarios.traces.cast import cast
 from simulator.scenarios.traces.graph import CallGraph
-from simulator.scenarios.traces.laws import SHORTEST_MS, law
+from simulator.scenarios.traces.laws import SHORTEST_MS, law, option_ms
 from simulator.scenarios.traces.names import Place
 from simulator.scenarios.traces.sizing import CORES_AT_MOST, size
 from simulator.scenarios.traces.steps import Call, Samples, Step, Together, Wait, Work
@@ -48,6 +49,7 @@ class Drawing:
         self._names = Names("clients", *[f"clients_{number}" for number in range(2, 100)])
         self._network: dict[tuple[str, str], list[Samples]] = {}
         self._queues: dict[Queued, str] = {}
+        self._calls = 0
         services, self.loops = cast(graph)
         named = [(self._name(places), places) for places in services]
         self._keepers()
@@ -145,7 +147,12 @@ class Drawing:
             return self._send(name, call)
         self._network.setdefault((name, self.at[target][0]), []).append(call.network_ns)
         at_once = min(max(1, call.at_once), SIDE_BY_SIDE_AT_MOST)
+        self._count_calls(at_once)
         return side_by_side([[_asked(*self.at[target], call.share, call.times / at_once)]] * at_once)
+
+    def _count_calls(self, count: int) -> None:
+        self._calls += count
+        check_calls(self._calls)
 
     # Messages
 
@@ -161,6 +168,7 @@ class Drawing:
                                         call.times * one.times)] for one in taken])
 
     def _put(self, source: str, queued: Queued, share: float, times: float) -> Json:
+        self._count_calls(1)
         name = self._queue(queued)
         self._network.setdefault((source, name), [])
         return _asked(name, "put", share, times)
@@ -169,6 +177,7 @@ class Drawing:
         """The name of the part, which is drawn when it is first asked for."""
         if queued in self._queues:
             return self._queues[queued]
+        check_components(len(self.parts) + 1)
         queue, reader = queued
         part, endpoint = self.at[reader] if reader else (self._reader(queue), "")
         name = self._queues[queued] = self._names.part(queue or f"to {part}")
@@ -176,7 +185,7 @@ class Drawing:
         at_once = one.requests * self.per_s * float(one.latency_ns.mean()) / S if one else 0.0
         times = [place for place in self.graph.endpoints if place[0] == queue]
         put = np.concatenate([self.graph.endpoints[place].latency_ns for place in times]) if times else np.zeros(0, np.int64)
-        busy = float(put.sum()) / S * self.per_s
+        busy = float(put.sum(dtype=float)) / S * self.per_s
         time = law(put, min(1.0, QUEUE_CORES / 2 / busy) if busy else 1.0) or {"law": "deterministic", "mean_ms": SHORTEST_MS}
         self.parts.append({"kind": "queue", "name": name, "target": part, "endpoint": endpoint, "work": time,
                            "at_once": min(100_000, max(10, ceil(4 * at_once)))})
@@ -211,7 +220,8 @@ def _delay(samples: list[Samples]) -> dict[str, Any]:
     if not len(both_ms) or both_ms.mean() < 2 * SHORTEST_MS:
         return {}
     least = float(both_ms.min()) / 2
-    return {"delay": {"law": "exponential", "minimum_ms": rounded(least), "mean_ms": rounded(float(both_ms.mean()) / 2 - least)}}
+    beyond = max(0.0, float(both_ms.mean()) / 2 - least)  # the mean of equal numbers can round to just below them
+    return {"delay": {"law": "exponential", "minimum_ms": option_ms(least), "mean_ms": option_ms(beyond)}}
 
 
 def _work_in(steps: Iterable[Step]) -> Iterable[Work]:

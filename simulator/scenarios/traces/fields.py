@@ -8,20 +8,30 @@ from decimal import Decimal, InvalidOperation
 from functools import lru_cache
 from typing import Any
 
-_HEX = re.compile(r"(?:0x)?0*([0-9a-f]*)", re.I)
+from simulator.scenarios.compose.drawn import storable
+
+_HEX = re.compile(r"(?:0x)?0*+([0-9a-f]*+)", re.I)
 _BASE64 = re.compile(r"[\w+/-]{11}=?|[\w+/-]{22}(?:==)?", re.A)
 _LATEST = 1 << 62
 _DATE = re.compile(r"(\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d)\.?(\d*)(Z|[+-]\d\d:\d\d)", re.A)
 _LENGTH = re.compile(r"(\d+(?:\.\d+)?)(ns|us|µs|ms|s)", re.A)
 _UNITS = {"ns": 1, "us": 1000, "µs": 1000, "ms": 10**6, "s": 10**9}
 
+MAX_TEXT_LENGTH = 1000
+"""Only so many characters of a name, an id or an attribute are read."""
+
 TIMELESS = -1
 """The start of a span that has none."""
 
 
+def scalar(written: object) -> str:
+    """A string or number as text of bounded length; empty for anything else, and for 0 and false."""
+    return str(written)[:MAX_TEXT_LENGTH] if written and isinstance(written, (str, int)) else ""
+
+
 def hexadecimal(written: object) -> str:
     """An id in lower-case hex without zeros before; one in base64 is converted, one in neither stays. Empty for none."""
-    return _hexadecimal(str(written or ""))
+    return _hexadecimal(scalar(written))
 
 
 @lru_cache(maxsize=1 << 16)
@@ -71,10 +81,14 @@ def lasting(start_ns: int | None, lasted_ns: int | None) -> tuple[int, int]:
     return (TIMELESS, TIMELESS) if start_ns is None else (start_ns, start_ns + max(lasted_ns or 0, 0))
 
 
+def name(written: object) -> str:
+    """A name, the same however its accents were typed and whatever blanks stand around it. Empty for none."""
+    return _name(scalar(written))
+
+
 @lru_cache(maxsize=10_000)
-def name(written: str) -> str:
-    """A name, the same however its accents were typed and whatever blanks stand around it."""
-    return unicodedata.normalize("NFC", written).strip()
+def _name(written: str) -> str:
+    return unicodedata.normalize("NFC", storable(written)).strip()
 
 
 def dictionaries(found: object) -> list[dict[str, Any]]:

@@ -10,6 +10,7 @@ from simulator.engine.words import N_
 from simulator.scenarios.compose.kinds import PartKind
 from simulator.scenarios.mistake import Phrase
 from simulator.scenarios.traces.answer import steps
+from simulator.scenarios.traces.limits import check_graph
 from simulator.scenarios.traces.names import Place
 from simulator.scenarios.traces.span import Span
 from simulator.scenarios.traces.steps import Call, Samples, Step, calls_in
@@ -58,12 +59,13 @@ class CallGraph:
 
 
 def call_graph(spans: Iterable[Span], peers: bool = True) -> CallGraph:
-    """The graph of all traces in `spans`.
+    """The graph of all traces in `spans`. Mistake (413) where it is too large for a diagram.
 
     peers: also the stores, caches and queues that have no spans and are known by their callers. Without, their time is the callers' work.
     """
     roots = trees(spans)
     visits = Visits(roots, peers)
+    check_graph(visits.of)
     endpoints = {place: _endpoint(place, visits.of[place]) for place in sorted(visits.of)}
     services = sorted({service for service, _name in endpoints})
     lost = sum(bool(root.span.parent) for root in roots)

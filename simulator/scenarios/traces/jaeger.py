@@ -40,8 +40,8 @@ def _span(found: dict[str, Any], process: dict[str, Any]) -> Span:
     kind, trace = kind_in(tags.get("span.kind")), _id(found, "trace")
     parent, links = _references(found, trace)
     failed, route, peer = facts(tags, kind)
-    return Span(trace, _id(found, "span"), parent, name(str(process.get("serviceName") or "unknown")),
-                name(str(found.get("operationName") or "")), kind, *lasting(start, lasted), failed, links, route, peer)
+    return Span(trace, _id(found, "span"), parent, name(process.get("serviceName")) or "unknown",
+                name(found.get("operationName")), kind, *lasting(start, lasted), failed, links, route, peer)
 
 
 def _id(found: dict[str, Any], of: str) -> str:

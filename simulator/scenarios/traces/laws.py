@@ -3,13 +3,23 @@
 from typing import Any
 
 from simulator.engine.clock import MS
+from simulator.engine.words import N_
 from simulator.scenarios.compose.drawn import rounded
+from simulator.scenarios.mistake import Mistake
 from simulator.scenarios.traces.steps import Samples
 
 SHORTEST_MS = 0.0001
 """Of a law. What is shorter takes no time."""
 
+_LONGEST_MS = 3_600_000
 _STAGES_AT_MOST, _SCV_AT_MOST = 50, 10_000.0
+
+
+def option_ms(time_ms: float) -> float:
+    """A measured time as the option of a distribution. Mistake where it is too long for one."""
+    if time_ms > _LONGEST_MS:
+        raise Mistake("file", N_("A step in the traces takes more than one hour on average, which is the limit: leave out such spans."))
+    return rounded(time_ms)
 
 
 def law(samples_ns: Samples, factor: float = 1.0) -> dict[str, Any] | None:
@@ -18,7 +28,7 @@ def law(samples_ns: Samples, factor: float = 1.0) -> dict[str, Any] | None:
     if mean_ms < SHORTEST_MS:
         return None
     scv = float(samples_ns.var()) / float(samples_ns.mean()) ** 2  # variance / mean squared
-    mean = {"mean_ms": rounded(mean_ms)}
+    mean = {"mean_ms": option_ms(mean_ms)}
     if scv * _STAGES_AT_MOST < 0.5:
         return {"law": "deterministic"} | mean
     if scv > 1.05:

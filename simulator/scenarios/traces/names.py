@@ -14,7 +14,7 @@ ENDPOINTS_AT_MOST = 100
 
 _BARE = re.compile(r"(?:HTTP[\d\W]*)?(GET|HEAD|POST|PUT|PATCH|DELETE|OPTIONS)(?: HTTP)?", re.I)
 _HOST = re.compile(r"https?://[^/\s?]*")
-_QUERY = re.compile(r"(?<=/)([^\s?#;]*)[?#;]\S*")
+_QUERY = re.compile(r"(?<!\S)([^\s/]*+/[^\s?#;]*+)[?#;]\S*")
 _WORD = re.compile(r"(?<![\w{./-])(?:\d{2,}|[0-9a-f]{8}-[0-9a-f-]{27}|(?=[a-f]*\d)[0-9a-f]{8,})(?![\w./-])", re.I)
 """An id that is a word of its own, not a part of a path."""
 
@@ -38,6 +38,6 @@ def endpoint(operation: str, route: str = "") -> str:
     """`operation` without ids; where it is no more than a method, with the path that was asked for."""
     method = _BARE.fullmatch(operation.strip())
     shown = f"{method[1].upper()} {route}" if method else operation
-    shown = "".join(letter for letter in shown[:1000] if letter.isprintable())
+    shown = shown[:1000] if shown.isprintable() else "".join(filter(str.isprintable, shown[:1000]))
     path = _QUERY.sub(r"\1", _HOST.sub("", shown))
     return without_ids(_WORD.sub("{id}", path))[:200].strip() or "-"

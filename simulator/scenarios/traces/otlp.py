@@ -18,7 +18,7 @@ def is_resource(found: dict[str, Any]) -> bool:
 
 def resource(found: dict[str, Any]) -> Iterator[Span]:
     """Its spans."""
-    service = name(str(dictionary(dictionary(found.get("resource")).get("attributes")).get("service.name") or "unknown"))
+    service = name(dictionary(dictionary(found.get("resource")).get("attributes")).get("service.name")) or "unknown"
     for scopes in _SCOPES:
         for scope in dictionaries(found.get(scopes)):
             for one in dictionaries(scope.get("spans")):
@@ -32,4 +32,4 @@ def _span(found: dict[str, Any], service: str) -> Span:
     failed = failed or str(dictionary(found.get("status")).get("code")) in ("2", "2.0", "STATUS_CODE_ERROR")
     links = tuple((hexadecimal(one.get("traceId")), hexadecimal(one.get("spanId"))) for one in dictionaries(found.get("links")))
     return Span(hexadecimal(found.get("traceId")), hexadecimal(found.get("spanId")), hexadecimal(found.get("parentSpanId")), service,
-                name(str(found.get("name") or "")), kind, *lasting(start, (end or 0) - (start or 0)), failed, links, route, peer)
+                name(found.get("name")), kind, *lasting(start, (end or 0) - (start or 0)), failed, links, route, peer)

@@ -8,8 +8,9 @@ from simulator.engine.words import N_
 from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.scenarios.recordings.lines import Limits, decoded
 from simulator.scenarios.traces import jaeger, otlp, zipkin
-from simulator.scenarios.traces.documents import documents
+from simulator.scenarios.traces.documents import documents, too_deep
 from simulator.scenarios.traces.fields import TIMELESS
+from simulator.scenarios.traces.limits import check_spans
 from simulator.scenarios.traces.span import Span
 
 SPANS_AT_MOST = 100_000
@@ -43,7 +44,7 @@ def read_traces(file: BinaryIO, limits: Limits = LIMITS, spans_at_most: int = SP
     timeless: list[Span] = []
     wrote = ""
     text = decoded(file, limits, N_("The file is not text; traces in JSON are expected, plain or .gz."))
-    for tool, span in _spans(documents(_counted(text, spans_at_most), remarks)):
+    for tool, span in _limited(_spans(documents(_counted(text, spans_at_most), remarks)), spans_at_most):
         if span.start_ns == TIMELESS:
             timeless.append(span)
             continue
@@ -66,10 +67,23 @@ def _counted(pieces: Iterator[str], at_most: int) -> Iterator[str]:
     for piece in pieces:
         mark = mark or next((mark for mark in _ONCE_A_SPAN if mark in piece), "")
         count += piece.count(mark) if mark else 0
-        if count > at_most:
-            sentence = N_("The file holds more than {most:,} spans: export a shorter time or fewer traces.")
-            raise Mistake("file", Phrase(sentence, most=at_most), status=413)
+        check_spans(count, at_most)
         yield piece
+
+
+def _limited(spans: Iterator[tuple[str, Span]], at_most: int) -> Iterator[tuple[str, Span]]:
+    """The same spans, counted again: `_counted` misses those without a time, with escaped keys, or of a second format."""
+    previous: tuple[str, str] | None = None
+    count = 0
+    try:
+        for tool, span in spans:
+            second_side = tool == "Zipkin" and (span.trace, span.id) == previous  # one record of the first format may be two spans
+            previous = None if second_side else (span.trace, span.id)
+            count += not second_side
+            check_spans(count, at_most)
+            yield tool, span
+    except RecursionError:  # a value that was just shallow enough to be parsed
+        raise too_deep() from None
 
 
 def _spans(values: Iterator[Any]) -> Iterator[tuple[str, Span]]:
@@ -85,4 +99,4 @@ def _spans(values: Iterator[Any]) -> Iterator[tuple[str, Span]]:
                     continue
                 inner = list(inner.values())
             if isinstance(inner, list):
-                around += reversed([one for one in inner if isinstance(one, (dict, list))])
+                around += reversed([one for one in inner if one and isinstance(one, (dict, list))])

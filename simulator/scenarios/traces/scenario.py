@@ -8,6 +8,7 @@ import numpy as np
 
 from simulator.engine.clock import MS, S
 from simulator.engine.words import N_
+from simulator.scenarios.compose.bounds import check_diagram
 from simulator.scenarios.compose.drawn import Json, Said, clients, duration_s, listed, rounded, spoken, told
 from simulator.scenarios.document import FORMAT, parse
 from simulator.scenarios.mistake import Mistake, Phrase
@@ -16,7 +17,7 @@ from simulator.scenarios.traces.drawing import Drawing
 from simulator.scenarios.traces.graph import CallGraph
 from simulator.scenarios.traces.names import Place
 
-PARTS_AT_MOST = 100
+MAX_RATE_PER_S = 10_000_000
 REQUESTS_FOR_A_RATE = 10
 """From fewer nobody can tell how often they come."""
 
@@ -41,17 +42,16 @@ class Rate(NamedTuple):
 def scenario_of_traces(graph: CallGraph, name: str) -> dict[str, Any]:
     """A Scenario document (for `parse`) of the architecture that the traces show; `name`: of their file. Mistake where there is none."""
     entries = _entries(graph)
-    if len(graph.kinds) >= PARTS_AT_MOST:
-        sentence = N_("The traces show {count:,} parts; a drawing has at most {most:,}: export fewer services.")
-        raise Mistake("file", Phrase(sentence, count=len(graph.kinds), most=PARTS_AT_MOST - 1), status=413)
     began, rate = sum(graph.endpoints[place].began for place in entries), _rate(graph, entries)
     drawing = Drawing(graph, rate.per_s / began)
     senders = clients([(*drawing.at[place], graph.endpoints[place].began) for place in entries], rate.per_s)
     asked = [(one["name"], ask["part"]) for one in senders for ask in one["asks"]]
+    parts, links = [*senders, *drawing.parts], drawing.links(asked)
+    check_diagram(parts, links)
     return {
         "format": FORMAT, "system": "architecture", "title": told(_SENTENCES, [("title", {"name": name[:100]})]),
         "text": told(_SENTENCES, _text(graph, drawing, began, rate)), "watch_for": _watch_for(graph, entries),
-        "duration_s": duration_s(rate.per_s), "config": {"parts": [*senders, *drawing.parts], "links": drawing.links(asked)}}
+        "duration_s": duration_s(rate.per_s), "config": {"parts": parts, "links": links}}
 
 
 def calibration(graph: CallGraph, seconds: float | None = None) -> dict[Place, Compared]:
@@ -78,7 +78,11 @@ def _rate(graph: CallGraph, entries: list[Place]) -> Rate:
     """That of the traces. Where they are too few, nine tenths of the time pass without a request, and there are 100 a second at most."""
     began = sum(graph.endpoints[place].began for place in entries)
     if began >= REQUESTS_FOR_A_RATE and graph.lasted_ns > 0:
-        return Rate(max(0.001, (began - 1) / graph.lasted_ns * S), True)
+        per_s = (began - 1) / graph.lasted_ns * S
+        if per_s > MAX_RATE_PER_S:
+            sentence = N_("The traces show more than {most:,} requests a second: check the unit of their timestamps.")
+            raise Mistake("file", Phrase(sentence, most=MAX_RATE_PER_S), status=413)
+        return Rate(max(0.001, per_s), True)
     lasted_ns = sum(graph.endpoints[place].began * float(graph.endpoints[place].latency_ns.mean()) for place in entries)
     return Rate(max(0.001, min(100.0, 0.1 * began * S / lasted_ns if lasted_ns else 100.0)), False)
 

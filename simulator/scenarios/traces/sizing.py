@@ -4,6 +4,7 @@ A trace tells how long a service was at it by itself. That includes the time in 
 at it, on average, is that of a queueing system, and the smallest one that is at most half busy is taken for the part.
 """
 
+from bisect import bisect_left
 from typing import NamedTuple
 
 CORES_AT_MOST = 1000
@@ -24,12 +25,16 @@ def size(at_once: float, scv: float) -> Size:
         return Size(1, 1.0)
     if at_once >= _NEVER_WAITS:
         return Size(round(2 * at_once), 1.0)
-    cores = max(1, int(at_once))
-    while True:
-        busy = _busy(cores, at_once, scv)
-        if busy <= cores / 2 and busy >= at_once / 2:  # where most of the time would be waiting, there are rather more cores
-            return Size(cores, busy / at_once)
-        cores += 1
+    fewest = enough = max(1, int(at_once))
+    while not _suffice(enough, at_once, scv):
+        enough *= 2
+    cores = bisect_left(range(enough), True, lo=fewest, key=lambda cores: _suffice(cores, at_once, scv))
+    return Size(cores, _busy(cores, at_once, scv) / at_once)
+
+
+def _suffice(cores: int, at_once: float, scv: float) -> bool:
+    """Whether so many cores are at most half busy, and requests spend at most half of their time queued."""
+    return cores / 2 + _waiting(cores, cores / 2, scv) >= at_once and _waiting(cores, at_once / 2, scv) <= at_once / 2
 
 
 def _busy(cores: int, at_once: float, scv: float) -> float:

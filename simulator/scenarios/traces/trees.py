@@ -27,14 +27,19 @@ class Node:
         self.remote = self.detached = self.linked = self.reaches = False
 
 
+Roles = dict[tuple[str | None, str | None], Node]
+"""Of the spans that share an id, the first for each (service, kind); None stands for any."""
+
+
 def trees(spans: Iterable[Span]) -> list[Node]:
     """The roots, in order of time. A span whose parent is not among the spans is one."""
     nodes = [Node(span) for span in spans]
     known: dict[tuple[str, str], list[Node]] = {}
     for node in nodes:
         known.setdefault((node.span.trace, node.span.id), []).append(node)
+    shared = {key: _by_role(sides) for key, sides in known.items() if len(sides) > 1}
     for node in nodes:
-        node.parent = _parent(node, known)
+        node.parent = _parent(node, known, shared)
         if node.parent:
             node.parent.children.append(node)
     nodes.sort(key=_order)
@@ -61,26 +66,36 @@ def _order(node: Node) -> tuple[int, int, str, str, str]:
     return node.start_ns, -node.end_ns, node.span.service, node.span.operation, node.span.id
 
 
-def _parent(node: Node, known: dict[tuple[str, str], list[Node]]) -> Node | None:
+def _by_role(sides: list[Node]) -> Roles:
+    return {(service, kind): one for one in reversed(sides) for service in (one.span.service, None) for kind in (one.span.kind, None)}
+
+
+def _parent(node: Node, known: dict[tuple[str, str], list[Node]], shared: dict[tuple[str, str], Roles]) -> Node | None:
     """The client with the same id, if both sides of a call share one; else the side of the parent's id that is of the same service."""
     span = node.span
-    if span.kind == "server":
-        client = next((one for one in known[span.trace, span.id] if one.span.kind == "client"), None)
-        if client:
-            return client
-    sides = known.get((span.trace, span.parent), []) if span.parent and span.parent != span.id else []
-    return max(sides, key=lambda one: (one.span.service == span.service, one.span.kind == "server"), default=None)
+    if span.kind == "server" and (client := shared.get((span.trace, span.id), {}).get((None, "client"))):
+        return client
+    key = span.trace, span.parent
+    if not span.parent or span.parent == span.id or key not in known:
+        return None
+    roles = shared.get(key, {})
+    return roles.get((span.service, "server")) or roles.get((span.service, None)) or roles.get((None, "server")) or known[key][0]
 
 
 def _open_circles(nodes: list[Node], roots: list[Node]) -> None:
     """Make a root of the first span of each circle of parents, which only a damaged file can hold."""
-    reached = {id(node) for root in roots for node in below(root)}
-    for node in nodes:
-        if id(node) not in reached and node.parent:
-            node.parent.children.remove(node)
+    reached = {node for root in roots for node in below(root)}
+    unreached = [node for node in nodes if node not in reached]
+    for node in unreached:
+        if node not in reached:
             node.parent = None
             roots.append(node)
-            reached.update(id(one) for one in below(node))
+            pending = [node]
+            while pending:
+                one = pending.pop()
+                reached.add(one)
+                one.children = [child for child in one.children if child.parent is one]
+                pending += one.children
 
 
 def _settle(root: Node) -> None:

@@ -47,6 +47,7 @@ class Visits:
         self._names, self._peers = Names(), peers
         self._guessed: dict[Place, list[Visit]] = {}
         self._unnamed: list[Visit] = []
+        self._places: dict[Node, Place] = {}
         for root in roots:
             for node in below(root):
                 if node is root or node.remote or (node.detached and not self._is_sent(node)):
@@ -59,7 +60,9 @@ class Visits:
         self.kinds = {service: kind for service, kind in self.kinds.items() if service not in measured}
 
     def _place(self, node: Node) -> Place:
-        return self._names.place(node.span.service, node.span)
+        if node not in self._places:
+            self._places[node] = self._names.place(node.span.service, node.span)
+        return self._places[node]
 
     def _calls(self, node: Node) -> bool:
         """Whether the span is about a call, and tells of whom."""

@@ -50,6 +50,6 @@ def _first_format(found: dict[str, Any]) -> Iterator[Span]:
 def _span(found: dict[str, Any], kind: SpanKind, here: dict[str, Any], there: dict[str, Any], tags: dict[str, Any],
           start: int | None, lasted: int | None) -> Span:
     failed, route, peer = facts({"peer.service": there.get("serviceName")} | tags, kind)
-    service, operation = name(str(here.get("serviceName") or "unknown")), name(str(found.get("name") or ""))
+    service, operation = name(here.get("serviceName")) or "unknown", name(found.get("name"))
     return Span(hexadecimal(found["traceId"]), hexadecimal(found["id"]), hexadecimal(found.get("parentId")), service, operation, kind,
                 *lasting(start, lasted), failed, (), route, peer)

@@ -1,0 +1,47 @@
+"""Bounds the expanded size of a compose file: aliases, `extends` and variables let a short file describe a huge one."""
+
+from simulator.engine.words import N_
+from simulator.scenarios.mistake import Mistake, Phrase
+
+MAX_VALUES, MAX_CHARACTERS, MAX_DEPTH = 500_000, 4_000_000, 50
+
+
+class Budget:
+    """Counts values and characters, and raises Mistake (413) as soon as there are too many."""
+
+    def __init__(self) -> None:
+        self.values = self.characters = 0
+
+    def take(self, values: int, characters: int = 0) -> None:
+        """Count so many more."""
+        self.values += values
+        self.characters += characters
+        if self.values > MAX_VALUES:
+            raise too_many_values(MAX_VALUES)
+        if self.characters > MAX_CHARACTERS:
+            sentence = N_("With aliases, extends and variables expanded, the YAML in the file has more than {most:,} characters.")
+            raise Mistake("file", Phrase(sentence, most=MAX_CHARACTERS), status=413)
+
+    def take_all(self, value: object) -> None:
+        """Count `value` and everything in it, shared parts once for each use."""
+        pending = [value]
+        while pending:
+            one = pending.pop()
+            if isinstance(one, dict):
+                self.take(1, sum(map(len, one)))
+                pending += one.values()
+            elif isinstance(one, list):
+                self.take(1)
+                pending += one
+            else:
+                self.take(1, len(str(one)))
+
+
+def too_many_values(most: int) -> Mistake:
+    """The error for a file that expands to more than `most` values."""
+    return Mistake("file", Phrase(N_("Written out, the YAML in the file has more than {most:,} values."), most=most), status=413)
+
+
+def too_deep() -> Mistake:
+    """The error for nesting beyond MAX_DEPTH, which includes an alias inside its own anchor."""
+    return Mistake("file", Phrase(N_("The YAML in the file is nested too deeply: the limit is {most} levels."), most=MAX_DEPTH))
