@@ -145,6 +145,6 @@ def _without_circles(parts: dict[str, Part], links: Iterable[Link]) -> tuple[dic
         asks[link.source].append(link.target)
         for reached in reaches.values():
             if link.source in reached and link.target not in reached:
-                reached |= reaches[link.target]
+                reached.update(reaches[link.target])
     places = {name: place for place, name in enumerate(parts)}
     return {name: sorted(targets, key=places.__getitem__) for name, targets in asks.items()}, cut

@@ -9,7 +9,7 @@ from simulator.scenarios.traces.names import Place
 from simulator.scenarios.traces.visits import Visit
 
 MAX_CONTAINERS, MAX_VALUES = 8_000_000, 16_000_000
-"""JSON objects and arrays, and the values in them. 128 MB of OTLP with short attributes, the densest export, has about 6 million of each."""
+"""JSON objects and arrays, and the values in them. 128 MB of OTLP with short attributes has about 6 million of each."""
 
 MAX_DOCUMENTS = 1_000_000
 MAX_SERVICES = 99
