@@ -1,0 +1,48 @@
+"""A seeded generator of legal but extreme scenario documents, derived from each system's option schema.
+
+Every document passes `parse`. Creating a run may still refuse it for its size. Distributions that need an uploaded recording
+are left out.
+"""
+
+import random
+from collections.abc import Iterator
+
+from simulator.engine.clock import MAX_NS, S
+from tests.extremes import diagrams
+from tests.extremes.options import Json, base_config, settings
+from tests.extremes.repair import applied, document_of
+
+SYSTEMS = ("architecture", "edge", "federated_learning", "load_balancer", "map_reduce", "multi_paxos", "paxos", "raft",
+           "replicated_log", "replicated_store", "sharded_files", "two_phase_commit")
+DURATIONS_S = (0.001, 1, 60, 3600, 30 * 86_400, MAX_NS // S)
+"""Both bounds, and the longest run that a member may ask for."""
+
+
+def one_at_a_time(system: str) -> Iterator[tuple[str, Json]]:
+    """(label, document): each option at each of its bounds and choices, the others at their defaults as far as they can stay there.
+
+    Where other options forbid the bound itself, the label ends with the nearest legal value. A duration that `parse` refuses is shortened.
+    """
+    base = base_config(system)
+    for duration_s in DURATIONS_S:
+        yield f"duration_s={duration_s}", document_of(system, base, duration_s)
+    for setting in settings(system):
+        found = applied(system, base, setting)
+        if found is not None:
+            config, value = found
+            yield setting.label + ("" if value == setting.value else f" (nearest: {value})"), document_of(system, config)
+    if system == "architecture":
+        for label, config in diagrams.extreme():
+            yield f"diagram: {label}", document_of(system, config, 10)
+
+
+def drawn(system: str, seed: int) -> Json:
+    """A document with many options at their bounds at once; the same for the same seed."""
+    rng = random.Random(f"{system}/{seed}")
+    config = base_config(system)
+    for setting in rng.sample(settings(system), rng.choice((4, 12, 40))):
+        found = applied(system, config, setting)
+        config = config if found is None else found[0]
+    if system == "architecture" and rng.random() < 0.5:
+        config |= diagrams.drawn(rng) | {"threats": {}, "agreements": [], "functions_at_work": None}
+    return document_of(system, config, rng.choice(DURATIONS_S)) | {"seed": seed}

@@ -1,0 +1,46 @@
+"""The generator of extreme scenarios makes legal documents and leaves out no option."""
+
+import pytest
+
+from simulator.scenarios.document import parse
+from simulator.scenarios.library import builtin
+from tests.extremes import SYSTEMS, drawn, one_at_a_time
+from tests.extremes.options import read, schema, settings
+
+
+def bounded_options(system: str) -> set[tuple[str, str, float]]:
+    """(group, option, bound) of every inclusive bound, read from the flat list of the schema's definitions."""
+    root = schema(system)
+    groups = [group for group in (root, *root["$defs"].values()) if "recording" not in group.get("properties", {})]
+    return {(group["title"], name, member[bound]) for group in groups for name, option in group.get("properties", {}).items()
+            for member in option.get("anyOf", [option]) for bound in ("minimum", "maximum") if bound in member}
+
+
+def test_all_built_in_systems_are_covered():
+    assert set(SYSTEMS) == {document.system for document in builtin().values()}
+
+
+@pytest.mark.parametrize("system", SYSTEMS)
+def test_every_bound_of_the_schema_is_listed(system):
+    listed = {(*one.option, one.value) for one in settings(system) if type(one.value) in (int, float)}
+    assert bounded_options(system) <= listed
+
+
+@pytest.mark.quick_rows("paxos", "raft", "federated_learning")
+@pytest.mark.parametrize("system", SYSTEMS)
+def test_documents_are_legal_and_reach_every_option(system):
+    documents = dict(one_at_a_time(system))
+    for document in documents.values():
+        parse(document)
+    exact = [one for one in settings(system) if one.label in documents]
+    assert all(read(documents[one.label]["config"], one.path) == one.value for one in exact)
+    assert {one.path for one in exact} == {one.path for one in settings(system)}
+    assert len(exact) >= 0.95 * len(settings(system))
+
+
+@pytest.mark.quick_rows("raft", "map_reduce")
+@pytest.mark.parametrize("system", SYSTEMS)
+def test_drawn_documents_are_legal_and_follow_from_the_seed(system):
+    documents = [drawn(system, seed) for seed in range(4)]
+    assert documents == [drawn(system, seed) for seed in range(4)]
+    assert len({str(parse(document).config) for document in documents}) == 4
