@@ -5,6 +5,7 @@ from dataclasses import dataclass, field
 from typing import Any, NamedTuple
 
 from simulator.engine.action import ActionSpec
+from simulator.engine.cost import NODES_AT_MOST
 from simulator.engine.measure import Measure
 from simulator.engine.newcomers import place
 from simulator.engine.preset import Preset
@@ -32,6 +33,10 @@ class System:
     config:   a pydantic model; its JSON Schema drives forms, REST and the fidelity sheet.
     build:    build(config, seed, cut, inputs, header) -> Simulation.
     estimate: estimate(config, duration_ns, inputs) -> requests or events to expect, for budgets.
+    parse_estimate: the estimate of an earlier release, where `estimate` has grown since. Stored documents are parsed again, so `parse`
+              refuses only what both find too large. None: the same as `estimate`.
+    costs:    costs(config, duration_ns, inputs) -> Costs (engine/cost.py): memory and time that a run needs at least.
+    node_count: node_count(config) -> about how many nodes there are, where that may be too many to list; None: there are few.
     left_out: what the model leaves out, a sentence each.
     presets:  options of the Config under a name, such as a product's defaults.
     replicate: replicate(config, seed, order) -> Replication (engine/replication.py), for Experiments of latencies under load.
@@ -128,6 +133,9 @@ class System:
     timed: tuple[str, ...] = ()
     sample: int = 0
     check_nodes: bool = True
+    parse_estimate: Callable | None = None
+    costs: Callable | None = None
+    node_count: Callable | None = None
     cache: dict = field(default_factory=dict, init=False, repr=False, compare=False)
 
     def __repr__(self) -> str:
@@ -137,6 +145,10 @@ class System:
     def has_experiments(self) -> bool:
         """Whether Experiments can be made of it: of latencies under load, or of the metrics that are `studied`."""
         return self.replicate is not None or bool(self.studied)
+
+    def too_many_nodes(self, config) -> bool:
+        """Whether `config` has more nodes than can be simulated."""
+        return self.node_count is not None and self.node_count(config) > NODES_AT_MOST
 
     def is_load(self, path: str) -> bool:
         """Whether the option at `path` says how much load there is."""

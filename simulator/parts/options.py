@@ -22,13 +22,15 @@ class Option(BaseModel):
 
 
 def quantity(default: Any, title: str, unit: str = "", *, about: str = "", source: str = CHOSEN,
-             labels: dict[str, str] | None = None, only_set: bool = False, **bounds) -> Any:
+             labels: dict[str, str] | None = None, only_set: bool = False, advertised: int | None = None, **bounds) -> Any:
     """A pydantic field with `title`, `about` as description, and `unit` and `source` in its JSON Schema.
 
     labels: what people read for each value of an enumeration. bounds: ge, gt, le, lt, as pydantic knows them.
     only_set: where it is not set, nothing of it is written, so that documents of earlier versions stay as they are.
+    advertised: the maximum that forms and messages name, where `le` was released and is more than runs within the default limits.
     """
     extra = {"unit": unit, "source": source} | ({"labels": labels} if labels else {}) | ({"only_set": True} if only_set else {})
+    extra |= {"advertised": advertised} if advertised else {}
     bounds |= {"exclude_if": operator.not_} if only_set else {}
     return Field(default, title=title, description=about or title, json_schema_extra=extra, **bounds)
 

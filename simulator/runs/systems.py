@@ -5,11 +5,13 @@ from dataclasses import asdict
 from functools import cache, lru_cache
 
 from simulator.engine.actor import snake
+from simulator.engine.cost import NODES_AT_MOST
 from simulator.engine.newcomers import derived
 from simulator.engine.system import System, registered
 from simulator.engine.words import N_
 
 NO_BUG = N_("None: the system works as it should")
+SHORT_CONFIG = 64 * 1024
 
 
 @derived
@@ -60,6 +62,10 @@ def _schema(system: System) -> dict:
     """The JSON Schema of the Config; choices that have a sentence of their own are given it as `labels`, groups of options their
     `presets`."""
     schema = system.config.model_json_schema()
+    for group in (schema, *schema.get("$defs", {}).values()):
+        for option in group.get("properties", {}).values():
+            if "advertised" in option:
+                option["maximum"] = option.pop("advertised")
     if system.kernel != "actors":
         return schema
     for preset in system.presets:
@@ -103,12 +109,20 @@ def nodes_of(document: dict) -> list[dict] | None:
     facts = registered().get(document["system"])
     if facts is None or facts.kernel != "actors":
         return None
-    return _cast(document["system"], json.dumps(document["config"], sort_keys=True))
+    config = json.dumps(document["config"], sort_keys=True)
+    return (_remembered_cast if len(config) <= SHORT_CONFIG else _cast)(document["system"], config)
 
 
-@derived
-@lru_cache(maxsize=256)
-def _cast(system: str, config: str) -> list[dict]:
+def _cast(system: str, config: str) -> list[dict] | None:
     facts = registered()[system]
-    cast = facts.cast(facts.config.model_validate_json(config, strict=True))
-    return [{"id": id, "role": kind.role} for id, kind in cast.items()]
+    options = facts.config.model_validate_json(config, strict=True)
+    return None if facts.too_many_nodes(options) else [_node(id, kind.role) for id, kind in facts.cast(options).items()]
+
+
+_remembered_cast = derived(lru_cache(maxsize=64)(_cast))
+
+
+@lru_cache(maxsize=NODES_AT_MOST)
+def _node(id: str, role: str) -> dict:
+    """Shared by all runs: a list of runs may have tens of thousands of nodes in each."""
+    return {"id": id, "role": role}

@@ -1,6 +1,7 @@
 """Checks Actions, a Scenario's or a click's, before anything runs."""
 
 import re
+from collections import Counter
 from collections.abc import Iterable, Mapping
 
 from simulator.engine.action import Action, ActionRefused, ActionSpec, check_params
@@ -138,13 +139,13 @@ def _ends(counts: Mapping[str, int | None]) -> list[str]:
 def _counts(facts: System, options, raw: dict, others) -> dict[str, int | None]:
     """How many nodes of each role there are when `raw` is due; None where the system does not say."""
     counts = cast_counts(facts, options)
-    for other in others:
-        if not other["kind"].startswith("add_") or other["at_ns"] > raw["at_ns"]:
+    for kind, added in Counter([other["kind"] for other in others if other["at_ns"] <= raw["at_ns"]]).items():
+        if not kind.startswith("add_"):
             continue
-        role = other["kind"].removeprefix("add_")
+        role = kind.removeprefix("add_")
         role = joined(facts, options, role).role if role in facts.joins else role
         if counts.get(role) is not None:
-            counts[role] += 1
+            counts[role] += added
     return counts
 
 
@@ -154,10 +155,18 @@ def cast_counts(facts: System, options) -> dict[str, int | None]:
     A system of the traffic kernel says so by what is called <role>s in its Config: a group with a count, or a list of them.
     """
     if facts.kernel == "actors":
-        counts = dict.fromkeys([*facts.roles, *(joined(facts, options, role).role for role in facts.joins)], 0)
-        for kind in facts.cast(options).values():
-            counts[kind.role] = counts.get(kind.role, 0) + 1
-        return counts
+        latest = facts.cache.get("cast_counts")  # a thousand Actions ask about the same Config
+        if latest is None or latest[0] is not options:
+            latest = facts.cache["cast_counts"] = options, _counted(facts, options)
+        return dict(latest[1])
     groups = {role: getattr(options, f"{role}s", None) for role in facts.roles}
     return {role: sum(group.count for group in (rows if isinstance(rows, list) else [rows])) if rows else None
             for role, rows in groups.items()}
+
+
+def _counted(facts: System, options) -> dict[str, int]:
+    """Nodes that are too many to run are not listed: any number up to their total passes."""
+    roles = [*facts.roles, *(joined(facts, options, role).role for role in facts.joins)]
+    if facts.too_many_nodes(options):
+        return dict.fromkeys(roles, facts.node_count(options))
+    return dict.fromkeys(roles, 0) | Counter(kind.role for kind in facts.cast(options).values())

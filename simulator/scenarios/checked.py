@@ -1,6 +1,7 @@
 """Reads JSON from strangers and checks it against a pydantic model; what is wrong becomes a Mistake."""
 
 import json
+import re
 from math import isfinite
 
 from pydantic import BaseModel, ValidationError
@@ -11,6 +12,7 @@ from simulator.scenarios.wants import at, chosen, one_of, schema_of, tags, wants
 
 MAX_BYTES = 512 * 1024
 MAX_DEPTH = 32
+NOT_TEXT = re.compile(r"[\x00\ud800-\udfff]")
 
 
 def loaded(raw: dict | str | bytes, prefix: str = "") -> dict:
@@ -94,7 +96,7 @@ def _tidied(value, path: tuple, depth: int):
 
 
 def _text(value, path: tuple) -> str:
-    if not isinstance(value, str) or "\0" in value or any("\ud800" <= letter <= "\udfff" for letter in value):
+    if not isinstance(value, str) or NOT_TEXT.search(value):
         raise Mistake(dotted(path), Phrase(N_("{field} holds a text that is not valid Unicode."), field=dotted(path)))
     return value
 

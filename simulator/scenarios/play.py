@@ -3,7 +3,7 @@
 import gc
 from collections.abc import Callable, Iterable, Iterator, Mapping
 
-from simulator.engine import ENGINE_VERSION
+from simulator.engine import ENGINE_VERSION, standstill
 from simulator.engine.action import Action, ActionRefused
 from simulator.engine.chronicle import Chronicle
 from simulator.engine.rows import FATES, IN_FLIGHT, OUTSIDE, WAITING
@@ -83,6 +83,8 @@ class Playing:
         except ActionRefused as refused:
             field = f"{self._deeds[self._done][0]}.{refused.field}"
             raise Mistake(field, Phrase("{field}: {said}", field=field, said=str(refused))) from None
+        except standstill.StandstillError as stopped:
+            raise Mistake("config", Phrase(standstill.SENTENCE, at_s=stopped.at_s)) from None
 
     def rush(self, stop: Callable[[], bool | None] = lambda: False) -> None:
         """Run to the end without Segments, or until `stop()`, which is asked a hundred times on the way. Once only.

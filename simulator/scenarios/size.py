@@ -1,6 +1,7 @@
 """How large a Run will be, so that one which no machine should be asked for is refused at once."""
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping
+from contextlib import contextmanager
 
 from simulator.engine.action import Action
 from simulator.engine.words import N_
@@ -18,10 +19,12 @@ SENTENCES = {
 
 
 def check_size(document, actions: Iterable[Action], inputs: Mapping) -> None:
-    """Mistake, status 413, where more than MAX_REQUESTS (MAX_EVENTS) are expected."""
-    expected = expected_work(document, actions, inputs)
-    kernel = document.facts.kernel
+    """Mistake, status 413, where more than MAX_REQUESTS (MAX_EVENTS) are expected. What an earlier release accepted passes."""
+    kernel, actions = document.facts.kernel, list(actions)
     most = MAX_EVENTS if kernel == "actors" else MAX_REQUESTS
+    if document.facts.parse_estimate and _work(document.facts.parse_estimate, document, actions, inputs) <= most:
+        return
+    expected = expected_work(document, actions, inputs)
     if expected > most:
         raise Mistake("duration_s", Phrase(SENTENCES[kernel], count=round(expected), most=most), status=413)
 
@@ -32,14 +35,25 @@ def expected_work(document, actions: Iterable[Action], inputs: Mapping) -> float
     document: a ScenarioDocument. inputs: the Recordings that its Config names, by key; Mistake where
     the Config does not suit them.
     """
+    return _work(document.facts.estimate, document, actions, inputs)
+
+
+def _work(estimate: Callable, document, actions: Iterable[Action], inputs: Mapping) -> float:
+    with naming_fields():
+        expected = estimate(document.options, document.duration_ns, inputs)
+    return expected * mean_load(actions, document.duration_ns) * _times_as_many(document, inputs)
+
+
+@contextmanager
+def naming_fields() -> Iterator[None]:
+    """Turns a system's ValueError about one of its fields into a Mistake."""
     try:
-        expected = document.facts.estimate(document.options, document.duration_ns, inputs)
+        yield
     except ValueError as wrong:
         field = getattr(wrong, "field", None)  # a system names the field of the Config that its inputs do not suit
         if field is None:
             raise
         raise Mistake(field, Phrase("{field}: {said}", field=field, said=str(wrong))) from None
-    return expected * mean_load(actions, document.duration_ns) * _times_as_many(document, inputs)
 
 
 def _times_as_many(document, inputs: Mapping) -> float:

@@ -99,7 +99,7 @@ def _number(schema: dict) -> Phrase:
 
 
 def _ranged(noun: Phrase, schema: dict) -> Phrase:
-    least, most = schema.get("minimum"), schema.get("maximum")
+    least, most = schema.get("minimum"), schema.get("advertised", schema.get("maximum"))
     above, below = schema.get("exclusiveMinimum"), schema.get("exclusiveMaximum")
     if least is not None and most is not None:
         return Phrase(N_("{number} from {least} to {most}"), number=noun, least=_figure(least), most=_figure(most))

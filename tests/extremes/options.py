@@ -71,7 +71,8 @@ def bounds(node: Json) -> list[float]:
     step = 1 if node["type"] == "integer" else 1e-9
     low = [node["minimum"]] if "minimum" in node else [node["exclusiveMinimum"] + step] if "exclusiveMinimum" in node else []
     high = [node["maximum"]] if "maximum" in node else [node["exclusiveMaximum"] - step] if "exclusiveMaximum" in node else []
-    return [int(one) if node["type"] == "integer" else one for one in low + high]
+    advertised = [node["advertised"]] if "advertised" in node else []
+    return [int(one) if node["type"] == "integer" else one for one in low + advertised + high]
 
 
 def _members(node: Json, root: Json) -> Iterator[tuple[str, Json]]:

@@ -12,6 +12,7 @@ from simulator.engine.simulation import plan
 from simulator.engine.words import N_
 from simulator.runs import Mistake, Phrase, task_queue
 from simulator.runs.access import Who, can_see, needs_change, needs_create
+from simulator.runs.admission import needs_to_fit
 from simulator.runs.announce import announce
 from simulator.runs.leased_work import lease
 from simulator.runs.models import UNFINISHED, Comparison, Run, Scenario, State
@@ -193,7 +194,9 @@ def _check_size(document: ScenarioDocument, journal: list[Action], who: Who) -> 
     if document.duration_ns > budget.simulated_s * S:
         sentence = N_("duration_s must be at most {most:,} for you.")
         raise Mistake("duration_s", Phrase(sentence, most=budget.simulated_s), status=413)
-    expected = expected_work(document, [*document.deeds(), *journal], inputs_for(document, who))
+    inputs = inputs_for(document, who)
+    needs_to_fit(document, inputs)
+    expected = expected_work(document, [*document.deeds(), *journal], inputs)
     if expected > budget.events:
         sentence = OVER_BUDGET[document.facts.kernel]
         raise Mistake("duration_s", Phrase(sentence, count=round(expected), most=budget.events), status=413)

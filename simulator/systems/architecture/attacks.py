@@ -21,6 +21,11 @@ REFUSES, REFRESHES, REPLAYS = "(refuses)", "(refreshes)", "(replays)"
 BELIEVES_ALL = "believes_all"
 
 
+def constant_time(ms: float) -> DeterministicService:
+    """Not validated: the options of threats allow shorter times than those of services, down to 0."""
+    return DeterministicService.model_construct(mean_ms=ms)
+
+
 def endpoints(program: Any, part: Any, offered: Iterable[str]) -> list[str]:
     """Those that a part has because of threats; offered: by the part whose messages are replayed from here."""
     if not active(program.threats):
@@ -36,11 +41,11 @@ def write(program: Any, part: Any, name: str) -> bool:
         guard(program, part)
         program.op(at.FAIL)
     elif name == REFRESHES:
-        program.work(DeterministicService(mean_ms=threats.stolen.refresh_ms))
+        program.work(constant_time(threats.stolen.refresh_ms))
         program.op(at.DONE)
     elif name.startswith(REPLAYS):
         program.endpoints[part.name, name]["threaded"] = 0
-        program.work(DeterministicService(mean_ms=threats.replayed.after_s * 1000), at.PAUSE)
+        program.work(constant_time(threats.replayed.after_s * 1000), at.PAUSE)
         sent = program.call(part.name, threats.replayed.target, name.removeprefix(f"{REPLAYS} "), persistent=at.ONCE)
         program.ops[sent]["otherwise"] = sent + 1
         program.op(at.DONE)
@@ -54,7 +59,7 @@ def guard(program: Any, part: Any) -> None:
     if threats.stolen.thieves and threats.stolen.revoked_s is not None and part.name in _doors(program):
         work_ms += threats.stolen.look_ms
     if work_ms:
-        program.work(DeterministicService(mean_ms=work_ms))
+        program.work(constant_time(work_ms))
 
 
 def _doors(program: Any) -> set[str]:
@@ -110,7 +115,7 @@ def _show_token(program: Any, source: str, target: str) -> None:
 def _forge(program: Any, forged: Any, share: float) -> int:
     """Who believes a false answer does not make the call any more."""
     if forged.authenticated and forged.check_ms:
-        program.work(DeterministicService(mean_ms=forged.check_ms), at.PAUSE, persistent=at.STUBBORN)  # or a saga is left half done
+        program.work(constant_time(forged.check_ms), at.PAUSE, persistent=at.STUBBORN)  # or a saga is left half done
     believed = not forged.authenticated or program.config.faulty == BELIEVES_ALL
     tossed = _toss(program, share * forged.share, f"forged/{forged.target}")
     program.op(at.NOTE, branch=at.FORGED, times=int(believed))

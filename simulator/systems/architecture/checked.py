@@ -6,7 +6,7 @@ from typing import Any
 
 from simulator.engine.words import N_
 from simulator.systems.architecture.outbox import publications
-from simulator.systems.architecture.steps import Call
+from simulator.systems.architecture.steps import Call, Part
 
 BEFORE = ("balancer", "gateway", "cache")
 """Parts that offer what the part offers that they stand before."""
@@ -14,6 +14,8 @@ BEFORE = ("balancer", "gateway", "cache")
 
 def offered(part: Any, parts: dict[str, Any]) -> tuple[str, ...]:
     """The names of the endpoints of a part. What stands before another part offers what that does."""
+    while part.kind in BEFORE:  # `_follow` has ruled out a circle
+        part = parts[part.target]
     if part.kind == "service":
         return tuple([one.name for one in part.endpoints])
     if part.kind == "store":
@@ -22,8 +24,6 @@ def offered(part: Any, parts: dict[str, Any]) -> tuple[str, ...]:
         return ("put",)
     if part.kind == "function":
         return ("call",)
-    if part.kind in BEFORE:
-        return offered(parts[part.target], {name: one for name, one in parts.items() if name != part.name})
     return ()
 
 
@@ -65,7 +65,7 @@ def check_calls(parts: list[Any]) -> None:
         if hasattr(part, "target"):
             _follow(part, named, ())
     for part in parts:  # what a part offers can be told once all that stand before others do stand there
-        for target, wanted in _asked(part):
+        for target, wanted in dict.fromkeys(_asked(part)):
             _lead(named, target, wanted)
     if any((named[one.step.part].kind, named[one.step.queue].kind) != ("store", "queue") for one in publications(parts)):
         raise ValueError(N_("What is written and published needs a store and a queue, with nothing before them."))
@@ -90,7 +90,7 @@ def _asked(part: Any) -> Iterator[tuple[str, str]]:
         for one in part.endpoints:
             for call in calls(one.steps):
                 yield call.part, call.endpoint
-                if getattr(call, "undo", ""):
+                if isinstance(call, Part) and call.undo:
                     yield call.part, call.undo
     elif part.kind == "function":
         for call in calls(part.steps):

@@ -13,6 +13,7 @@ from simulator.systems.architecture import measures
 from simulator.systems.architecture.actions import ACTIONS, PERFORMS
 from simulator.systems.architecture.attacks import COUNTED
 from simulator.systems.architecture.config import TWINS, Config
+from simulator.systems.architecture.costs import costs, expected_events
 from simulator.systems.architecture.messages import Answer, Call
 from simulator.systems.architecture.presets import PRESETS
 from simulator.systems.architecture.promises import PROMISES
@@ -23,11 +24,6 @@ def cast(config: Config) -> dict[str, Any]:
     """The instances, by their names; the role of each is the name of its part."""
     return {f"{part.name}-{number}": SimpleNamespace(role=part.name) for part in config.parts for number in range(getattr(part,
         "instances", 1))}
-
-
-def estimate(config: Config, duration_ns: int, inputs: Any) -> float:
-    """How many events are to be expected of the clients' requests, about."""
-    return measures.expected_calls(config, duration_ns, inputs)
 
 
 def build(config: Config, seed: int, cut: Any, inputs: Any, header: dict[str, Any], keep: bool = True) -> Any:
@@ -68,7 +64,8 @@ ARCHITECTURE = System(
     title=N_("Architecture"),
     summary=N_("Services, caches, queues and stores that ask each other, as you draw them."),
     usual={"strategy": ("round_robin", "power_of_two", "least_connections")},
-    config=Config, actions=ACTIONS, performs=PERFORMS, estimate=estimate, kernel="actors", compiled=True, cast=cast,
+    config=Config, actions=ACTIONS, performs=PERFORMS, kernel="actors", compiled=True, cast=cast,
+    estimate=expected_events, parse_estimate=measures.calls_added_up, costs=costs,
     messages=(Call, Answer), properties=tuple(PROMISES.values()), twins=TWINS,
     story=STORY, roles={}, presets=PRESETS, gauges=measures.GAUGES, hue=(), status=(), committed=(),
     measures=(*MEASURES, Measure("metrics.retries", better=-1), Measure("metrics.hits", better=1),

@@ -46,8 +46,11 @@ GAUGES = {
 }
 
 
-def expected_calls(config: Any, duration_ns: int, inputs: Any) -> float:
-    """Three events a call, and as many calls a request as there are in all endpoints together, at most fifty."""
+def calls_added_up(config: Any, duration_ns: int, inputs: Any) -> float:
+    """Three events a call, and as many calls a request as there are in all endpoints together, at most fifty.
+
+    The estimate by which stored documents were accepted, so it must not grow. New runs go by costs.py.
+    """
     each = sum(len(list(calls(one.steps))) for part in config.parts if part.kind == "service" for one in part.endpoints)
     clients = [part.arrivals for part in config.parts if part.kind == "clients"]
     arrivals = recorded(config, inputs)[0]

@@ -2,6 +2,7 @@
 
 from collections import Counter
 from dataclasses import dataclass, field
+from functools import cached_property
 from typing import Any
 
 from simulator.engine.chance import key
@@ -118,13 +119,13 @@ class Program:
         self._places += 1
         return self.op(at.CALL, link=link, endpoint=self.number(target, name), place=self._places - 1, **fields)
 
-    @property
+    @cached_property
     def chosen(self) -> list[Any]:
         """The options of the strategy of each link: a balancer's own, else each instance in turn."""
         usual = named("round_robin").config()
         return [getattr(self.parts[source], "strategy", usual) for source, _target in self.links]
 
-    @property
+    @cached_property
     def strategies(self) -> list[Strategy]:
         """The strategy of each link."""
         return [named(one.name) for one in self.chosen]

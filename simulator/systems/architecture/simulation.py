@@ -9,6 +9,7 @@ from simulator.engine.action import Action, ActionRefused
 from simulator.engine.clock import MS, NEVER, S
 from simulator.engine.faults import perform
 from simulator.engine.nemesis import Nemesis
+from simulator.engine.standstill import StandstillDetector
 from simulator.engine.system import System
 from simulator.engine.trace import Trace
 from simulator.judges.objective import Objective
@@ -20,7 +21,6 @@ from simulator.systems.architecture.kernel import layout as at
 from simulator.systems.architecture.kernel.interpretation import interpreted
 from simulator.systems.architecture.kernel.layout import BEGIN, NOTHING
 from simulator.systems.architecture.link_use import optional_components
-from simulator.systems.architecture.measures import expected_calls
 from simulator.systems.architecture.program import Program
 from simulator.systems.architecture.recorded import recorded
 from simulator.systems.architecture.recording import Recording
@@ -49,10 +49,11 @@ class Architecture:
         self.program = Program(config, seed)
         self.optional = optional_components(self.program)
         self.state = new_state(self.program, seed, self.warm_ns, keep, recorded(config, inputs))
+        self._standstill = StandstillDetector(int(self.state.clients["closed"].sum()))
         self.interpreted = True
         self._look_for_machine_code()
         if self.interpreted:
-            if compiled.POSSIBLE and expected_calls(config, cut.duration_ns, inputs) > INTERPRETED_AT_MOST:
+            if compiled.POSSIBLE and facts.estimate(config, cut.duration_ns, inputs) > INTERPRETED_AT_MOST:
                 raise compiled.NotCompiled
             self.state, self._run = interpreted(self.state, self.program.strategies)
         self.cluster = World(self)
@@ -124,6 +125,8 @@ class Architecture:
             elif said == at.NO_EVENTS:
                 self.state = with_more_events(self.state)
             elif said == at.NO_ROWS:
+                requests = self.state.clients["sent"][self.state.clients["closed"] > 0].sum()
+                self._standstill.check(int(self.cells["now"]), int(requests), int(self.state.links["retries"].sum()))
                 self.recording.drain()
             else:
                 break

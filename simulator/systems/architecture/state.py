@@ -32,10 +32,11 @@ def new_state(program: Program, seed: int, warm_ns: int, keep: bool, recorded: A
     things = max([part.things for part in config.parts if part.kind == "clients"], default=1)
     things = max(things, int(recorded[2].max(initial=0)) + 1)
     people = sum(part.people for part in config.parts if part.kind == "clients")
+    cookies = people if any(strategy.cookies for strategy in program.strategies) else 0
     state = State(**_work(program, len(parts), warm_ns, keep), **_load(program, seed), recorded=recorded, **_between(config, nodes),
                   **pools(config, nodes, seed, things), redeliveries=redeliveries(config),
                   **gateways.arrays(config, parts, things), **arrays(program, seed, people), **_stored(config, nodes, things),
-                  **_balancing(program, nodes, people), parts=parts, nodes=nodes,
+                  **_balancing(program, nodes, cookies), parts=parts, nodes=nodes,
                   links=_links(program, seed), owned=np.full((at.STRANGER + 1 + people, 3), -1, np.int64), deeds=_deeds(program))
     state.cells["altered"], state.cells["people"], state.cells["cancels"] = state.extra.any(), people, not config.finishes_late_work
     state.cells["defers"] = any(_defers(part) for part in config.parts)

@@ -9,15 +9,13 @@ placement   where a task runs                             books       what the j
 outcomes    what became of each reading                   losses      what crashes and links took
 """
 
-from typing import Any
-
 from simulator.engine.actor import Node
-from simulator.engine.clock import S
 from simulator.engine.protocol import actors
 from simulator.engine.words import N_
 from simulator.systems.edge.actions import ACTIONS, PERFORMS
 from simulator.systems.edge.cloud import Cloud
 from simulator.systems.edge.config import TWINS, Config
+from simulator.systems.edge.costs import costs, estimate
 from simulator.systems.edge.device import Device
 from simulator.systems.edge.measures import GAUGES, MEASURES, STUDIED, metrics
 from simulator.systems.edge.messages import MESSAGES
@@ -28,19 +26,6 @@ from simulator.systems.edge.site import Site
 from simulator.systems.edge.story import STORY
 
 
-def estimate(config: Config, duration_ns: int, _inputs: dict[str, Any]) -> float:
-    """Events of a run in which nothing fails."""
-    span_s, devices, sites = duration_ns / S, config.devices.count, config.sites.count
-    each = span_s / config.readings.every_s
-    readings = devices * (each if config.readings.at_most is None else min(each, config.readings.at_most))
-    pinging = sites + 1 + (devices if config.batches == devices or config.network.loss or config.network.local.loss else 0)
-    rates = ((config.mqtt.keep_alive_s, 4 * pinging), (config.tasks.every_s, 6 * devices), (config.devices.move_every_s, 20 * devices),
-             (config.value.change_every_s, 2 * (sites + 1) * (sites + devices)), (config.sites.summary_s, sites))
-    hops = 2 + config.cloud.readings
-    return 14 * devices + readings * (1 + hops * 2 ** config.readings.qos) + sum(span_s / every_s * one for every_s,
-                                                                                 one in rates if every_s)
-
-
 @actors(
     title=N_("Edge and IoT"),
     summary=N_("Devices publish over MQTT to sites near them. See how old their data gets when an uplink fails, what is dropped, and what "
@@ -49,6 +34,7 @@ def estimate(config: Config, duration_ns: int, _inputs: dict[str, Any]) -> float
     actions=ACTIONS,
     performs=PERFORMS,
     estimate=estimate,
+    costs=costs,
     roles={"cloud": N_("Cloud"), "region": N_("Region"), "site": N_("Edge site"), "device": N_("Device")},
     sources=(
         "OASIS, MQTT Version 3.1.1, 2014, and MQTT Version 5.0, 2019",

@@ -36,7 +36,7 @@ def group(default: Option, title: str) -> Any:
 class Devices(Option, title=N_("Devices")):
     __doc__ = N_("Each is an MQTT client of the broker at its site.")
 
-    count: int = quantity(12, N_("Devices"), ge=1, le=100_000)
+    count: int = quantity(12, N_("Devices"), ge=1, le=100_000, advertised=20_000)
     nodes: int = quantity(60, N_("Nodes that stand for them"), ge=1, le=200, about=N_(
         "If there are more devices than this, a node is a batch of them: they share one link, and fail and move together."))
     join_within_s: float = quantity(0.0, N_("They first connect within"), "s", ge=0, le=DAY_S,

@@ -8,16 +8,13 @@ aggregation      mean, median, trimmed mean, Krum             directions        
 masking          secure aggregation                           privacy             what noise buys, as an epsilon
 """
 
-from typing import Any
-
 from simulator.engine.action import ActionSpec, Param
 from simulator.engine.actor import Node
 from simulator.engine.protocol import actors
 from simulator.engine.words import N_
 from simulator.systems.federated_learning.client import SERVER, Client
 from simulator.systems.federated_learning.config import ROUNDS_AT_MOST, TWINS, Config
-from simulator.systems.federated_learning.digits import TRAINING
-from simulator.systems.federated_learning.local import epochs
+from simulator.systems.federated_learning.costs import costs, estimate
 from simulator.systems.federated_learning.measures import GAUGES, MEASURES, STUDIED, metrics
 from simulator.systems.federated_learning.messages import MESSAGES
 from simulator.systems.federated_learning.properties import PROPERTIES
@@ -40,14 +37,6 @@ ACTIONS = (
 )
 
 
-def estimate(config: Config, _duration_ns: int, _inputs: dict[str, Any]) -> float:
-    """Events of all rounds, and the arithmetic as so many more as take equally long: ten for a step, one for two examples."""
-    examples = TRAINING / config.clients * epochs(config)
-    steps = epochs(config) if config.algorithm == "fedsgd" or config.training.batch is None else examples / config.training.batch
-    masks = 6 + 10 * config.picks if config.secure.enabled else 0
-    return config.rounds * (2 + config.picks * (4 + masks + 10 * steps + examples / 2))
-
-
 @actors(
     title=N_("Federated learning"),
     summary=N_("Clients train one model on handwritten digits that never leave them. See what uneven data, stragglers, liars and "
@@ -55,6 +44,7 @@ def estimate(config: Config, _duration_ns: int, _inputs: dict[str, Any]) -> floa
     config=Config,
     actions=ACTIONS,
     estimate=estimate,
+    costs=costs,
     roles={"server": N_("Server"), "client": N_("Client")},
     sources=(
         "H. B. McMahan et al., Communication-efficient learning of deep networks from decentralized data, AISTATS 2017",

@@ -16,6 +16,7 @@ from simulator.engine.words import N_
 from simulator.systems.load_balancer.actions import ACTIONS
 from simulator.systems.load_balancer.config import Config
 from simulator.systems.load_balancer.config.presets import PRESETS
+from simulator.systems.load_balancer.costs import costs
 from simulator.systems.load_balancer.measures import MEASURES
 
 
@@ -55,6 +56,7 @@ def settles(config: Config) -> bool:
     actions=ACTIONS,
     presets=PRESETS,
     estimate=estimate,
+    costs=costs,
     replicate=replicate,
     losing=losing,
     settles=settles,

@@ -8,6 +8,7 @@ import numpy as np
 from simulator.engine import compiled
 from simulator.engine.action import Action
 from simulator.engine.clock import MS, NEVER, S
+from simulator.engine.standstill import StandstillDetector
 from simulator.engine.trace import Trace
 from simulator.judges.objective import Objective
 from simulator.parts.balancing.strategies import Strategy, named
@@ -61,6 +62,7 @@ class LoadBalancer:
         self.interpreted = False  # whether the kernel runs in plain Python, for there is no machine code yet
         self.expected = expected_requests(config, cut.duration_ns, inputs)
         self._seen = None
+        self._standstill = StandstillDetector(int(self.state.rules["closed"][0]))
         self.choose_kernel(machine_code)
         self.build_table()
         self.shown: dict[int, tuple[str, float, bool]] = {}  # of each server, as the Trace says it stands
@@ -318,6 +320,7 @@ class LoadBalancer:
             elif said == CHANGED:
                 effects.write_changes(self)
             elif said != TABLE_STALE:
+                self._standstill.check(int(self.cells["now"]), int(self.cells["next_k"]))
                 self.drain_rows()
 
     def choose_kernel(self, find: Callable[[Strategy, State], machine.MachineCode | None] = machine.machine_code) -> None:

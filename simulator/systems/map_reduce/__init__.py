@@ -19,6 +19,7 @@ from simulator.engine.protocol import actors
 from simulator.engine.words import N_
 from simulator.systems.map_reduce.client import Client
 from simulator.systems.map_reduce.config import TWINS, Config
+from simulator.systems.map_reduce.costs import costs
 from simulator.systems.map_reduce.file_system import FileSystem
 from simulator.systems.map_reduce.master import Master
 from simulator.systems.map_reduce.measures import GAUGES, MEASURES, metrics
@@ -57,6 +58,7 @@ def estimate(config: Any, duration_ns: int, _inputs: dict[str, Any]) -> float:
     config=Config,
     actions=ACTIONS,
     estimate=estimate,
+    costs=costs,
     roles={"client": N_("Client"), "master": N_("Master"), "file_system": N_("Shared file system"), "worker": N_("Worker")},
     sources=(
         "J. Dean, S. Ghemawat, MapReduce: simplified data processing on large clusters, OSDI 2004",

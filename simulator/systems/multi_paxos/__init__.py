@@ -13,6 +13,7 @@ from simulator.engine.measure import Measure
 from simulator.engine.protocol import actors
 from simulator.engine.system import LogFields
 from simulator.engine.words import N_
+from simulator.parts import costs
 from simulator.parts.run_totals import run_totals
 from simulator.systems.multi_paxos.client import Client
 from simulator.systems.multi_paxos.config import TWINS, Config
@@ -49,10 +50,18 @@ def _leaders(world) -> int:
     return sum(server.phase == "leading" and server.state in ("up", "paused") for server in world.of("server"))
 
 
+def estimate(config: Config, duration_ns: int, _inputs: dict) -> float:
+    """Events of heartbeats and of the clients' operations, at least."""
+    beats = costs.heartbeat_events(config, duration_ns, config.servers, config.heartbeat_ms, config.election_maximum_ms)
+    return beats + costs.client_events(config, duration_ns, config.clients, config.think_ms, config.client_timeout_ms)
+
+
 @actors(
     title=N_("Multi-Paxos"),
     summary=N_("A leader puts the clients' commands into a log, which every server executes in the same order."),
     config=Config,
+    estimate=estimate,
+    parse_estimate=costs.unknown,
     actions=(REQUEST,),
     roles={"server": N_("Server"), "client": N_("Client")},
     sources=(

@@ -17,6 +17,7 @@ from simulator.engine.measure import Measure
 from simulator.engine.protocol import actors
 from simulator.engine.system import LogFields
 from simulator.engine.words import N_
+from simulator.parts import costs
 from simulator.systems.raft.client import Administrator, Client
 from simulator.systems.raft.config import TWINS, Config
 from simulator.systems.raft.election import LEADER
@@ -79,10 +80,18 @@ def _metrics(world) -> list[tuple]:
     ]
 
 
+def estimate(config: Config, duration_ns: int, _inputs: dict) -> float:
+    """Events of heartbeats and of the clients' operations, at least."""
+    beats = costs.heartbeat_events(config, duration_ns, config.servers, config.heartbeat_ms, config.election_timeout_max_ms)
+    return beats + costs.client_events(config, duration_ns, config.clients, config.think_ms, config.client_timeout_ms)
+
+
 @actors(
     title=N_("Raft"),
     summary=N_("Servers elect a leader. It puts the clients' commands into one log, which all servers apply in the same order."),
     config=Config,
+    estimate=estimate,
+    parse_estimate=costs.unknown,
     actions=ACTIONS,
     roles={"server": N_("Server"), "client": N_("Client"), "administrator": N_("Administrator")},
     sources=(

@@ -10,11 +10,13 @@ start        how a run begins                  properties, story, config, messag
 from simulator.engine.actor import Node
 from simulator.engine.protocol import actors
 from simulator.engine.words import N_
+from simulator.parts.costs import unknown
 from simulator.systems.replicated_log.actions import ACTIONS, PERFORMS
 from simulator.systems.replicated_log.broker.node import Broker
 from simulator.systems.replicated_log.clients.producer import Producer
 from simulator.systems.replicated_log.config import TWINS, Config
 from simulator.systems.replicated_log.controller.node import Controller
+from simulator.systems.replicated_log.costs import costs, estimate
 from simulator.systems.replicated_log.groups import messages as group_messages
 from simulator.systems.replicated_log.groups import properties as group_properties
 from simulator.systems.replicated_log.groups import story as group_story
@@ -31,6 +33,9 @@ from simulator.systems.replicated_log.waking import disturb
     summary=N_("Brokers keep partitions of records and copy them from their leaders. See when a record is safe, who may read it, and what "
                "that costs."),
     config=Config,
+    estimate=estimate,
+    parse_estimate=unknown,
+    costs=costs,
     actions=ACTIONS,
     roles={"controller": N_("Controller"), "broker": N_("Broker"), "producer": N_("Producer"), "consumer": N_("Consumer")},
     sources=(

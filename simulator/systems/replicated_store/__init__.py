@@ -15,6 +15,7 @@ from simulator.engine.action import ActionSpec, Param
 from simulator.engine.actor import Node
 from simulator.engine.protocol import actors
 from simulator.engine.words import N_
+from simulator.parts import costs
 from simulator.systems.replicated_store.config import TWINS, Config
 from simulator.systems.replicated_store.designs import design_of
 from simulator.systems.replicated_store.legs import quorums
@@ -35,11 +36,23 @@ ACTIONS = (
 )
 
 
+def estimate(config: Config, duration_ns: int, _inputs: dict) -> float:
+    """Events of the clients' operations, and of heartbeats where the design has any, at least."""
+    design = dict(config.replication)
+    events = costs.client_events(config, duration_ns, config.clients, config.think_ms, config.client_timeout_ms)
+    if "heartbeat_ms" in design:
+        election_ms = design.get("election_timeout_max_ms", design["heartbeat_ms"])
+        events += costs.heartbeat_events(config, duration_ns, config.replicas, design["heartbeat_ms"], election_ms)
+    return events
+
+
 @actors(
     title=N_("Replicated store"),
     summary=N_("Replicas keep the same keys, by a design that you choose. See what it promises, what it costs, and what it does when the "
                "network is cut."),
     config=Config,
+    estimate=estimate,
+    parse_estimate=costs.unknown,
     actions=ACTIONS,
     roles={"replica": N_("Replica"), "client": N_("Client"), "master": N_("Master"), "oracle": N_("Timestamps")},
     sources=(

@@ -9,6 +9,7 @@ from simulator.engine.protocol import actors
 from simulator.engine.words import N_
 from simulator.systems.sharded_files import designs
 from simulator.systems.sharded_files.config import Config
+from simulator.systems.sharded_files.costs import costs, node_count
 from simulator.systems.sharded_files.story import STORY
 
 _UP = ("up",)
@@ -37,6 +38,8 @@ def estimate(config: Config, duration_ns: int, _inputs: dict) -> float:
     config=Config,
     actions=(*ACTIONS, *designs.tupled("actions")),
     estimate=estimate,
+    costs=costs,
+    node_count=node_count,
     roles={"client": N_("Client"), **designs.mapped("roles")},
     sources=designs.tupled("sources"),
     modelled=designs.tupled("modelled"),

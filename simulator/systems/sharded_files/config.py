@@ -62,7 +62,8 @@ class Config(ActorConfig, title=N_("Distributed file system")):
     racks: int = quantity(3, N_("Racks"), ge=1, le=1000)
     nodes_per_rack: int = quantity(4, N_("Nodes in a rack"), ge=1, le=1000)
     capacity_gb: float = quantity(20.0, N_("Capacity of a node"), "GB", ge=0.001, le=1_000_000)
-    files: int = quantity(12, N_("Files at the start"), ge=0, le=10_000_000, about=N_("They exist when the run begins."))
+    files: int = quantity(12, N_("Files at the start"), ge=0, le=10_000_000, advertised=500_000,
+                          about=N_("They exist when the run begins."))
     size: FileSize = Field(ExponentialSize(), title=N_("Size of a file"), json_schema_extra={"unit": "", "source": CHOSEN},
                            description=N_("For the files at the start and for those that clients write."))
     append_mb: float = quantity(32.0, N_("Size of an append"), "MB", ge=0.001, le=1_000_000)

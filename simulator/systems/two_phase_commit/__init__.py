@@ -15,6 +15,7 @@ from simulator.engine.words import N_
 from simulator.systems.two_phase_commit.client import Client
 from simulator.systems.two_phase_commit.config import R_STAR, TWINS, Config
 from simulator.systems.two_phase_commit.coordinator import Coordinator
+from simulator.systems.two_phase_commit.costs import costs
 from simulator.systems.two_phase_commit.measures import GAUGES, MEASURES, metrics
 from simulator.systems.two_phase_commit.messages import MESSAGES
 from simulator.systems.two_phase_commit.participant import Participant
@@ -64,6 +65,7 @@ def estimate(config: Config, duration_ns: int, inputs: dict) -> float:
     config=Config,
     actions=ACTIONS,
     estimate=estimate,
+    costs=costs,
     roles={"client": N_("Client"), "coordinator": N_("Coordinator"), "participant": N_("Participant"), "acceptor": N_("Acceptor")},
     sources=(
         "J. Gray, Notes on data base operating systems, 1978",

@@ -1,0 +1,56 @@
+"""Refuses a scenario that cannot run within the limits on memory and time, before any of it is computed."""
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+from math import isinf
+
+from simulator.engine.cost import MB, NODES_AT_MOST, Cost
+from simulator.engine.words import N_
+from simulator.scenarios.document import ScenarioDocument
+from simulator.scenarios.mistake import Mistake, Phrase
+from simulator.scenarios.size import naming_fields
+
+INTERPRETER_MB = 200
+"""A worker has at least this much in use before a run begins."""
+FASTER_MACHINE = 2
+"""The machine may be so many times as fast as the reference machine."""
+
+TOO_MUCH_MEMORY = N_("The scenario needs at least {count:,} MB of memory; a run may use {most:,} MB: {advice}.")
+TOO_MUCH_TIME = N_("The scenario needs about {count:,} s to compute; a run may take {most:,} s: {advice}.")
+NEVER_ADVANCES = N_("Simulated time would never advance, because nothing in this loop takes time: raise {field} above 0.")
+TOO_MANY_NODES = N_("The scenario has {count:,} nodes; at most {most:,} are simulated: {advice}.")
+FEWER_NODES = N_("lower the number of nodes")
+
+
+@dataclass(frozen=True, slots=True)
+class Limits:
+    """Of the process that computes one run."""
+
+    memory_mb: int
+    seconds: int
+
+
+def check_limits(document: ScenarioDocument, inputs: Mapping[str, object], limits: Limits) -> None:
+    """Mistake (413) that names the most expensive option. `inputs` has the recordings that the config names."""
+    facts = document.facts
+    if facts.too_many_nodes(document.options):
+        count = facts.node_count(document.options)  # type: ignore[misc]
+        raise Mistake("config", Phrase(TOO_MANY_NODES, count=count, most=NODES_AT_MOST, advice=Phrase(FEWER_NODES)), status=413)
+    with naming_fields():
+        costs = list(facts.costs(document.options, document.duration_ns, inputs)) if facts.costs else []
+    if not costs:
+        return
+    largest, slowest = max(costs, key=lambda cost: cost.memory_bytes), max(costs, key=lambda cost: cost.cpu_s)
+    if isinf(slowest.cpu_s):
+        field = f"config.{slowest.option}"
+        raise Mistake(field, Phrase(NEVER_ADVANCES, field=field), status=413)
+    memory_mb, cpu_s = INTERPRETER_MB + sum(cost.memory_bytes for cost in costs) / MB, sum(cost.cpu_s for cost in costs)
+    if memory_mb > limits.memory_mb:
+        raise _refusal(TOO_MUCH_MEMORY, memory_mb, limits.memory_mb, largest)
+    if cpu_s > limits.seconds * FASTER_MACHINE:
+        raise _refusal(TOO_MUCH_TIME, cpu_s, limits.seconds, slowest)
+
+
+def _refusal(sentence: str, count: float, most: int, cost: Cost) -> Mistake:
+    field = f"config.{cost.option}"
+    return Mistake(field, Phrase(sentence, count=round(count), most=most, advice=Phrase(cost.advice, field=field)), status=413)

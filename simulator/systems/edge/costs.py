@@ -1,0 +1,37 @@
+"""The events and the memory that a run of the edge system needs."""
+
+from collections.abc import Iterator
+
+from simulator.engine.clock import S
+from simulator.engine.cost import Cost
+from simulator.engine.simulation import plan
+from simulator.engine.words import N_
+from simulator.systems.edge.config import Config
+
+CONNECTING_EVENTS = 14
+IDLE_DEVICE_BYTES, CONNECTED_DEVICE_BYTES, EVENT_BYTES = 2_500, 10_000, 250
+
+FEWER_EVENTS = N_("lower {field} or duration_s, or let the devices do less")
+
+
+def estimate(config: Config, duration_ns: int, _inputs: object) -> float:
+    """Events of a run in which nothing fails."""
+    span_s, devices, sites = duration_ns / S, config.devices.count, config.sites.count
+    each = span_s / config.readings.every_s
+    readings = devices * (each if config.readings.at_most is None else min(each, config.readings.at_most))
+    pinging = sites + 1 + (devices if config.batches == devices or config.network.loss or config.network.local.loss else 0)
+    rates = ((config.mqtt.keep_alive_s, 4 * pinging), (config.tasks.every_s, 6 * devices), (config.devices.move_every_s, 20 * devices),
+             (config.value.change_every_s, 2 * (sites + 1) * (sites + devices)), (config.sites.summary_s, sites))
+    hops = 2 + config.cloud.readings
+    periodic = sum(span_s / every_s * events for every_s, events in rates if every_s)
+    return CONNECTING_EVENTS * devices + readings * (1 + hops * 2 ** config.readings.qos) + periodic
+
+
+def costs(config: Config, duration_ns: int, inputs: object) -> Iterator[Cost]:
+    """The sessions of every device, and the events in memory: those of a segment, and all since the oldest pending keep-alive timer."""
+    devices = config.devices.count
+    connected = devices * min(1.0, duration_ns / S / (1 + config.devices.join_within_s + config.reconnect.first_within_s))
+    yield Cost("devices.count", devices * IDLE_DEVICE_BYTES + connected * CONNECTED_DEVICE_BYTES)
+    held_ns = min(duration_ns, max(plan(duration_ns).window_ns, round(config.mqtt.keep_alive_s * S)))
+    events = (estimate(config, held_ns, inputs) - CONNECTING_EVENTS * devices) * connected / devices
+    yield Cost("devices.count", events * EVENT_BYTES, advice=FEWER_EVENTS)
