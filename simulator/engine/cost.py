@@ -20,12 +20,14 @@ class Cost:
     """What one option costs. `option` is its dotted path in the config, `cpu_s` is on the reference machine.
 
     `advice` ends the sentence that refuses the run. It is marked with N_ and may contain {field}.
+    `of_overload`: an action may avoid this cost, so it counts only in a scenario without any.
     """
 
     option: str
     memory_bytes: float = 0.0
     cpu_s: float = 0.0
     advice: str = LOWER
+    of_overload: bool = False
 
 
 def never_advances(option: str) -> Cost:

@@ -30,14 +30,18 @@ class Limits:
     seconds: int
 
 
-def check_limits(document: ScenarioDocument, inputs: Mapping[str, object], limits: Limits) -> None:
-    """Mistake (413) that names the most expensive option. `inputs` has the recordings that the config names."""
+def check_limits(document: ScenarioDocument, inputs: Mapping[str, object], limits: Limits, varied: bool = False) -> None:
+    """Mistake (413) that names the most expensive option. `inputs` has the recordings that the config names.
+
+    `varied`: servers or load will be changed, by a journal or by an experiment, so an overload in `document` itself does not count.
+    """
     facts = document.facts
     if facts.too_many_nodes(document.options):
         count = facts.node_count(document.options)  # type: ignore[misc]
         raise Mistake("config", Phrase(TOO_MANY_NODES, count=count, most=NODES_AT_MOST, advice=Phrase(FEWER_NODES)), status=413)
     with naming_fields():
         costs = list(facts.costs(document.options, document.duration_ns, inputs)) if facts.costs else []
+    costs = [cost for cost in costs if not (cost.of_overload and (varied or document.actions))]
     if not costs:
         return
     largest, slowest = max(costs, key=lambda cost: cost.memory_bytes), max(costs, key=lambda cost: cost.cpu_s)

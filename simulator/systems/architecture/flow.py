@@ -53,7 +53,8 @@ class Flow:
         """How many times its capacity each endpoint is offered, times the same for the worst one that it waits for."""
         for key in reversed(self._order):
             below = max((self._overload[callee] for callee in _callees(self._graph.profiles[key]) if callee[1] != DELIVER), default=1.0)
-            own = 1.0 if self._graph.parts[key[0]].kind == "cache" else arrived[key] / self._capacity[key]
+            answers_the_rest = self._graph.parts[key[0]].kind == "cache" or self._graph.profiles[key].once
+            own = 1.0 if answers_the_rest else arrived[key] / self._capacity[key]
             self._overload[key] = min(HUGE, max(1.0, own) * below)
 
     def _lap_s(self) -> float:

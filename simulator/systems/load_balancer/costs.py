@@ -5,14 +5,20 @@ from collections.abc import Iterator
 from simulator.engine.cost import Cost
 from simulator.engine.words import N_
 from simulator.parts.costs import lookup_table
+from simulator.parts.load.laws import mean_demand_ns
 from simulator.systems.load_balancer.config import Config
+from simulator.systems.load_balancer.expected import NOTHING_RECORDED, expected_requests
 from simulator.systems.load_balancer.layout import REQUEST
 
+MORE_SERVED = 1.5
+"""A margin for the variance of the work."""
+
 FEWER_BALANCERS = N_("lower {field} or config.balancers.count")
+SHORTER_QUEUES = N_("the queues grow without end, so lower the rate of {field} or duration_s, add servers, or set queue_limit")
 SMALLER_FAN_OUT = N_("lower {field} or config.fan_out")
 
 
-def costs(config: Config, _duration_ns: int, _inputs: object) -> Iterator[Cost]:
+def costs(config: Config, duration_ns: int, inputs: dict[str, object]) -> Iterator[Cost]:
     """Every balancer builds a table of its own, and all of them are copied into one array."""
     weight = sum(group.count * (group.weight or 1) for group in config.servers)
     option, entries, build_s = lookup_table(config.strategy, weight)
@@ -21,3 +27,20 @@ def costs(config: Config, _duration_ns: int, _inputs: object) -> Iterator[Cost]:
     arrivals = config.arrivals
     if arrivals.law == "closed" and arrivals.think_ms == 0 and all(group.queue_limit is None for group in config.servers):
         yield Cost("arrivals.clients", arrivals.clients * config.fan_out * REQUEST.itemsize, advice=SMALLER_FAN_OUT)
+    elif arrivals.law not in ("closed", "recorded") and _queues_everything(config):
+        served = sum(group.count * group.slots * group.speed for group in config.servers) * duration_ns / _demand_ns(config)
+        backlog = max(0.0, expected_requests(config, duration_ns, inputs) - MORE_SERVED * served)
+        yield Cost("arrivals", backlog * REQUEST.itemsize, advice=SHORTER_QUEUES, of_overload=True)
+
+
+def _demand_ns(config: Config) -> float:
+    """The least mean work of a request of any class."""
+    factor = min([1.0, *(one.demand for one in (*config.classes, *config.attacks))])
+    return float(mean_demand_ns(config.service, NOTHING_RECORDED) * factor)
+
+
+def _queues_everything(config: Config) -> bool:
+    """Whether every request stays in memory until a server has served it, and the servers stay as they are."""
+    changed = {name for name, option in Config.model_fields.items() if getattr(config, name) != option.get_default()}
+    plain_servers = all(group.queue_limit is None and group.slowness.every_s is None for group in config.servers)
+    return plain_servers and changed <= {"arrivals", "service", "servers", "strategy", "sources", "classes", "attacks", "fan_out"}

@@ -1,0 +1,135 @@
+"""Runs that cannot fit are refused when they are asked for; what is stored, built in or advertised stays accepted."""
+
+from dataclasses import replace
+
+import pytest
+
+from simulator.engine.system import registered
+from simulator.runs import Mistake, service
+from simulator.runs.admission import needs_to_fit
+from simulator.runs.systems import nodes_of, systems
+from simulator.scenarios.action_validation import cast_counts, check_actions
+from simulator.scenarios.document import FORMAT, parse, with_config
+from simulator.scenarios.play import prepare
+from simulator.scenarios.size import expected_work
+from tests.builtin import builtin
+from tests.extremes import SYSTEMS, drawn, one_at_a_time
+from tests.extremes.diagrams import call, chain, clients, fan_out
+from tests.extremes.diagrams import service as component
+from tests.extremes.maxima import MAXIMA
+
+MONTH_S = 30 * 86_400
+NO_DELAY = {"law": "constant", "delay_ms": 0}
+CACHES = [clients(things=100_000), {"kind": "cache", "name": "cache", "target": "app", "instances": 900}, component("app")]
+
+REFUSED = {
+    "parallel calls": ("architecture", fan_out(8, 16), 10, "config.parts.0"),
+    "repeated calls": ("architecture", chain(6, lambda following: [call(following, times=1000)]), 10, "config.parts.0"),
+    "keys in caches": ("architecture", {"parts": CACHES}, 10, "config.parts.0.things"),
+    "clients that never wait": ("architecture", {"parts": [clients(arrivals={"law": "closed", "think_ms": 0}), component("app")]}, 1,
+                                "config.parts.0.arrivals.think_ms"),
+    "devices": ("edge", {"devices": {"count": 100_000, "nodes": 200}, "sites": {"count": 50}}, 600, "config.devices.count"),
+    "readings in one segment": ("edge", {"devices": {"count": 20_000}, "readings": {"every_s": 0.001, "at_most": 150},
+                                         "mqtt": {"keep_alive_s": 0}}, 3600, "config.devices.count"),
+    "training": ("federated_learning", {"clients": 200, "rounds": 140, "training": {"batch": 1, "epochs": 50}}, MONTH_S, "config.rounds"),
+    "rings": ("load_balancer", {"strategy": {"name": "ring_hash", "minimum_ring": 2**23}, "balancers": {"count": 64}}, 1,
+              "config.strategy.minimum_ring"),
+    "backlog": ("load_balancer", {"arrivals": {"law": "poisson", "rate_per_s": 1e6}}, 60, "config.arrivals"),
+    "records": ("map_reduce", {"splits": 100_000, "workers": 1000, "input": {"name": "drawn", "records": 100_000}}, 3600,
+                "config.input.records"),
+    "partitions": ("replicated_log", {"topics": {"count": 100, "partitions": 1000}, "brokers": {"count": 200}}, 1,
+                   "config.topics.partitions"),
+    "records without a pause": ("replicated_log", {"producers": {"between": NO_DELAY}}, 1, "config.producers.between"),
+    "files": ("sharded_files", {"files": 10_000_000}, 1, "config.files"),
+    "blocks": ("sharded_files", {"size": {"law": "constant", "mb": 1e6}, "design": {"name": "hdfs", "block_mb": 0.01}}, 1, "config.files"),
+    "nodes": ("sharded_files", {"racks": 1000, "nodes_per_rack": 1000}, 1, "config"),
+    "transactions without delay": ("two_phase_commit", {"network": {"delay": NO_DELAY}, "clients": {"law": "closed", "think_ms": 0}}, 1,
+                                   "config.clients.think_ms"),
+    "a month of Raft": ("raft", {}, MONTH_S, "duration_s"),
+    "a month of Multi-Paxos": ("multi_paxos", {}, MONTH_S, "duration_s"),
+    "a month of operations": ("replicated_store", {}, MONTH_S, "duration_s"),
+    "a month of records": ("replicated_log", {"producers": {"count": 100}}, MONTH_S, "duration_s"),
+}
+
+
+def document(system: str, config: dict, duration_s: float, *_field) -> dict:
+    return {"format": FORMAT, "system": system, "config": config, "duration_s": duration_s}
+
+
+@pytest.mark.parametrize("case", REFUSED)
+def test_a_new_run_is_refused_but_a_stored_document_still_parses(case, member):
+    stored = parse(document(*REFUSED[case])).document()
+    with pytest.raises(Mistake) as refused:
+        service.create_run(stored, member)
+    assert (refused.value.field, refused.value.status) == (REFUSED[case][-1], 413)
+    assert refused.value.field in refused.value.sentence or case == "nodes"
+
+
+def test_the_limits_are_those_of_the_settings(settings):
+    devices, training = (parse(document(*REFUSED[case])) for case in ("devices", "training"))
+    settings.DISTVIZ_MEMORY_MB, settings.DISTVIZ_TASK_S = 8192, 3600
+    needs_to_fit(devices)
+    needs_to_fit(training)
+    settings.DISTVIZ_MEMORY_MB = 1024
+    with pytest.raises(Mistake, match="a run may use 1,024 MB"):
+        needs_to_fit(devices)
+
+
+def test_only_work_within_the_run_counts():
+    needs_to_fit(parse(document("federated_learning", REFUSED["training"][1], 10)))
+    needs_to_fit(parse(document("map_reduce", REFUSED["records"][1], 1)))
+    needs_to_fit(parse(document("replicated_log", {"producers": {"between": NO_DELAY, "records": 100}}, 1)))
+
+
+def test_an_overload_that_may_be_changed_or_is_bounded_is_admitted():
+    overloaded = document(*REFUSED["backlog"])
+    needs_to_fit(parse(overloaded), varied=True)
+    needs_to_fit(parse(overloaded | {"actions": [{"at_ns": 0, "kind": "rate", "params": {"factor": 0}}]}))
+    needs_to_fit(with_config(parse(overloaded), {"servers": [{"count": 8, "queue_limit": 100}]}))
+
+
+def test_built_in_scenarios_and_advertised_maxima_are_admitted(who):
+    for one in [*builtin().values(), *(parse(maximum.document()) for maximum in MAXIMA)]:
+        if not one.recordings():
+            needs_to_fit(one)
+            assert expected_work(one, one.deeds(), {}) <= who.budget.events
+
+
+def test_forms_and_messages_name_the_corrected_maximum():
+    schema = next(system["schema"] for system in systems() if system["key"] == "edge")
+    assert schema["$defs"]["Devices"]["properties"]["count"]["maximum"] == 20_000
+    with pytest.raises(Mistake, match=r"from 1 to 20,?000"):
+        parse(document("edge", {"devices": {"count": 100_001}}, 1))
+
+
+def test_a_million_nodes_are_never_listed():
+    facts = replace(registered()["sharded_files"], cast=lambda _config: pytest.fail("the nodes were listed"))
+    options = facts.config.model_validate(REFUSED["nodes"][1])
+    assert cast_counts(facts, options)["data_node"] >= 1_000_000
+    assert nodes_of({"system": "sharded_files", "config": options.model_dump(mode="json")}) is None
+
+
+def test_actions_share_one_count_of_the_nodes():
+    casts = []
+    facts = replace(registered()["raft"], cast=lambda config: casts.append(config) or registered()["raft"].cast(config))
+    check_actions(facts, facts.config(), [{"at_ns": at_ns, "kind": "crash", "target": "server-1"} for at_ns in range(10)], 10)
+    assert len(casts) == 1
+
+
+@pytest.mark.proof
+def test_closed_loop_clients_that_are_refused_at_once_end_in_a_sentence():
+    config = {"arrivals": {"law": "closed", "clients": 2, "think_ms": 0}, "servers": [{"count": 1, "queue_limit": 0}]}
+    with pytest.raises(Mistake, match="Simulated time stopped at 0 s"):
+        list(prepare(parse(document("load_balancer", config, 1))).segments())
+
+
+@pytest.mark.proof
+@pytest.mark.parametrize("system", SYSTEMS)
+def test_every_extreme_document_gets_a_finite_estimate_and_a_verdict(system):
+    for raw in [*dict(one_at_a_time(system)).values(), *(drawn(system, seed) for seed in range(10))]:
+        one = parse(raw)
+        assert 0 <= expected_work(one, [], {}) < 1e30
+        try:
+            needs_to_fit(one)
+        except Mistake as refusal:
+            assert refusal.status == 413

@@ -1,0 +1,108 @@
+"""The estimate of a diagram multiplies along its call graph, and agrees with the events of real runs."""
+
+import pytest
+
+from simulator.scenarios.document import FORMAT, parse
+from simulator.scenarios.library import builtin
+from simulator.scenarios.mistake import Mistake
+from simulator.scenarios.play import prepare, simulate
+from simulator.scenarios.size import expected_work
+from simulator.systems.architecture.costs import EVENTS_PER_CALL, HISTOGRAM_MINUTES
+from simulator.systems.architecture.kernel.habits import MINUTES
+from tests.extremes.diagrams import call, chain, clients, every_kind, fan_out, loop, service, together
+
+REQUESTS = 10
+WORK = {"do": "work", "time": {"law": "deterministic", "mean_ms": 10}}
+RETRIES = {"tries": 3, "backoff_ms": 1}
+
+
+def document(config: dict, duration_s: float = REQUESTS, **more):
+    return parse({"format": FORMAT, "system": "architecture", "config": config, "duration_s": duration_s, **more})
+
+
+def calls_of_a_request(config: dict) -> float:
+    """Without the request itself."""
+    return expected_work(document(config), [], {}) / EVENTS_PER_CALL / REQUESTS - 1
+
+
+def before_database(*parts: dict) -> dict:
+    return {"parts": [clients(), *parts, {"kind": "store", "name": "store"}]}
+
+
+CASES = {
+    "parallel": (fan_out(8, 16), sum(16**layer for layer in range(8))),
+    "repeated": (chain(4, lambda following: [call(following, times=10)]), 1111),
+    "sometimes": (chain(3, lambda following: [together(*[call(following, share=0.25)] * 8)]), 1 + 2 + 4),
+    "retries that nothing causes": (chain(4, lambda following: [call(following)], 0, RETRIES), 4),
+    "retries in every layer": (chain(4, lambda following: [call(following)], 1, RETRIES), 3 + 9 + 27 + 81),
+    "a retry budget": (chain(4, lambda following: [call(following)], 1, RETRIES | {"budget": 10}), 4),
+    "a failure ends the repeats": (chain(2, lambda following: [call(following, times=1000)], 0.5), 1 + 2),
+    "cache hits": (before_database({"kind": "cache", "name": "cache", "target": "store", "hit_share": 0.9}), 1.1),
+    "an unused service": (before_database(service("used"), service("unused", call("store", times=1000))), 1),
+    "a queue loop that dies out": (loop(1, 0.5), 2 * 3),
+    "sagas run once": (chain(3, lambda following: [{"do": "saga", "steps": [{"part": following}] * 10}]), 1 + 10 + 10),
+}
+
+
+@pytest.mark.parametrize("case", CASES)
+def test_calls_of_a_request(case):
+    config, calls = CASES[case]
+    assert calls_of_a_request(config) == pytest.approx(calls, rel=0.01)
+
+
+def test_a_saturated_layer_passes_on_only_what_it_serves():
+    config = chain(8, lambda following: [WORK, together(*[call(following)] * 16)])
+    assert calls_of_a_request(config) * REQUESTS < 8 * 16 * 100 * REQUESTS
+
+
+def test_a_deadline_ends_the_repeats():
+    config = chain(3, lambda following: [{**WORK, "do": "pause"}, call(following, times=1000)], link={"timeout_ms": None})
+    patient = calls_of_a_request(config)
+    config["parts"][0]["patience_ms"] = 100
+    assert calls_of_a_request(config) == pytest.approx(patient / 100, rel=0.2)
+
+
+def test_two_hops_through_queues_to_the_same_service_are_no_loop():
+    endpoints = [{"name": f"step{hop}", "steps": [call(f"queue{hop}")] if hop < 3 else []} for hop in range(4)]
+    queues = [{"kind": "queue", "name": f"queue{hop}", "target": "app", "endpoint": f"step{hop + 1}"} for hop in range(3)]
+    assert calls_of_a_request({"parts": [clients(), {"kind": "service", "name": "app", "endpoints": endpoints}, *queues]}) == 1 + 3 * 3
+
+
+def test_a_queue_loop_that_grows_runs_at_the_capacity_of_its_queue():
+    assert calls_of_a_request(loop(2)) * REQUESTS > REQUESTS / 0.0001
+
+
+def test_the_size_of_a_functions_histogram_is_that_of_the_kernel():
+    assert HISTOGRAM_MINUTES == MINUTES
+
+
+@pytest.mark.proof
+@pytest.mark.parametrize("key", [key for key, one in builtin().items() if one.system == "architecture" and not one.recordings()])
+def test_built_in_diagrams_have_about_the_estimated_events(key):
+    """Storms that follow a fault are not estimated, so the lower bound is wide."""
+    playing = prepare(builtin()[key], keep=False)
+    playing.rush()
+    assert 0.1 < expected_work(builtin()[key], builtin()[key].deeds(), {}) / playing.events < 2.5
+
+
+@pytest.mark.quick_rows("replayed")
+@pytest.mark.parametrize("threat", ["replayed", "stolen", "forged"])
+def test_a_threat_may_take_no_time(threat):
+    config = every_kind()
+    options = {"replayed": {"after_s": 0, "share": 1}, "stolen": {"refresh_ms": 0}, "forged": {"check_ms": 1e-6, "authenticated": True}}
+    config["threats"][threat] = config["threats"].get(threat, {}) | options[threat]
+    assert simulate(document(config, 0.5))["events"] > 0
+
+
+@pytest.mark.proof
+def test_a_compensation_that_fails_at_once_without_back_off_ends_in_a_sentence():
+    config = chain(2, lambda following: [{"do": "saga", "steps": [{"part": following, "undo": "get"}]}], 1, {"backoff_ms": 0})
+    with pytest.raises(Mistake, match="Simulated time stopped at"):
+        list(prepare(document(config)).segments())
+
+
+@pytest.mark.proof
+def test_closed_loop_clients_of_a_crashed_service_end_in_a_sentence():
+    config = {"parts": [clients(arrivals={"law": "closed", "clients": 2, "think_ms": 0}), service("app", WORK)]}
+    with pytest.raises(Mistake, match="Simulated time stopped at"):
+        list(prepare(document(config, actions=[{"at_ns": 10**9, "kind": "crash", "target": "app-0"}])).segments())
