@@ -10,7 +10,7 @@ from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.scenarios.size import naming_fields
 
-INTERPRETER_MB = 200
+INTERPRETER_MB = 250
 """A worker has at least this much in use before a run begins."""
 FASTER_MACHINE = 2
 """The machine may be so many times as fast as the reference machine."""

@@ -195,8 +195,8 @@ def _check_size(document: ScenarioDocument, journal: list[Action], who: Who) -> 
         sentence = N_("duration_s must be at most {most:,} for you.")
         raise Mistake("duration_s", Phrase(sentence, most=budget.simulated_s), status=413)
     inputs = inputs_for(document, who)
-    needs_to_fit(document, inputs, varied=bool(journal))
     expected = expected_work(document, [*document.deeds(), *journal], inputs)
+    needs_to_fit(document, inputs, varied=bool(journal) or expected > budget.events)  # for too much load, the budget's message wins
     if expected > budget.events:
         sentence = OVER_BUDGET[document.facts.kernel]
         raise Mistake("duration_s", Phrase(sentence, count=round(expected), most=budget.events), status=413)

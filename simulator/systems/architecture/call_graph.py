@@ -52,6 +52,7 @@ class Profile:
 
 
 def mean_s(time: Service) -> float:
+    """The mean of a distribution; 0 for recorded work."""
     return float(laws.mean_demand_ns(time, NOTHING_RECORDED)) / 1e9
 
 

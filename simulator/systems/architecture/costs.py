@@ -32,6 +32,7 @@ FEWER_SIDE_EFFECTS = N_("use fewer side effects and write-and-publish steps in {
 
 
 def expected_events(config: Config, duration_ns: int, inputs: Mapping[str, object]) -> float:
+    """Events of all requests and of every call and delivery that they cause."""
     graph = CallGraph(config, duration_ns / S)
     return EVENTS_PER_CALL * Flow(graph, _requests(config, graph, duration_ns, inputs), duration_ns / S).calls()
 

@@ -9,7 +9,9 @@ from simulator.engine.words import N_
 from simulator.systems.edge.config import Config
 
 CONNECTING_EVENTS = 14
-IDLE_DEVICE_BYTES, CONNECTED_DEVICE_BYTES, EVENT_BYTES = 2_500, 10_000, 250
+IDLE_DEVICE_BYTES, CONNECTED_DEVICE_BYTES = 2_500, 6_500
+EVENT_BYTES, TABLE_ROW_BYTES = 200, 250
+"""For an event that is held, and in addition while the tables of its segment are built."""
 
 FEWER_EVENTS = N_("lower {field} or duration_s, or let the devices do less")
 
@@ -30,8 +32,15 @@ def estimate(config: Config, duration_ns: int, _inputs: object) -> float:
 def costs(config: Config, duration_ns: int, inputs: object) -> Iterator[Cost]:
     """The sessions of every device, and the events in memory: those of a segment, and all since the oldest pending keep-alive timer."""
     devices = config.devices.count
-    connected = devices * min(1.0, duration_ns / S / (1 + config.devices.join_within_s + config.reconnect.first_within_s))
+    connected = devices * _connected(config, duration_ns)
     yield Cost("devices.count", devices * IDLE_DEVICE_BYTES + connected * CONNECTED_DEVICE_BYTES)
-    held_ns = min(duration_ns, max(plan(duration_ns).window_ns, round(config.mqtt.keep_alive_s * S)))
+    window_ns = plan(duration_ns).window_ns
+    held_ns = min(duration_ns, max(window_ns, round(config.mqtt.keep_alive_s * S)))
     events = (estimate(config, held_ns, inputs) - CONNECTING_EVENTS * devices) * connected / devices
-    yield Cost("devices.count", events * EVENT_BYTES, advice=FEWER_EVENTS)
+    rows = estimate(config, window_ns, inputs) * _connected(config, window_ns)
+    yield Cost("devices.count", events * EVENT_BYTES + rows * TABLE_ROW_BYTES, advice=FEWER_EVENTS)
+
+
+def _connected(config: Config, by_ns: int) -> float:
+    """The share of the devices that have connected by then."""
+    return float(min(1.0, by_ns / S / (1 + config.devices.join_within_s + config.reconnect.first_within_s)))

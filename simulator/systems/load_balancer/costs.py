@@ -35,7 +35,7 @@ def costs(config: Config, duration_ns: int, inputs: dict[str, object]) -> Iterat
 
 def _demand_ns(config: Config) -> float:
     """The least mean work of a request of any class."""
-    factor = min([1.0, *(one.demand for one in (*config.classes, *config.attacks))])
+    factor = min([1.0, *(one.demand for one in config.classes), *(one.demand for one in config.attacks)])
     return float(mean_demand_ns(config.service, NOTHING_RECORDED) * factor)
 
 

@@ -29,6 +29,7 @@ def estimate(config: Config, duration_ns: int, _inputs: object) -> float:
 
 
 def costs(config: Config, _duration_ns: int, _inputs: object) -> Iterator[Cost]:
+    """Producers that never pause, and the metadata of partitions."""
     producers = config.producers
     if producers.count and producers.records is None and producers.between and mean_ms(producers.between) < NANOSECOND_MS / 2:
         yield never_advances("producers.between")

@@ -25,14 +25,15 @@ def node_count(config: Config) -> int:
 
 
 def costs(config: Config, _duration_ns: int, _inputs: object) -> Iterator[Cost]:
-    nodes, design = config.racks * config.nodes_per_rack, config.design
-    yield Cost("racks", nodes * NODE_BYTES + (design.name == "hashed") * nodes**2 * HASHED_PAIR_BYTES, advice=FEWER_NODES)
+    """Nodes, files, and the blocks or chunks that are placed before the run begins."""
+    nodes, design = config.racks * config.nodes_per_rack, dict(config.design)
+    yield Cost("racks", nodes * NODE_BYTES + (design["name"] == "hashed") * nodes**2 * HASHED_PAIR_BYTES, advice=FEWER_NODES)
     yield Cost("files", config.files * FILE_BYTES, config.files * FILE_S)
-    if design.name == "hdfs":
-        blocks = _pieces(config, design.block_mb)
+    if design["name"] == "hdfs":
+        blocks = _pieces(config, design["block_mb"])
         yield Cost("files", blocks * HDFS_BLOCK_BYTES, blocks * HDFS_BLOCK_S, FEWER_BLOCKS)
-    elif design.name == "gfs":
-        replicas = _pieces(config, design.chunk_mb) * min(nodes, design.replication)
+    elif design["name"] == "gfs":
+        replicas = _pieces(config, design["chunk_mb"]) * min(nodes, design["replication"])
         yield Cost("files", replicas * GFS_REPLICA_BYTES, replicas * (GFS_REPLICA_S + nodes * GFS_CANDIDATE_S), FEWER_BLOCKS)
 
 
