@@ -26,7 +26,7 @@ def node_count(config: Config) -> int:
 
 def costs(config: Config, _duration_ns: int, _inputs: object) -> Iterator[Cost]:
     """Nodes, files, and the blocks or chunks that are placed before the run begins."""
-    nodes, design = config.racks * config.nodes_per_rack, dict(config.design)
+    nodes, design = config.racks * config.nodes_per_rack, config.model_dump(include={"design"})["design"]
     yield Cost("racks", nodes * NODE_BYTES + (design["name"] == "hashed") * nodes**2 * HASHED_PAIR_BYTES, advice=FEWER_NODES)
     yield Cost("files", config.files * FILE_BYTES, config.files * FILE_S)
     if design["name"] == "hdfs":
