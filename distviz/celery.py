@@ -13,6 +13,7 @@ from distviz import compiler
 from distviz.parent import die_with_parent
 
 os.environ.setdefault("DJANGO_SETTINGS_MODULE", "distviz.settings")
+os.environ.setdefault("OPENBLAS_NUM_THREADS", "1")  # a buffer for each core would count against a job's memory limit
 
 log = logging.getLogger("distviz.worker")
 _began = [0.0]  # the task of this pool child
@@ -59,6 +60,15 @@ def _warm(**_):
     gc.freeze()  # what is there now stays: no pool child looks through it for garbage, nor gets a copy of its own by doing so
 
 
+@worker_init.connect
+def _add_a_process_for_short_jobs(sender, **_):
+    from simulator.runs.jobs import slots
+
+    if isinstance(sender.concurrency, int):  # "auto" is resolved only later
+        slots.provide(sender.concurrency)
+        sender.concurrency += 1
+
+
 @worker_ready.connect
 def _compile(**_):
     # After the fork, so that no child has a copy of its thread.
@@ -66,13 +76,8 @@ def _compile(**_):
 
 
 @task_prerun.connect
-def _look_at_the_compiler(**_):
-    from simulator.runs import warm
-    from simulator.runs.own_systems import folder
-
+def _note_the_time(**_):
     _began[0] = time.monotonic()
-    warm.before_task()
-    folder.refresh()
 
 
 @task_postrun.connect
@@ -85,3 +90,13 @@ def _count_the_time(task, **_):
 @worker_process_init.connect
 def _end_with_the_worker(**_):
     die_with_parent()
+
+
+@worker_process_init.connect
+def _supervise_jobs(**_):
+    import django
+
+    django.setup()  # on macOS the pool's processes are spawned, not forked
+    from simulator.runs.jobs import supervisor
+
+    supervisor.enable()

@@ -84,8 +84,7 @@ def forget_peak(pid: int) -> None:
     Path(f"/proc/{pid}/clear_refs").write_text("5")
 
 
-def family(pid: int) -> set[int]:
-    """`pid` and all that descend from it, now."""
+def _parents() -> dict[int, int]:
     parents = {}
     for entry in Path("/proc").iterdir():
         if entry.name.isdigit():
@@ -94,7 +93,17 @@ def family(pid: int) -> set[int]:
             except OSError:
                 continue  # it ended meanwhile
             parents[int(entry.name)] = int(fields[1])
-    found = {pid}
+    return parents
+
+
+def children(pid: int) -> set[int]:
+    """The children of `pid`, now."""
+    return {child for child, parent in _parents().items() if parent == pid}
+
+
+def family(pid: int) -> set[int]:
+    """`pid` and all that descend from it, now."""
+    parents, found = _parents(), {pid}
     while grown := {child for child, parent in parents.items() if parent in found} - found:
         found |= grown
     return found
@@ -166,7 +175,11 @@ class Stack:
     def pool(self) -> list[int]:
         """The worker's pool children."""
         worker = self.pids()["worker"]
-        return sorted(pid for pid in family(worker) - {worker} if "distviz.compiler" not in command_of(pid)) if worker else []
+        return sorted(pid for pid in children(worker) if "distviz.compiler" not in command_of(pid)) if worker else []
+
+    def jobs(self) -> list[int]:
+        """The job processes of the pool children."""
+        return sorted(pid for parent in self.pool() for pid in children(parent))
 
     def _read(self) -> None:
         with self.process.stdout as output:

@@ -10,6 +10,7 @@ import time
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from datetime import datetime, timedelta
+from functools import partial
 from typing import Any
 from uuid import UUID
 
@@ -24,6 +25,8 @@ from django.utils import timezone
 from simulator.engine.words import N_
 from simulator.runs import Mistake, Phrase, task_queue
 from simulator.runs.announce import announce
+from simulator.runs.jobs import child, notes
+from simulator.runs.jobs.limits import out_of_memory
 from simulator.runs.models import UNFINISHED, Experiment, ExperimentChunk, Hunt, HuntChunk, Run, State
 from simulator.runs.own_systems import limits
 from simulator.runs.own_systems.folder import blamed, engine_of, folder_of, needs_sound
@@ -77,7 +80,11 @@ def wanted(row: Search) -> QuerySet:
 
 @contextmanager
 def endings(row: Run | Search, finish: Callable[[Ending, Phrase], None], too_long: Phrase) -> Iterator[None]:
-    """Ends the row by `finish` where the work inside cannot go on; `too_long` is said where its time is up."""
+    """Ends the row by `finish` where the work inside cannot go on; `too_long` is said where its time is up.
+
+    `finish` must be picklable: if the job is killed at a limit, its supervisor calls it.
+    """
+    notes.on_limit(partial(finish, State.BUDGET), too_long)
     name = f"{row._meta.model_name} {row.pk}"
     try:
         with limits.computing(folder_of(row.document)):
@@ -91,7 +98,9 @@ def endings(row: Run | Search, finish: Callable[[Ending, Phrase], None], too_lon
     except SoftTimeLimitExceeded:
         finish(State.BUDGET, too_long)
     except MemoryError:
-        finish(State.FAILED, Phrase(N_("The run needs more memory than its worker has.")))
+        if child.inside():
+            raise  # its supervisor reports it, once the memory is free
+        finish(State.BUDGET, out_of_memory())
     except DatabaseTrouble:
         raise  # the row stays unfinished; the reconciler queues it again
     except Exception as error:  # our mistake: the log has the trace, the person a sentence, the worker lives on
@@ -116,7 +125,7 @@ def take_step(kind: type[Search], key: UUID, generation: int, work: Callable[[Se
         if _begun_anew(row, begin):
             queue(row.pk, row.generation, task_queue.CHAINS)
         return
-    with endings(row, lambda state, sentence: finish_search(row, state, sentence), too_long):
+    with endings(row, partial(finish_search, row), too_long):
         needs_sound(row.document)
         chains = work(row)
         if chains:
@@ -181,11 +190,21 @@ def chunk_size(seconds_each: float | None, before: int, left: int) -> int:
 
 
 class Beat:
-    """Called often while something is computed; now and then it extends the lease. Unwanted where `extend` says no."""
+    """Called often while something is computed; now and then it extends the lease. Unwanted where `extend` says no.
 
-    def __init__(self, extend: Callable[[datetime], object]) -> None:
+    Inside `supervised` the job's supervisor extends the lease too, however long the job goes without calling.
+    """
+
+    def __init__(self, extend: Callable[[datetime], object], defer: Callable[[], None] | None = None) -> None:
+        self._lease = notes.Lease(extend, defer)
         self._extend, self._every_s = extend, min(BEAT_S, settings.DISTVIZ_LEASE_S / 4)
         self._next = time.monotonic() + self._every_s
+
+    @contextmanager
+    def supervised(self) -> Iterator["Beat"]:
+        """See jobs.notes.holding."""
+        with notes.holding(self._lease):
+            yield self
 
     def __call__(self) -> None:
         """Extend the lease if it is time to."""

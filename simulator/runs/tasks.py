@@ -1,11 +1,13 @@
 """The Celery tasks that compute Runs, Hunts and Experiments. Each is harmless when delivered twice, or again after its worker was killed."""
 
+from functools import partial
 from uuid import UUID
 
 from celery import shared_task
 
 from simulator.runs.experiments.worker import conduct
 from simulator.runs.hunts.worker import pursue
+from simulator.runs.jobs.supervisor import supervised
 from simulator.runs.runs.preparation import prepare
 from simulator.runs.runs.worker import execute
 from simulator.runs.task_queue import EXPERIMENT, HUNT, PREPARATION, RUN, queue_again, queue_preparation
@@ -14,25 +16,29 @@ from simulator.runs.task_queue import EXPERIMENT, HUNT, PREPARATION, RUN, queue_
 @shared_task(bind=True, name=RUN)
 def simulate(self, run_id: str) -> None:
     """Compute what is missing of a Run, unless others have it."""
-    execute(UUID(run_id), self.request.id, alone=False)
+    supervised(partial(execute, alone=False), UUID(run_id), self.request.id)
 
 
 @shared_task(name=HUNT)
 def hunt(hunt_id: str, generation: int) -> None:
     """One step of a Hunt."""
-    pursue(UUID(hunt_id), generation)
+    supervised(pursue, UUID(hunt_id), generation)
 
 
 @shared_task(name=EXPERIMENT)
 def experiment(experiment_id: str, generation: int) -> None:
     """One step of an Experiment."""
-    conduct(UUID(experiment_id), generation)
+    supervised(conduct, UUID(experiment_id), generation)
 
 
 @shared_task(bind=True, name=PREPARATION)
 def prepare_scenarios(self, place: int) -> None:
     """Compute one built-in Scenario, and leave the next one to a later task; to one after a while where this one has to wait."""
-    following = prepare(place, self.request.id)
+    supervised(_prepare, place, self.request.id)
+
+
+def _prepare(place: int, runner: str) -> None:
+    following = prepare(place, runner)
     if following == place:
         queue_again(PREPARATION, place)
     elif following is not None:

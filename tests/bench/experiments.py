@@ -46,12 +46,12 @@ def main() -> dict:
 
 def _measured(stack: Stack, workers: int, rates: int) -> float:
     """Seconds from the POST to the whole table."""
-    wait_until(lambda: stack.pids()["worker"] and len(stack.pool()) == workers, 400, "the pool")
+    wait_until(lambda: stack.pids()["worker"] and len(stack.pool()) == workers + 1, 400, "the pool")
     visitor = Visitor(stack)
     _table(visitor, 4)  # the workers have compiled what they need
-    began, used_s = time.monotonic(), _cpu_s(stack.pool())
+    began, used_s = time.monotonic(), _cpu_s([*stack.pool(), *stack.jobs()])
     said, size = _table(visitor, rates)
-    spent_s, used_s = time.monotonic() - began, _cpu_s(stack.pool()) - used_s
+    spent_s, used_s = time.monotonic() - began, _cpu_s([*stack.pool(), *stack.jobs()]) - used_s
     cells = len(said["cells"])
     needed_s = _kernel_s(said["requests"])
     print(f"{workers} worker(s): {cells:,} cells, {said['done']:,} replications, {said['requests']:,} requests in {spent_s:.1f} s "

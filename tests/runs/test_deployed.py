@@ -163,7 +163,7 @@ def test_a_probe_for_another_host_gets_400_and_one_line(running):
 @pytest.mark.proof
 @pytest.mark.stack
 def test_ctrl_c_leaves_no_process(running):
-    wait_until(lambda: running.pids()["worker"] and len(running.pool()) == 2, what="the worker")
+    wait_until(lambda: running.pids()["worker"] and len(running.pool()) == 3, what="the worker")
     everybody = family(running.process.pid)
     assert len(everybody) >= 7
     running.stop()

@@ -39,7 +39,7 @@ FINAL = ("done", "failed", "budget", "cancelled")
 @pytest.fixture(scope="module")
 def own(stack):
     """The product, warm."""
-    wait_until(lambda: stack.pids()["worker"] and len(stack.pool()) == 2, what="the pool")
+    wait_until(lambda: stack.pids()["worker"] and len(stack.pool()) == 3, what="the pool")
     return stack
 
 

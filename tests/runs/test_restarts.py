@@ -32,7 +32,7 @@ SEEDS = 600
 def own(postgres, tmp_path_factory):
     """A product that keeps its data there, warm."""
     stack = Stack(tmp_path_factory.mktemp("restarts"), DATABASE_URL=postgres.url).start()
-    wait_until(lambda: stack.pids()["worker"] and len(stack.pool()) == 2, what="the pool")
+    wait_until(lambda: stack.pids()["worker"] and len(stack.pool()) == 3, what="the pool")
     yield stack
     stack.stop()
 

@@ -56,7 +56,7 @@ def test_a_child_that_dies_is_started_again_with_a_line_in_the_log(own, name):
 
 @pytest.mark.proof
 def test_pool_children_die_with_their_worker(own):
-    wait_until(lambda: len(own.pool()) == 2, what="two pool children")
+    wait_until(lambda: len(own.pool()) == 3, what="three pool children")
     orphans = own.pool()
     os.kill(own.pids()["worker"], signal.SIGKILL)
     wait_until(lambda: not any(map(alive, orphans)), what="the pool children to end")

@@ -8,6 +8,8 @@ add up exactly, so the answer is the same bytes whoever computes what in which o
 
 import time
 import uuid
+from datetime import datetime
+from functools import partial
 
 from django.conf import settings
 from django.db import transaction
@@ -16,7 +18,7 @@ from django.utils import timezone
 from simulator.engine.compiled import NotCompiled
 from simulator.engine.words import N_
 from simulator.judges.tail import NOTHING, Tail, together, unpacked
-from simulator.runs import Phrase, compiler, leased_work, task_queue
+from simulator.runs import Phrase, compiler, leased_work, long_steps, task_queue
 from simulator.runs.announce import announce
 from simulator.runs.experiments import stages
 from simulator.runs.leased_work import ATTEMPTS_AT_MOST, Beat, Limit, chunk_size, lease, take_step, wanted
@@ -47,12 +49,13 @@ def conduct(experiment_id: uuid.UUID, generation: int) -> None:
 
 def _step(experiment: Experiment) -> int:
     """Do something for `experiment`; how many tasks are to follow this one."""
-    chunk = claim(experiment)
+    chunk = None if long_steps.must_wait(experiment) else claim(experiment)
     if chunk is None:
         return 0  # others are at work on the last chunks of this stage; whoever ends it queues new chains
     began = time.thread_time()
     try:
-        played = play(experiment, chunk, chunk_beat(experiment, chunk))
+        with chunk_beat(experiment, chunk).supervised() as beat:
+            played = play(experiment, chunk, beat)
     except NotCompiled:
         experiment.chunks.filter(pk=chunk.pk, attempts=chunk.attempts).update(lease_until=compiler.WAITING, attempts=chunk.attempts - 1)
         task_queue.queue_again(EXPERIMENT, str(experiment.pk), experiment.generation)
@@ -199,5 +202,9 @@ def _add_to_cells(experiment: Experiment, played: Played, seeds: int) -> None:
 
 def chunk_beat(experiment: Experiment, chunk: ExperimentChunk) -> Beat:
     """Keeps `chunk` this task's while it is computed; a chunk that somebody else has claimed is let go."""
+    return Beat(partial(_extend, experiment, chunk), partial(long_steps.defer_chunk, experiment, chunk))
+
+
+def _extend(experiment: Experiment, chunk: ExperimentChunk, until: datetime) -> bool:
     ours = ExperimentChunk.objects.filter(pk=chunk.pk, done=False, attempts=chunk.attempts)
-    return Beat(lambda until: wanted(experiment).update(lease_until=until) and ours.update(lease_until=until))
+    return bool(wanted(experiment).update(lease_until=until) and ours.update(lease_until=until))

@@ -8,6 +8,7 @@ tally in the very transaction that stores it, and once only, whoever computes it
 import time
 import uuid
 from datetime import datetime
+from functools import partial
 
 from django.conf import settings
 from django.db import transaction
@@ -15,7 +16,7 @@ from django.db.models import F
 from django.utils import timezone
 
 from simulator.engine.words import N_
-from simulator.runs import Phrase, leased_work, task_queue
+from simulator.runs import Phrase, leased_work, long_steps, task_queue
 from simulator.runs.access import Who
 from simulator.runs.announce import announce
 from simulator.runs.leased_work import ATTEMPTS_AT_MOST, Beat, Limit, chunk_size, finish_search, lease, take_step, wanted
@@ -39,11 +40,14 @@ def begin(hunt: Hunt) -> None:
 
 def _step(hunt: Hunt) -> bool:
     """Do something for `hunt`; whether this task is to be followed by another."""
+    if long_steps.must_wait(hunt):
+        return False
     document = parse(hunt.document)
     chunk = claim(hunt)
     if chunk is not None:
         began = time.monotonic()
-        tally = hunting.search(document, chunk.seeds, chunk_beat(hunt, chunk), hunt.budget_events, hunt.model)
+        with chunk_beat(hunt, chunk).supervised() as beat:
+            tally = hunting.search(document, chunk.seeds, beat, hunt.budget_events, hunt.model)
         return add(hunt, chunk, tally, time.monotonic() - began)
     if hunt.tally["done"] < hunt.seeds:
         return False  # others are at work on the last chunks
@@ -103,12 +107,13 @@ def add(hunt: Hunt, chunk: HuntChunk, tally: dict, seconds: float = 0.0) -> bool
 
 def chunk_beat(hunt: Hunt, chunk: HuntChunk) -> Beat:
     """Keeps `chunk` this task's while it is searched."""
-    def extend(until: datetime) -> bool:
-        still = wanted(hunt).update(lease_until=until)
-        HuntChunk.objects.filter(pk=chunk.pk).update(lease_until=until)
-        return bool(still)
+    return Beat(partial(_extend_chunk, hunt, chunk), partial(long_steps.defer_chunk, hunt, chunk))
 
-    return Beat(extend)
+
+def _extend_chunk(hunt: Hunt, chunk: HuntChunk, until: datetime) -> bool:
+    still = wanted(hunt).update(lease_until=until)
+    HuntChunk.objects.filter(pk=chunk.pk).update(lease_until=until)
+    return bool(still)
 
 
 # The worst seed
@@ -120,11 +125,12 @@ def _shrink(hunt: Hunt, document: ScenarioDocument) -> bool:
         return False  # somebody else is at it
     until = time.monotonic() + leased_work.STEP_S
     worst = hunt.tally["earliest"][0]
-    shrinking = hunt.shrinking or minimization.begin(document, worst["seed"], worst["property"])
-    while shrinking["state"] not in minimization.OVER:
-        shrinking = minimization.step(document, shrinking, turn_beat(hunt))
-        if time.monotonic() >= until:
-            break
+    with turn_beat(hunt).supervised() as beat:
+        shrinking = hunt.shrinking or minimization.begin(document, worst["seed"], worst["property"])
+        while shrinking["state"] not in minimization.OVER:
+            shrinking = minimization.step(document, shrinking, beat)
+            if time.monotonic() >= until:
+                break
     if shrinking["state"] in minimization.OVER:
         _keep_runs(hunt, document, shrinking)
         return False
@@ -136,7 +142,11 @@ def _shrink(hunt: Hunt, document: ScenarioDocument) -> bool:
 
 def turn_beat(hunt: Hunt) -> Beat:
     """Keeps the turn at the worst seed this task's while a schedule is tried."""
-    return Beat(lambda until: wanted(hunt).update(lease_until=until, turn_until=until))
+    return Beat(partial(_extend_turn, hunt), partial(long_steps.defer_turn, hunt))
+
+
+def _extend_turn(hunt: Hunt, until: datetime) -> bool:
+    return bool(wanted(hunt).update(lease_until=until, turn_until=until))
 
 
 def _take_turn(hunt: Hunt) -> bool:

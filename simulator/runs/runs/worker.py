@@ -25,10 +25,12 @@ from simulator.judges.consistency.history import of_rows
 from simulator.judges.consistency.staleness import staleness
 from simulator.runs import Phrase, codec
 from simulator.runs.announce import announce
+from simulator.runs.jobs import notes
 from simulator.runs.leased_work import Beat, Limit, Unwanted, endings, lease
 from simulator.runs.models import Run, Segment, State
 from simulator.runs.own_systems.folder import engine_of, needs_sound
 from simulator.runs.recordings.storage import inputs_of
+from simulator.runs.runs import long_runs
 from simulator.runs.runs.identity import trace_key
 from simulator.runs.runs.lineage import joined, part
 from simulator.runs.runs.patience import patience
@@ -57,9 +59,9 @@ def execute(run_id: UUID, runner: str, alone: bool = True, between: Callable[[],
     something has been stored; it may raise Unwanted.
     """
     compute = partial(_compute, between=between) if between else _compute
-    run = take(run_id, runner, alone)
+    run = None if long_runs.must_wait(run_id) else take(run_id, runner, alone)
     if run is not None:
-        with endings(run, lambda state, sentence: _finish(run, state, error=kept(sentence)), _time_is_up()), patience(run):
+        with endings(run, partial(_stop, run), _time_is_up()), patience(run):
             compute(run)
 
 
@@ -111,21 +113,39 @@ def _shared(run: Run) -> bool:
     return True
 
 
-def _compute(run: Run, between: Callable[[], None] = lambda: None) -> None:
+def _compute(run: Run, between: Callable[[], None] | None = None) -> None:
     store = Store(run, between)
+    with store.keep_lease.supervised():
+        finish = _computed(run, store)
+    finish()
+
+
+def _computed(run: Run, store: "Store") -> Callable[[], None]:
+    """Compute and store the Segments; what is returned records how the Run ended."""
     until = time.monotonic() + settings.DISTVIZ_TASK_S
     playing = prepare(run)
     store.keep_lease()
     try:
-        for segment in playing.segments(store.count, store.keep_lease):
+        for segment in playing.segments(store.count, store.lived):
             store.add(segment)
             _check_limits(run, store, playing, until)
         store.flush()
     except Limit as limit:
         store.flush()
-        return _finish(run, limit.state, summary=of(run, playing.summary()), error=kept(limit.sentence))
-    summary = playing.summary() | flagged(run, playing) | acted(run, playing, store, until)
-    _finish(run, State.DONE, digest=playing.digest(), summary=of(run, summary), older=_judged(run.older, playing))
+        return partial(_finish, run, limit.state, summary=of(run, playing.summary()), error=kept(limit.sentence))
+    summary = of(run, playing.summary() | flagged(run, playing))
+    done = partial(_finish, run, State.DONE, digest=playing.digest(), older=_judged(run.older, playing))
+    notes.on_limit(partial(_without_change, partial(done, summary=summary)), _time_is_up())
+    return partial(done, summary=summary | acted(run, playing, store, until))
+
+
+def _without_change(done: Callable[[], None], _limit: Phrase) -> None:
+    """A limit that is reached while a Branch's change is measured costs only that measurement."""
+    done()
+
+
+def _stop(run: Run, state: State, sentence: Phrase) -> None:
+    _finish(run, state, error=kept(sentence))
 
 
 def _judged(older: dict | None, playing: play.Playing) -> dict | None:
@@ -191,7 +211,8 @@ def _time_is_up() -> Phrase:
 class Store:
     """Stores Segments in order: the first ones at once, later ones in batches, each batch whole or not at all."""
 
-    def __init__(self, run: Run, between: Callable[[], None] = lambda: None):
+    def __init__(self, run: Run, between: Callable[[], None] | None = None):
+        """A caller that passes `between` gives way to others by itself, and needs no slot."""
         self.run = run
         self.between = between
         self.count = run.segment_count
@@ -199,40 +220,56 @@ class Store:
         self._batch: list[Segment] = []
         self._batch_bytes = 0
         self._flushed = float("-inf")
-        self.keep_lease = Beat(self._extend)
+        self.keep_lease = Beat(partial(_extend, run), None if between else partial(long_runs.defer, run))
 
     def add(self, segment) -> None:
         """Take a Segment of the engine; store it now or with the next."""
         payload = codec.pack(segment)
-        self._batch.append(Segment(run=self.run, number=segment.number, from_ns=segment.from_ns,
+        self._batch.append(Segment(run_id=self.run.pk, number=segment.number, from_ns=segment.from_ns,
                                    until_ns=segment.until_ns, payload=payload))
         self._batch_bytes += len(payload)
         if time.monotonic() - self._flushed > BATCH_S or self._batch_bytes > BATCH_BYTES:
+            self.flush()
+        else:
+            bare = Run(pk=self.run.pk, runner=self.run.runner)
+            notes.unsaved(partial(_store, bare, self._batch[-1:], self.bytes + self._batch_bytes))
+
+    def lived(self) -> None:
+        """Called after each sample: viewers need not wait for the end of a long Segment to get the ones before it."""
+        self.keep_lease()
+        if self._batch and time.monotonic() - self._flushed > 10 * BATCH_S:
             self.flush()
 
     def flush(self) -> None:
         """Store what is waiting, extend the lease and announce. Unwanted where the Run is no longer ours."""
         if not self._batch:
             return
-        last = self._batch[-1]
-        with transaction.atomic():
-            # Greatest: a task that was delivered twice may be behind its twin.
-            if not _ours(self.run).update(
-                    segment_count=Greatest("segment_count", last.number + 1), progress_ns=Greatest("progress_ns", last.until_ns),
-                    lease_until=lease(), attempts=0, trace_bytes=Greatest("trace_bytes", self.bytes + self._batch_bytes)):
-                raise Unwanted
-            Segment.objects.bulk_create(self._batch, ignore_conflicts=True)
-            others = advance(self.run, segment_count=Greatest("segment_count", last.number + 1), lease_until=lease(), attempts=0,
-                             progress_ns=Greatest("progress_ns", last.until_ns), trace_bytes=self.bytes + self._batch_bytes)
-        self.count, self.bytes = last.number + 1, self.bytes + self._batch_bytes
+        _store(self.run, self._batch, self.bytes + self._batch_bytes)
+        notes.unsaved(None)
+        self.count, self.bytes = self._batch[-1].number + 1, self.bytes + self._batch_bytes
         self._batch, self._batch_bytes, self._flushed = [], 0, time.monotonic()
-        for key in (self.run.pk, *others):
-            announce(key, self.count, State.RUNNING)
-        self.between()
+        if self.between:
+            self.between()
 
-    def _extend(self, until: datetime) -> bool:
-        followers(self.run).update(lease_until=until)
-        return bool(_ours(self.run).update(lease_until=until))
+
+def _store(run: Run, batch: list[Segment], trace_bytes: int) -> None:
+    last = batch[-1]
+    with transaction.atomic():
+        # Greatest: a task that was delivered twice may be behind its twin.
+        if not _ours(run).update(
+                segment_count=Greatest("segment_count", last.number + 1), progress_ns=Greatest("progress_ns", last.until_ns),
+                lease_until=lease(), attempts=0, trace_bytes=Greatest("trace_bytes", trace_bytes)):
+            raise Unwanted
+        Segment.objects.bulk_create(batch, ignore_conflicts=True)
+        others = advance(run, segment_count=Greatest("segment_count", last.number + 1), lease_until=lease(), attempts=0,
+                         progress_ns=Greatest("progress_ns", last.until_ns), trace_bytes=trace_bytes)
+    for key in (run.pk, *others):
+        announce(key, last.number + 1, State.RUNNING)
+
+
+def _extend(run: Run, until: datetime) -> bool:
+    followers(run).update(lease_until=until)
+    return bool(_ours(run).update(lease_until=until))
 
 
 def _ours(run: Run) -> QuerySet:

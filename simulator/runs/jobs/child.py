@@ -1,0 +1,158 @@
+"""The inside of a job process: it runs one job after another, each under the limits that come with it.
+
+Messages to the parent are pairs of a kind and a value. The process exits with OUT_OF_MEMORY as soon as an allocation fails, and the
+kernel ends it by SIGALRM when its time is up and by SIGIO when its parent is gone, even inside a compiled kernel.
+"""
+
+import fcntl
+import gc
+import os
+import pickle
+import resource
+import signal
+import sys
+import traceback
+from collections.abc import Callable, Iterator
+from contextlib import suppress
+from dataclasses import dataclass
+from multiprocessing.connection import Connection
+from typing import NoReturn
+
+import django
+from django.db import connections
+from django.utils import translation
+
+from simulator.engine import compiled
+from simulator.runs.jobs.limits import Limits, limit_memory, usage
+
+OUT_OF_MEMORY = 86
+"""Exit code."""
+
+STARTED, RESULT, ERROR, ITEM, NOTE, QUESTION = "started", "result", "error", "item", "note", "question"
+
+_parent: list[Connection] = []
+
+
+@dataclass(frozen=True, slots=True)
+class Job:
+    """A call of a module-level function. If it is `streamed`, it returns an iterator, and the time limit applies to each item."""
+
+    function: Callable[..., object]
+    arguments: tuple[object, ...]
+    limits: Limits
+    language: str | None = None
+    streamed: bool = False
+
+
+def inside() -> bool:
+    """Whether this is a job process."""
+    return bool(_parent)
+
+
+def notify(note: object) -> None:
+    """Send a note to the parent, if this is a job process."""
+    if _parent:
+        _parent[0].send((NOTE, note))
+
+
+def ask(question: object) -> object:
+    """Send a question to the parent and wait for its reply; None if this is no job process."""
+    if not _parent:
+        return None
+    _parent[0].send((QUESTION, question))
+    return _parent[0].recv()
+
+
+def serve(channel: int, lifeline: int) -> NoReturn:
+    """Run the jobs that arrive on the socket `channel`, for as long as the other end of the pipe `lifeline` is open."""
+    code = 1
+    try:
+        _reset_signals()
+        _end_with_parent(lifeline)
+        resource.setrlimit(resource.RLIMIT_CORE, (0, 0))
+        _parent[:] = [Connection(channel)]
+        start = usage(os.getpid())
+        _parent[0].send((STARTED, start))
+        while True:
+            job = _parent[0].recv()
+            limit_memory(job.limits.memory_mb, start)
+            _run(job)
+            del job
+    except (EOFError, ConnectionError):
+        code = 0
+    except MemoryError:
+        code = OUT_OF_MEMORY
+    except BaseException:
+        traceback.print_exc()
+    finally:
+        os._exit(code)  # a fork must not run its parent's exit handlers
+
+
+def _run(job: Job) -> None:
+    _alarm(job.limits.seconds)
+    translation.activate(job.language or "en")
+    try:
+        result = job.function(*job.arguments)
+        if job.streamed:
+            assert isinstance(result, Iterator)
+            result = _send_items(result, job.limits.seconds)
+        reply = pickle.dumps((RESULT, result))
+    except MemoryError:
+        raise
+    except Exception as error:
+        reply = pickle.dumps((ERROR, _portable(error)))
+    connections.close_all()
+    _alarm(0)
+    _parent[0].send_bytes(reply)
+
+
+def _send_items(items: Iterator[object], seconds: float) -> None:
+    for item in items:
+        _alarm(0)  # a slow download is not this job's time
+        _parent[0].send((ITEM, item))
+        _alarm(seconds)
+
+
+def _portable(error: Exception) -> Exception:
+    """`error` with its traceback as a note, or a stand-in if it cannot be pickled."""
+    trace = traceback.format_exc()
+    error.add_note(trace)
+    with suppress(Exception):
+        pickle.loads(pickle.dumps(error))
+        return error
+    return RuntimeError(trace)
+
+
+def _alarm(seconds: float) -> None:
+    signal.setitimer(signal.ITIMER_REAL, seconds)
+
+
+def _reset_signals() -> None:
+    """Undo the handlers of a forked Celery process. Ctrl-C is for the parent."""
+    for number in (signal.SIGALRM, signal.SIGTERM, signal.SIGUSR1, signal.SIGQUIT, signal.SIGHUP):
+        signal.signal(number, signal.SIG_DFL)
+    signal.signal(signal.SIGINT, signal.SIG_IGN)
+
+
+def _end_with_parent(lifeline: int) -> None:
+    """Have the kernel send SIGIO when the parent's end of the pipe closes. On Linux its default action ends the process."""
+    signal.signal(signal.SIGIO, signal.SIG_DFL if sys.platform == "linux" else lambda _number, _frame: os._exit(1))
+    fcntl.fcntl(lifeline, fcntl.F_SETOWN, os.getpid())
+    fcntl.fcntl(lifeline, fcntl.F_SETFL, os.O_ASYNC | os.O_NONBLOCK)
+    with suppress(BlockingIOError):
+        os.read(lifeline, 1)
+        raise EOFError  # it closed before this
+
+
+def main() -> NoReturn:
+    """Start a job process that was not forked. The arguments are the two descriptors of `serve`, and a niceness."""
+    channel, lifeline, niceness = map(int, sys.argv[1:])
+    os.nice(niceness)
+    gc.disable()  # nothing that is imported here is garbage
+    django.setup()
+    import simulator.runs.service  # noqa: F401  (before the memory is measured)
+
+    compiled.elsewhere[0] = True  # no request waits for a compiler; a task decides for itself
+    gc.freeze()
+    gc.enable()
+    serve(channel, lifeline)

@@ -1,0 +1,72 @@
+"""What a worker's job tells its supervisor, so that the supervisor can act for it. Outside a job process these calls do nothing.
+
+The callables are pickled: use `functools.partial` with module-level functions.
+"""
+
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
+from dataclasses import dataclass
+from datetime import datetime
+
+from simulator.runs import Phrase
+from simulator.runs.jobs import child
+
+
+@dataclass(frozen=True, slots=True)
+class Lease:
+    """`extend` renews the lease and returns a false value if the work is no longer wanted. `defer` puts the work back in the queue."""
+
+    extend: Callable[[datetime], object]
+    defer: Callable[[], None] | None = None
+
+
+@dataclass(frozen=True, slots=True)
+class OnLimit:
+    """`end` records that the work reached a limit, with a message. `too_long` is the message for the time limit."""
+
+    end: Callable[[Phrase], None]
+    too_long: Phrase
+
+
+@dataclass(frozen=True, slots=True)
+class Unsaved:
+    """`save` stores a result that the job has only in memory. None: everything is stored."""
+
+    save: Callable[[], object] | None
+
+
+@dataclass(frozen=True, slots=True)
+class SlotWanted:
+    """The job is known to be long."""
+
+
+@contextmanager
+def holding(lease: Lease) -> Iterator[None]:
+    """Have the lease renewed by the clock during the block, and the job killed if the work is cancelled.
+
+    Leave the block before storing the end of the work, and outside a transaction: it waits for a renewal that is under way.
+    """
+    child.notify(lease)
+    try:
+        yield
+    except MemoryError:
+        raise  # the process exits
+    except BaseException:
+        child.ask(None)
+        raise
+    child.ask(None)
+
+
+def on_limit(end: Callable[[Phrase], None], too_long: Phrase) -> None:
+    """Say what is to be done if the job is killed at a limit."""
+    child.notify(OnLimit(end, too_long))
+
+
+def unsaved(save: Callable[[], object] | None) -> None:
+    """Add something to store if the job is killed, or with None forget all that was added."""
+    child.notify(Unsaved(save))
+
+
+def reserve_slot() -> bool:
+    """Take a slot for a long job; False if all are taken."""
+    return child.ask(SlotWanted()) is not False

@@ -1,0 +1,173 @@
+"""A job process as its parent sees it: started, given jobs, watched, and replaced when it has grown or reached a limit."""
+
+import os
+import signal
+import socket
+import subprocess
+import sys
+import time
+from collections.abc import Callable, Generator
+from contextlib import suppress
+from multiprocessing.connection import Connection
+from pathlib import Path
+
+from django.db import connections
+
+from simulator.runs.jobs import child
+from simulator.runs.jobs.child import Job
+from simulator.runs.jobs.limits import LEAST_HEADROOM, MB, Usage, usage
+
+ROOT = Path(__file__).resolve().parents[3]
+
+TICK_S = 0.1
+"""How often the parent looks at a job."""
+
+KEPT_BYTES = 250 * MB
+"""A process that has grown by more is not used again, which returns its memory. Loaded kernels and a few cached runs fit in this."""
+
+START_S = 30
+"""The parent's own deadline is so much later than the child's alarm, which is set only once the child has started."""
+
+NEAR_LIMIT = 0.75
+"""C libraries abort when an allocation fails. A process that dies above this share of its limit has run out of memory."""
+
+
+class OutOfMemory(Exception):
+    """The job reached its memory limit."""
+
+
+class OutOfTime(Exception):
+    """The job reached its time limit."""
+
+
+class Died(Exception):
+    """The job process ended for another reason, such as a kill from outside."""
+
+
+class JobProcess:
+    """Runs one job at a time. It is kept between jobs, since loading the compiled kernels takes longer than most runs."""
+
+    def __init__(self, fork: bool = False, niceness: int = 0) -> None:
+        """fork: copy this process, which must have one thread, instead of starting a new interpreter."""
+        ours, theirs = socket.socketpair()
+        watched, self._lifeline = os.pipe()
+        self._channel = Connection(ours.detach())
+        self._spawned: subprocess.Popen[bytes] | None = None
+        self._code: int | None = None
+        self._start: Usage | None = None
+        self._latest = Usage(0, 0, 0)
+        try:
+            self.pid = self._fork(theirs.fileno(), watched) if fork else self._spawn(theirs.fileno(), watched, niceness)
+        except OSError:
+            self._close()
+            raise
+        finally:
+            theirs.close()
+            os.close(watched)
+
+    def _fork(self, channel: int, lifeline: int) -> int:
+        connections.close_all()  # a connection must not be used by two processes
+        pid = os.fork()
+        if pid == 0:
+            self._close()
+            child.serve(channel, lifeline)
+        return pid
+
+    def _spawn(self, channel: int, lifeline: int, niceness: int) -> int:
+        path = os.pathsep.join(filter(None, [str(ROOT), os.environ.get("PYTHONPATH")]))
+        environment = {"OPENBLAS_NUM_THREADS": "1", **os.environ, "PYTHONPATH": path}
+        command = [sys.executable, "-P", "-c", "from simulator.runs.jobs.child import main; main()", *map(str, (channel, lifeline, niceness))]
+        self._spawned = subprocess.Popen(command, env=environment, stdin=subprocess.DEVNULL, pass_fds=(channel, lifeline))
+        return self._spawned.pid
+
+    @property
+    def ready(self) -> bool:
+        """Whether it can take a job. An idle process sends nothing, so a readable channel means that it has ended."""
+        if self._code is None and self._channel.poll():
+            self.stop()
+        return self._code is None
+
+    def messages(self, job: Job, watch: Callable[[], None]) -> Generator[tuple[str, object], None, None]:
+        """Run `job` and yield its messages; the last is its RESULT. `watch` is called every tick and may raise to end the job.
+
+        Raises the job's own exception, OutOfMemory, OutOfTime or Died. If the job does not return, the process is stopped.
+        """
+        returned = False
+        try:
+            with suppress(ConnectionError):  # the receiving below finds out why
+                self._channel.send(job)
+            deadline = time.monotonic() + job.limits.seconds + START_S
+            while not returned:
+                kind, value = self._receive(job, watch, deadline)
+                returned = kind in (child.RESULT, child.ERROR)
+                if returned and self._has_grown():
+                    self.stop()
+                if kind == child.ERROR:
+                    assert isinstance(value, Exception)
+                    raise value
+                yield kind, value
+                if kind == child.ITEM:
+                    deadline = time.monotonic() + job.limits.seconds + START_S
+        finally:
+            if not returned:
+                self.stop()
+
+    def reply(self, value: object) -> None:
+        """Answer the job's QUESTION."""
+        with suppress(ConnectionError):
+            self._channel.send(value)
+
+    def kill(self) -> None:
+        """End the process from any thread; whoever runs its job gets Died."""
+        if self._code is None:
+            with suppress(ProcessLookupError):
+                os.kill(self.pid, signal.SIGKILL)
+
+    def stop(self) -> int:
+        """End the process and wait for it; its exit code, negative for a signal."""
+        if self._code is None:
+            self.kill()
+            self._code = self._spawned.wait() if self._spawned else os.waitstatus_to_exitcode(os.waitpid(self.pid, 0)[1])
+            self._close()
+        return self._code
+
+    def _close(self) -> None:
+        self._channel.close()
+        os.close(self._lifeline)
+
+    def _receive(self, job: Job, watch: Callable[[], None], deadline: float) -> tuple[str, object]:
+        while True:
+            watch()
+            if self._channel.poll(TICK_S):
+                break
+            self._check(job, deadline)
+        try:
+            kind, value = self._channel.recv()
+        except (EOFError, OSError):
+            raise self._cause_of_death(job) from None
+        if kind == child.STARTED:
+            self._start = value
+            return self._receive(job, watch, deadline)
+        return kind, value
+
+    def _check(self, job: Job, deadline: float) -> None:
+        """The second line of defence, and the first where the kernel does not enforce RLIMIT_DATA."""
+        now = usage(self.pid)
+        self._latest = now if now.resident else self._latest
+        if self._start and now.private > max(job.limits.memory_mb * MB, self._start.private + LEAST_HEADROOM):
+            raise OutOfMemory
+        if time.monotonic() > deadline:
+            raise OutOfTime
+
+    def _has_grown(self) -> bool:
+        self._latest = usage(self.pid)
+        return self._start is not None and self._latest.private - self._start.private > KEPT_BYTES
+
+    def _cause_of_death(self, job: Job) -> Exception:
+        code = self.stop()
+        used = self._start.resident + self._latest.mapped - self._start.mapped if self._start else 0
+        if code == -signal.SIGALRM:
+            return OutOfTime()
+        if code == child.OUT_OF_MEMORY or used > NEAR_LIMIT * job.limits.memory_mb * MB:
+            return OutOfMemory()
+        return Died(f"a job process ended with exit code {code}")

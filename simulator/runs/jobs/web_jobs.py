@@ -1,0 +1,169 @@
+"""Jobs of the web server. While a request is served, `call` and `stream` run their function in a job process.
+
+Anywhere else (in a command, in a worker's job, in a script) they call it directly.
+"""
+
+import pickle
+from collections.abc import Callable, Generator, Hashable, Iterator
+from contextlib import ExitStack, closing, contextmanager, suppress
+from contextvars import ContextVar
+from dataclasses import dataclass, field
+from threading import Lock
+from typing import TypeVar, cast
+
+from django.utils import translation
+
+from simulator.engine.words import N_
+from simulator.runs import Mistake
+from simulator.runs.jobs import child, limits
+from simulator.runs.jobs.child import Job
+from simulator.runs.jobs.places import Busy, Claim, Places
+from simulator.runs.jobs.process import Died, JobProcess, OutOfMemory, OutOfTime
+from simulator.runs.own_systems import folder
+from simulator.runs.together import Together
+
+T = TypeVar("T")
+K = TypeVar("K", bound=Hashable)
+
+WAIT_S = 600
+"""How long a request waits for a job process."""
+
+
+class ClientGone(Mistake):
+    """The client has disconnected, so its job was ended. Nobody reads the response."""
+
+    def __init__(self) -> None:
+        super().__init__("", N_("The request was cancelled."), status=400)
+
+
+@dataclass(slots=True)
+class Client:
+    """Whoever waits for the current request; `name` is an account or an address."""
+
+    name: str
+    gone: bool = False
+    streams: ExitStack = field(default_factory=ExitStack)
+    _processes: list[JobProcess] = field(default_factory=list)
+    _lock: Lock = field(default_factory=Lock)
+
+    @contextmanager
+    def using(self, process: JobProcess) -> Iterator[None]:
+        """During the block, `process` is killed if this client leaves."""
+        self._processes.append(process)
+        try:
+            yield
+        finally:
+            with self._lock:  # it is about to serve somebody else
+                self._processes.remove(process)
+
+    def leave(self) -> None:
+        """End this client's jobs; from any thread."""
+        self.gone = True
+        with self._lock:
+            for process in self._processes:
+                process.kill()
+
+    def check(self) -> None:
+        """Raise ClientGone if it has left."""
+        if self.gone:
+            raise ClientGone
+
+
+places = Places()
+_client: ContextVar[Client | None] = ContextVar("client", default=None)
+
+
+@contextmanager
+def serving(client: Client) -> Iterator[Client]:
+    """Make `client` the current one. Its jobs end with the block."""
+    token = _client.set(client)
+    try:
+        yield client
+    finally:
+        _client.reset(token)
+        client.leave()
+        client.streams.close()
+
+
+def current() -> Client | None:
+    """The client of the request that is being served, if any."""
+    return _client.get()
+
+
+def call(function: Callable[..., T], *arguments: object) -> T:
+    """`function(*arguments)`, in the active language. Everything is pickled. Mistake (413) if it reaches a limit."""
+    client = current()
+    if client is None:
+        return function(*arguments)
+    [result] = _values(client, function, arguments, streamed=False)
+    return cast(T, result)
+
+
+def shared(results: Together[K, T], key: K, function: Callable[..., T], *arguments: object) -> T:
+    """`call`, once for all who ask for `key`. If the client whose job it is leaves, another one starts it again."""
+    while True:
+        try:
+            return results.answer(key, lambda: call(function, *arguments))
+        except ClientGone:
+            client = current()
+            if client is not None and client.gone:
+                raise
+
+
+def stream(function: Callable[..., Iterator[T]], *arguments: object) -> Iterator[T]:
+    """The items of `function(*arguments)`, as `call` would return them. The job waits while nobody takes the next item."""
+    client = current()
+    if client is None:
+        return function(*arguments)
+    items = _values(client, function, arguments, streamed=True)
+    client.streams.callback(_abandon, items)
+    return cast(Iterator[T], items)
+
+
+def _abandon(items: Generator[object, None, None]) -> None:
+    """Free the place of a download that was not read to its end. One that a thread is reading notices by itself."""
+    with suppress(ValueError):
+        items.close()
+
+
+def _values(client: Client, function: Callable[..., object], arguments: tuple[object, ...],
+            streamed: bool) -> Generator[object, None, None]:
+    job = Job(_with_custom_systems, (pickle.dumps((function, arguments)),), limits.configured(), translation.get_language(), streamed)
+    try:
+        with (places.process(Claim(client.name, streamed), client.check, WAIT_S) as process, client.using(process),
+              closing(process.messages(job, client.check)) as messages):
+            yield from (value for kind, value in messages if kind == (child.ITEM if streamed else child.RESULT))
+    except Busy:
+        raise Mistake("", N_("The server is busy with other uploads and exports. Try again in a few minutes."), status=503) from None
+    except (OutOfMemory, OutOfTime, Died) as stop:
+        client.check()
+        if isinstance(stop, Died):
+            raise
+        raise Mistake("", limits.out_of_memory() if isinstance(stop, OutOfMemory) else limits.out_of_time(), status=413) from None
+
+
+def _with_custom_systems(pickled_call: bytes) -> object:
+    folder.refresh()  # first: the arguments may have classes of a custom system
+    function, arguments = pickle.loads(pickled_call)
+    with _blaming():
+        result = function(*arguments)
+    return _blamed_items(result) if isinstance(result, Generator) else result
+
+
+def _blamed_items(items: Iterator[T]) -> Iterator[T]:
+    with _blaming():
+        yield from items
+
+
+@contextmanager
+def _blaming() -> Iterator[None]:
+    """Report an error in a custom system's code as such: its traceback does not reach the web server."""
+    try:
+        yield
+    except (Mistake, MemoryError):
+        raise
+    except Exception as error:
+        sentence = folder.blamed(error)
+        if sentence is None:
+            raise
+        raise Mistake("", sentence, status=409) from None
