@@ -6,7 +6,7 @@ from datetime import datetime
 
 from django.utils import timezone
 
-from simulator.runs import task_queue
+from simulator.runs import task_queue, workers
 from simulator.runs.leased_work import lease
 from simulator.runs.models import UNFINISHED, Experiment, Hunt, Run, State
 
@@ -23,6 +23,8 @@ def reconcile() -> int:
     """
     now = timezone.now()
     runs, steps = ((State.RUNNING,) if task_queue.waiting(priority) else UNFINISHED for priority in (0, task_queue.LOW_PRIORITY))
+    if steps != UNFINISHED and not workers.answering():
+        steps = ()  # they stay RUNNING, and would be queued again after every lease until a worker comes
     return _runs(runs, now) + _searches(Hunt, task_queue.queue_hunt, steps, now) + _searches(Experiment, task_queue.queue_experiment, steps, now)
 
 

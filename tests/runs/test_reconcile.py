@@ -93,3 +93,13 @@ def test_what_could_not_be_queued_is_queued_as_soon_as_the_broker_is_back(run, m
     monkeypatch.setattr(task_queue, "queue", again.append)
     reconcile.reconcile()
     assert again == [run.pk]
+
+
+def test_a_running_hunt_is_not_queued_again_and_again_while_no_worker_answers(db, who, steps, waiting, monkeypatch):
+    hunt = service.create_hunt(PROTOCOL, who, seeds=5, config=BUG)
+    Hunt.objects.filter(pk=hunt.pk).update(state="running", lease_until=timezone.now() - timedelta(seconds=1))
+    waiting[task_queue.LOW_PRIORITY] = 4
+    monkeypatch.setattr(reconcile.workers, "answering", lambda: 0)
+    assert reconcile.reconcile() == 0
+    monkeypatch.setattr(reconcile.workers, "answering", lambda: 1)
+    assert reconcile.reconcile() == 1
