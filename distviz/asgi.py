@@ -16,6 +16,7 @@ from django.conf import settings  # noqa: E402
 
 from simulator.engine import compiled  # noqa: E402
 from simulator.web.bodies import BodyLimit  # noqa: E402
+from simulator.web.clients import Clients  # noqa: E402
 from simulator.web.operators import Operators  # noqa: E402
 from simulator.web.recordings.budget import UploadBudget  # noqa: E402
 from simulator.web.socket.routing import websocket  # noqa: E402
@@ -26,12 +27,12 @@ if "daphne.cli" in sys.modules:  # it is Daphne that loads this
 
     backpressure.install()
 
-compiled.elsewhere[0] = True  # exports play a Run again: no page waits for a compiler
+compiled.elsewhere[0] = True  # no page waits for a compiler
 
-limited = BodyLimit(UploadBudget(pages), settings.DISTVIZ_BODY_BYTES)
+limited = BodyLimit(UploadBudget(Clients(pages)), settings.DISTVIZ_BODY_BYTES)
 application = Operators(ProtocolTypeRouter({
     "http": StaticFiles(limited) if settings.DISTVIZ_OPEN else limited,
-    "websocket": websocket,
+    "websocket": Clients(websocket),
 }))
 
 gc.freeze()

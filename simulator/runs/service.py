@@ -15,7 +15,7 @@ from simulator.runs.codec import written_out
 from simulator.runs.consequences import needs_consent, of_deleting, of_leaving, of_sharing
 from simulator.runs.discretion import discreet, discreet_document, hidden_from, hidden_names, known_scenario
 from simulator.runs.experiments.creation import cancel_experiment, create_experiment, proposed_experiment, run_cell
-from simulator.runs.experiments.exports import export_cells, export_parquet, export_replications, export_results, like_replications
+from simulator.runs.experiments.exports import export_cells, export_parquet, export_replications, export_results, like_replications, replication_rows
 from simulator.runs.experiments.presentation import cell_json, experiment_entry, experiment_json
 from simulator.runs.histories.brought import Said, typed
 from simulator.runs.histories.verdicts import judge_file, judge_text, verdicts
@@ -30,7 +30,8 @@ from simulator.runs.runs.carried import carried
 from simulator.runs.runs.creation import branch_comparison, cancel, create_comparison, create_run
 from simulator.runs.runs.explanation import explained, in_words
 from simulator.runs.runs.exports import (
-    engine_of_export, export_document, export_history, export_messages, export_requests, export_series, export_text, import_document,
+    document_parts, engine_of_export, export_document, export_history, export_messages, export_requests, export_series, export_text,
+    import_document,
 )
 from simulator.runs.runs.patience import standing
 from simulator.runs.runs.presentation import run_json, segment_payload, summary
@@ -49,5 +50,5 @@ __all__ = [
     "parsed", "preview_recording", "private_recordings", "save_challenge", "solved", "students", "try_of", "with_teachers",
     "proposed_experiment", "proposed_hunt", "run_cell", "run_json", "save_scenario", "segment_payload",
     "set_kept", "set_visibility", "standing", "store_architecture", "store_recording", "stored_bytes", "summary", "systems", "traffic_of", "typed", "verdicts", "version_of_segment", "why",
-    "written_out", "hidden_from", "hides_bug", "known_scenario",
+    "document_parts", "replication_rows", "written_out", "hidden_from", "hides_bug", "known_scenario",
 ]

@@ -5,6 +5,7 @@ from django.utils.translation import gettext_noop as N_
 from rest_framework.exceptions import ParseError
 
 from simulator.runs import Mistake, Phrase, service
+from simulator.runs.jobs import web_jobs
 from simulator.runs.models import Scenario
 from simulator.web.admin_story import with_story
 from simulator.web.api.parsers import parse
@@ -16,8 +17,12 @@ def documents(file, who) -> list[Scenario]:
     """Keep every Scenario in `file`: a document, {"key", "document"}, or a list of either; all of them or none."""
     if file.size > BYTES_AT_MOST:
         raise Mistake("file", Phrase(N_("file must be at most {most:,} bytes."), most=BYTES_AT_MOST), status=413)
+    return web_jobs.call(_documents, file.read(), who)
+
+
+def _documents(content: bytes, who) -> list[Scenario]:
     try:
-        read = parse(file.read())
+        read = parse(content, values_at_most=None)
     except ParseError as trouble:
         raise Mistake("file", str(trouble.detail)) from trouble
     rows = read if isinstance(read, list) else [read]

@@ -16,8 +16,8 @@ DRAIN_S = 10
 DIGITS = 18
 """A length with more digits is not worth reading."""
 
-IMPORT_BYTES = 32 * 1024 * 1024
-"""The largest run as one document: it is read into memory whole, its recordings included."""
+IMPORT_BYTES = 1024 * 1024 * 1024
+"""The largest run as one document: a recording of 20 million rows takes up to 45 bytes a row."""
 
 JUDGED_BYTES = 16 * 1024 * 1024
 """The largest history that is judged."""

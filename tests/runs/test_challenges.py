@@ -23,8 +23,7 @@ FAILS = {"kind": "crash", "target": "participant-0"}
 @pytest.fixture(autouse=True)
 def here(monkeypatch):
     """What is played in a process of its own is played in this one, with what would reach the other."""
-    for module in ("shelf", "drafts"):
-        monkeypatch.setattr(f"simulator.runs.challenges.{module}.apart", lambda deed, *given: deed(*pickle.loads(pickle.dumps(given))))
+    monkeypatch.setattr("simulator.runs.jobs.web_jobs.call", lambda deed, *given: deed(*pickle.loads(pickle.dumps(given))))
 
 
 @pytest.fixture

@@ -5,8 +5,8 @@ import io
 
 import pytest
 
+from simulator.runs.jobs import web_jobs
 from simulator.runs.models import Recording, Scenario
-from simulator.runs.recordings import uploads
 from simulator.scenarios.brought import kind_of_file
 from tests.scenarios.compose.test_compose import SHOP
 from tests.scenarios.traces.written import FORMATS, Piece, numbered, otlp
@@ -41,10 +41,11 @@ def test_a_file_that_shows_an_architecture_becomes_a_scenario_of_ones_own(visito
 
 
 @pytest.mark.proof
-def test_a_large_file_is_read_in_a_process_of_its_own(visitor, monkeypatch):
-    monkeypatch.setattr(uploads, "SMALL_TRACES_BYTES", 0)
-    assert upload(visitor, otlp(PIECES), "orders.json").status_code == 201
-    refused = upload(visitor, otlp(PIECES)[:300], "orders.json")
+def test_a_file_is_read_in_a_job_process(visitor):
+    with web_jobs.serving(web_jobs.Client("somebody")):
+        assert upload(visitor, otlp(PIECES), "orders.json").status_code == 201
+        refused = upload(visitor, otlp(PIECES)[:300], "orders.json")
+    web_jobs.places.close()
     assert refused.status_code == 400 and "cut off" in refused.json()["error"]
 
 

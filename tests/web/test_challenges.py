@@ -17,11 +17,9 @@ pytestmark = pytest.mark.django_db
 
 @pytest.fixture(autouse=True)
 def challenge(monkeypatch):
-    """"In doubt"; nothing is announced, and solutions are played in this process."""
+    """"In doubt"; nothing is announced."""
     for module in ("leased_work", "runs.worker", "runs.creation"):
         monkeypatch.setattr(f"simulator.runs.{module}.announce", lambda *what: None)
-    for module in ("shelf", "drafts"):
-        monkeypatch.setattr(f"simulator.runs.challenges.{module}.apart", lambda deed, *given: deed(*given))
     documents = shelf.challenges()
     rows = {key: Challenge.objects.create(key=key, document=documents[key].document(), builtin=True, visibility="public")
             for key in ("commit-in-doubt", "store-quorums", "commit-bug")}

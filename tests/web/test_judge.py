@@ -8,7 +8,7 @@ import pytest
 
 from simulator.judges.telling import jepsen
 from simulator.runs import access, service
-from simulator.runs.apart import apart
+from simulator.runs.jobs import web_jobs
 from simulator.runs.histories import verdicts
 from simulator.runs.models import Run, State
 from simulator.runs.runs import worker as run_worker
@@ -39,15 +39,18 @@ def test_a_file_is_judged_by_every_model(visitor):
 
 
 @pytest.mark.proof
-def test_a_long_history_is_judged_without_the_web_server_and_says_the_same(visitor, monkeypatch):
-    asked = []
-    monkeypatch.setattr("simulator.runs.apart.apart", lambda judge, *arguments: asked.append(judge) or apart(judge, *arguments))
-    long = STALE + "\n" + ";" * verdicts.SHORT
-    said = [post(visitor, {"history": text}).json() for text in (STALE, long)]
-    assert said[0] == said[1] and len(asked) == 1
-    file = io.BytesIO(long.encode())
-    file.name = "history.edn"
-    assert visitor.post("/api/judge/", {"file": file}).json() == said[0] and len(asked) == 2
+def test_a_job_process_checks_a_history_and_says_the_same(visitor):
+    def responses():
+        file = io.BytesIO(STALE.encode())
+        file.name = "history.edn"
+        sent = [post(visitor, {"history": STALE}), visitor.post("/api/judge/", {"file": file}), post(visitor, {"models": 1}),
+                visitor.post("/api/judge/", "{", "application/json")]
+        return [(one.status_code, one.json()) for one in sent]
+
+    direct = responses()
+    with web_jobs.serving(web_jobs.Client("somebody")):
+        assert responses() == direct and [status for status, _body in direct] == [200, 200, 400, 400]
+    web_jobs.places.close()
 
 
 def test_a_history_may_stand_in_the_body_as_text_or_as_entries_and_models_be_chosen(visitor):

@@ -10,9 +10,9 @@ from django.utils.translation import gettext
 from simulator.engine.words import N_
 from simulator.runs import Mistake
 from simulator.runs.access import Who
-from simulator.runs.apart import apart
 from simulator.runs.challenges.evidence import evidence_of
 from simulator.runs.challenges.shelf import save_challenge
+from simulator.runs.jobs import web_jobs
 from simulator.runs.models import Challenge, Run, Scenario
 from simulator.scenarios.challenges.document import FORMAT
 from simulator.scenarios.challenges.goal_judges import wanted
@@ -34,7 +34,7 @@ def draft(run: Run, who: Who) -> dict[str, Any]:
     evidence = evidence_of(run)
     document, facts = evidence.document, evidence.document.facts
     base, free = _base(run, document)
-    goals: list[Goal] = [*bug_goal(document.config), *apart(proposed, document, evidence.journal, base)][:GOALS_AT_MOST]
+    goals: list[Goal] = [*bug_goal(document.config), *web_jobs.call(proposed, document, evidence.journal, base)][:GOALS_AT_MOST]
     done = {action.kind for action in evidence.journal}
     missing = sorted(facts.twins.items()) if bug_goal(document.config) else []
     return {

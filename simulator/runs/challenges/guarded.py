@@ -1,6 +1,7 @@
 """Operations on runs that could reveal the graded bug of a challenge. `service` offers these instead of the unguarded ones."""
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from functools import partial
 
 from django.db import transaction
 from django.utils.translation import gettext as _
@@ -15,14 +16,12 @@ from simulator.runs.runs import creation, explanation
 
 def branch(run: Run, at_ns: int, action: dict[str, object], who: Who) -> Run:
     """A run that shares the past of `run` and has `action` at `at_ns`."""
-    with transaction.atomic():
-        return _inheriting(creation.branch(run, at_ns, action, who), run, who)
+    return _inheriting(partial(creation.branch, run, at_ns, action, who), run, who)
 
 
 def compute_anew(run: Run, who: Who) -> Run:
     """The same run, computed by the current engine."""
-    with transaction.atomic():
-        return _inheriting(creation.compute_anew(run, who), run, who)
+    return _inheriting(partial(creation.compute_anew, run, who), run, who)
 
 
 def why(run: Run, event: int, who: Who | None = None) -> dict[str, object]:
@@ -51,10 +50,13 @@ def challenge_of(run: Run, who: Who, texts: Mapping[str, object], goals: Sequenc
     return drafts.challenge_of(run, who, texts, goals, actions, most)
 
 
-def _inheriting(made: Run, source: Run, who: Who) -> Run:
-    """Tie `made` to the challenge of `source` with a row of its own, which outlives the deletion of `source`."""
+def _inheriting(create: Callable[[], Run], source: Run, who: Who) -> Run:
+    """Tie the new run to the challenge of `source` with a row of its own, which outlives the deletion of `source`."""
     secret = secret_of(source)
-    if secret is not None:
+    if secret is None:
+        return create()
+    with transaction.atomic():
+        made = create()
         before = secret.attempt
         answer = before.answer if who.made(before) else ""
         Try.objects.create(run=made, challenge=before.challenge, assignment=before.assignment, answer=answer, **who.marks())

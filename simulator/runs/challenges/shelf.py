@@ -11,8 +11,9 @@ from django.utils.text import slugify
 from simulator.engine.words import N_
 from simulator.runs import Forbidden, Mistake, Phrase
 from simulator.runs.access import Who, can_change, needs_change, needs_create
-from simulator.runs.apart import apart
+from simulator.runs.admission import needs_to_fit
 from simulator.runs.challenges.evidence import evidence_of
+from simulator.runs.jobs import web_jobs
 from simulator.runs.models import Challenge, Run
 from simulator.runs.owned import Visibility
 from simulator.scenarios.challenges.document import ChallengeDocument, parse
@@ -94,12 +95,16 @@ def _needs_own(challenge: Challenge, who: Who) -> None:
 def _proven(document: dict[str, Any], solved_by: Run | None) -> ChallengeDocument:
     """The checked document of a Challenge whose solution passes."""
     checked = parse(document)
-    if solved_by is None:
-        apart(prove, checked)
-        return checked
-    needs_met(judge(checked, evidence_of(solved_by, checked.solution.answer)))
-    apart(prove, checked, False)
+    web_jobs.call(_prove, checked, solved_by)
     return checked
+
+
+def _prove(challenge: ChallengeDocument, solved_by: Run | None) -> None:
+    for document in (challenge.played, challenge.with_options(challenge.solution.options)):
+        needs_to_fit(document, varied=True)
+    if solved_by is not None:
+        needs_met(judge(challenge, evidence_of(solved_by, challenge.solution.answer)))
+    prove(challenge, solved_by is None)
 
 
 def _key(document: ChallengeDocument) -> str:

@@ -11,8 +11,10 @@ from simulator.runs.challenges.evidence import evidence_of
 from simulator.runs.challenges.presentation import verdict_json
 from simulator.runs.challenges.secret import secret_of, try_of
 from simulator.runs.challenges.shelf import parsed
+from simulator.runs.jobs import web_jobs
 from simulator.runs.models import Assignment, Challenge, Run, Try
 from simulator.runs.runs.creation import create_run
+from simulator.scenarios.challenges.document import ChallengeDocument
 from simulator.scenarios.challenges.judging import Judgement, judge
 from simulator.scenarios.challenges.options import value_at
 
@@ -41,7 +43,11 @@ def verdict(challenge: Challenge, run: Run, answer: str) -> Judgement:
         raise Mistake("run", N_("This run belongs to another challenge."), status=409)
     if answer and answer not in document.facts.twins:
         raise Mistake("answer", N_("answer must be the key of one of the rules that are offered."))
-    return judge(document, evidence_of(run, answer))
+    return web_jobs.call(_judge, document, run, answer)
+
+
+def _judge(challenge: ChallengeDocument, run: Run, answer: str) -> Judgement:
+    return judge(challenge, evidence_of(run, answer))
 
 
 def note(challenge: Challenge, run: Run, who: Who, answer: str, assignment: Assignment | None, judgement: Judgement) -> None:

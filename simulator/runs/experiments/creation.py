@@ -11,9 +11,11 @@ from simulator.engine.words import N_
 from simulator.judges.objective import Objective
 from simulator.runs import Mistake, Phrase, speed, task_queue
 from simulator.runs.access import Who, needs_change, needs_create
+from simulator.runs.admission import needs_to_fit
 from simulator.runs.announce import announce
 from simulator.runs.experiments import stages
 from simulator.runs.idempotency import Attempt
+from simulator.runs.jobs import web_jobs
 from simulator.runs.leased_work import lease
 from simulator.runs.models import UNFINISHED, Experiment, ExperimentCell, Run, Scenario, State
 from simulator.runs.own_systems.folder import engine_of, needs_sound
@@ -55,14 +57,18 @@ def create_experiment(document: dict, who: Who, wanted: dict, scenario: Scenario
         return made
     whole = changed(document, wanted)
     needs_sound(whole.document())
-    plan = experiments.planned(whole, {name: value for name, value in wanted.items() if name not in WHOLE})
-    requests = _check_size(whole, plan, who)
+    plan, requests = web_jobs.call(_planned, whole, wanted, who)  # it checks and estimates every Cell
     try:
         return _made(whole, plan, requests, who, scenario=scenario, visibility=visibility, **(asdict(attempt) if attempt else {}))
     except IntegrityError:  # the same was asked at the same time, and that was first
         if attempt and (made := attempt.earlier(Experiment.objects)):
             return made
         raise
+
+
+def _planned(whole: ScenarioDocument, wanted: dict, who: Who) -> tuple[dict, float]:
+    plan = experiments.planned(whole, {name: value for name, value in wanted.items() if name not in WHOLE})
+    return plan, _check_size(whole, plan, who)
 
 
 def _made(whole: ScenarioDocument, plan: dict, requests: float, who: Who, **more) -> Experiment:
@@ -173,10 +179,16 @@ def _check_size(document: ScenarioDocument, plan: dict, who: Who) -> float:
     if count > budget.experiment_replications:
         sentence = N_("The experiment needs {count:,} replications; yours may have at most {most:,}: choose fewer seeds or fewer values.")
         raise Mistake("seeds", Phrase(sentence, count=count, most=budget.experiment_replications), status=413)
-    requests = experiments.expected_requests(document, plan, lambda one: inputs_for(one, who))
+    requests = experiments.expected_requests(document, plan, partial(_inputs_that_fit, who))
     if requests > budget.experiment_requests:
         raise Mistake("seeds", Phrase(TOO_MUCH[document.facts.kernel], count=round(requests), most=budget.experiment_requests), status=413)
     return requests
+
+
+def _inputs_that_fit(who: Who, cell: ScenarioDocument) -> dict:
+    inputs = inputs_for(cell, who)
+    needs_to_fit(cell, inputs, varied=True)
+    return inputs
 
 
 def _check_room(who: Who) -> None:

@@ -1,6 +1,7 @@
 """Takes an Experiment out of the database as tables for other tools: a row a Cell, or a row a replication."""
 
 import json
+from collections.abc import Iterable, Iterator
 from functools import partial
 
 from django.utils.translation import gettext
@@ -37,10 +38,16 @@ def export_cells(row: Experiment) -> list[dict]:
 
 def export_replications(row: Experiment) -> list[dict]:
     """A dict a replication, by Cell and seed, all with the same keys."""
+    return [one for rows in replication_rows(row) for one in rows]
+
+
+def replication_rows(row: Experiment) -> Iterator[list[dict]]:
+    """The rows of `export_replications`, one Cell at a time."""
     document = parse(row.document)
     written = partial(metrics.replication_row, columns=metrics.keys(row, document)) if document.facts.studied else replication_json
-    return [_place(document, row.plan, cell) | written(record)
-            for cell in row.cells.order_by("number").defer("tail") for record in cell.records]
+    for cell in row.cells.order_by("number").defer("tail", "records"):
+        place = _place(document, row.plan, cell)
+        yield [place | written(record) for record in row.cells.values_list("records", flat=True).get(pk=cell.pk)]
 
 
 def like_replications(row: Experiment) -> dict:
@@ -52,7 +59,7 @@ def like_replications(row: Experiment) -> dict:
     return place | {"seed": 0, "stable": True} | dict.fromkeys(REPLICATION, 0.5)
 
 
-def export_parquet(rows: list[dict], like: dict | None = None) -> bytes:
+def export_parquet(rows: Iterable[dict], like: dict | None = None) -> bytes:
     """Rows as an Apache Parquet file; without any, its columns are those of `like`."""
     return parquet(rows, like)
 

@@ -1,12 +1,14 @@
 """Writes a table as an Apache Parquet file: one row group, one page a column, plain and uncompressed, any value may be null.
 
 https://parquet.apache.org/docs/file-format/ and parquet.thrift of format 2.x, in Thrift's compact protocol. Enough for tables
-of some hundred thousand rows; every reader of Parquet takes them.
+of a million rows; every reader of Parquet takes them.
 """
 
 import struct
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable
 from itertools import groupby
+
+import numpy as np
 
 MAGIC = b"PAR1"
 BOOLEAN, INT64, DOUBLE, BYTE_ARRAY = 0, 2, 5, 6
@@ -14,20 +16,24 @@ OPTIONAL, UTF8, PLAIN, RLE, UNCOMPRESSED, DATA_PAGE = 1, 0, 0, 3, 0, 0
 I32, I64, BINARY, LIST, STRUCT = 5, 6, 8, 9, 12
 
 
-def parquet(rows: Sequence[dict], like: dict | None = None) -> bytes:
+def parquet(rows: Iterable[dict], like: dict | None = None) -> bytes:
     """`rows` with the same keys, as a file. A column is of bools, of ints, of numbers or of texts; None is null.
 
     like: a row that tells the columns where there is none yet; some readers refuse a table without.
     """
-    likely = rows[0] if rows else like or {}
+    columns: dict[str, list] = {}
+    for row in rows:
+        for name, value in row.items():
+            columns.setdefault(name, []).append(value)
+    count = len(next(iter(columns.values()), []))
     body, chunks = bytearray(MAGIC), []
-    for name, example in likely.items():
-        values = [row[name] for row in rows]
-        kind = _kind(values or [example])
+    for name in list(columns or like or {}):
+        values = columns.pop(name, [])
+        kind = _kind(values or [like[name]])
         page = _page(kind, values)
         chunks.append((name, kind, len(body), len(page), len(values)))
         body += page
-    footer = _footer(chunks, len(rows))
+    footer = _footer(chunks, count)
     return bytes(body + footer + struct.pack("<I", len(footer)) + MAGIC)
 
 
@@ -51,7 +57,7 @@ def _page(kind: int, values: list) -> bytes:
 
 def _plain(kind: int, values: list) -> bytes:
     if kind == BOOLEAN:
-        return sum(value << place for place, value in enumerate(values)).to_bytes(-(-len(values) // 8), "little")
+        return np.packbits(np.array(values, bool), bitorder="little").tobytes()
     if kind == INT64:
         return struct.pack(f"<{len(values)}q", *values)
     if kind == DOUBLE:

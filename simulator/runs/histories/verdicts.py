@@ -1,7 +1,6 @@
 """Judges Histories: of a file that somebody brings, or of what the clients of a Run saw."""
 
 from collections.abc import Sequence
-from functools import lru_cache
 from uuid import UUID
 
 from simulator.engine.system import registered
@@ -15,31 +14,32 @@ from simulator.judges.consistency.reading import Read
 from simulator.judges.consistency.verdict import MODELS, TITLES, Verdict
 from simulator.judges.records import judging as records
 from simulator.runs import Mistake, Phrase
-from simulator.runs.apart import by_size
 from simulator.runs.histories.brought import NOTHING, Brought, Said, histories
-from simulator.runs.histories.files import SAMPLE, Text, texts
+from simulator.runs.histories.files import Text, texts
 from simulator.runs.histories.isolation import LEVELS, levels
 from simulator.runs.histories.overall import overall
+from simulator.runs.jobs import web_jobs
 from simulator.runs.models import Run, State
 from simulator.runs.runs.presentation import operations
+from simulator.runs.together import Together
 
 HISTORIES_AT_MOST = 100
 OPERATIONS_AT_MOST = 20_000
 """Of all histories of one file that is judged while somebody waits."""
-SHORT = 200_000
-"""Letters of a history that the web server judges itself: others wait less than a process would need to start."""
 KEPT = 16
 """Verdicts of Runs that a process keeps."""
+
+_kept = Together(KEPT)
 
 
 def judge_text(text: str, models: Sequence[str] = (), said: Said = NOTHING) -> list[dict]:
     """Each history of a text as JSON: `operations`, `faults`, and what `judgement` says. Mistake where it is none, or too much."""
-    return by_size(len(text), SHORT, _judge_text, text, models, said)
+    return web_jobs.call(_judge_text, text, models, said)
 
 
 def judge_file(content: bytes, models: Sequence[str] = (), said: Said = NOTHING) -> list[dict]:
     """The same of a file as somebody brings it, packed or not."""
-    return by_size(len(content), SHORT, _judge_file, content, models, said, packed=b"\0" in content[:SAMPLE])
+    return web_jobs.call(_judge_file, content, models, said)
 
 
 def _judge_text(text: str, models: Sequence[str], said: Said) -> list[dict]:
@@ -126,7 +126,7 @@ def verdicts(run: Run) -> dict:
         raise Mistake("run", N_("This run has no client history: it has requests, not operations."), status=409)
     if run.state != State.DONE:
         raise Mistake("run", N_("The history can be checked once the run is done."), status=409)
-    return _kept(run.pk)
+    return web_jobs.shared(_kept, run.pk, _verdicts, run.pk)
 
 
 def prepare(run: Run) -> History:
@@ -134,7 +134,6 @@ def prepare(run: Run) -> History:
     return of_rows(operations(run))
 
 
-@lru_cache(maxsize=KEPT)
-def _kept(run_id: UUID) -> dict:
+def _verdicts(run_id: UUID) -> dict:
     history = prepare(Run.objects.get(pk=run_id))
     return judgement(Read("", history, transactional=any(one.f == "txn" for one in history.operations)))

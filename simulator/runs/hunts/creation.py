@@ -10,6 +10,7 @@ from simulator.engine.clock import S, ns_from_s
 from simulator.engine.words import N_
 from simulator.runs import Mistake, Phrase, task_queue
 from simulator.runs.access import Who, can_change, needs_change, needs_create
+from simulator.runs.admission import needs_to_fit
 from simulator.runs.announce import announce
 from simulator.runs.histories.verdicts import TITLES
 from simulator.runs.leased_work import lease
@@ -128,6 +129,7 @@ def _check_size(document: ScenarioDocument, seeds: int, who: Who) -> None:
     if document.duration_ns > budget.simulated_s * S:
         sentence = N_("duration_s must be at most {most:,} for you.")
         raise Mistake("duration_s", Phrase(sentence, most=budget.simulated_s), status=413)
+    needs_to_fit(document, varied=True)
     each = hunting.expected_events(document)
     if each > budget.events or each * seeds > budget.hunt_events:
         sentence = N_("The hunt needs about {count:,} events; yours may compute at most {most:,}: choose fewer seeds, or lower duration_s.")

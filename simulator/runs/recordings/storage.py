@@ -11,6 +11,7 @@ from simulator.engine.clock import MAX_NS, S
 from simulator.engine.words import N_
 from simulator.runs import Mistake, Phrase
 from simulator.runs.access import Who, can_see, needs_create
+from simulator.runs.jobs import web_jobs
 from simulator.runs.models import Recording
 from simulator.runs.owned import Owned, Visibility
 from simulator.runs.owner_keys import same_owner, usable_by_owner
@@ -23,7 +24,7 @@ from simulator.scenarios.document import ScenarioDocument
 KEPT_LOADED = 4
 """Recordings that a process keeps unpacked."""
 
-MAX_ROWS = 20_000_000
+SMALL_ROWS, MAX_ROWS = 200_000, 20_000_000
 ENDPOINTS_AT_MOST, LONGEST_NAME = 1000, 200
 
 
@@ -92,6 +93,11 @@ def recording_from(raw: dict, field: str) -> recordings.Recording:
 
 def described(row: Recording) -> dict:
     """What is shown of a kept Recording: {"preview": its figures, "document": a Scenario that replays it}."""
+    return web_jobs.call(_described, row.pk)
+
+
+def _described(pk: int) -> dict:
+    row = Recording.objects.get(pk=pk)
     recording = recordings.Recording.from_bytes(bytes(row.arrays))  # others may have the same requests under another name
     reading = reading_of(row)
     today = reading["calibration"]["servers"] if reading["calibration"] and reading["calibration"]["given"] else None
@@ -134,6 +140,12 @@ def inputs_for(document: ScenarioDocument, who: Who) -> dict[str, recordings.Rec
     return inputs_of(document)
 
 
+def has_large_inputs(document: ScenarioDocument) -> bool:
+    """Whether `document` names a Recording that the web server should leave to a job."""
+    named = document.recordings()
+    return bool(named) and Recording.objects.filter(key__in=named, rows__gt=SMALL_ROWS).exists()
+
+
 def inputs_of(document: ScenarioDocument) -> dict[str, recordings.Recording]:
     """The Recordings that `document` names, by key: those that are there. Only their requests count: names may be somebody else's."""
     named = document.recordings()
@@ -148,12 +160,15 @@ def _loaded(key: str) -> recordings.Recording:
 
 
 def _whole_numbers(values, field: str) -> np.ndarray:
-    good = isinstance(values, list) and 0 < len(values) <= MAX_ROWS and all(
-        type(value) is int and 0 <= value <= MAX_NS for value in values)
+    if isinstance(values, np.ndarray):
+        good = 0 < len(values) <= MAX_ROWS and 0 <= values.min() and values.max() <= MAX_NS
+    else:
+        good = isinstance(values, list) and 0 < len(values) <= MAX_ROWS and all(
+            type(value) is int and 0 <= value <= MAX_NS for value in values)
     if not good:
         sentence = N_("{field} must be a list of 1 to {rows:,} whole numbers from 0 to {most:,}.")
         raise Mistake(field, Phrase(sentence, field=field, rows=MAX_ROWS, most=MAX_NS))
-    return np.array(values, np.int64)
+    return np.asarray(values, np.int64)
 
 
 def _limits(who: Who) -> recordings.Limits:

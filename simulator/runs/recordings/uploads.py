@@ -1,8 +1,7 @@
-"""Uploaded logs, traces and compose files: a large one is read in a process of its own."""
+"""Uploaded logs, traces and compose files: each is read in a job."""
 
 from collections.abc import Callable
 from io import BytesIO
-from os import SEEK_END
 from typing import Any, BinaryIO, TypeVar
 
 from django.utils import translation
@@ -11,17 +10,11 @@ from django.utils.translation import gettext
 from simulator.engine.words import N_
 from simulator.runs import Mistake
 from simulator.runs.access import Who, needs_create
-from simulator.runs.apart import by_size
+from simulator.runs.jobs import web_jobs
 from simulator.runs.models import Recording, Scenario
 from simulator.runs.recordings import storage
 from simulator.runs.shelf import save_scenario
 from simulator.scenarios import brought
-
-SMALL_BYTES = 4_000_000
-"""So much text is read within half a second, while a process would still be starting."""
-
-SMALL_TRACES_BYTES = 1_000_000
-"""The same of traces."""
 
 ADDRESS = "/api/recordings/architecture/"
 """Takes traces and compose files."""
@@ -40,18 +33,20 @@ T = TypeVar("T")
 def preview_recording(file: BinaryIO, filename: str, mapping: dict[str, Any] | None, who: Who,
                       servers: int | None = None) -> dict[str, Any]:
     """As storage.preview_recording. Of a file that is no log but shows an architecture it tells where to send that: `send_to`."""
+    needs_create(who)
+    return _read(_preview, file, filename, mapping, who, servers)
+
+
+def _preview(file: BinaryIO, filename: str, mapping: dict[str, Any] | None, who: Who, servers: int | None) -> dict[str, Any]:
     if kind := _architecture(file, filename, mapping):
-        needs_create(who)
         return {"format": kind, "columns": [], "mapping": {}, "rows": 0, "span_ns": 0, "warnings": [gettext(_NO_LOG[kind])],
                 "send_to": ADDRESS}
-    return _read(storage.preview_recording, file, filename, mapping, who, servers)
+    return storage.preview_recording(file, filename, mapping, who, servers)
 
 
 def store_recording(file: BinaryIO, filename: str, mapping: dict[str, Any] | None, name: str, who: Who,
                     visibility: str = "private", servers: int | None = None) -> Recording:
     """As storage.store_recording, without the arrays. Mistake (415) where the file is no log but shows an architecture."""
-    if kind := _architecture(file, filename, mapping):
-        raise Mistake("file", _NO_LOG[kind], status=415)
     made = _read(_stored, file, filename, mapping, name, who, visibility, servers)
     return Recording.objects.defer("arrays").get(pk=made)
 
@@ -59,7 +54,7 @@ def store_recording(file: BinaryIO, filename: str, mapping: dict[str, Any] | Non
 def store_architecture(file: BinaryIO, filename: str, who: Who, visibility: str = "private") -> Scenario:
     """Keep a Scenario of the architecture that traces or a compose file show, as this person's own."""
     needs_create(who)
-    document, remarks = _read(brought.scenario_of_file, file, filename, small=SMALL_TRACES_BYTES)
+    document, remarks = _read(brought.scenario_of_file, file, filename)
     for language, text in document["text"].items():
         with translation.override(language):
             document["text"][language] = " ".join([text, *(remark.say(gettext) for remark in remarks)])[:TEXT_AT_MOST]
@@ -71,17 +66,18 @@ def _architecture(file: BinaryIO, filename: str, mapping: dict[str, Any] | None)
     return brought.kind_of_file(file, filename) if mapping is None else None
 
 
-def _stored(*arguments: Any) -> int:
-    return storage.store_recording(*arguments).pk
+def _stored(file: BinaryIO, filename: str, mapping: dict[str, Any] | None, name: str, who: Who, visibility: str,
+            servers: int | None) -> int:
+    if kind := _architecture(file, filename, mapping):
+        raise Mistake("file", _NO_LOG[kind], status=415)
+    return storage.store_recording(file, filename, mapping, name, who, visibility, servers).pk
 
 
-def _read(function: Callable[..., T], file: BinaryIO, *arguments: Any, small: int = SMALL_BYTES) -> T:
-    """`function(file, *arguments)`, here where the file is `small`, else apart."""
-    packed = file.read(2) == b"\x1f\x8b"
-    size = file.seek(0, SEEK_END)
+def _read(function: Callable[..., T], file: BinaryIO, *arguments: Any) -> T:
+    """`function(file, *arguments)` in a job."""
     file.seek(0)
     there = file.temporary_file_path() if hasattr(file, "temporary_file_path") else file.read()
-    return by_size(size, small, _opened, function, there, *arguments, packed=packed)
+    return web_jobs.call(_opened, function, there, *arguments)
 
 
 def _opened(function: Callable[..., T], there: str | bytes, *arguments: Any) -> T:

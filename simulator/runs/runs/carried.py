@@ -8,6 +8,7 @@ from typing import NamedTuple
 
 from simulator.engine.words import N_
 from simulator.runs import Mistake, codec
+from simulator.runs.jobs import web_jobs
 from simulator.runs.models import Run
 from simulator.runs.runs.presentation import segment_payload
 
@@ -33,6 +34,10 @@ def carried(run: Run, bytes_at_most: int) -> Carried:
 
     Mistake where it is far too long.
     """
+    return web_jobs.call(_carried, run, bytes_at_most)
+
+
+def _carried(run: Run, bytes_at_most: int) -> Carried:
     whole = _packed(run, STEPS[0], bytes_at_most)
     if whole is not None:
         return Carried(whole, 1)

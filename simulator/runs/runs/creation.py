@@ -14,12 +14,13 @@ from simulator.runs import Mistake, Phrase, task_queue
 from simulator.runs.access import Who, can_see, needs_change, needs_create
 from simulator.runs.admission import needs_to_fit
 from simulator.runs.announce import announce
+from simulator.runs.jobs import web_jobs
 from simulator.runs.leased_work import lease
 from simulator.runs.models import UNFINISHED, Comparison, Run, Scenario, State
 from simulator.runs.own_systems.folder import engine_of, needs_sound
 from simulator.runs.owned import Visibility
 from simulator.runs.quota import needs_quota
-from simulator.runs.recordings.storage import inputs_for
+from simulator.runs.recordings.storage import has_large_inputs, inputs_for
 from simulator.runs.runs.renewal import came_from
 from simulator.runs.runs.sharing import borrow, release, share
 from simulator.scenarios.action_validation import check_action
@@ -41,12 +42,10 @@ def create_run(document: dict, who: Who, seed: int | None = None, scenario: Scen
     """A new Run of `document`, queued. `journal`: Actions as documents, on top of the Scenario's own. `older`: see Run."""
     needs_create(who)
     whole = parse(document)
-    with transaction.atomic():
-        _check_room(who, 1)
-        actions = checked_journal(whole, journal)
-        _check_journal_length(len(actions), who)
-        run = _new(whole, who, seed, actions, scenario=scenario, visibility=visibility, older=older)
-        _begin(run)
+    actions = checked_journal(whole, journal)
+    _check_journal_length(len(actions), who)
+    run = _new(whole, who, seed, actions, scenario=scenario, visibility=visibility, older=older)
+    _begin_all([run], who)
     return run
 
 
@@ -66,9 +65,9 @@ def create_again(document: ScenarioDocument, who: Who, seed: int, **fields) -> R
 def branch(run: Run, at_ns: int, action: dict, who: Who) -> Run:
     """A Run that shares the past of `run` and has `action` ({"kind", "target", "params"}) at `at_ns`."""
     needs_create(who)
-    with transaction.atomic():
-        _check_room(who, 1)
-        return _branch(run, at_ns, action, who)
+    made = _branch(run, at_ns, action, who)
+    _begin_all([made], who)
+    return made
 
 
 def cancel(run: Run, who: Who) -> None:
@@ -91,16 +90,10 @@ def create_comparison(document: dict, lanes: list[dict], who: Who, scenario: Sce
     whole = parse(document)
     if not 2 <= len(lanes) <= LANES_AT_MOST:
         raise Mistake("lanes", Phrase(N_("lanes must be a list of 2 to {most} lanes."), most=LANES_AT_MOST))
-    with transaction.atomic():
-        _check_room(who, len(lanes))
-        comparison = Comparison.objects.create(
-            title=whole.document()["title"], document=whole.document(), scenario=scenario,
-            visibility=visibility, **who.marks())
-        for number, lane in enumerate(lanes):
-            differing = with_config(whole, lane["config"], f"lanes.{number}.config")
-            run = _new(differing, who, seed, (), scenario=scenario, visibility=visibility, comparison=comparison,
-                       lane=number, lane_title=lane["title"])
-            _begin(run)
+    comparison = Comparison(title=whole.document()["title"], document=whole.document(), scenario=scenario, visibility=visibility, **who.marks())
+    runs = [_new(with_config(whole, lane["config"], f"lanes.{number}.config"), who, seed, (), scenario=scenario, visibility=visibility,
+                 comparison=comparison, lane=number, lane_title=lane["title"]) for number, lane in enumerate(lanes)]
+    _begin_all(runs, who, comparison)
     return comparison
 
 
@@ -108,13 +101,9 @@ def branch_comparison(comparison: Comparison, at_ns: int, action: dict, who: Who
     """A Comparison whose lanes are Branches of the lanes of `comparison`, all with the same Action."""
     needs_create(who)
     lanes = list(comparison.runs.order_by("lane"))
-    with transaction.atomic():
-        _check_room(who, len(lanes))
-        made = Comparison.objects.create(
-            title=comparison.title, document=comparison.document, scenario=comparison.scenario, parent=comparison,
-            branch_at_ns=at_ns, visibility=_inherited(comparison, who), **who.marks())
-        for lane in lanes:
-            _branch(lane, at_ns, action, who, comparison=made)
+    made = Comparison(title=comparison.title, document=comparison.document, scenario=comparison.scenario, parent=comparison,
+                      branch_at_ns=at_ns, visibility=_inherited(comparison, who), **who.marks())
+    _begin_all([_branch(lane, at_ns, action, who, comparison=made) for lane in lanes], who, made)
     return made
 
 
@@ -145,7 +134,6 @@ def _branch(parent: Run, at_ns: int, action: dict, who: Who, comparison: Compari
     run.progress_ns = run.first_segment * parent.window_ns
     run.lineage = [entry for entry in parent.lineage if entry[0] < run.first_segment]
     run.lineage.append([run.first_segment, str(run.id)])
-    _begin(run)
     return run
 
 
@@ -154,6 +142,16 @@ def unasked(document: ScenarioDocument, who: Who) -> Run:
     run = _new(document, who, None, ())
     run.lineage = [[0, str(run.id)]]
     return run
+
+
+def _begin_all(runs: list[Run], who: Who, comparison: Comparison | None = None) -> None:
+    """Store all or none. They were checked before the transaction: an estimate may wait for a job, and SQLite has one writer."""
+    with transaction.atomic():
+        _check_room(who, len(runs))
+        if comparison:
+            comparison.save(force_insert=True)
+        for run in runs:
+            _begin(run)
 
 
 def _begin(run: Run) -> None:
@@ -194,7 +192,14 @@ def _check_size(document: ScenarioDocument, journal: list[Action], who: Who) -> 
     if document.duration_ns > budget.simulated_s * S:
         sentence = N_("duration_s must be at most {most:,} for you.")
         raise Mistake("duration_s", Phrase(sentence, most=budget.simulated_s), status=413)
-    inputs = inputs_for(document, who)
+    if has_large_inputs(document):
+        web_jobs.call(_check_estimate, document, journal, who)
+    else:
+        _check_estimate(document, journal, who)
+
+
+def _check_estimate(document: ScenarioDocument, journal: list[Action], who: Who) -> None:
+    budget, inputs = who.budget, inputs_for(document, who)
     expected = expected_work(document, [*document.deeds(), *journal], inputs)
     needs_to_fit(document, inputs, varied=bool(journal) or expected > budget.events)  # for too much load, the budget's message wins
     if expected > budget.events:

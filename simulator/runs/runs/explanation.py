@@ -2,6 +2,7 @@
 
 from collections.abc import Callable, Iterable
 from functools import lru_cache
+from itertools import count
 from uuid import UUID
 
 from django.utils.translation import get_language
@@ -11,7 +12,8 @@ from simulator.engine.chronicle import Chronicle
 from simulator.engine.system import registered
 from simulator.engine.words import N_
 from simulator.runs import Mistake, Phrase
-from simulator.runs.models import Run
+from simulator.runs.jobs import web_jobs
+from simulator.runs.models import Run, State
 from simulator.runs.own_systems.folder import engine_of
 from simulator.runs.runs.exports import STORY_EVENTS_AT_MOST
 from simulator.runs.runs.worker import prepare
@@ -43,7 +45,12 @@ def why(run: Run, event: int) -> dict:
     Of a message that did not arrive, its sending is explained; of an event that broke a promise, the breach.
     Sentences are in the language in force. Mistake where there is no such event.
     """
-    return _answers.answer((run.pk, event, get_language(), run.state, run.digest, run.engine_version), lambda: in_words(_explained(run, _causality(run, event), event)))
+    _needs_story(run)
+    return web_jobs.shared(_answers, (run.pk, event, get_language(), run.state, run.digest, run.engine_version), _why, run, event)
+
+
+def _why(run: Run, event: int) -> dict:
+    return in_words(_explained(run, _causality(run, event), event))
 
 
 def explained(run_id: UUID, event: str) -> bool:
@@ -56,6 +63,13 @@ def explanations(run: Run, moments_ns: Iterable[int] = ()) -> list[dict]:
 
     Broken promises, Actions and crashes come first, then what the nodes had last learned at each of `moments_ns`, then what they noted.
     """
+    _needs_story(run)
+    if (run.summary or {}).get("events", 0) > STORY_EVENTS_AT_MOST:
+        raise _too_far()
+    return web_jobs.call(_explanations, run, list(moments_ns))
+
+
+def _explanations(run: Run, moments_ns: list[int]) -> list[dict]:
     causality = _causality(run, NOBODY)
     return [_explained(run, causality, event) for event in _notable(causality.story, moments_ns)]
 
@@ -98,17 +112,29 @@ def _step(one: Reason) -> dict:
     return {"event": one.event, "at_ns": one.at_ns, "node": one.node, "src": one.src or None, "what": one.what, "sentence": said}
 
 
-def _causality(run: Run, event: int) -> Causality:
-    """The causality of a Run, or of its beginning up to `event` where the whole is long."""
+def _needs_story(run: Run) -> None:
     if registered()[run.document["system"]].kernel != "actors":
         raise Mistake("run", N_("Only what nodes do can be explained: this run has requests, not messages."), status=409)
-    if run.summary and run.summary.get("events", KEPT_EVENTS_AT_MOST) < KEPT_EVENTS_AT_MOST:
+    if not run.unfinished and not run.segment_count:
+        raise Mistake("run", N_("This run ended before any of it was computed, so it has no events to explain."), status=409)
+
+
+def _too_far() -> Mistake:
+    sentence = N_("This is too far into a long run to be explained: at most {most:,} events in.")
+    return Mistake("event", Phrase(sentence, most=STORY_EVENTS_AT_MOST), status=413)
+
+
+def _causality(run: Run, event: int) -> Causality:
+    """The causality of a Run, or of its beginning up to `event` where the whole is long. Of one that was stopped, only what is stored."""
+    if run.state == State.DONE and run.summary and run.summary.get("events", KEPT_EVENTS_AT_MOST) < KEPT_EVENTS_AT_MOST:
         return _kept(run.pk)
+    windows = count(1)
 
     def known(story: Chronicle) -> bool:
         if len(story) > STORY_EVENTS_AT_MOST:
-            sentence = N_("This is too far into a long run to be explained: at most {most:,} events in.")
-            raise Mistake("event", Phrase(sentence, most=STORY_EVENTS_AT_MOST), status=413)
+            raise _too_far()
+        if next(windows) == run.segment_count and not run.unfinished and run.state != State.DONE:
+            return True
         return story.knows(event) and run.engine_version == engine_of(run.document)  # of another one only the end tells whether it is the same
 
     return _told(run, known)

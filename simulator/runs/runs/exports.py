@@ -12,10 +12,12 @@ from simulator.engine.words import N_
 from simulator.judges.telling import chrome_trace, jepsen, shiviz
 from simulator.runs import Mistake, Phrase, codec
 from simulator.runs.access import Who, needs_create
-from simulator.runs.discretion import discreet_document
+from simulator.runs.discretion import discreet_run
 from simulator.runs.models import Recording, Run, State
 from simulator.runs.own_systems.folder import VERSION_AT_MOST, engine_of
 from simulator.runs.owned import Visibility
+from simulator.runs.owner_keys import usable_by_owner
+from simulator.runs.quota import needs_quota
 from simulator.runs.recordings.storage import inputs_of, keep, recording_from
 from simulator.runs.runs.creation import create_run
 from simulator.runs.runs.presentation import operations, segment_payload
@@ -44,19 +46,29 @@ def engine_of_export(run: Run, name: str) -> str:
 
 def export_document(run: Run, who: Who | None = None) -> dict:
     """The whole Run as JSON: all that it was made from, and what came out. who: for whom, its owner if left out."""
+    parts = document_parts(run, who)
+    listed = {key: {name: value.tolist() if isinstance(value, np.ndarray) else value for name, value in recording.items()}
+              for key, recording in parts["recordings"].items()}
+    return parts | {"recordings": listed, "series": list(parts["series"])}
+
+
+def document_parts(run: Run, who: Who | None = None) -> dict:
+    """`export_document` with the columns of its recordings as arrays, and its series as an iterator."""
+    run = discreet_run(run, who) if who else run
     document = parse(run.document)
     inputs = inputs_of(document)
     names = _names_of(run, list(inputs), who)
     return {
-        "format": FORMAT, "engine_version": run.engine_version, "scenario": discreet_document(run, who) if who else run.document, "seed": run.seed,
+        "format": FORMAT, "engine_version": run.engine_version, "scenario": run.document, "seed": run.seed,
         "journal": run.journal, "recordings": {key: _arrays(recording, document) | {"name": names.get(key, key)} for key, recording in inputs.items()},
-        "state": run.state, "digest": run.digest or None, "summary": run.summary, "series": list(export_series(run)),
+        "state": run.state, "digest": run.digest or None, "summary": run.summary, "series": export_series(run),
     }
 
 
 def import_document(document: dict, who: Who) -> Run:
     """A new Run from what `export_document` gave; it ends with the same digest, or tells what an older engine had made of it."""
     needs_create(who)
+    needs_quota(who)
     checked = check_document(document)
     for recording in recordings_in(checked).values():
         keep(recording, who)
@@ -187,7 +199,7 @@ def _nullable(column: np.ndarray) -> list:
 def _names_of(run: Run, keys: list[str], who: Who | None) -> dict[str, str]:
     """What the owner of `run` calls these Recordings, those that `who` may see: the same requests may lie there under somebody else's name, too."""
     rows = Recording.objects.filter(key__in=keys)
-    shared, own = rows.exclude(visibility=Visibility.PRIVATE), rows.filter(owner=run.owner, session_key=run.session_key)
+    shared, own = rows.exclude(visibility=Visibility.PRIVATE), rows.filter(usable_by_owner(run))
     seen = own if who is None or who.made(run) or who.role == "staff" else own.none()
     return dict(shared.values_list("key", "name")) | dict(seen.values_list("key", "name"))
 
@@ -196,6 +208,6 @@ def _arrays(recording, document) -> dict:
     """The requests of a Recording, for whoever may see the Run: of its endpoints, only the names that the document tells are readable."""
     demand, more = recording.demand_ns, {name: getattr(recording, name) for name in ("asked", "endpoint")}
     told = {one.get("endpoint") for one in document.config.get("classes", ())}
-    return {"name": recording.name, "arrival_ns": recording.arrival_ns.tolist(), "demand_ns": None if demand is None else demand.tolist(),
-            **{name: column.tolist() for name, column in more.items() if column is not None},
+    return {"name": recording.name, "arrival_ns": recording.arrival_ns, "demand_ns": demand,
+            **{name: column for name, column in more.items() if column is not None},
             **({"endpoints": [name if name in told else sealed(name) for name in recording.endpoints]} if recording.endpoints else {})}

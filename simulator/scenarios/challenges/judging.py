@@ -1,7 +1,9 @@
 """Judges a Run against a Challenge: the same function for a stored solution in a test and for a student's Run."""
 
+from collections.abc import Iterable
 from dataclasses import dataclass
 
+from simulator.engine.action import Action
 from simulator.engine.words import N_
 from simulator.scenarios.challenges.document import Attempt, ChallengeDocument
 from simulator.scenarios.challenges.evidence import Evidence, played
@@ -42,14 +44,15 @@ def prove(challenge: ChallengeDocument, solution: bool = True) -> None:
     """Mistake unless the stored solution passes, and doing nothing does not. solution: False where it has been judged already."""
     needs_short(challenge.played)
     if solution:
+        needs_short(challenge.with_options(challenge.solution.options), challenge.solution.deeds())
         needs_met(attempted(challenge, challenge.solution))
     if attempted(challenge, Attempt()).met:
         raise Mistake("goals", N_("Nothing needs to be done for these goals: the scenario meets them as it is."))
 
 
-def needs_short(document: ScenarioDocument) -> None:
-    """Mistake (413) where nobody would wait for a Run of `document`."""
-    if expected_work(document, document.deeds(), {}) > EVENTS_AT_MOST[document.facts.kernel]:
+def needs_short(document: ScenarioDocument, journal: Iterable[Action] = ()) -> None:
+    """Mistake (413) where nobody would wait for a Run of `document` with these Actions."""
+    if expected_work(document, [*document.deeds(), *journal], {}) > EVENTS_AT_MOST[document.facts.kernel]:
         raise Mistake("scenario.duration_s", N_("This is too long to be checked here: shorten duration_s, or lower the load."), status=413)
 
 

@@ -31,7 +31,8 @@ CHANGED = 0.1
 
 def proposed(document: ScenarioDocument, journal: tuple[Action, ...], base: ScenarioDocument) -> list[Goal]:
     """The goals for which `document` with `journal` is a solution, and `base` as it is none. Both are played here."""
-    needs_short(document)
+    needs_short(document, journal)
+    needs_short(base)
     return proposals(played(document, journal), played(base))
 
 

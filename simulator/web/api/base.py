@@ -14,6 +14,7 @@ from rest_framework.utils.mediatypes import media_type_matches
 from rest_framework.views import APIView
 
 from simulator.runs import Forbidden, Mistake
+from simulator.runs.jobs import web_jobs
 from simulator.web.accounts.access import TokenAccess
 from simulator.web.api.errors import answer
 from simulator.web.api.parsers import StrictJSON
@@ -62,6 +63,12 @@ class Api(APIView):
     parser_classes = (StrictJSON,)
     renderer_classes = (JSONRenderer,)
     content_negotiation_class = OneFormat
+
+    def perform_authentication(self, request):
+        """Job processes are shared out by account where there is one: a whole class may have one address."""
+        client = web_jobs.current()
+        if request.user.is_authenticated and client is not None:
+            client.name = f"user {request.user.pk}"
 
     def get_exception_handler(self):
         """One shape for every error."""

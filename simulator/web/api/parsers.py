@@ -18,8 +18,26 @@ class StrictJSON(BaseParser):
         return parse(stream.read())
 
 
-def parse(body: bytes | str):
-    """`body` as a JSON value; ParseError with one sentence otherwise."""
+VALUES_AT_MOST = 500_000
+"""Of a text that the web server parses itself: as Python objects, values take up to 25 times their size."""
+
+STRING = re.compile(r'"(?:[^"\\]++|\\.)*+"?', re.DOTALL)
+
+
+def _too_many(body: bytes | str, most: int) -> bool:
+    """Whether `body` has more commas and opening brackets outside of strings."""
+    if len(body) <= most:
+        return False
+    text = body if isinstance(body, str) else body.decode(json.detect_encoding(body), "replace")
+    if sum(map(text.count, ",[{")) <= most:
+        return False
+    return sum(map(STRING.sub("", text).count, ",[{")) > most
+
+
+def parse(body: bytes | str, values_at_most: int | None = VALUES_AT_MOST):
+    """`body` as a JSON value; ParseError with one sentence otherwise. A job needs no limit on the values."""
+    if values_at_most is not None and _too_many(body, values_at_most):
+        raise ParseError(_("The body has more than {most:,} values.").format(most=values_at_most))
     try:
         value = json.loads(body, parse_constant=_refuse)
         if _storable(value):

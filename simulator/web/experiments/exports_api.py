@@ -1,10 +1,14 @@
 """Exports of an Experiment: tables as CSV and Parquet, everything as JSON, a report to send, a script to go on from."""
 
+from collections.abc import Iterator
+from itertools import chain, islice
+
 from django.http import HttpResponse, JsonResponse
 from django.utils.translation import gettext_noop as N_
 from drf_spectacular.types import OpenApiTypes
 
 from simulator.runs import service
+from simulator.runs.jobs import web_jobs
 from simulator.runs.models import Experiment
 from simulator.runs.owned import Visibility
 from simulator.web import lookup
@@ -12,10 +16,11 @@ from simulator.web.api.base import CONFIRM, Api, confirmed
 from simulator.web.api.schema import BINARY, operation
 from simulator.web.api.throttles import Heavy
 from simulator.web.experiments import notebook, report
-from simulator.web.runs.exports_api import as_csv
+from simulator.web.runs.exports_api import WHOLE_BYTES, as_csv, download
 from simulator.web.sharing.display import STRANGE
 
 PARQUET = "application/vnd.apache.parquet"
+PIECE_BYTES = 1024 * 1024
 
 
 class Table(Api):
@@ -31,26 +36,24 @@ class Table(Api):
         """The Experiment."""
         return lookup.experiment(id, self.who)
 
-    def table(self, id, export) -> list[dict]:
-        """The rows that `export` makes of the Experiment, as the asker may read them."""
-        row = self.experiment(id)
-        return service.discreet({"rows": export(row)}, row, self.who)["rows"]
-
-    def rows(self, id) -> list[dict]:
-        """The rows of the table."""
-        return self.table(id, service.export_cells)
+    def rows(self, row, who) -> Iterator[dict]:
+        """The rows of the table, as `who` may read them."""
+        return iter(_discreet(service.export_cells(row), row, who))
 
     def csv(self, id) -> HttpResponse:
         """The table as CSV."""
-        rows = self.rows(id)
-        return self.file(id, "".join(as_csv(rows[:1], iter(rows[1:]))), "csv", "text/csv; charset=utf-8")
+        return self.table(id, _csv, "csv", "text/csv; charset=utf-8")
 
     def parquet(self, id) -> HttpResponse:
         """The table as Parquet."""
-        rows = self.rows(id)
-        return self.file(id, service.export_parquet(rows, None if rows else self.like(id)), "parquet", PARQUET)
+        return self.table(id, _parquet, "parquet", PARQUET)
 
-    def like(self, id) -> dict | None:
+    def table(self, id, write, suffix: str, media: str) -> HttpResponse:
+        """The table as a download, streamed if it is long: there may be a million replications."""
+        answer = download(self.request, media, write, type(self), self.experiment(id), self.who, whole_up_to=WHOLE_BYTES)
+        return named(answer, id, self.name, suffix)
+
+    def like(self, row) -> dict | None:
         """What a row looks like, for a table that may have none."""
         return None
 
@@ -58,6 +61,22 @@ class Table(Api):
         """`content` as a download."""
         answer = HttpResponse(content, content_type=media)
         return named(answer, id, self.name, suffix)
+
+
+def _discreet(rows: list[dict], row: Experiment, who) -> list[dict]:
+    return service.discreet({"rows": rows}, row, who)["rows"]
+
+
+def _csv(view: type[Table], row: Experiment, who) -> Iterator[str]:
+    rows = view().rows(row, who)
+    yield from as_csv(list(islice(rows, 1)), rows)
+
+
+def _parquet(view: type[Table], row: Experiment, who) -> Iterator[bytes]:
+    rows = view().rows(row, who)
+    first = list(islice(rows, 1))
+    content = service.export_parquet(chain(first, rows), None if first else view().like(row))
+    yield from (content[start:start + PIECE_BYTES] for start in range(0, len(content), PIECE_BYTES))
 
 
 def named(answer: HttpResponse, id, name: str, suffix: str) -> HttpResponse:
@@ -89,13 +108,13 @@ class ReplicationsCSV(Table):
 
     name = "replications"
 
-    def rows(self, id):
+    def rows(self, row, who):
         """One row per seed of every cell."""
-        return self.table(id, service.export_replications)
+        return (one for rows in service.replication_rows(row) for one in _discreet(rows, row, who))
 
-    def like(self, id):
+    def like(self, row):
         """Before the first seed there is none."""
-        return service.like_replications(self.experiment(id))
+        return service.like_replications(row)
 
     @operation(N_("One row per seed of every cell."), OpenApiTypes.STR, media="text/csv")
     def get(self, request, id):
@@ -129,7 +148,7 @@ class Report(Table):
     def get(self, request, id):
         row = self.experiment(id)  # like the HTML file of a run, a report is made to be sent to others
         service.needs_consent(service.of_sharing(row, str(Visibility.UNLISTED)), confirmed(request))
-        return self.file(id, report.html(row, STRANGE), "html", "text/html; charset=utf-8")
+        return self.file(id, web_jobs.call(report.html, row, STRANGE), "html", "text/html; charset=utf-8")
 
 
 class Notebook(Table):

@@ -1,6 +1,7 @@
 """Judges histories of other people's systems, and those of runs."""
 
 import json
+from pathlib import Path
 
 from django.utils.translation import gettext
 from django.utils.translation import gettext_noop as N_
@@ -8,10 +9,12 @@ from rest_framework.parsers import MultiPartParser
 from rest_framework.response import Response
 
 from simulator.runs import Mistake, access, service
+from simulator.runs.jobs import web_jobs
 from simulator.web import lookup
 from simulator.web.api.base import Api, checked
-from simulator.web.api.parsers import StrictJSON
+from simulator.web.api.parsers import parse
 from simulator.web.api.schema import operation
+from simulator.web.api.spooled import Spooled, SpooledJSON
 from simulator.web.api.throttles import Heavy
 from simulator.web.histories import shapes as history_shapes
 
@@ -19,7 +22,7 @@ from simulator.web.histories import shapes as history_shapes
 class Judge(Api):
     """A history that somebody brings."""
 
-    parser_classes = (StrictJSON, MultiPartParser)
+    parser_classes = (SpooledJSON, MultiPartParser)
 
     def get_throttles(self):
         """It may take seconds."""
@@ -31,15 +34,27 @@ class Judge(Api):
         body={"application/json": history_shapes.NewJudgement, "multipart/form-data": history_shapes.JudgedFile})
     def post(self, request):
         access.needs_create(self.who)
-        if isinstance(request.data, dict) and "file" not in request.data:
-            wanted = checked(history_shapes.NewJudgement, request)
-            initial = (wanted["initial"],) if "initial" in wanted else None
-            found = service.judge_text(_text(wanted["history"]), **_asked(wanted, initial))
+        if isinstance(request.data, Spooled):
+            with request.data as path:
+                found = web_jobs.call(_judge_body, path)
+        elif "file" not in request.data:
+            found = _judge_fields(checked(history_shapes.NewJudgement, request))
         else:
             wanted = checked(history_shapes.JudgedFile, request)
             initial = (service.typed(wanted["initial"]),) if wanted.get("initial") else None
             found = service.judge_file(wanted["file"].read(), **_asked(wanted, initial))
         return Response({"histories": [told(one) for one in found]})
+
+
+def _judge_body(path: str) -> list[dict]:
+    serializer = history_shapes.NewJudgement(data=parse(Path(path).read_bytes(), values_at_most=None))
+    serializer.is_valid(raise_exception=True)
+    return _judge_fields(serializer.validated_data)
+
+
+def _judge_fields(wanted: dict) -> list[dict]:
+    initial = (wanted["initial"],) if "initial" in wanted else None
+    return service.judge_text(_text(wanted["history"]), **_asked(wanted, initial))
 
 
 class Verdicts(Api):
@@ -49,7 +64,7 @@ class Verdicts(Api):
         """The run is computed again."""
         return [*super().get_throttles(), Heavy()]
 
-    @operation(N_("What every consistency model says about what the clients of a run saw."), history_shapes.VerdictsShape, 409)
+    @operation(N_("What every consistency model says about what the clients of a run saw."), history_shapes.VerdictsShape, 409, 413)
     def get(self, request, id):
         return Response(told(service.verdicts(lookup.run(id, self.who))))
 

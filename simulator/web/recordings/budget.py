@@ -16,7 +16,7 @@ from rest_framework.response import Response
 from simulator.runs import Forbidden, Mistake, Phrase, access
 from simulator.web.accounts.access import TokenAccess
 from simulator.web.api.errors import answer
-from simulator.web.bodies import JSON_BYTES, UPLOAD_PATH, declared, refuse
+from simulator.web.bodies import IMPORT_PATH, JSON_BYTES, UPLOAD_PATH, declared, refuse
 from simulator.web.who import who_of
 
 HEADS_BYTES = 64 * 1024
@@ -32,7 +32,7 @@ class UploadBudget:
     async def __call__(self, scope: dict[str, Any], receive: Any, send: Any) -> None:
         """Answer a request."""
         refusal = None
-        if scope["path"].startswith(UPLOAD_PATH) and declared(scope["headers"]) > JSON_BYTES:
+        if scope["path"].startswith((UPLOAD_PATH, IMPORT_PATH)) and declared(scope["headers"]) > JSON_BYTES:
             refusal = await database_sync_to_async(_refusal)(scope)
         if refusal:
             await refuse(receive, send, refusal.data, refusal.status_code)
@@ -57,7 +57,8 @@ def _refusal(scope: dict[str, Any]) -> Response | None:
         who = who_of(request)
         if not settings.DISTVIZ_OPEN:
             access.needs_create(who)
-        check(who, declared(scope["headers"]))
+        if scope["path"] != IMPORT_PATH:  # its recordings may be many times the size of the logs that they were read from
+            check(who, declared(scope["headers"]))
     except (Mistake, Forbidden, DatabaseError) as error:
         with translation.override(translation.get_language_from_request(request)):
             return answer(error, {})

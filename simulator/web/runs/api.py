@@ -7,13 +7,16 @@ from drf_spectacular.utils import OpenApiParameter
 from rest_framework.response import Response
 
 from simulator.runs import Mistake, access, service
+from simulator.runs.jobs import web_jobs
 from simulator.runs.models import Run, State
 from simulator.web import lookup, shown
 from simulator.web.api import shapes
 from simulator.web.api.base import CONFIRM, PAGING, Api, checked, confirmed, paged, whole
 from simulator.web.api.schema import BINARY, operation
+from simulator.web.api.spooled import Spooled, SpooledJSON
 from simulator.web.api.throttles import Heavy
 from simulator.web.hunts import shapes as hunt_shapes
+from simulator.web.runs.document_import import import_file
 
 DIGITS = 15
 
@@ -43,11 +46,21 @@ class Runs(Api):
 class Import(Api):
     """A run as one document."""
 
+    parser_classes = (SpooledJSON,)
+
+    def get_throttles(self):
+        """Reading it may take seconds."""
+        return [*super().get_throttles(), Heavy()]
+
     @operation(
         N_("Start a run from what /api/runs/<id>/document.json returned; it ends with the same digest."),
         shapes.RunShape, 400, 413, 415, status=201, body=OpenApiTypes.OBJECT)
     def post(self, request):
-        made = service.import_document(whole(request), self.who)
+        access.needs_create(self.who)
+        if not isinstance(request.data, Spooled):  # there is no body
+            service.import_document(whole(request), self.who)
+        with request.data as path:
+            made = Run.objects.get(pk=web_jobs.call(import_file, path, self.who))
         return Response(shown.run(made, self.who), status=201)
 
 
@@ -139,7 +152,7 @@ class OneSegment(Api):
         if payload is None:
             raise Http404(f"no segment {number}")
         if service.version_of_segment(payload) > int(newest):
-            payload = service.written_out(payload)
+            payload = web_jobs.call(service.written_out, payload)
         answer = HttpResponse(payload, content_type="application/octet-stream")
         answer["Cache-Control"] = "private, max-age=31536000, immutable"
         return answer

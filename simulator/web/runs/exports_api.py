@@ -1,29 +1,33 @@
 """Exports of a run: requests, messages and series as CSV and JSON, what other tools open, everything as one document.
 
-Streamed, never whole in memory.
+Streamed from a job, never whole in memory.
 """
 
 import csv
 import io
 from collections.abc import Iterator
-from itertools import islice
+from itertools import chain, islice
 
 import orjson
 from asgiref.sync import sync_to_async
 from django.core.handlers.asgi import ASGIRequest
-from django.http import HttpResponse, JsonResponse, StreamingHttpResponse
+from django.http import HttpResponse, StreamingHttpResponse
 from django.utils.translation import gettext_noop as N_
 from drf_spectacular.types import OpenApiTypes
 
 from simulator.runs import service
+from simulator.runs.jobs import web_jobs
 from simulator.runs.models import Run
 from simulator.web import lookup
 from simulator.web.api import shapes
 from simulator.web.api.base import Api
 from simulator.web.api.schema import operation
 from simulator.web.api.throttles import Heavy
+from simulator.web.runs import document_export
+from simulator.web.spreadsheet import cell
 
 ROWS_A_CHUNK = 2000
+WHOLE_BYTES = 4 * 1024 * 1024
 
 
 class Export(Api):
@@ -43,12 +47,31 @@ class Export(Api):
     def stream(self, request, id, suffix: str) -> StreamingHttpResponse:
         """The rows as a download."""
         run = lookup.run(id, self.who)
-        rows = iter(self.rows(run))
-        first = list(islice(rows, 1))  # a Mistake comes now, while it can still be an answer
-        texts = as_csv(first, rows) if suffix == "csv" else as_json(first, rows)
         media = "text/csv; charset=utf-8" if suffix == "csv" else "application/json"
-        answer = StreamingHttpResponse(streamed(texts, request), content_type=media)
-        return named(answer, run, self.name, suffix)
+        return named(download(request, media, _table, type(self), run, suffix), run, self.name, suffix)
+
+
+def _table(view: type[Export], run: Run, suffix: str) -> Iterator[str]:
+    rows = iter(view().rows(run))
+    first = list(islice(rows, 1))
+    yield from as_csv(first, rows) if suffix == "csv" else as_json(first, rows)
+
+
+def _text(run: Run, form: str) -> Iterator[str]:
+    yield from gathered(iter(service.export_text(run, form)))
+
+
+def download(request, media: str, function, *arguments, whole_up_to: int = 0) -> HttpResponse | StreamingHttpResponse:
+    """A response with the pieces that `function(*arguments)` yields in a job; an ordinary one if they end within `whole_up_to` bytes."""
+    pieces, first, size = web_jobs.stream(function, *arguments), [], 0
+    for piece in pieces:  # a Mistake comes now, while it can still be an answer
+        first.append(piece)
+        size += len(piece)
+        if size >= whole_up_to:
+            break
+    if size < whole_up_to:
+        return HttpResponse(first, content_type=media)
+    return StreamingHttpResponse(streamed(chain(first, pieces), request), content_type=media)
 
 
 class RequestsCSV(Export):
@@ -60,7 +83,7 @@ class RequestsCSV(Export):
         """Every request, computed again, none left out."""
         return service.export_requests(run)
 
-    @operation(N_("Every request: times in ns, server, outcome."), OpenApiTypes.STR, 400, 409, media="text/csv")
+    @operation(N_("Every request: times in ns, server, outcome."), OpenApiTypes.STR, 400, 409, 413, media="text/csv")
     def get(self, request, id):
         return self.stream(request, id, "csv")
 
@@ -68,7 +91,7 @@ class RequestsCSV(Export):
 class RequestsJSON(RequestsCSV):
     """All requests as JSON."""
 
-    @operation(N_("Every request: times in ns, server, outcome."), shapes.Row(many=True), 400, 409, media="application/json")
+    @operation(N_("Every request: times in ns, server, outcome."), shapes.Row(many=True), 400, 409, 413, media="application/json")
     def get(self, request, id):
         return self.stream(request, id, "json")
 
@@ -82,7 +105,7 @@ class MessagesCSV(Export):
         """Every message, computed again, none left out; its fields as JSON text."""
         return ({**row, "values": orjson.dumps(row["values"]).decode()} for row in service.export_messages(run))
 
-    @operation(N_("Every message of a protocol: times in ns, from, to, fate, cause, values."), OpenApiTypes.STR, 400, 409, media="text/csv")
+    @operation(N_("Every message of a protocol: times in ns, from, to, fate, cause, values."), OpenApiTypes.STR, 400, 409, 413, media="text/csv")
     def get(self, request, id):
         return self.stream(request, id, "csv")
 
@@ -96,7 +119,7 @@ class MessagesJSON(Export):
         """Every message, computed again, none left out."""
         return service.export_messages(run)
 
-    @operation(N_("Every message of a protocol: times in ns, from, to, fate, cause, values."), shapes.Row(many=True), 400, 409, media="application/json")
+    @operation(N_("Every message of a protocol: times in ns, from, to, fate, cause, values."), shapes.Row(many=True), 400, 409, 413, media="application/json")
     def get(self, request, id):
         return self.stream(request, id, "json")
 
@@ -110,7 +133,7 @@ class HistoryJSON(Export):
         """Every invocation and every end."""
         return service.export_history(run)
 
-    @operation(N_("What the clients saw: a history in Jepsen's format."), shapes.Row(many=True), 400, 409, media="application/json")
+    @operation(N_("What the clients saw: a history in Jepsen's format."), shapes.Row(many=True), 400, 409, 413, media="application/json")
     def get(self, request, id):
         return self.stream(request, id, "json")
 
@@ -123,8 +146,7 @@ class Text(Export):
     def text(self, request, id) -> StreamingHttpResponse:
         """The text as a download, some thousand lines at a time."""
         run = lookup.run(id, self.who)
-        pieces = iter(service.export_text(run, self.form))  # a Mistake comes now, while it can still be an answer
-        answer = StreamingHttpResponse(streamed(gathered(pieces), request), content_type=f"{self.media}; charset=utf-8")
+        answer = download(request, f"{self.media}; charset=utf-8", _text, run, self.form)
         return named(answer, run, self.name, self.suffix)
 
 
@@ -167,7 +189,7 @@ class SeriesCSV(Export):
         """Every sample."""
         return service.export_series(run)
 
-    @operation(N_("Every sample: rates, queues, latency."), OpenApiTypes.STR, 400, 409, media="text/csv")
+    @operation(N_("Every sample: rates, queues, latency."), OpenApiTypes.STR, 400, 409, 413, media="text/csv")
     def get(self, request, id):
         return self.stream(request, id, "csv")
 
@@ -175,18 +197,18 @@ class SeriesCSV(Export):
 class SeriesJSON(SeriesCSV):
     """The series as JSON."""
 
-    @operation(N_("Every sample: rates, queues, latency."), shapes.Row(many=True), 400, 409, media="application/json")
+    @operation(N_("Every sample: rates, queues, latency."), shapes.Row(many=True), 400, 409, 413, media="application/json")
     def get(self, request, id):
         return self.stream(request, id, "json")
 
 
-class WholeDocument(Api):
+class WholeDocument(Export):
     """Everything that a run is."""
 
-    @operation(N_("One document; posted to /api/runs/import/ it gives the same digest."), OpenApiTypes.OBJECT)
+    @operation(N_("One document; posted to /api/runs/import/ it gives the same digest."), OpenApiTypes.OBJECT, 409, 413)
     def get(self, request, id):
         run = lookup.run(id, self.who)
-        answer = JsonResponse(service.export_document(run, self.who), json_dumps_params={"ensure_ascii": False, "indent": 1})
+        answer = download(request, "application/json", document_export.pieces, run, self.who, whole_up_to=WHOLE_BYTES)
         return named(answer, run, "document", "json")
 
 
@@ -215,7 +237,7 @@ def as_csv(first: list[dict], rest: Iterator[dict]) -> Iterator[str]:
 
 def _lines(rows) -> str:
     text = io.StringIO()
-    csv.writer(text, lineterminator="\n").writerows(rows)
+    csv.writer(text, lineterminator="\n").writerows(map(cell, row) for row in rows)
     return text.getvalue()
 
 

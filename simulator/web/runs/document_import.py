@@ -1,0 +1,109 @@
+"""Reads an exported run from a file, in memory that follows its recordings' size as arrays, not as Python objects.
+
+The long parts of a document are the columns of its recordings, and `series`, which an import ignores. They are cut out of the text
+and replaced by markers; the JSON parser reads the rest.
+"""
+
+import mmap
+import re
+import secrets
+from collections.abc import Iterator
+from pathlib import Path
+from uuid import UUID
+
+import numpy as np
+import orjson
+from django.utils.translation import gettext_noop as N_
+from numpy.typing import NDArray
+
+from simulator.runs import Mistake, Phrase, service
+from simulator.runs.access import Who
+from simulator.web.api.parsers import parse
+
+REST_BYTES = 32 * 1024 * 1024
+"""The size of a document without its long parts."""
+
+LONG_BYTES = 64 * 1024
+CHUNK_BYTES = 4 * 1024 * 1024
+
+COLUMNS = ("arrival_ns", "demand_ns", "asked", "endpoint")
+LONG_PART = re.compile(
+    rb'[{,]\s*+"(?:(?:%b)"\s*+:\s*+(\[[0-9,\s]*+\])|series"\s*+:\s*+(\[(?:\s*+\{[^{}]*+\}\s*+,?)*+\s*+\]))' % "|".join(COLUMNS).encode())
+"""A quote inside a JSON string has a backslash before it, so this matches keys only."""
+
+Column = NDArray[np.int64]
+
+
+def import_file(path: str, who: Who) -> UUID:
+    """Start a run of the document in the file; its id."""
+    return UUID(str(service.import_document(read(Path(path)), who).pk))
+
+
+def read(path: Path) -> dict[str, object]:
+    """The document, with long columns as arrays and without a long series."""
+    with path.open("rb") as file:
+        rest, parts = b"", dict[str, Column | None]()
+        if path.stat().st_size:
+            with mmap.mmap(file.fileno(), 0, access=mmap.ACCESS_READ) as text:
+                rest, parts = _without_long_parts(text)
+    document = parse(rest, values_at_most=None)
+    if not isinstance(document, dict):
+        raise Mistake("", N_("The body must be a JSON object."))
+    _restore(document, parts)
+    return document
+
+
+def _without_long_parts(text: mmap.mmap) -> tuple[bytes, dict[str, Column | None]]:
+    """The text with a marker for each long part, and the parts by their markers."""
+    rest, parts, done = bytearray(), dict[str, Column | None](), 0
+    while found := LONG_PART.search(text, done):
+        (start, end), is_column = found.span(found.lastindex or 0), found.lastindex == 1
+        del found  # a match keeps the file mapped
+        column = _column(text, start + 1, end - 1) if is_column and end - start > LONG_BYTES else None
+        if end - start <= LONG_BYTES or (is_column and column is None):
+            _append(rest, text, done, end)
+        else:
+            marker = secrets.token_hex(16)
+            parts[marker] = column
+            _append(rest, text, done, start)
+            rest += f'"{marker}"'.encode()
+            text.madvise(mmap.MADV_DONTNEED)
+        done = end
+    _append(rest, text, done, len(text))
+    return bytes(rest), parts
+
+
+def _append(rest: bytearray, text: mmap.mmap, start: int, end: int) -> None:
+    if len(rest) + end - start > REST_BYTES:
+        sentence = N_("Apart from its recordings and its series, a run's document must be at most {most:,} bytes of UTF-8.")
+        raise Mistake("", Phrase(sentence, most=REST_BYTES), status=413)
+    rest += text[start:end]
+
+
+def _column(text: mmap.mmap, start: int, end: int) -> Column | None:
+    """The numbers between two brackets; None if they are not valid JSON or too large, which the usual checks then report."""
+    try:
+        pieces = [np.array(orjson.loads(b"[%b]" % chunk), np.int64) for chunk in _chunks(text, start, end)]
+    except (orjson.JSONDecodeError, OverflowError):
+        return None
+    return np.concatenate(pieces) if all(map(len, pieces)) else None
+
+
+def _chunks(text: mmap.mmap, start: int, end: int) -> Iterator[bytes]:
+    while (comma := text.find(b",", start + CHUNK_BYTES, end)) >= 0:
+        yield text[start:comma]
+        start = comma + 1
+    yield text[start:end]
+
+
+def _restore(document: dict[str, object], parts: dict[str, Column | None]) -> None:
+    """Put the columns in place of their markers."""
+    series, recordings = document.get("series"), document.get("recordings")
+    if isinstance(series, str) and series in parts:
+        del document["series"], parts[series]
+    for recording in recordings.values() if isinstance(recordings, dict) else ():
+        for name in COLUMNS if isinstance(recording, dict) else ():
+            if isinstance(recording.get(name), str) and recording[name] in parts:
+                recording[name] = parts.pop(recording[name])
+    if parts:
+        raise Mistake("", N_("Only a run's recordings and its series may have long lists."))
