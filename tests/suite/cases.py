@@ -22,6 +22,7 @@ SUBJECT_OF_FILE = {
     "tests/front/test_one_frame.py": "stage",
     "tests/front/test_status_line.py": "stage",
     "tests/runs/test_restarts.py": "restarts",
+    "tests/runs/jobs/test_extremes.py": "extremes",
     "tests/web/test_schemathesis.py": "api",
 }
 """Files about one system that are not in its folder, and files that take long enough to be a subject by themselves."""

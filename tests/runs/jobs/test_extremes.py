@@ -1,0 +1,81 @@
+"""Legal but extreme scenarios of every system, through REST, with the default limits."""
+
+from contextlib import ExitStack, suppress
+from functools import cache
+
+import pytest
+from django.conf import settings
+
+from tests import extremes
+from tests.runs.jobs.watching import FINAL, WEB_MB, Peaks, impatient, response, small_run_finishes
+from tests.stack import Visitor, forget_peak, wait_until
+
+pytestmark = [pytest.mark.stack, pytest.mark.proof]
+
+PIECES = 4
+DRAWN = 6
+GLANCE_S, LOOK_S = 0.15, 4
+"""How long a run is computed before it is cancelled. test_service.py has the runs that reach a limit."""
+
+INTERNAL_ERRORS = ("Something broke", "The worker died")
+
+
+@cache
+def documents(system):
+    return list(extremes.one_at_a_time(system))
+
+
+@pytest.fixture
+def bounded(stack):
+    """The product, whose memory is checked after the test."""
+    assert small_run_finishes(Visitor(stack))
+    forget_peak(stack.pids()["web"])
+    with Peaks(stack) as peaks:
+        yield stack
+    print(f"web server {peaks.web_mb:.0f} MB, largest other process {peaks.jobs_mb:.0f} MB")
+    assert peaks.web_mb < WEB_MB and peaks.jobs_mb <= settings.DISTVIZ_MEMORY_MB * 1.02
+
+
+def started(visitor, label, document):
+    """The path of a new run; None if it is refused in a sentence."""
+    status, body = response(visitor.post, "/api/runs/", {"document": document})
+    if status == 200:
+        return f"/api/runs/{body['id']}/"
+    assert status in (400, 413) and body["error"], (label, status, body)
+    return None
+
+
+def stop(visitor, label, path, seconds):
+    """Let the run be computed for a while, cancel it, and open its page."""
+    wait_until(lambda: visitor.json(path)["state"] != "queued", what=f"the start of {label}", every_s=0.05)
+    with suppress(AssertionError):
+        wait_until(lambda: visitor.json(path)["state"] in FINAL, seconds, every_s=GLANCE_S)
+    run = visitor.post(f"{path}cancel/", {})
+    assert not (run["error"] or "").startswith(INTERNAL_ERRORS), label
+    assert response(visitor.get, path.removeprefix("/api"))[0] == 200, label
+
+
+@pytest.mark.parametrize("piece", range(PIECES))
+@pytest.mark.parametrize("system", extremes.SYSTEMS)
+def test_each_option_at_its_bounds(bounded, system, piece):
+    visitor = Visitor(bounded)
+    for label, document in documents(system)[piece::PIECES]:
+        if path := started(visitor, label, document):
+            stop(visitor, label, path, GLANCE_S)
+
+
+@pytest.mark.parametrize("system", extremes.SYSTEMS)
+def test_many_options_at_their_bounds_while_somebody_else_computes_a_small_run(bounded, system):
+    visitor = Visitor(bounded)
+    paths = {seed: path for seed in range(DRAWN) if (path := started(visitor, seed, extremes.drawn(system, seed)))}
+    assert small_run_finishes(Visitor(bounded))
+    for seed, path in sorted(paths.items(), key=lambda entry: visitor.json(entry[1])["state"] == "queued"):
+        stop(visitor, f"seed {seed}", path, LOOK_S)
+    for path in paths.values():
+        with ExitStack() as requests:
+            wires = [requests.enter_context(impatient(visitor, path + name)) for name in ("why/?event=1", "file.html", "document.json")]
+            for wire in wires:
+                wire.settimeout(LOOK_S / 2)
+                with suppress(TimeoutError):
+                    assert not wire.recv(12).startswith(b"HTTP/1.1 5")
+    assert small_run_finishes(Visitor(bounded))

@@ -1,0 +1,46 @@
+"""Which long runs and steps may start, and what deferring them leaves behind."""
+
+import pytest
+
+from simulator.runs import long_steps, service, task_queue
+from simulator.runs.hunts import worker as hunts
+from simulator.runs.jobs import notes
+from simulator.runs.models import Run, State
+from simulator.runs.runs import long_runs, worker
+from tests.runs.conftest import BUG, DOCUMENT, PROTOCOL
+
+
+@pytest.fixture(autouse=True)
+def again(monkeypatch):
+    """The tasks that were queued for later."""
+    tasks = []
+    monkeypatch.setattr(task_queue, "queue_again", lambda *task: tasks.append(task))
+    monkeypatch.setattr(long_runs, "announce", lambda *_what: None)
+    return tasks
+
+
+def running(who, seed):
+    return worker.take(service.create_run(DOCUMENT, who, seed).pk, f"task {seed}")
+
+
+def test_the_next_slot_goes_to_whoever_has_the_fewest_runs_being_computed(db, who, other, again, monkeypatch):
+    _busy, older, newer = running(who, 1), running(who, 2), running(other, 3)
+    for run in (older, newer):
+        long_runs.defer(run)
+    assert (long_runs.must_wait(older.pk), long_runs.must_wait(newer.pk)) == (True, False)
+    monkeypatch.setattr(notes, "reserve_slot", lambda: False)
+    worker.execute(newer.pk, "another task")
+    assert Run.objects.get(pk=newer.pk).state == State.QUEUED
+    assert [key for _task, key in again] == [str(run.pk) for run in (older, newer, older, newer)]
+
+
+def test_a_deferred_chunk_is_claimed_again_at_no_cost_in_attempts_and_waits_behind_long_runs(db, who, again):
+    hunt = service.create_hunt(PROTOCOL, who, seeds=5, config=BUG)
+    chunk = hunts.claim(hunt)
+    assert not long_steps.must_wait(hunt)
+    long_steps.defer_chunk(hunt, chunk)
+    retaken = hunts.claim(hunt)
+    assert (retaken.pk, retaken.attempts, len(again)) == (chunk.pk, chunk.attempts, 1)
+    assert not long_steps.must_wait(hunt)
+    long_runs.defer(running(who, 1))
+    assert long_steps.must_wait(hunt) and again[-1] == (task_queue.HUNT, str(hunt.pk), hunt.generation)

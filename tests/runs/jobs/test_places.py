@@ -1,0 +1,64 @@
+"""Who gets a web server's job processes. The processes are stand-ins."""
+
+from contextlib import ExitStack
+
+import pytest
+
+from simulator.runs.jobs.places import Busy, Claim, Places
+
+
+class Process:
+    ready = True
+
+    def stop(self):
+        self.ready = False
+
+
+def admitted(*claims):
+    """For each claim in turn, whether it gets a place at once while the earlier ones keep theirs."""
+    places, found = Places(4, Process), []
+    with ExitStack() as held:
+        for client, download in claims:
+            try:
+                held.enter_context(places.process(Claim(client, download), lambda: None, wait_s=-1))
+                found.append(True)
+            except Busy:
+                found.append(False)
+    return found
+
+
+def test_one_client_never_holds_every_place():
+    assert admitted(*[("a", False)] * 4, ("b", False), ("c", False)) == [True, True, True, False, True, False]
+
+
+def test_downloads_never_hold_every_place():
+    assert admitted(*[(name, True) for name in "abcd"], ("d", False)) == [True, True, True, False, True]
+
+
+def test_the_client_with_the_fewest_places_goes_first():
+    places = Places(4, Process)
+    places._holding = [Claim("a", False), Claim("a", False), Claim("b", False)]
+    places._waiting = [Claim(name, False) for name in "abcd"]
+    assert places._next().client == "c"
+
+
+def test_a_client_that_leaves_stops_waiting():
+    def gone():
+        raise ConnectionError
+
+    places = Places(1, Process)
+    with places.process(Claim("a", False), gone, 60), pytest.raises(ConnectionError):
+        places.process(Claim("b", False), gone, 60).__enter__()
+    assert not places._waiting and not places._holding
+
+
+def test_one_idle_process_is_kept_and_one_that_has_ended_is_replaced():
+    places = Places(4, Process)
+    with places.process(Claim("a", False), int, 0) as first, places.process(Claim("a", False), int, 0) as second:
+        pass
+    assert (first.ready, second.ready) == (True, False)
+    with places.process(Claim("a", False), int, 0) as again:
+        assert again is first
+    first.stop()
+    with places.process(Claim("a", False), int, 0) as new:
+        assert new.ready

@@ -1,0 +1,157 @@
+"""The running product, with a custom system whose server takes all memory or never returns once it has given out 100 numbers."""
+
+import json
+import os
+import signal
+from itertools import count
+from pathlib import Path
+
+import pytest
+from django.core.management import call_command
+
+from tests.runs.jobs.watching import WEB_MB, Peaks, ended, impatient, response, small_run_finishes
+from tests.stack import Stack, Visitor, alive, children, wait_until
+
+pytestmark = [pytest.mark.stack, pytest.mark.proof]
+
+MEMORY_MB, TASK_S, LEASE_S = 700, 20, 3
+HEALTHY, GROWS, HANGS = 4, 5, 10
+"""The number of clients chooses the fault. Each client draws 20 numbers a second."""
+
+FAULTS = f"""        self.last += 1
+        if self.last == 100 and self.options.clients in ({GROWS}, {HANGS}):
+            from tests.runs.jobs import work
+            work.grow() if self.options.clients == {GROWS} else work.block()
+"""
+seeds = count(1)
+
+
+@pytest.fixture(scope="module")
+def own(tmp_path_factory):
+    systems = tmp_path_factory.mktemp("systems")
+    call_command("new-system", "faulty", systems=systems)
+    source = systems / "faulty.py"
+    source.write_text(source.read_text().replace("        self.last += 1\n", FAULTS))
+    stack = Stack(tmp_path_factory.mktemp("var"), DISTVIZ_SYSTEMS=str(systems), DISTVIZ_WORKERS="1", DISTVIZ_MEMORY_MB=str(MEMORY_MB),
+                  DISTVIZ_TASK_S=str(TASK_S), DISTVIZ_LEASE_S=str(LEASE_S)).start()
+    assert small_run_finishes(Visitor(stack))
+    yield stack
+    stack.stop()
+
+
+def document(clients):
+    return {"format": "distviz-scenario/1", "system": "faulty", "title": "Faulty", "duration_s": 10, "config": {"clients": clients}}
+
+
+def start(visitor, clients):
+    return f"/api/runs/{visitor.post('/api/runs/', {'document': document(clients), 'seed': next(seeds)})['id']}/"
+
+
+def blocked(pids):
+    """Those that are inside `work.block`."""
+    return [pid for pid in pids if alive(pid) and name_of(pid) == "blocked"]
+
+
+def name_of(pid):
+    try:
+        return Path(f"/proc/{pid}/comm").read_text().strip()
+    except OSError:
+        return ""
+
+
+def segments_before_the_fault(run, clients):
+    """The 100th number is drawn one network delay after this time."""
+    return (100 // clients - 1) * 50_000_000 // run["window_ns"]
+
+
+def test_a_run_that_takes_all_memory_ends_with_a_message_and_keeps_its_segments(own):
+    visitor = Visitor(own)
+    with Peaks(own) as peaks:
+        run = ended(visitor, path := start(visitor, GROWS))
+        assert (run["state"], run["segments"]) == ("budget", segments_before_the_fault(run, GROWS))
+        assert run["error"].startswith(f"Memory limit reached: this needs more than {MEMORY_MB} MB")
+        assert visitor.json(f"{path}why/?event=20")["event"] == 20
+        assert response(visitor.json, f"{path}why/?event=100000")[0] == 404, "what was never stored is not computed"
+        assert visitor.get(f"{path}file.html").startswith(b"<!doctype html>")
+    assert MEMORY_MB / 2 < peaks.jobs_mb <= MEMORY_MB * 1.02 and peaks.web_mb < WEB_MB
+    assert small_run_finishes(visitor)
+
+
+def test_a_run_that_hangs_keeps_its_lease_and_one_process_until_its_time_is_up(own):
+    visitor, holders = Visitor(own), set()
+    path = start(visitor, HANGS)
+    wait_until(lambda: holders.update(blocked(own.jobs())) or visitor.json(path)["state"] == "budget", every_s=0.2)
+    run = visitor.json(path)
+    assert (run["error"], run["segments"]) == (f"Budget reached: {TASK_S} s of computing.", segments_before_the_fault(run, HANGS))
+    assert len(holders) == 1 and not alive(holders.pop()) and not own.said("queued again")
+
+
+def test_long_runs_wait_for_a_slot_while_a_short_one_passes(own):
+    greedy, other = Visitor(own), Visitor(own)
+    first = start(greedy, HANGS)
+    [holder] = wait_until(lambda: blocked(own.jobs()))
+    paths = [start(greedy, HANGS) for _ in range(2)]
+    assert small_run_finishes(other)
+    assert greedy.json(first)["state"] == "running" and alive(holder)
+    wait_until(lambda: all((run := greedy.json(path))["state"] == "queued" and run["segments"] for path in paths))
+    greedy.post(f"{first}cancel/", {})
+    wait_until(lambda: not alive(holder))
+    wait_until(lambda: greedy.json(paths[0])["state"] == "running", what="the oldest waiting run to get the slot")
+    assert greedy.json(paths[1])["state"] == "queued"
+    for path in paths:
+        greedy.post(f"{path}cancel/", {})
+    wait_until(lambda: not blocked(own.jobs()))
+
+
+@pytest.mark.parametrize(("clients", "message"), [(GROWS, "Memory limit reached"), (HANGS, None)], ids=["grows", "hangs"])
+def test_a_hunt_is_bounded_and_can_be_cancelled(own, clients, message):
+    visitor = Visitor(own)
+    path = f"/api/hunts/{visitor.post('/api/hunts/', {'document': document(clients), 'seeds': 8})['id']}/"
+    if message is None:
+        wait_until(lambda: len(blocked(own.jobs())) == 2)
+        assert small_run_finishes(Visitor(own)) and visitor.json(path)["state"] not in ("budget", "failed")
+        visitor.post(f"{path}cancel/", {})
+        wait_until(lambda: not blocked(own.jobs()), TASK_S / 2)
+    else:
+        hunt = ended(visitor, path)
+        assert hunt["state"] == "budget" and hunt["error"].startswith(message)
+
+
+def test_a_job_that_is_killed_from_outside_is_started_again(own):
+    visitor = Visitor(own)
+    path = start(visitor, HANGS)
+    [first] = wait_until(lambda: blocked(own.jobs()))
+    os.kill(first, signal.SIGKILL)
+    wait_until(lambda: set(blocked(own.jobs())) - {first})
+    visitor.post(f"{path}cancel/", {})
+    wait_until(lambda: not blocked(own.jobs()), TASK_S / 2)
+
+
+def test_a_request_s_job_ends_when_its_client_leaves_and_others_are_served_meanwhile(own):
+    visitor, web = Visitor(own), own.pids()["web"]
+    path = start(visitor, HANGS)
+    with impatient(visitor, f"{path}why/?event=100000"), impatient(visitor, f"{path}why/?event=100001"):
+        wait_until(lambda: len(blocked(children(web))) == 2)
+        history = '{:process 0, :type :invoke, :f :write, :value 1}\n{:process 0, :type :ok, :f :write, :value 1}'
+        assert Visitor(own).post("/api/judge/", {"history": history})["histories"]
+    wait_until(lambda: not blocked(children(web)), TASK_S / 2, "the end of both jobs")
+    visitor.post(f"{path}cancel/", {})
+
+
+def test_a_challenge_whose_solution_takes_all_memory_is_refused(own):
+    challenge = {"format": "distviz-challenge/1", "title": "More clients", "scenario": document(HEALTHY),
+                 "rules": {"options": [{"path": "clients", "title": "Clients", "least": 1, "most": 50}]},
+                 "goals": [{"kind": "promise", "broken": True}], "solution": {"options": {"clients": GROWS}}}
+    status, body = response(Visitor(own).post, "/api/challenges/", {"document": challenge})
+    assert status == 413 and body["error"].startswith("Memory limit reached"), body
+
+
+def test_every_export_comes_through_a_job_and_the_document_imports_again(own):
+    visitor = Visitor(own)
+    run = ended(visitor, path := start(visitor, HEALTHY))
+    for name in ("messages.csv", "messages.json", "series.csv", "series.json", "history.edn", "shiviz.log", "chrome-trace.json"):
+        assert response(visitor.get, path + name)[0] == 200, name
+    assert len(visitor.json(f"{path}messages.json")) == len(visitor.get(f"{path}messages.csv").splitlines()) - 1 > 1000
+    assert response(visitor.get, f"{path}requests.csv")[0] == 409
+    again = json.loads(visitor.send("/api/runs/import/", visitor.get(f"{path}document.json"), "application/json"))
+    assert ended(visitor, f"/api/runs/{again['id']}/")["digest"] == run["digest"]

@@ -1,0 +1,59 @@
+"""Functions for job processes to run."""
+
+import ctypes
+import os
+import signal
+from itertools import count
+from pathlib import Path
+
+import numpy as np
+
+from simulator.runs.jobs import child
+from simulator.runs.jobs.limits import MB
+
+KEPT = []
+
+
+def allocate(mb):
+    """Keep so many MB of resident memory."""
+    KEPT.append(np.ones(mb * MB, np.uint8))
+    return os.getpid()
+
+
+def grow():
+    while True:
+        KEPT.append([{} for _ in range(10_000)])
+
+
+def grow_without_rlimit():
+    """As on a system that does not enforce RLIMIT_DATA; it gives up at 1 GB."""
+    import resource
+
+    hard = resource.getrlimit(resource.RLIMIT_DATA)[1]
+    resource.setrlimit(resource.RLIMIT_DATA, (hard, hard))
+    for _ in range(100):
+        allocate(10)
+    signal.pause()
+
+
+def hold_the_interpreter():
+    child.notify("holding")
+    block()
+
+
+def block():
+    """Never return, and never let another thread run, like a compiled kernel. The process's name shows it."""
+    Path("/proc/self/comm").write_text("blocked")
+    while True:
+        ctypes.PyDLL(None).pause()
+
+
+def numbers():
+    yield from count()
+
+
+def unpicklable_error():
+    class Local(Exception):
+        pass
+
+    raise Local("cannot be pickled")
