@@ -46,6 +46,7 @@ app.steps["consumer"].add(Presence)
 @worker_init.connect
 def _warm(**_):
     # In the parent, before it forks: so a pool child that takes the place of a killed one is warm at once.
+    # On macOS nothing is forked, and each job process loads what it needs.
     import django
 
     django.setup()

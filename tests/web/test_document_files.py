@@ -31,7 +31,8 @@ def read(tmp_path, monkeypatch):
 
 
 def replay(who, rows):
-    log = recordings.Recording("Log", np.arange(rows) * 10**6, np.arange(rows) % 7 * 10**5, endpoint=np.arange(rows) % 2, endpoints=("/a", "/b"))
+    numbers = np.arange(rows)
+    log = recordings.Recording("Log", numbers * 10**6, numbers % 7 * 10**5, endpoint=numbers % 2, endpoints=("/a", "/b"))
     storage.keep(log, who)
     return service.create_run(recordings.scenario(log) | {"duration_s": 1, "warm_up_s": 0}, who)
 

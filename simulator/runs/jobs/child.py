@@ -95,7 +95,8 @@ def _run(job: Job) -> None:
         result = job.function(*job.arguments)
         if job.streamed:
             assert isinstance(result, Iterator)
-            result = _send_items(result, job.limits.seconds)
+            _send_items(result, job.limits.seconds)
+            result = None
         reply = pickle.dumps((RESULT, result))
     except MemoryError:
         raise
@@ -151,8 +152,10 @@ def main() -> NoReturn:
     gc.disable()  # nothing that is imported here is garbage
     django.setup()
     import simulator.runs.service  # noqa: F401  (before the memory is measured)
+    from simulator.scenarios.play import GARBAGE_AFTER
 
     compiled.elsewhere[0] = True  # no request waits for a compiler; a task decides for itself
+    gc.set_threshold(GARBAGE_AFTER)
     gc.freeze()
     gc.enable()
     serve(channel, lifeline)
