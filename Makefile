@@ -3,17 +3,17 @@
 # make test   runs the quick tests; make proof one share of the others, ONLY=raft those of a subject, FULL=1 all (docs/testing.md)
 # make lint checks new files; make costs and make witnesses update the tests' tables
 # make bench measures; make messages compiles the translations
+# make lock updates the lock files; make wheels and make ranges check them and the version ranges (docs/install.md)
 
 PORT ?= 8000
 
-# The first Python that is new enough; PYTHON=/path/to/python3.11 overrides.
-INSTALL = @python="$(PYTHON)"; \
-	for one in .venv/bin/python python3 python3.11 python3.12 python3.13 python3.14 python; do \
-		[ -n "$$python" ] && break; \
-		$$one -c 'import sys; sys.exit(sys.version_info < (3, 11))' 2>/dev/null && python=$$one; \
+# Any Python 3 can run the installer, which looks for a supported one to make .venv with; PYTHON=/path/to/python3.13 names that one.
+INSTALL = @python=; \
+	for one in .venv/bin/python "$(PYTHON)" python3 python3.11 python3.12 python3.13 python3.14 python; do \
+		"$$one" -c 'import sys; sys.exit(sys.version_info < (3, 6))' 2>/dev/null && python=$$one && break; \
 	done; \
-	command -v "$${python:-python3}" >/dev/null || { echo "distviz needs Python 3.11 or newer, and there is none."; exit 1; }; \
-	"$${python:-python3}" -I distviz/install.py
+	[ -n "$$python" ] || { echo "distviz needs Python 3.11 to 3.14, and there is none on the PATH." >&2; exit 1; }; \
+	PYTHON="$(PYTHON)" "$$python" -I distviz/install.py
 
 # Compiled modules are kept, whatever the environment says: the next start is quicker.
 VENV = PYTHONDONTWRITEBYTECODE= .venv/bin/python
@@ -21,7 +21,7 @@ VENV = PYTHONDONTWRITEBYTECODE= .venv/bin/python
 PYTEST = $(VENV) -m pytest --numprocesses=logical --maxprocesses=4 --dist=loadgroup --no-loadscope-reorder
 SHARE ?= commit
 
-.PHONY: run tools chromium kernels test proof costs witnesses bench messages lint
+.PHONY: run tools chromium kernels test proof costs witnesses bench messages lint lock wheels ranges
 
 run:
 	$(INSTALL) requirements.txt
@@ -55,6 +55,17 @@ bench: tools
 
 messages: tools
 	@.venv/bin/python -m tests.tools.messages
+
+# These three need the package index. UPGRADE=django,redis or UPGRADE=all moves pins; otherwise they stay where the ranges allow.
+lock: tools
+	@$(VENV) -m tests.tools.lock $(shell echo $(UPGRADE) | tr , ' ')
+
+wheels: tools
+	@$(VENV) -m tests.tools.wheels
+
+# ONLY=lowest or ONLY=highest tests one end.
+ranges: tools
+	@$(VENV) -m tests.tools.ranges $(ONLY)
 
 # Checks new files: style, mistakes, types. mypy gets what Ruff checks but the tests, so that the list of exempt files stands once.
 # JavaScript has its rules and exempt files in tests/lint_js.toml.

@@ -1,7 +1,7 @@
 """Makes .venv and installs requirement files into it: `python3 -I distviz/install.py requirements.txt ...`.
 
-Runs under whatever Python is there, so that an old one can be told so: no syntax here is newer than
-Python 3.6. Nothing is done where the files are what they were at the last success.
+Runs under whatever Python is there, and looks for one that has wheels of all packages, unless the variable PYTHON names it: no syntax
+here is newer than Python 3.6. Nothing is done where the files are what they were at the last success.
 """
 
 import ast
@@ -10,7 +10,13 @@ import os
 import subprocess
 import sys
 
-FLOOR = (3, 11)
+FLOOR, CEILING = (3, 11), (3, 14)
+"""The oldest and the newest Python for which the lock files have wheels; `make wheels` checks it."""
+
+SUPPORTED = ("import sys, sysconfig; sys.exit(not (%r <= sys.version_info[:2] <= %r and sys.implementation.name == 'cpython' "
+             "and sys.maxsize > 2 ** 32 and not sysconfig.get_config_var('Py_GIL_DISABLED')))" % (FLOOR, CEILING))
+CANDIDATES = ["python3"] + ["python3.%d" % minor for minor in range(FLOOR[1], CEILING[1] + 1)] + ["python"]
+WHEELS = ["--only-binary", ":all:"]
 ROOT = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))
 VENV = os.path.join(ROOT, ".venv")
 PYTHON = os.path.join(VENV, "bin", "python")
@@ -31,24 +37,39 @@ def main(files):
     missing = [name for name in files if not os.path.exists(stamp(name))]
     if not missing and works("sys"):
         return
-    if sys.version_info < FLOOR:
-        sys.exit("distviz needs Python %d.%d or newer; %s is %s. Install one, or say `make run PYTHON=/path/to/python3.11`."
-                 % (FLOOR + (sys.executable, sys.version.split()[0])))
     if not works("pip"):
-        make_venv()
+        make_venv(choose_python())
     print("Installing %s into .venv (half a minute the first time) ..." % " and ".join(missing or files), flush=True)
-    arguments = [part for name in files for part in ("-r", os.path.join(ROOT, name))]
+    arguments = WHEELS + [part for name in files for part in ("-r", os.path.join(ROOT, name))]
     if not quickly(arguments) and subprocess.call(PIP + ["install"] + QUIET + arguments) != 0:
-        sys.exit("The packages could not be installed; pip says why above. `make run` may be tried again at any time.")
+        sys.exit("The packages could not be installed; pip says why above. Only wheels are used: they exist for Linux with glibc 2.28 or "
+                 "newer and for macOS 13 or newer, on x86-64 and ARM64 (docs/install.md). `make run` may be tried again at any time.")
     for name in files:
         open(stamp(name), "w").close()
 
 
+def choose_python():
+    """The command of a supported Python, preferably one that can make an environment with pip; SystemExit where there is none."""
+    named = os.environ.get("PYTHON")
+    candidates = [named] if named else CANDIDATES
+    for check in ("import ensurepip; " + SUPPORTED, SUPPORTED):
+        for python in candidates:
+            if passes(python, check):
+                return python
+    sys.exit("distviz needs Python %d.%d to %d.%d (64-bit CPython, not free-threaded), because its packages have wheels for these; %s. "
+             "Install one, or name it: `make run PYTHON=/path/to/python3.13`."
+             % (FLOOR + CEILING + ("%s is not one of them" % named if named else "there is none on the PATH",)))
+
+
+def pip_settings():
+    """The lines of `pip config list`."""
+    return subprocess.run(PIP + ["config", "list"], stdout=subprocess.PIPE, stderr=subprocess.DEVNULL).stdout.decode().splitlines()
+
+
 def quickly(arguments):
     """Whether uv has installed what `arguments` name, from where pip would take it."""
-    settings = subprocess.run(PIP + ["config", "list"], stdout=subprocess.PIPE, stderr=subprocess.DEVNULL).stdout.decode()
-    found = like_pip(settings.splitlines())
-    if found is None or subprocess.call(PIP + ["install", "--only-binary", ":all:", UV] + QUIET, stderr=subprocess.DEVNULL) != 0:
+    found = like_pip(pip_settings())
+    if found is None or subprocess.call(PIP + ["install"] + WHEELS + [UV] + QUIET, stderr=subprocess.DEVNULL) != 0:
         return False
     options, certificates = found
     environment = dict(os.environ, UV_NO_CONFIG="1", **certificates)
@@ -72,17 +93,21 @@ def like_pip(lines):
 
 
 def works(module):
-    """Whether there is a .venv whose Python starts, is new enough and has `module`."""
-    check = "import sys, %s; sys.exit(sys.version_info < %r)" % (module, FLOOR)
+    """Whether there is a .venv whose Python starts, is supported and has `module`."""
+    return passes(PYTHON, "import %s; %s" % (module, SUPPORTED))
+
+
+def passes(python, check):
+    """Whether `python` starts and runs the program `check` successfully."""
     try:
-        return subprocess.call([PYTHON, "-c", check], stderr=subprocess.DEVNULL) == 0
+        return subprocess.call([python, "-I", "-c", check], stderr=subprocess.DEVNULL) == 0
     except OSError:
         return False
 
 
-def make_venv():
+def make_venv(python):
     """A new .venv in place of a broken or missing one."""
-    if subprocess.call([sys.executable, "-m", "venv", "--clear", VENV]) != 0:
+    if subprocess.call([python, "-m", "venv", "--clear", VENV]) != 0:
         sys.exit("Python's venv module does not work here; on Debian and Ubuntu install the package python3-venv.")
 
 
