@@ -3,19 +3,20 @@
 import operator
 from typing import Annotated, Any, Literal, Union
 
-from pydantic import BaseModel, ConfigDict, Field, field_validator
+from pydantic import ConfigDict, Field, field_validator
 
 from simulator.engine.clock import MS, ns_from_ms
 from simulator.engine.nemesis import PALETTE
 from simulator.engine.network import Network, constant, pareto_or_exponential, shifted_exponential, uniform
 from simulator.engine.setup import Setup
 from simulator.engine.words import N_
+from simulator.parts.omitted_fields import NATIVE, ExcludeIf, Model
 
 CHOSEN = N_("chosen for this laboratory")
 PBS = "Bailis et al., Probabilistically Bounded Staleness, VLDB 2012, table 3 (LNKD-SSD)"
 
 
-class Option(BaseModel):
+class Option(Model):
     """A group of options: unknown fields, text instead of numbers, NaN and infinity are refused."""
 
     model_config = ConfigDict(extra="forbid", strict=True, allow_inf_nan=False, frozen=True)
@@ -32,7 +33,10 @@ def quantity(default: Any, title: str, unit: str = "", *, about: str = "", sourc
     extra = {"unit": unit, "source": source} | ({"labels": labels} if labels else {}) | ({"only_set": True} if only_set else {})
     extra |= {"advertised": advertised} if advertised else {}
     bounds |= {"exclude_if": operator.not_} if only_set else {}
-    return Field(default, title=title, description=about or title, json_schema_extra=extra, **bounds)
+    emulated = [ExcludeIf(bounds.pop("exclude_if"))] if "exclude_if" in bounds and not NATIVE else []
+    field = Field(default, title=title, description=about or title, json_schema_extra=extra, **bounds)
+    field.metadata += emulated
+    return field
 
 
 class ConstantDelay(Option, title=N_("Constant")):
