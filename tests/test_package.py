@@ -6,11 +6,13 @@ import sysconfig
 from zipfile import ZipFile
 
 import pytest
+from packaging.requirements import Requirement
 
 from distviz.__main__ import COMMANDS, main
 from simulator.scenarios.library import builtin
 from tests.stack import ROOT, Stack, Visitor, wait_until
 from tests.test_tidy import name, tracked
+from tests.tools.lock import RUNTIME, declared
 
 PLACES = {"distviz": "distviz", "simulator": "simulator", "static": "distviz/site/static", "templates": "distviz/site/templates"}
 
@@ -30,10 +32,9 @@ def test_the_wheel_has_every_file_that_runs_and_names_what_it_needs(wheel):
     files = [name(file).split("/", 1) for file in tracked() if "/" in name(file)]
     assert {f"{PLACES[top]}/{rest}" for top, rest in files if top in PLACES} <= names
     assert {one.partition("/")[0] for one in names if ".dist-info/" not in one} == {"distviz", "simulator"}
-    needed = [line.lower() for line in (ROOT / "requirements.txt").read_text().splitlines() if line and not line.startswith("#")]
-    listed = about["METADATA"].replace("'", '"').lower().splitlines()
+    listed = about["METADATA"].lower().splitlines()
     asked = [line.removeprefix("requires-dist: ") for line in listed if line.startswith("requires-dist")]
-    assert sorted(asked) == sorted(needed)
+    assert set(map(Requirement, asked)) == set(declared(RUNTIME))
     assert "distviz = distviz.__main__:main" in about["entry_points.txt"]
 
 
@@ -49,6 +50,8 @@ def test_a_run_is_played_by_what_was_installed_into_an_empty_folder(wheel, tmp_p
     stack = Stack(tmp_path / "data")
     simulate = [programs / "distviz", "simulate", "raft-first-election"]
     told = subprocess.run(simulate, cwd=folder, env=stack.environment, capture_output=True, text=True, check=True)
+    version = subprocess.check_output([programs / "distviz", "simulate", "--version"], cwd=folder, text=True)
+    assert version == f"distviz {wheel.name.split('-')[1]}\n"
     stack.command, stack.folder = [str(programs / "distviz"), "run"], folder
     try:
         visitor = Visitor(stack.start())

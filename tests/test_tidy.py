@@ -11,6 +11,7 @@ from pathlib import Path
 
 import pytest
 
+from tests.tools.lock import declared
 from tests.tools.syntax import walk
 
 ROOT = Path(__file__).resolve().parent.parent
@@ -185,7 +186,7 @@ def untidy_lines(source: str) -> list[str]:
 def unpinned(requirements: str) -> list[str]:
     """Requirement lines that are not `name==version` exactly, for some platforms or for all."""
     return [line for line in _requirement_lines(requirements)
-            if not re.fullmatch(r"[A-Za-z0-9._-]+(\[[a-z,]+\])?==[0-9][0-9A-Za-z.]*(; .+)?", line)]
+            if not re.fullmatch(r"[A-Za-z0-9._-]+(\[[a-z,]+\])?==[0-9][0-9A-Za-z.]*( ?; .+)?", line)]
 
 
 def _requirement_lines(requirements: str) -> list[str]:
@@ -305,7 +306,7 @@ def test_every_other_file_is_checked():
     assert checked == {name(file) for file in ours(".py")} - set(exempt())
 
 
-@pytest.mark.parametrize("listed", ["requirements.txt", "tests/requirements.txt"])
+@pytest.mark.parametrize("listed", ["requirements.txt", "deploy/requirements.txt", "tests/requirements.txt"])
 def test_requirements_are_pinned_exactly(listed):
     assert unpinned((ROOT / listed).read_text(encoding="utf-8")) == []
 
@@ -315,15 +316,15 @@ CALLED = {"djangorestframework": "rest_framework", "drf-spectacular": "drf_spect
           "django-csp": "csp", "django-rest-knox": "knox", "pyjwt": "jwt", "pyyaml": "yaml", "psycopg": "django.db.backends.postgresql",
           "import-linter": "importlinter", "python-json-logger": "pythonjsonlogger"}
 # Used without being named: redis-py takes hiredis up by itself; Django takes psycopg by DATABASE_URL.
-# Plugins of the tests and of the build act by being there.
-UNNAMED = {"hiredis", "psycopg", "pytest-django", "pytest-playwright", "pytest-xdist", "hatch-requirements-txt"}
+# Plugins of the tests act by being there. cryptography is listed only for its upper bound on Intel Macs.
+UNNAMED = {"hiredis", "psycopg", "pytest-django", "pytest-playwright", "pytest-xdist", "cryptography"}
 
 
 @pytest.mark.parametrize(("listed", "under"), [("requirements.txt", ("simulator/", "distviz/")),
-                                               ("tests/requirements.txt", ("tests/", "pyproject.toml"))])
+                                               ("tests/requirements.txt", ("tests/",))])
 def test_every_requirement_is_used(listed, under):
     text = "\n".join(file.read_text(encoding="utf-8") for file in ours(".py", ".toml", ".ini") if name(file).startswith(under))
-    names = [re.split(r"[\[=]", line)[0] for line in _requirement_lines((ROOT / listed).read_text(encoding="utf-8"))]
+    names = [one.name for one in declared(listed)]
     called = {one: CALLED.get(one.lower(), one.lower().replace("-", "_")) for one in names if one not in UNNAMED}
     assert [one for one, call in called.items() if not re.search(rf"\b{re.escape(call)}\b", text)] == []
 

@@ -60,7 +60,8 @@ def write(lock: str, upgrade: list[str]) -> None:
         uv("compile", "-", "--universal", "--python-version", "{}.{}".format(*install.FLOOR), "--no-header", "--no-annotate",
            "--output-file", draft, *options, text="\n".join(map(str, declared(lock))))
         resolved = draft.read_text(encoding="utf-8")
-    (ROOT / lock).write_text(f"# {PURPOSES[lock]}\n# Written by `make lock` from pyproject.toml: do not edit.\n{resolved}", encoding="utf-8")
+    header = f"# {PURPOSES[lock]}\n# Written by `make lock` from pyproject.toml: do not edit.\n"
+    (ROOT / lock).write_text(header + resolved, encoding="utf-8")
 
 
 if __name__ == "__main__":

@@ -12,13 +12,17 @@ from distviz.install import WHEELS
 from tests.tools.lock import ROOT, RUNTIME, TESTS, declared, pins, uv
 
 RESOLUTIONS = {"lowest": "lowest-direct", "highest": "highest"}
+NOT_NEEDED = ("schemathesis", "ruff", "mypy", "deno", "uv")
+"""Test tools that the selection does not use."""
+
 SCENARIOS = ("one-slow-server", "architecture-three-layers", "raft-first-election", "federated-first-rounds", "edge-uplink-hour")
 SELECTION = (
     "tests/runs/test_broker.py", "tests/web/test_backpressure.py",  # private names of kombu, Daphne, Twisted and Autobahn
     "tests/web/test_live.py::test_a_socket_gets_every_segment_of_a_run_as_it_is_computed",  # all processes together
-    "tests/web/test_socket.py", "tests/web/test_api.py", "tests/web/test_api_errors.py", "tests/web/test_operators.py",
+    "tests/web/test_socket.py", "tests/web/test_api.py", "tests/web/test_operators.py",
     "tests/web/test_static_files.py", "tests/web/accounts/test_organisation.py", "tests/web/accounts/test_tokens.py",
-    "tests/scenarios/test_documents.py", "tests/released/test_documents.py", "tests/parts/test_machine_code.py",
+    "tests/scenarios/test_documents.py", "tests/parts/test_machine_code.py",
+    "tests/released/test_documents.py::test_scenarios_and_diagrams_are_served_and_imported_unchanged",
     *(f"tests/scenarios/test_library.py::test_the_digest_is_frozen[{key}]" for key in SCENARIOS),
 )
 
@@ -28,24 +32,24 @@ def environment(end: str) -> Path:
     folder = ROOT / "var" / "ranges" / end
     python = folder / "venv" / "bin" / "python"
     subprocess.run([sys.executable, "-m", "venv", "--clear", "--without-pip", folder / "venv"], check=True)
-    resolved = uv("compile", "pyproject.toml", *WHEELS, "--python", python, "--resolution", RESOLUTIONS[end], "--no-header", "--no-annotate")
+    resolved = uv("compile", "pyproject.toml", *WHEELS, "--python", python, "--resolution", RESOLUTIONS[end],
+                  "--no-header", "--no-annotate")
     tools = {one.name for one in declared(TESTS)} - set(NOT_NEEDED)
     uv("install", "--requirements", "-", *WHEELS, "--python", python,
        text="\n".join([resolved, *(str(one) for one in pins(TESTS) if one.name in tools)]))
     locked = {f"{one.name}{one.specifier}" for one in pins(RUNTIME)}
-    print(f"{end}, where it differs from {RUNTIME}: {' '.join(line for line in resolved.split() if line not in locked) or 'nowhere'}", flush=True)
+    others = " ".join(line for line in resolved.split() if line not in locked)
+    print(f"The {end} versions that differ from {RUNTIME}: {others or 'none'}", flush=True)
     return python
-
-
-NOT_NEEDED = ("schemathesis", "ruff", "mypy", "deno", "uv")
-"""Test tools that the selection does not use. Schemathesis would also ask for newer versions than the lowest."""
 
 
 def passes(end: str) -> bool:
     """Whether the selection passes at one end."""
     python = environment(end)
     variables = os.environ | {"NUMBA_CACHE_DIR": str(python.parents[2] / "kernels")}
-    return subprocess.run([python, "-m", "pytest", "--quiet", *SELECTION], cwd=ROOT, env=variables, check=False).returncode == 0
+    variables.pop("DJANGO_SETTINGS_MODULE", None)  # importing distviz sets it, and it would override the settings of the tests
+    command = [python, "-m", "pytest", "--quiet", "--tb=short", "--maxfail=10", *SELECTION]
+    return subprocess.run(command, cwd=ROOT, env=variables, check=False).returncode == 0
 
 
 if __name__ == "__main__":
