@@ -10,9 +10,14 @@ def main() -> None:
     os.environ.setdefault("DJANGO_SETTINGS_MODULE", "distviz.settings")
     try:
         from django.core.management import execute_from_command_line
+
+        from distviz.version import asks_for_version, version
     except ImportError as missing:
         sys.exit(f"{missing}. Run `make run` once: it sets up .venv; then use .venv/bin/python manage.py.")
-    execute_from_command_line(sys.argv)
+    if asks_for_version(sys.argv[1:]):
+        print(f"distviz {version()}")
+    else:
+        execute_from_command_line(sys.argv)
 
 
 if __name__ == "__main__":

@@ -3,9 +3,9 @@
 import argparse
 import os
 import sys
-from importlib.metadata import PackageNotFoundError, version
 
 from distviz import places
+from distviz.version import asks_for_version, version
 
 COMMANDS = {
     "run": "start everything and open http://127.0.0.1:8000/; Ctrl-C stops it",
@@ -16,7 +16,7 @@ COMMANDS = {
     "new-system": "write a protocol of your own, ready to run",
     "new-strategy": "write a load-balancing strategy of your own",
     "prepare": "create or update the database of a deployment",
-    "reconcile": "queue work again that no worker is at",
+    "reconcile": "queue unfinished work again, and delete old work",
     "backup": "write the whole database into one file",
     "restore": "put a backup in the place of the database",
 }
@@ -25,12 +25,12 @@ COMMANDS = {
 def main(arguments: list[str] | None = None) -> None:
     """Do what the command line asks for."""
     words = sys.argv[1:] if arguments is None else arguments
-    if words[:1] == ["run"]:
+    if asks_for_version(words):
+        print(f"distviz {version()}")
+    elif words[:1] == ["run"]:
         sys.exit(_run(words[1:]))
-    if not words or (words[0] in ("-h", "--help", "help") and len(words) == 1):
+    elif not words or (words[0] in ("-h", "--help", "help") and len(words) == 1):
         print(_overview())
-    elif words[0] == "--version":
-        print(f"distviz {_version()}")
     else:
         os.environ.setdefault("DJANGO_SETTINGS_MODULE", "distviz.settings")
         from django.core.management import execute_from_command_line
@@ -41,13 +41,6 @@ def main(arguments: list[str] | None = None) -> None:
 def _overview() -> str:
     lines = (f"  {name:<14}{what}" for name, what in COMMANDS.items())
     return "\n".join(["usage: distviz COMMAND [OPTIONS]", "", *lines, "", "distviz COMMAND --help tells the options of each."])
-
-
-def _version() -> str:
-    try:
-        return version("distviz")
-    except PackageNotFoundError:
-        return "(not installed: this is a checkout)"
 
 
 def _run(words: list[str]) -> int:

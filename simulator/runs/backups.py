@@ -15,16 +15,24 @@ REPLACE = ("--clean", "--if-exists", "--no-owner", "--no-privileges", "--single-
 
 
 def back_up(path: Path) -> None:
-    """Write the database as it is at one moment; everybody may go on working."""
+    """Write the database as it is at one moment; everybody may go on working. Only its owner can read the file."""
     if path.exists():
         raise CommandError(f"{path} is there already.")
     draft = path.with_name(f"{path.name}.part")
-    if connection.vendor == "sqlite":
-        with closing(_live()) as live, closing(sqlite3.connect(draft)) as copy:
-            live.backup(copy)
-    else:
-        _postgres("pg_dump", *DUMP, f"--file={draft}")
-    draft.rename(path)
+    try:
+        draft.unlink(missing_ok=True)  # left by a backup that was killed, perhaps with another mode
+        draft.touch(mode=0o600, exist_ok=False)  # before the first byte: it holds password hashes and session keys
+    except OSError as error:
+        raise CommandError(f"{path} cannot be written: {error.strerror}.") from error
+    try:
+        if connection.vendor == "sqlite":
+            with closing(_live()) as live, closing(sqlite3.connect(draft)) as copy:
+                live.backup(copy)
+        else:
+            _postgres("pg_dump", *DUMP, f"--file={draft}")
+        draft.rename(path)
+    finally:
+        draft.unlink(missing_ok=True)
 
 
 def restore(path: Path) -> None:

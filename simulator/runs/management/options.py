@@ -2,11 +2,10 @@
 
 import sys
 from argparse import ArgumentParser
+from importlib import import_module
 from pathlib import Path
 
 from django.core.management.base import CommandError, OutputWrapper
-
-from simulator.runs.own_systems import folder
 
 MANAGE = ".venv/bin/python manage.py"
 
@@ -38,6 +37,9 @@ def use_systems(path: Path | None, complaints: OutputWrapper) -> None:
         return
     if not path.is_dir():
         raise CommandError(f"there is no folder {path}")
+    import_module("simulator.systems")  # first, so that the folder cannot take the name of a built-in one
+    from simulator.runs.own_systems import folder
+
     folder.refresh(path)
     for slip in folder.slips():
         complaints.write(slip.sentence())

@@ -3,21 +3,18 @@
 import json
 import sys
 import time
+from typing import TYPE_CHECKING
 
 from django.core.management.base import BaseCommand, CommandError
 
-from simulator.engine.checked_node import NodeError
-from simulator.engine.failure import place_of
 from simulator.judges.consistency.verdict import MODELS
 from simulator.runs import Mistake
 from simulator.runs.management.commands.simulate import document_in
 from simulator.runs.management.options import add_systems, use_systems
-from simulator.runs.overrides import overridden
-from simulator.runs.own_systems import folder
-from simulator.runs.told import told
-from simulator.scenarios.document import ScenarioDocument, parse
-from simulator.scenarios.hunts import minimization, search as hunting
-from simulator.scenarios.hunts.rejection import check_model
+from simulator.runs.management.scenario_files import check_name
+
+if TYPE_CHECKING:  # what loads the systems is imported where it is used: --help and a mistyped key do not wait for it
+    from simulator.scenarios.document import ScenarioDocument
 
 CHUNK = 50
 
@@ -41,6 +38,16 @@ class Command(BaseCommand):
 
     def handle(self, *args, scenario=None, seeds=1000, first_seed=1, pairs=(), model="", json=False, systems=None, **options):
         """Print what was found; CommandError with one sentence where something is wrong."""
+        if systems is None:
+            check_name(scenario)
+        from simulator.engine.checked_node import NodeError
+        from simulator.engine.failure import place_of
+        from simulator.runs.overrides import overridden
+        from simulator.runs.own_systems import folder
+        from simulator.scenarios.document import parse
+        from simulator.scenarios.hunts import search as hunting
+        from simulator.scenarios.hunts.rejection import check_model
+
         try:
             use_systems(systems, self.stderr)
             hunting.check_seeds(first_seed, seeds, hunting.MAX_SEED)
@@ -61,7 +68,9 @@ class Command(BaseCommand):
             raise
         self.stdout.write(_json(found) if json else "\n".join(_lines(found, document)))
 
-    def _search(self, document: ScenarioDocument, seeds: range, model: str) -> dict:
+    def _search(self, document: "ScenarioDocument", seeds: range, model: str) -> dict:
+        from simulator.scenarios.hunts import search as hunting
+
         tally, told = hunting.nothing(), time.monotonic()
         for start in range(0, len(seeds), CHUNK):
             tally = hunting.merged(tally, hunting.search(document, seeds[start:start + CHUNK], model=model))
@@ -71,7 +80,9 @@ class Command(BaseCommand):
         return tally
 
 
-def _shrunk(document: ScenarioDocument, tally: dict) -> dict | None:
+def _shrunk(document: "ScenarioDocument", tally: dict) -> dict | None:
+    from simulator.scenarios.hunts import minimization
+
     if not tally["earliest"]:
         return None
     shrinking = minimization.begin(document, tally["earliest"][0]["seed"], tally["earliest"][0]["property"])
@@ -84,8 +95,10 @@ def _json(found: dict) -> str:
     return json.dumps(found, indent=1, ensure_ascii=False, allow_nan=False)
 
 
-def _lines(found: dict, document: ScenarioDocument):
+def _lines(found: dict, document: "ScenarioDocument"):
     """What was found, for a person."""
+    from simulator.runs.told import told
+
     low, high = found["interval"]
     yield f"violations: {found['violations']:,} of {found['done']:,} seeds ({found['rate']:.3%}; 95 %: {low:.3%} to {high:.3%})"
     yield f"events: {found['events']:,}"

@@ -8,9 +8,6 @@ from typing import Any
 from django.core.management.base import BaseCommand, CommandError
 
 from simulator.runs import Mistake
-from simulator.scenarios import recordings
-from simulator.scenarios.checked import loaded
-from simulator.scenarios.keep_alive import compared
 
 
 class Command(BaseCommand):
@@ -29,6 +26,10 @@ class Command(BaseCommand):
 
     def handle(self, *args: Any, file: str, mapping: str | None = None, start_ms: float | None = None, **options: Any) -> None:
         """Print the figures; CommandError with one sentence where something is wrong."""
+        from simulator.scenarios import recordings  # not for --help: these load every system
+        from simulator.scenarios.checked import loaded
+        from simulator.scenarios.keep_alive import compared
+
         try:
             with open(file, "rb") as opened:
                 read = recordings.read(opened, Path(file).name, loaded(mapping) if mapping else None)

@@ -6,7 +6,6 @@ from typing import Any
 from django.core.management.base import BaseCommand, CommandParser
 
 from simulator.runs.management.options import add_own_folder, how
-from simulator.runs.management.skeletons import new_system
 
 
 class Command(BaseCommand):
@@ -22,6 +21,8 @@ class Command(BaseCommand):
 
     def handle(self, *args: Any, name: str, systems: Path | None = None, **options: Any) -> None:
         """Say what was written and what to try; CommandError with one sentence where the name will not do."""
+        from simulator.runs.management.skeletons import new_system  # not for --help: it loads every system
+
         scenario, files = new_system(name, systems)
         for file in files:
             self.stdout.write(f"wrote {file.relative_to(Path.cwd()) if file.is_relative_to(Path.cwd()) else file}")

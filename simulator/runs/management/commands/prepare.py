@@ -7,9 +7,6 @@ from django.contrib.auth import get_user_model
 from django.core.management import call_command
 from django.core.management.base import BaseCommand
 
-from simulator.runs.challenges.shelf import load_builtin as load_challenges
-from simulator.runs.shelf import load_builtin
-
 NAME = "admin"
 
 
@@ -20,6 +17,9 @@ class Command(BaseCommand):
 
     def handle(self, *args, **options):
         """Print, once, how the new administrator signs in."""
+        from simulator.runs.challenges.shelf import load_builtin as load_challenges  # not for --help: these load every system
+        from simulator.runs.shelf import load_builtin
+
         call_command("migrate", interactive=False, verbosity=0)
         load_builtin()
         load_challenges()

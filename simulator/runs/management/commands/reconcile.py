@@ -21,7 +21,7 @@ log = logging.getLogger("simulator.runs.reconcile")
 class Command(BaseCommand):
     """One pass, or one every few seconds."""
 
-    help = "Queue again the runs that are unfinished and that no worker is at work on."
+    help = "Queue again the runs that are unfinished and that no worker is at work on, and delete old work (DISTVIZ_KEEP_DAYS)."
 
     def add_arguments(self, parser):
         """--every SECONDS."""
@@ -31,6 +31,7 @@ class Command(BaseCommand):
         """Print how many were queued, or loop."""
         if every is None:
             self.stdout.write(f"{reconcile()} queued again")
+            tidy()
             return
         if not settings.DISTVIZ_ON_DEMAND:
             task_queue.queue_preparation()

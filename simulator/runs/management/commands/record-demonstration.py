@@ -6,9 +6,6 @@ from typing import Any
 from django.conf import settings
 from django.core.management.base import BaseCommand
 
-from simulator.runs import playback
-from simulator.runs.demonstration import recorded
-
 FILE = Path(settings.STATICFILES_DIRS[0]) / "distviz" / "home" / "demonstration.playback"
 
 
@@ -20,5 +17,8 @@ class Command(BaseCommand):
 
     def handle(self, *args: Any, **options: Any) -> None:
         """Write the file and say how large it is."""
+        from simulator.runs import playback  # not for --help: these load every system
+        from simulator.runs.demonstration import recorded
+
         FILE.write_bytes(playback.pack(recorded()))
         self.stdout.write(f"wrote {FILE.relative_to(settings.BASE_DIR)}, {FILE.stat().st_size / 1000:.0f} kB")

@@ -22,7 +22,15 @@ class Command(BaseCommand):
 
     def handle(self, *args: Any, file: Path, yes: bool, **options: Any) -> None:
         """Replace everything; a backup of an earlier release is migrated."""
-        if not yes and input("Everything that the database holds now will be lost. Go on? [y/N] ").strip().lower() not in ("y", "yes"):
+        if not yes and not _confirmed():
             raise CommandError("Nothing was changed.")
         restore(file)
         call_command("prepare", stdout=self.stdout)
+
+
+def _confirmed() -> bool:
+    try:
+        answer = input("Everything that the database holds now will be lost. Go on? [y/N] ")
+    except (EOFError, OSError, RuntimeError):  # standard input is at its end, unreadable or closed
+        raise CommandError("Nothing was changed: there is no terminal to confirm on. Add --yes to restore without being asked.") from None
+    return answer.strip().lower() in ("y", "yes")

@@ -4,22 +4,18 @@ import json
 import sys
 from collections.abc import Iterator
 from pathlib import Path
+from typing import TYPE_CHECKING
 
 from django.core.management.base import BaseCommand, CommandError
 
-from simulator.engine.checked_node import NodeError
-from simulator.engine.failure import place_of
 from simulator.runs import Mistake
 from simulator.runs.management.options import add_systems, use_systems
-from simulator.runs.overrides import overridden
-from simulator.runs.own_systems import folder
-from simulator.runs.runs.creation import checked_journal
-from simulator.runs.runs.exports import FORMAT, check_document, recordings_in
-from simulator.scenarios import play, recordings
-from simulator.scenarios.checked import loaded
-from simulator.scenarios.document import ScenarioDocument, parse
-from simulator.scenarios.library import builtin
+from simulator.runs.management.scenario_files import builtin_files, check_name
 from simulator.scenarios.promise import EXAMPLE, promised
+
+if TYPE_CHECKING:  # what loads the systems is imported where it is used: --help and a mistyped key do not wait for it
+    from simulator.scenarios.document import ScenarioDocument
+    from simulator.scenarios.recordings import Recording
 
 VERDICTS = ("stability", "service", "objective", "failures", "bottleneck_sentence", "unused_link")
 """What the judges say of a load comes first, a sentence each."""
@@ -58,6 +54,12 @@ class Command(BaseCommand):
 
     def handle(self, *args, scenario=None, seed=None, pairs=(), recording=None, mapping=None, today=None, objective=None, json=False, systems=None, **options):
         """Print the summary; CommandError with one sentence where something is wrong."""
+        if scenario is not None and systems is None:
+            check_name(scenario)
+        from simulator.engine.checked_node import NodeError
+        from simulator.engine.failure import place_of
+        from simulator.runs.own_systems import folder
+
         try:
             use_systems(systems, self.stderr)
             summary = self._summary(scenario, seed, pairs, recording, mapping, today, objective)
@@ -74,6 +76,13 @@ class Command(BaseCommand):
         self.stdout.write(_json(summary) if json else "\n".join([*_verdicts(summary), *_classes(summary), *_found(summary), *_lines(summary)]))
 
     def _summary(self, name, seed, pairs, recording, mapping, today, objective=None) -> dict:
+        from simulator.runs.overrides import overridden
+        from simulator.runs.runs.creation import checked_journal
+        from simulator.runs.runs.exports import recordings_in
+        from simulator.scenarios import play, recordings
+        from simulator.scenarios.checked import loaded
+        from simulator.scenarios.document import parse
+
         inputs, read = {}, None
         if recording:
             with open(recording, "rb") as file:
@@ -91,8 +100,10 @@ class Command(BaseCommand):
         return summary | ({"recording": read_as(read, document)} if read else {})
 
 
-def read_as(read: recordings.Recording, document: ScenarioDocument) -> dict:
+def read_as(read: "Recording", document: "ScenarioDocument") -> dict:
     """How the log was read. Where the Scenario draws the work by a law, its mean is that law's."""
+    from simulator.scenarios import recordings
+
     reading, service = recordings.provenance(read), document.config.get("service", {})
     drawn = service.get("law") != "recorded" and service.get("mean_ms")
     return reading | ({"mean_demand_s": drawn / 1000} if drawn else {})
@@ -100,9 +111,16 @@ def read_as(read: recordings.Recording, document: ScenarioDocument) -> dict:
 
 def document_in(name: str) -> dict:
     """The run's document in the file `name`, or one around the Scenario in it."""
-    known = builtin() | folder.scenarios()
-    if name in known:
-        return {"scenario": known[name].document()}
+    from simulator.runs.own_systems import folder
+    from simulator.runs.runs.exports import FORMAT, check_document
+    from simulator.scenarios.checked import loaded
+    from simulator.scenarios.document import parse
+
+    if name in folder.scenarios():
+        return {"scenario": folder.scenarios()[name].document()}
+    if file := builtin_files().get(name):
+        return {"scenario": parse(file.read_bytes()).document()}
+    check_name(name, folder.scenarios())
     text = sys.stdin.buffer.read() if name == "-" else Path(name).read_bytes()
     if f'"{FORMAT}"'.encode() not in text:
         return {"scenario": loaded(text)}

@@ -1,0 +1,28 @@
+"""Finds the scenario that a command line names, without loading any system or any other scenario."""
+
+from collections.abc import Iterable
+from difflib import get_close_matches
+from pathlib import Path
+
+from django.core.management.base import CommandError
+
+from simulator import scenarios
+from simulator.parts.plugins import folders
+
+
+def builtin_files() -> dict[str, Path]:
+    """The file of every built-in scenario by its key, those of plugins included."""
+    of_systems = [folder for folder in sorted(Path(scenarios.__file__).parent.iterdir()) if not (folder / "__init__.py").exists()]
+    places = of_systems + [folder / "scenarios" for folder in folders()]
+    return {file.stem: file for place in places for file in sorted(place.glob("*.json"))}
+
+
+def check_name(name: str, own_keys: Iterable[str] = ()) -> None:
+    """Raise CommandError, with the keys that exist, if `name` looks like a key but is neither one nor a file."""
+    if name == "-" or "/" in name or name.endswith(".json") or Path(name).exists():
+        return
+    keys = sorted({*builtin_files(), *own_keys})
+    if name not in keys:
+        similar = get_close_matches(name, keys)
+        hint = f"\nDid you mean {' or '.join(similar)}?" if similar else ""
+        raise CommandError(f"{name} is neither a file nor the key of a built-in scenario. The keys are: {', '.join(keys)}.{hint}")
