@@ -14,6 +14,8 @@ from daphne.server import Server  # isort: skip
 from autobahn.twisted import websocket as transport  # isort: skip
 from autobahn.websocket import protocol  # isort: skip
 
+from simulator.web.access_log import in_configured_format
+
 AHEAD_BYTES = 256 * 1024
 """How much of a body may have arrived before the application takes it."""
 
@@ -149,7 +151,7 @@ class StreamingServer(Server):
     """Daphne's server, whose applications get a body as it arrives and wait in `send` for their client."""
 
     def __init__(self, application: Any, **options: Any):
-        super().__init__(_streamed(application), **options)
+        super().__init__(_streamed(application), **options | {"action_logger": in_configured_format(options.get("action_logger"))})
 
     def create_application(self, protocol: Any, scope: dict[str, Any]) -> asyncio.Queue[Any] | None:
         """Call the application for `protocol`, a request or a socket."""

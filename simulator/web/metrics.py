@@ -2,11 +2,13 @@
 
 import os
 from collections.abc import Iterator
+from contextlib import suppress
+from pathlib import Path
 
 from django.db.models import Count
 from prometheus_client import CollectorRegistry, Counter, Gauge, generate_latest
 from prometheus_client.core import CounterMetricFamily, GaugeMetricFamily, Metric
-from prometheus_client.multiprocess import MultiProcessCollector
+from prometheus_client.multiprocess import MultiProcessCollector, mark_process_dead
 from prometheus_client.registry import Collector
 
 from simulator.runs import task_queue, workers
@@ -17,6 +19,7 @@ PATIENCE_S = 8.0
 
 OWN = CollectorRegistry()
 SOCKETS = Gauge("distviz_sockets", "Open sockets.", registry=OWN, multiprocess_mode="livesum")
+SOCKETS.set(0)  # a process that gets the id of a dead one also gets its file
 SENT = Counter("distviz_sent_bytes", "Bytes that were handed to clients.", ["over"], registry=OWN)
 
 
@@ -52,9 +55,27 @@ def _own() -> CollectorRegistry:
     """The numbers of this process; of all that share its port where PROMETHEUS_MULTIPROC_DIR names a folder for them."""
     if "PROMETHEUS_MULTIPROC_DIR" not in os.environ:
         return OWN
+    _forget_dead_processes(Path(os.environ["PROMETHEUS_MULTIPROC_DIR"]))
     together = CollectorRegistry()
     MultiProcessCollector(together)
     return together
+
+
+def _forget_dead_processes(folder: Path) -> None:
+    """Stop counting the sockets of processes that have ended. One that was killed could not report it; its counters stay."""
+    for file in folder.glob("gauge_livesum_*.db"):
+        pid = int(file.stem.rpartition("_")[2])
+        if not _exists(pid):
+            with suppress(FileNotFoundError):  # another process was first
+                mark_process_dead(pid, str(folder))
+
+
+def _exists(pid: int) -> bool:
+    try:
+        os.kill(pid, 0)
+    except OSError as error:
+        return isinstance(error, PermissionError)
+    return True
 
 
 _shared = CollectorRegistry()
