@@ -4,7 +4,7 @@ import os
 import secrets
 from hashlib import sha256
 from pathlib import Path
-from urllib.parse import parse_qsl, unquote, urlsplit
+from urllib.parse import SplitResult, parse_qsl, quote, unquote, urlsplit
 
 from django.core.exceptions import ImproperlyConfigured
 
@@ -42,7 +42,22 @@ def redis(name: str, default: str) -> str:
     url = os.environ.get(name) or default
     if not url.startswith(("redis://", "rediss://")):
         raise ImproperlyConfigured(f"{name} must begin with redis:// or rediss://, not {url.partition(':')[0]!r}.")
+    parts, password = _address(name, url), os.environ.get("DISTVIZ_REDIS_PASSWORD")
+    if password and not parts.password:
+        return parts._replace(netloc=f"{parts.username or ''}:{quote(password, safe='')}@{parts.netloc.rpartition('@')[2]}").geturl()
     return url
+
+
+def _address(name: str, url: str) -> SplitResult:
+    """The parts of a server's URL; ImproperlyConfigured, which shows none of them, where a password's characters have broken it."""
+    try:
+        parts = urlsplit(url)
+        if parts.port is None or "@" in parts.netloc or "@" not in parts.path + parts.fragment:
+            return parts
+    except ValueError:
+        pass  # its message would show the beginning of the password
+    raise ImproperlyConfigured(f"{name} is not a valid URL. Percent-encode special characters in its password (/ is %2F), or leave the "
+                               f"password out and set DISTVIZ_{name.removesuffix('_URL')}_PASSWORD.")
 
 
 def tls(url: str) -> dict | None:
@@ -90,13 +105,13 @@ def database(url: str, var: Path) -> dict:
     sqlite:///relative/path, sqlite:////absolute/path, or "" for var/db.sqlite3."""
     if not url:
         return sqlite(var / "db.sqlite3")
-    parts = urlsplit(url)
+    parts = _address("DATABASE_URL", url)
     if parts.scheme == "sqlite":
         return sqlite(Path(unquote(parts.path[1:])))
     if parts.scheme in ("postgres", "postgresql"):
         return {
             "ENGINE": "django.db.backends.postgresql", "NAME": unquote(parts.path[1:]),
-            "USER": unquote(parts.username or ""), "PASSWORD": unquote(parts.password or ""),
+            "USER": unquote(parts.username or ""), "PASSWORD": unquote(parts.password or "") or os.environ.get("DISTVIZ_DATABASE_PASSWORD", ""),
             "HOST": unquote(parts.hostname or ""), "PORT": str(parts.port or ""),
             "OPTIONS": dict(parse_qsl(parts.query)), "CONN_HEALTH_CHECKS": True,
         }

@@ -1,20 +1,28 @@
 """The files in deploy/ fit the product, and a backup brings everything back."""
 
+import json
 import os
 import re
 import shutil
 import subprocess
 import sys
+from urllib.parse import unquote, urlsplit
 
 import pytest
 import yaml
+from django.core.exceptions import ImproperlyConfigured
+from kombu.utils.url import parse_url
 
+from distviz import environment as settings_from
+from tests import postgres
 from tests.postgres import Postgres
 from tests.stack import ROOT
 
 FOLDER = ROOT / "deploy"
 UNITS = sorted((FOLDER / "systemd").glob("*.service"))
 MANUAL = (ROOT / "docs/deploy.md").read_text(encoding="utf-8")
+DOCKERFILE = (FOLDER / "Dockerfile").read_text(encoding="utf-8")
+PASSWORD = "a/b+c=@d:#?%41 $e"
 
 
 def units():
@@ -40,6 +48,82 @@ def test_every_setting_is_one_that_the_manual_explains():
     container = yaml.safe_load((FOLDER / "compose.yaml").read_text(encoding="utf-8"))["services"]["web"]["environment"]
     named = {line.partition("=")[0] for line in (FOLDER / "distviz.env").read_text(encoding="utf-8").splitlines() if "=" in line}
     assert {name for name in named | set(container) if f"| `{name}` |" not in MANUAL} == set()
+
+
+def compose_services():
+    return yaml.safe_load((FOLDER / "compose.yaml").read_text(encoding="utf-8"))["services"]
+
+
+def test_the_env_file_reaches_every_process_and_no_url_holds_a_password():
+    for name in ("prepare", "web", "worker", "reconciler"):
+        service = compose_services()[name]
+        assert [file["path"] for file in service["env_file"]] == [".env"]
+        assert "$" not in service["environment"]["DATABASE_URL"] + service["environment"]["REDIS_URL"]
+
+
+@pytest.mark.proof
+@pytest.mark.skipif(not shutil.which("docker-compose"), reason="docker-compose is not installed here")
+def test_compose_passes_on_settings_and_passwords(tmp_path):
+    shutil.copy(FOLDER / "compose.yaml", tmp_path)
+    (tmp_path / ".env").write_text(f"POSTGRES_PASSWORD='{PASSWORD}'\nREDIS_PASSWORD='{PASSWORD}'\nSECRET_KEY=k\nALLOWED_HOSTS=h\n"
+                                   "DISTVIZ_KEEP_DAYS=90\nDISTVIZ_VAR=/elsewhere\n")
+    output = subprocess.check_output(["docker-compose", "--file", tmp_path / "compose.yaml", "config", "--format", "json"], text=True)
+    services = json.loads(output.replace("$$", "$"))["services"]
+    assert services["broker"]["command"][1:3] == ["--requirepass", PASSWORD]
+    assert services["database"]["environment"]["POSTGRES_PASSWORD"] == PASSWORD
+    expected = {"DISTVIZ_KEEP_DAYS": "90", "DISTVIZ_VAR": "/data",
+                "DISTVIZ_DATABASE_PASSWORD": PASSWORD, "DISTVIZ_REDIS_PASSWORD": PASSWORD}
+    assert all(expected.items() <= services[name]["environment"].items() for name in ("prepare", "web", "worker", "reconciler"))
+
+
+def test_a_password_beside_the_url_may_hold_any_character(monkeypatch):
+    container = compose_services()["web"]["environment"]
+    for name in ("DISTVIZ_DATABASE_PASSWORD", "DISTVIZ_REDIS_PASSWORD"):
+        monkeypatch.setenv(name, PASSWORD)
+    monkeypatch.setenv("REDIS_URL", container["REDIS_URL"])
+    assert settings_from.database(container["DATABASE_URL"], ROOT)["PASSWORD"] == PASSWORD
+    url = settings_from.redis("REDIS_URL", "")
+    assert (urlsplit(url).hostname, unquote(urlsplit(url).password), parse_url(url)["password"]) == ("broker", PASSWORD, PASSWORD)
+    monkeypatch.setenv("REDIS_URL", "redis://:own@127.0.0.1/0")
+    assert settings_from.redis("REDIS_URL", "") == "redis://:own@127.0.0.1/0"
+
+
+@pytest.mark.parametrize("password", ["s3cr/et", "4711/et", "s3cr#et", "s3cr?et", "s3cr[et"])
+def test_a_password_that_breaks_a_url_is_refused_and_not_shown(monkeypatch, password):
+    monkeypatch.setenv("REDIS_URL", f"redis://:{password}@broker:6379/0")
+    for read in (lambda: settings_from.redis("REDIS_URL", ""), lambda: settings_from.database(f"postgres://me:{password}@db/name", ROOT)):
+        with pytest.raises(ImproperlyConfigured, match=r"set DISTVIZ_(REDIS|DATABASE)_PASSWORD") as error:
+            read()
+        assert password[:4] not in str(error.value) and error.value.__context__ is None
+
+
+def test_the_password_file_is_neither_committed_nor_sent_to_the_builder():
+    assert ".env" in (ROOT / ".gitignore").read_text(encoding="utf-8").split()
+    first, *rules = [line for line in (ROOT / ".dockerignore").read_text(encoding="utf-8").splitlines() if not line.startswith("#")]
+    copied = {source for line in re.findall(r"^COPY (.+) \S+$", DOCKERFILE, re.MULTILINE) for source in line.split()}
+    assert first == "*" and copied == {rule[1:] for rule in rules if rule.startswith("!")}
+    assert all((ROOT / source).exists() for source in copied) and not {".", "deploy"} & copied
+
+
+def test_the_image_has_the_locked_packages_and_can_back_up_its_database():
+    assert "--requirement /source/deploy/requirements.txt" in DOCKERFILE and "--no-deps /source" in DOCKERFILE
+    assert f"postgresql-client-{compose_services()['database']['image'].partition(':')[2]} " in DOCKERFILE
+
+
+def test_the_manual_stops_every_service_by_name():
+    """`systemctl stop` waits only for the units that it is given."""
+    stops = re.findall(r"^systemctl stop (.*)$", MANUAL, re.MULTILINE)
+    assert stops and all(set(units()) <= set(line.split()) for line in stops)
+
+
+@pytest.mark.parametrize(("version", "used"), [("17.2", True), ("13.9", False)])
+def test_the_tests_prefer_an_installed_postgresql_that_is_new_enough(tmp_path, monkeypatch, version, used):
+    for program in postgres.PROGRAMS:
+        (tmp_path / program).write_text(f"#!/bin/sh\necho 'postgres (PostgreSQL) {version}'\n")
+        (tmp_path / program).chmod(0o755)
+    monkeypatch.setenv("PATH", str(tmp_path))
+    monkeypatch.setattr(postgres, "VERSIONED_FOLDERS", ())
+    assert postgres.installed() == (tmp_path.resolve() if used else None)
 
 
 @pytest.mark.skipif(not shutil.which("systemd-analyze"), reason="systemd is not installed here")
@@ -94,3 +178,4 @@ def test_a_backup_brings_everything_back(database, tmp_path):
     assert "refused: monday.backup is there already." in lines and "refused: Nothing was changed." in said.stdout
     assert ("refused: pg_restore: " if server else "refused: secret_key is not a backup of this kind of database: ") in said.stdout
     assert lines[-1] == "there are ada admin"
+    assert (tmp_path / "monday.backup").stat().st_mode & 0o777 == 0o600
