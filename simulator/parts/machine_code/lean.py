@@ -56,7 +56,7 @@ def twin(function: Any, rules: Rules) -> FunctionType:
     assert isinstance(definition, ast.FunctionDef)
     definition.decorator_list = []
     whole = compile(ast.fix_missing_locations(_Settled(known, rules).visit(tree)), function.__code__.co_filename, "exec")
-    code = next(part for part in whole.co_consts if isinstance(part, CodeType))
+    code = next(part for part in whole.co_consts if isinstance(part, CodeType) and part.co_name == definition.name)
     called = [step.argval for step in dis.get_instructions(code) if step.opname == "LOAD_GLOBAL"]
     inner = {name: lean(known[name], rules) for name in called if isinstance(known.get(name), Dispatcher)}
     made = FunctionType(code, known | inner, function.__name__, function.__defaults__)
