@@ -48,7 +48,7 @@ services:
 
   worker:
     <<: *distviz
-    command: celery --app distviz worker --pool prefork -O fair
+    command: celery --quiet --app distviz worker --pool prefork -O fair
     stop_grace_period: 250s
     oom_score_adj: 500  # if the machine runs out of memory, the kernel kills a job before the database
 
