@@ -1,5 +1,6 @@
-"""A lean kernel is made from the code of a function, whatever other code its definition holds."""
+"""Lean and interpreted kernels are made from the code of a function, whatever other code its definition holds."""
 
+from simulator.parts.machine_code import interpretation
 from simulator.parts.machine_code.lean import twin
 
 
@@ -10,3 +11,4 @@ def scaled(value: int, factor=lambda: 2) -> int:
 def test_the_code_of_defaults_and_annotations_is_not_taken_for_the_function():
     """Both precede the function's own code: a lambda in every Python, annotations since 3.14."""
     assert twin(scaled, ())(21) == 42
+    assert interpretation._compiled(interpretation._definition(scaled), scaled).co_name == "scaled"

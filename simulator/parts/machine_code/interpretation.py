@@ -148,7 +148,7 @@ def _definition(function: FunctionType) -> ast.Module:
 
 def _compiled(definition: ast.Module, function: FunctionType) -> CodeType:
     whole = compile(definition, function.__code__.co_filename, "exec")
-    return next(part for part in whole.co_consts if isinstance(part, CodeType))
+    return next(part for part in whole.co_consts if isinstance(part, CodeType) and part.co_name == function.__name__)
 
 
 def _tree_set(tree: Any, slot: int, time: int, sequence: int) -> None:
