@@ -36,9 +36,9 @@ class Usage(NamedTuple):
     mapped: int
 
 
-def configured() -> Limits:
+def configured(time_factor: int = 1) -> Limits:
     """The limits in the settings."""
-    return Limits(settings.DISTVIZ_MEMORY_MB, settings.DISTVIZ_TASK_S)
+    return Limits(settings.DISTVIZ_MEMORY_MB, settings.DISTVIZ_TASK_S * time_factor)
 
 
 def usage(pid: int) -> Usage:
@@ -74,7 +74,7 @@ def out_of_memory() -> Phrase:
     return Phrase(sentence, most=settings.DISTVIZ_MEMORY_MB)
 
 
-def out_of_time() -> Phrase:
+def out_of_time(allowed: Limits) -> Phrase:
     """The message for the time limit of a request."""
     sentence = N_("Time limit reached: this takes more than {most:,} s. Use a smaller input, or raise DISTVIZ_TASK_S.")
-    return Phrase(sentence, most=settings.DISTVIZ_TASK_S)
+    return Phrase(sentence, most=round(allowed.seconds))

@@ -90,12 +90,15 @@ def current() -> Client | None:
     return _client.get()
 
 
-def call(function: Callable[..., T], *arguments: object) -> T:
-    """`function(*arguments)`, in the active language. Everything is pickled. Mistake (413) if it reaches a limit."""
+def call(function: Callable[..., T], *arguments: object, time_factor: int = 1) -> T:
+    """`function(*arguments)`, in the active language. Everything is pickled. Mistake (413) if it reaches a limit.
+
+    time_factor: how many times the usual time limit it gets.
+    """
     client = current()
     if client is None:
         return function(*arguments)
-    [result] = _values(client, function, arguments, streamed=False)
+    [result] = _values(client, function, arguments, limits.configured(time_factor), streamed=False)
     return cast(T, result)
 
 
@@ -115,7 +118,7 @@ def stream(function: Callable[..., Iterator[T]], *arguments: object) -> Iterator
     client = current()
     if client is None:
         return function(*arguments)
-    items = _values(client, function, arguments, streamed=True)
+    items = _values(client, function, arguments, limits.configured(), streamed=True)
     client.streams.callback(_abandon, items)
     return cast(Iterator[T], items)
 
@@ -127,8 +130,8 @@ def _abandon(items: Generator[object, None, None]) -> None:
 
 
 def _values(client: Client, function: Callable[..., object], arguments: tuple[object, ...],
-            streamed: bool) -> Generator[object, None, None]:
-    job = Job(_with_custom_systems, (pickle.dumps((function, arguments)),), limits.configured(), translation.get_language(), streamed)
+            allowed: limits.Limits, streamed: bool) -> Generator[object, None, None]:
+    job = Job(_with_custom_systems, (pickle.dumps((function, arguments)),), allowed, translation.get_language(), streamed)
     try:
         with (places.process(Claim(client.name, streamed), client.check, WAIT_S) as process, client.using(process),
               closing(process.messages(job, client.check)) as messages):
@@ -139,7 +142,8 @@ def _values(client: Client, function: Callable[..., object], arguments: tuple[ob
         client.check()
         if isinstance(stop, Died):
             raise
-        raise Mistake("", limits.out_of_memory() if isinstance(stop, OutOfMemory) else limits.out_of_time(), status=413) from None
+        sentence = limits.out_of_memory() if isinstance(stop, OutOfMemory) else limits.out_of_time(allowed)
+        raise Mistake("", sentence, status=413) from None
 
 
 def _with_custom_systems(pickled_call: bytes) -> object:

@@ -16,6 +16,9 @@ from simulator.runs.recordings import storage
 from simulator.runs.shelf import save_scenario
 from simulator.scenarios import brought
 
+TIME_FACTOR = 3
+"""The longest log, of 20 million rows, takes two thirds of the default time limit on an idle machine."""
+
 ADDRESS = "/api/recordings/architecture/"
 """Takes traces and compose files."""
 
@@ -77,7 +80,7 @@ def _read(function: Callable[..., T], file: BinaryIO, *arguments: Any) -> T:
     """`function(file, *arguments)` in a job."""
     file.seek(0)
     there = file.temporary_file_path() if hasattr(file, "temporary_file_path") else file.read()
-    return web_jobs.call(_opened, function, there, *arguments)
+    return web_jobs.call(_opened, function, there, *arguments, time_factor=TIME_FACTOR)
 
 
 def _opened(function: Callable[..., T], there: str | bytes, *arguments: Any) -> T:
