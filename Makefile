@@ -1,5 +1,5 @@
 # make run    starts everything on http://127.0.0.1:8000 (PORT=8001 for another port); Ctrl-C stops it
-#             SYSTEMS=DIR takes systems of one's own from a folder, whenever they change
+#             SYSTEMS=DIR takes systems of one's own from a folder, whenever they change; SHARED=1 gives each browser its own work
 # make test   runs the quick tests; make proof one share of the others, ONLY=raft those of a subject, FULL=1 all (docs/testing.md)
 # make lint checks new files; make costs and make witnesses update the tests' tables
 # make bench measures; make messages compiles the translations
@@ -25,7 +25,7 @@ SHARE ?= commit
 
 run:
 	$(INSTALL) requirements.txt
-	@exec env PORT=$(PORT) DISTVIZ_OPEN=1 PYTHONDONTWRITEBYTECODE= $(if $(SYSTEMS),DISTVIZ_SYSTEMS="$(abspath $(SYSTEMS))") .venv/bin/python -m distviz.supervisor
+	@exec env PORT=$(PORT) DISTVIZ_OPEN=1 PYTHONDONTWRITEBYTECODE= $(if $(filter 1,$(SHARED)),DISTVIZ_SINGLE_USER=0) $(if $(SYSTEMS),DISTVIZ_SYSTEMS="$(abspath $(SYSTEMS))") .venv/bin/python -m distviz.supervisor
 
 tools:
 	$(INSTALL) requirements.txt tests/requirements.txt

@@ -17,6 +17,7 @@ COMMANDS = {
     "new-strategy": "write a load-balancing strategy of your own",
     "prepare": "create or update the database of a deployment",
     "reconcile": "queue unfinished work again, and delete old work",
+    "transfer-work": "give the work of a visitor to an account or another browser",
     "backup": "write the whole database into one file",
     "restore": "put a backup in the place of the database",
 }
@@ -39,7 +40,7 @@ def main(arguments: list[str] | None = None) -> None:
 
 
 def _overview() -> str:
-    lines = (f"  {name:<14}{what}" for name, what in COMMANDS.items())
+    lines = (f"  {name:<15}{what}" for name, what in COMMANDS.items())
     return "\n".join(["usage: distviz COMMAND [OPTIONS]", "", *lines, "", "distviz COMMAND --help tells the options of each."])
 
 
@@ -48,10 +49,13 @@ def _run(words: list[str]) -> int:
     parser.add_argument("--port", help="where to listen on 127.0.0.1 (8000)")
     parser.add_argument("--data", metavar="DIR", help="where to keep the database and all else")
     parser.add_argument("--systems", metavar="DIR", help="a folder of systems and strategies of your own, which may change meanwhile")
+    parser.add_argument("--shared", action="store_true", help="several people use it: each browser owns its own work")
     said = parser.parse_args(words)
     if said.systems:
         os.environ["DISTVIZ_SYSTEMS"] = os.path.abspath(said.systems)
     os.environ |= {"DISTVIZ_OPEN": "1", "DISTVIZ_VAR": os.path.abspath(said.data or places.data())}
+    if said.shared:
+        os.environ["DISTVIZ_SINGLE_USER"] = "0"
     if said.port:
         os.environ["PORT"] = said.port
     os.chdir(places.PACKAGE.parent)  # what lies where the command was given must not be taken for a module
