@@ -19,6 +19,7 @@ SCENARIOS = ("one-slow-server", "architecture-three-layers", "raft-first-electio
 SELECTION = (
     "tests/runs/test_broker.py", "tests/web/test_backpressure.py",  # private names of kombu, Daphne, Twisted and Autobahn
     "tests/web/test_live.py::test_a_socket_gets_every_segment_of_a_run_as_it_is_computed",  # all processes together
+    "tests/runs/jobs/test_service.py::test_a_run_that_takes_all_memory_ends_with_a_message_and_keeps_its_segments",
     "tests/web/test_socket.py", "tests/web/test_api.py", "tests/web/test_operators.py",
     "tests/web/test_static_files.py", "tests/web/accounts/test_organisation.py", "tests/web/accounts/test_tokens.py",
     "tests/scenarios/test_documents.py", "tests/parts/test_machine_code.py",
