@@ -15,7 +15,7 @@ from simulator.parts.load.ahead import AHEAD, next_arrival
 from simulator.parts.machine_code.compilation import Unit, _Cache, address, are_there, entry_point
 from simulator.parts.machine_code.inner import make_known
 from simulator.parts.machine_code.interpretation import Program
-from simulator.parts.machine_code.object_view import mirrored, view
+from simulator.parts.machine_code.object_view import Records, mirrored, view
 from simulator.parts.machine_code.records import record
 from simulator.parts.machine_code.state_view import Called, StateView, addresses, signature_of
 from simulator.systems.load_balancer.config import Config
@@ -127,3 +127,11 @@ def test_every_kernel_sends_the_same_requests_for_the_same_seed(arrivals):
     assert {k: found[0, k] for k in sent} == sent and len(sent) > 150
     law, parameters = laws.service_law(config.service)
     assert found[1, 150] == laws.demand(law, parameters, state.recorded, int(state.rules["service_key"][0]), 150)
+
+
+def test_a_record_with_a_single_field_is_written_back():
+    array = np.zeros(2, np.dtype([("count", np.int64)]))
+    records = Records(array)
+    records[1].count = 7
+    records.settle()
+    assert array["count"].tolist() == [0, 7]

@@ -69,7 +69,9 @@ def kind(record: np.dtype[Any]) -> Kind:
         fields = ", ".join(f"record.{name}" for name in names)
         source = f"def read(values):\n    record = new(made)\n    {fields}, = values\n    return record"
         code = next(part for part in compile(source, __name__, "exec").co_consts if isinstance(part, CodeType))
-        _kinds[record] = Kind(struct, FunctionType(code, {"new": made.__new__, "made": made}), attrgetter(*names))
+        get = attrgetter(*names)  # of a single name it returns the bare value
+        values = get if len(names) > 1 else lambda one: (get(one),)
+        _kinds[record] = Kind(struct, FunctionType(code, {"new": made.__new__, "made": made}), values)
     return _kinds[record]
 
 
