@@ -95,9 +95,6 @@ def _end_with_the_worker(**_):
 
 @worker_process_init.connect
 def _supervise_jobs(**_):
-    import django
-
-    django.setup()  # on macOS the pool's processes are spawned, not forked
     from simulator.runs.jobs import supervisor
 
     supervisor.enable()

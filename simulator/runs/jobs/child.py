@@ -5,7 +5,6 @@ kernel ends it by SIGALRM when its time is up and by SIGIO when its parent is go
 """
 
 import fcntl
-import gc
 import os
 import pickle
 import resource
@@ -18,11 +17,9 @@ from dataclasses import dataclass
 from multiprocessing.connection import Connection
 from typing import NoReturn
 
-import django
 from django.db import connections
 from django.utils import translation
 
-from simulator.engine import compiled
 from simulator.runs.jobs.limits import Limits, limit_memory, usage
 
 OUT_OF_MEMORY = 86
@@ -118,10 +115,11 @@ def _portable(error: Exception) -> Exception:
     """`error` with its traceback as a note, or a stand-in if it cannot be pickled."""
     trace = traceback.format_exc()
     error.add_note(trace)
-    with suppress(Exception):
+    try:
         pickle.loads(pickle.dumps(error))
-        return error
-    return RuntimeError(trace)
+    except Exception:  # a constructor may raise anything
+        return RuntimeError(trace)
+    return error
 
 
 def _alarm(seconds: float) -> None:
@@ -143,19 +141,3 @@ def _end_with_parent(lifeline: int) -> None:
     with suppress(BlockingIOError):
         os.read(lifeline, 1)
         raise EOFError  # it closed before this
-
-
-def main() -> NoReturn:
-    """Start a job process that was not forked. The arguments are the two descriptors of `serve`, and a niceness."""
-    channel, lifeline, niceness = map(int, sys.argv[1:])
-    os.nice(niceness)
-    gc.disable()  # nothing that is imported here is garbage
-    django.setup()
-    import simulator.runs.service  # noqa: F401  (before the memory is measured)
-    from simulator.scenarios.play import GARBAGE_AFTER
-
-    compiled.elsewhere[0] = True  # no request waits for a compiler; a task decides for itself
-    gc.set_threshold(GARBAGE_AFTER)
-    gc.freeze()
-    gc.enable()
-    serve(channel, lifeline)

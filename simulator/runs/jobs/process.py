@@ -18,7 +18,6 @@ from simulator.runs.jobs.child import Job
 from simulator.runs.jobs.limits import LEAST_HEADROOM, MB, Usage, usage
 
 ROOT = Path(__file__).resolve().parents[3]
-START = "from simulator.runs.jobs.child import main; main()"
 
 TICK_S = 0.1
 """How often the parent looks at a job."""
@@ -77,7 +76,7 @@ class JobProcess:
     def _spawn(self, channel: int, lifeline: int, niceness: int) -> int:
         path = os.pathsep.join(filter(None, [str(ROOT), os.environ.get("PYTHONPATH")]))
         environment = {"OPENBLAS_NUM_THREADS": "1", **os.environ, "PYTHONPATH": path}
-        command = [sys.executable, "-P", "-c", START, *map(str, (channel, lifeline, niceness))]
+        command = [sys.executable, "-P", "-m", "simulator.runs.jobs.start", *map(str, (channel, lifeline, niceness))]
         self._spawned = subprocess.Popen(command, env=environment, stdin=subprocess.DEVNULL, pass_fds=(channel, lifeline))
         return self._spawned.pid
 

@@ -15,13 +15,16 @@ from tests.stack import Stack, Visitor, alive, children, wait_until
 pytestmark = [pytest.mark.stack, pytest.mark.proof]
 
 MEMORY_MB, TASK_S, LEASE_S = 700, 20, 3
-HEALTHY, GROWS, HANGS = 4, 5, 10
+LOGS, HEALTHY, GROWS, HANGS = 3, 4, 5, 10
 """The number of clients chooses the fault. Each client draws 20 numbers a second."""
 
 FAULTS = f"""        self.last += 1
         if self.last == 100 and self.options.clients in ({GROWS}, {HANGS}):
             from tests.runs.jobs import work
             work.grow() if self.options.clients == {GROWS} else work.block()
+        if self.last == 1 and self.options.clients == {LOGS}:
+            import logging
+            logging.getLogger("simulator.test").error("a line from the job")
 """
 seeds = count(1)
 
@@ -115,6 +118,13 @@ def test_a_hunt_is_bounded_and_can_be_cancelled(own, clients, message):
     else:
         hunt = ended(visitor, path)
         assert hunt["state"] == "budget" and hunt["error"].startswith(message)
+
+
+def test_the_log_of_a_job_reaches_the_operator(own):
+    visitor = Visitor(own)
+    run = ended(visitor, start(visitor, LOGS))
+    assert run["state"] == "done"
+    wait_until(lambda: own.said("a line from the job"))
 
 
 def test_a_job_that_is_killed_from_outside_is_started_again(own):

@@ -1,0 +1,30 @@
+"""Starts a job process that is not a fork. The arguments are the two descriptors of `child.serve`, and a niceness."""
+
+import gc
+import os
+import sys
+from typing import NoReturn
+
+import django
+
+
+def main() -> NoReturn:
+    """Load what most jobs need, so that it does not count as growth, and serve."""
+    channel, lifeline, niceness = map(int, sys.argv[1:])
+    os.nice(niceness)
+    gc.disable()  # nothing that is imported here is garbage
+    django.setup()
+    import simulator.runs.service  # noqa: F401
+    from simulator.engine import compiled
+    from simulator.runs.jobs import child
+    from simulator.scenarios.play import GARBAGE_AFTER
+
+    compiled.elsewhere[0] = True  # no request waits for a compiler; a task decides for itself
+    gc.set_threshold(GARBAGE_AFTER)
+    gc.freeze()
+    gc.enable()
+    child.serve(channel, lifeline)
+
+
+if __name__ == "__main__":
+    main()
