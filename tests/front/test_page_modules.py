@@ -35,7 +35,8 @@ SHOWN = {
     "setup/scenario.js": (66, 270, FORM | {"recordings"}),
     "setup/new_comparison.js": (55, 235, FORM),
     "experiment/new_experiment.js": (60, 275, FORM | {"experiment"}),
-    "experiment/experiment.js": (47, 275, {"controls", "experiment", "lib", "recordings", "results", "setup", "vendor"}),
+    # The 48th module downloads the report, which may need a confirmation.
+    "experiment/experiment.js": (48, 275, {"controls", "experiment", "lib", "recordings", "results", "setup", "vendor"}),
     "history/judge.js": (60, 250, {"controls", "history", "inspector", "lib", "marks", "spacetime", "stage", "trace", "vendor"}),
     "stage/stage_traffic.js": (153, 632, BALANCER | {"recordings"}),
     # 909 kB: stage 174, trace 131, vendor 106, space-time diagram 88, marks 85, results 83, inspector 48, history 43, the rest 151.
