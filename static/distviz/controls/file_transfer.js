@@ -3,6 +3,7 @@
 import { t } from "../lib/text.js";
 
 const AT_MOST = 512 * 1024;
+const NAME = /filename="([^"]+)"/;
 
 /** Gives `value` to the person as a JSON file called `name`. */
 export function download(name, value) {
@@ -34,4 +35,17 @@ export async function readJson(file) {
     if (!(error instanceof SyntaxError)) throw error; // not JSON: said below
   }
   return [null, t("{name} is not a JSON object.", { name: file.name })];
+}
+
+/** Fetches an HTML file and saves it, after a confirmation if the server asks for one. Resolves to "" or to an error message. */
+export async function savePage(url, sure = "") {
+  const answer = await fetch(url + sure).catch(() => null);
+  if (!answer) return t("The server could not be reached.");
+  if (answer.ok) {
+    saveText(NAME.exec(answer.headers.get("Content-Disposition"))[1], await answer.text(), "text/html");
+    return "";
+  }
+  const { error, field } = await answer.json().catch(() => ({})); // a page of HTML from a proxy
+  if (field !== "confirm" || sure) return error ?? t("The server answered with error {status}.", { status: answer.status });
+  return window.confirm(error) ? savePage(url, "?confirm=true") : "";
 }

@@ -1,5 +1,6 @@
 // What an Experiment rests upon, and everything that can be taken away from it.
 
+import { savePage } from "../controls/file_transfer.js";
 import { html, useState } from "../lib/html.js";
 import { t } from "../lib/text.js";
 import { Copy } from "../controls/copy_button.js";
@@ -15,7 +16,6 @@ export function Files({ experiment, url }) {
   const [refused, setRefused] = useState("");
   const report = async (event) => { // the server may ask for a confirmation, which a plain link cannot give
     event.preventDefault();
-    const { savePage } = await import("../sharing/file_download.js");
     setRefused(await savePage(`${url}report.html`));
   };
   const link = () => new URL(experiment.url, location.href).href;

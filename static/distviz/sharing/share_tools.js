@@ -8,7 +8,7 @@ import { Copy } from "../controls/copy_button.js";
 import { isGoing } from "../stage/run_progress.js";
 import { AUTO } from "../trace/clock.js";
 import { open } from "../lib/visit.js";
-import { savePage } from "./file_download.js";
+import { savePage } from "../controls/file_transfer.js";
 import { apiOf, hide, isOwn, share, show, visibilityOf } from "./link.js";
 
 /** What can be saved, in this order: {key, title, about, save(desk), early: whether also while the run is computed}. save() resolves to a sentence that says
