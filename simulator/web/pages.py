@@ -179,7 +179,7 @@ def runs(request: HttpRequest):
     keys = first.union(*others, all=True).order_by("-created")
     listed = Paginator(keys, RUNS_A_PAGE).get_page(request.GET.get("page"))
     listed.object_list = _rows(list(listed.object_list), who)
-    moving = [run for row in listed.object_list for run in row["runs"] if run["state"] in UNFINISHED]
+    moving = [run | {"nodes": None} for row in listed.object_list for run in row["runs"] if run["state"] in UNFINISHED]
     return render(request, "runs.html", {
         "page": listed, "keep_days": settings.DISTVIZ_KEEP_DAYS, "stored": _stored(who), "page_data": data_of(request, runs=moving),
         "single_user": who.single_user, "local_work": who.open_mode and not who.signed_in and not who.single_user and has_work(LOCAL)})

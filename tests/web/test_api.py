@@ -247,3 +247,19 @@ def test_the_openapi_document_and_its_page(visitor):
     for name in document["components"]["schemas"]:
         assert f"shape-{name}" in page
     assert "<script>" not in page and "style=" not in page
+
+
+def test_a_page_of_large_rows_ends_early_and_next_continues(visitor, run_of, monkeypatch):
+    made = [str(run_of(who_of(visitor), seed=seed).pk) for seed in range(5)]
+    one_row = len(visitor.get(f"/api/runs/{made[0]}/").content)
+    monkeypatch.setattr("simulator.web.api.base.PAGE_BYTES", one_row * 1.5)
+    pages = [visitor.get("/api/runs/").json()]
+    while pages[-1]["next"]:
+        pages.append(visitor.get(pages[-1]["next"]).json())
+    assert [len(page["results"]) for page in pages] == [2, 2, 1]
+    assert sorted(row["id"] for page in pages for row in page["results"]) == sorted(made)
+
+
+def test_a_run_that_was_stopped_says_what_can_be_exported(visitor, run_of):
+    refused = visitor.get(f"/api/runs/{run_of(who_of(visitor), 2, 'budget').pk}/requests.csv")
+    assert refused.status_code == 409 and "stopped before its end" in refused.json()["error"]

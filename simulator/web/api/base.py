@@ -1,6 +1,8 @@
 """What all REST views share: session sign-in, JSON in and out, one error shape, paging."""
 
+import orjson
 from django.conf import settings
+from django.db.models import QuerySet
 from django.http import HttpRequest
 from django.utils.translation import gettext_noop as N_
 from drf_spectacular.utils import OpenApiParameter
@@ -109,6 +111,10 @@ def confirmed(request: HttpRequest) -> bool:
 PAGING = [OpenApiParameter("limit", int, description=N_("At most 200.")), OpenApiParameter("offset", int)]
 
 
+PAGE_BYTES, ROWS_AT_ONCE = 8 * 1024 * 1024, 10
+"""One run may take megabytes: it lists all its nodes."""
+
+
 class Pages(LimitOffsetPagination):
     """?limit= (at most 200) and ?offset=."""
 
@@ -117,7 +123,16 @@ class Pages(LimitOffsetPagination):
 
 
 def paged(view: Api, queryset, shown):
-    """One page of `queryset` (ordered), each row as `shown(row)`."""
+    """One page of `queryset` (ordered), each row as `shown(row)`. It ends early at PAGE_BYTES; `next` goes on from there."""
     pages = Pages()
-    rows = pages.paginate_queryset(queryset, view.request, view=view)
-    return pages.get_paginated_response([shown(row) for row in rows])
+    pages.request, pages.count = view.request, pages.get_count(queryset)
+    pages.limit, pages.offset = pages.get_limit(view.request), pages.get_offset(view.request)
+    rows = queryset[pages.offset:pages.offset + pages.limit] if pages.offset < pages.count else []
+    found, size = [], 0
+    for row in rows.iterator(ROWS_AT_ONCE) if isinstance(rows, QuerySet) else rows:
+        found.append(shown(row))
+        size += len(orjson.dumps(found[-1], default=str, option=orjson.OPT_NON_STR_KEYS))
+        if size > PAGE_BYTES:
+            pages.limit = len(found)
+            break
+    return pages.get_paginated_response(found)
