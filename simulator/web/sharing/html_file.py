@@ -22,11 +22,15 @@ from django.utils.translation import gettext_noop as N_
 from django.views.i18n import JSONCatalog
 
 from simulator.runs import Mistake, service
+from simulator.runs.jobs import web_jobs
 from simulator.runs.models import UNFINISHED, Comparison, Run
 from simulator.web import shown
 from simulator.web.browser_modules import by_name
 from simulator.web.histories.api import told as told_verdicts
 from simulator.web.sharing import display
+
+Extras = tuple[list[list[dict[str, Any]]], list[dict[str, Any] | None]]
+"""The explanations and the verdicts of each lane."""
 
 BLOCKS_AT_MOST = 1_800_000
 """Bytes of the traces of a file, compressed: with all else in it, and written in letters, the file stays below 3 MB."""
@@ -75,18 +79,22 @@ def page(thing: Run | Comparison, original: str = "") -> str:
     if any(lane.state in UNFINISHED for lane in lanes):
         raise Mistake("run", N_("A file can be made once the run is done."), status=409)
     blocks = [service.carried(lane, BLOCKS_AT_MOST // len(lanes)) for lane in lanes]
+    beats_ns = [beat["at_ns"] for beat in display.data(thing, lanes)["beats"]]
+    extras = [_explanations(lane, beats_ns) for lane in lanes], [_verdicts(lane) for lane in lanes]  # each in a job, which may fail
+    return web_jobs.call(_assembled, thing, lanes, original, [block.block for block in blocks], extras)
+
+
+def _assembled(thing: Run | Comparison, lanes: Sequence[Run], original: str, blocks: Sequence[bytes], extras: Extras) -> str:
     modules = _modules(lanes[0].document["system"])
-    told = _in_languages(thing, lanes, original, "\n".join(modules.values()))
+    told = _in_languages(thing, lanes, original, "\n".join(modules.values()), extras)
     content = {"languages": told, "made_in": shown.language(), "modules": modules}
     packed = zlib.compress(json.dumps(content, ensure_ascii=False, separators=(",", ":")).encode(), 9)
-    return _written(display.title_of(thing), packed, [block.block for block in blocks])
+    return _written(display.title_of(thing), packed, blocks)
 
 
-def _in_languages(thing: Run | Comparison, lanes: Sequence[Run], original: str, spoken: str) -> dict[str, dict[str, Any]]:
+def _in_languages(thing: Run | Comparison, lanes: Sequence[Run], original: str, spoken: str, extras: Extras) -> dict[str, dict[str, Any]]:
     """By language what is said in it: {"page_data", "explanations": [{event: WHY} per lane], "verdicts": [per lane | null], "texts"}."""
-    beats_ns = [beat["at_ns"] for beat in display.data(thing, lanes)["beats"]]
-    explained = [_explanations(lane, beats_ns) for lane in lanes]
-    judged = [_verdicts(lane) for lane in lanes]
+    explained, judged = extras
     found = {}
     for language, _name in settings.LANGUAGES:
         with translation.override(language):
