@@ -2,7 +2,11 @@
 
 from django.utils.translation import get_language, gettext
 
+from simulator.engine.words import N_
 from simulator.runs import Phrase
+
+STORED_ONLY = (N_("Budget reached: {most} s of computing."), N_("The run needs more memory than its worker has."))
+"""Errors that released versions stored with runs. Listing them keeps their translations in the catalogue."""
 
 
 def kept(sentence: str) -> dict | str:

@@ -164,7 +164,7 @@ def test_a_budget_ends_a_run_and_keeps_what_was_computed(run, limit, words):
 def test_the_time_of_a_task_is_a_budget(run, settings):
     settings.DISTVIZ_TASK_S = -1
     execute_run(run)
-    assert (run.state, run.segment_count) == ("budget", 1) and "of computing" in told.told(run.error)
+    assert (run.state, run.segment_count) == ("budget", 1) and "Time limit" in told.told(run.error)
 
 
 def test_a_users_slip_is_told_as_one_sentence(run, monkeypatch):

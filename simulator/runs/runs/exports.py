@@ -160,7 +160,10 @@ def _needs(run: Run, kernel: str, sentence: str) -> None:
         other = N_("This run has no single requests: its messages can be exported.") if kernel == "traffic" else N_(
             "This run has no messages and no history: its requests can be exported.")
         raise Mistake("run", other, status=409)
+    if run.unfinished:
+        raise Mistake("run", sentence, status=409)
     if run.state != State.DONE:
+        sentence = N_("This run stopped before its end, so only its series, its document and its HTML file can be exported.")
         raise Mistake("run", sentence, status=409)
 
 

@@ -24,7 +24,7 @@ REST_BYTES = 32 * 1024 * 1024
 """The size of a document without its long parts."""
 
 LONG_BYTES = 64 * 1024
-CHUNK_BYTES = 4 * 1024 * 1024
+CHUNK_BYTES = 256 * 1024
 
 COLUMNS = ("arrival_ns", "demand_ns", "asked", "endpoint")
 LONG_PART = re.compile(
