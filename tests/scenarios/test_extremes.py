@@ -1,5 +1,7 @@
 """The generator of extreme scenarios makes legal documents and leaves out no option."""
 
+from collections import defaultdict
+
 import pytest
 
 from simulator.scenarios.document import parse
@@ -29,11 +31,12 @@ def test_every_bound_of_the_schema_is_listed(system):
 @pytest.mark.quick_rows("paxos", "raft", "federated_learning")
 @pytest.mark.parametrize("system", SYSTEMS)
 def test_documents_are_legal_and_reach_every_option(system):
-    documents = dict(one_at_a_time(system))
-    for document in documents.values():
+    documents = defaultdict(list)  # two lists of the same length have one label
+    for label, document in one_at_a_time(system):
         parse(document)
+        documents[label].append(document)
     exact = [one for one in settings(system) if one.label in documents]
-    assert all(read(documents[one.label]["config"], one.path) == one.value for one in exact)
+    assert all(one.value in [read(document["config"], one.path) for document in documents[one.label]] for one in exact)
     assert {one.path for one in exact} == {one.path for one in settings(system)}
     assert len(exact) >= 0.95 * len(settings(system))
 

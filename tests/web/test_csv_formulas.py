@@ -34,12 +34,12 @@ def test_results_guard_the_values_of_an_axis(visitor, url):
 
 
 def test_replications_guard_headers_and_cells_but_not_numbers(visitor, url, monkeypatch):
-    monkeypatch.setattr(service, "export_replications", lambda row: [{"=a": "+b", "n": -1.5}] * 2)
+    monkeypatch.setattr(service, "replication_rows", lambda row: [[{"=a": "+b", "n": -1.5}]] * 2)
     assert rows(visitor.get(f"{url}replications.csv")) == [{"'=a": "'+b", "n": "-1.5"}] * 2
 
 
 def test_the_notebook_reads_the_original_values(visitor, url, monkeypatch):
-    monkeypatch.setattr(service, "export_replications", lambda row: [{"=a": "+b"}])
+    monkeypatch.setattr(service, "replication_rows", lambda row: [[{"=a": "+b"}]])
     monkeypatch.setattr("urllib.request.urlopen", lambda request: io.BytesIO(visitor.get(request.full_url).content))
     monkeypatch.setitem(sys.modules, "pandas", None)
     script = {"__name__": "notebook"}
