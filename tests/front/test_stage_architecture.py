@@ -2,6 +2,7 @@
 
 import re
 
+import pytest
 from playwright.sync_api import expect
 
 from tests.front.fake_cluster import FakeCluster
@@ -21,6 +22,7 @@ def test_a_request_shows_its_calls_in_the_order_in_which_they_were_made_and_what
     expect(page.locator(".transport-now")).to_contain_text("4.0")
 
 
+@pytest.mark.proof
 def test_the_results_list_the_promises_that_apply_and_any_broken_one_and_without_a_list_all(page, site):
     fake = FakeCluster("architecture-hotel-search")
     (summary,) = (run["summary"] for run in fake.runs.values())

@@ -144,6 +144,7 @@ def test_a_flag_leads_to_its_moment_its_node_and_why(stage):
     expect(why).to_be_visible()
 
 
+@pytest.mark.proof
 def test_the_link_of_a_flag_opens_the_explanation(stage, site):
     fake = FakeCluster("paxos-lost-disk", why=WHY)
     page, _ = stage(fake, path=f"/runs/{fake.first[0]['id']}/?t=2.3&why=46", t_ns=2_300_000_000)
@@ -231,6 +232,7 @@ def test_a_run_is_held_to_the_promises_of_its_own_design_alone(stage):
     expect(promises).not_to_contain_text("lease of a chunk")
 
 
+@pytest.mark.proof
 def test_lanes_are_summed_up_by_their_promises(stage):
     fake = FakeCluster("paxos-lost-disk", [("Lost disk", {}), ("Slow", {"retry_ms": 900.0})])
     page, _ = stage(fake)
@@ -241,7 +243,7 @@ def test_lanes_are_summed_up_by_their_promises(stage):
     expect(table.get_by_role("row", name=re.compile("^promises broken"))).to_be_visible()
 
 
-@pytest.mark.quick_rows("390-844")
+@pytest.mark.proof
 @pytest.mark.parametrize(("width", "height"), [(390, 844), (768, 1024)])
 def test_nothing_sticks_out_of_the_page(stage, width, height):
     page, _ = stage(t_ns=2_350_000_000)

@@ -35,7 +35,7 @@ def audit(page, run: Recorded) -> Counter:
     return checked
 
 
-@pytest.mark.quick_rows("hung database", "dead letters", "dead servers", "livelock")
+@pytest.mark.quick_rows("hung database", "dead letters", "livelock")
 @pytest.mark.parametrize("name", CASES)
 def test_the_line_names_the_worst_fact_and_its_cause(page, site, name):
     document, at_s, tone, pattern = CASES[name]

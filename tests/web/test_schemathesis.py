@@ -76,7 +76,8 @@ def noun_of(path: str) -> str:
     return path.split("/")[2] if path.count("/") > 2 else ""
 
 
-@pytest.mark.parametrize(("method", "path"), [pytest.param(*one, id=" ".join(one)) for one in operations()])
+@pytest.mark.parametrize(("method", "path"), [
+    pytest.param(*one, id=" ".join(one), marks=[] if one[0].upper() in ("POST", "PATCH") else pytest.mark.proof) for one in operations()])
 @pytest.mark.parametrize(("mode", "examples"), [
     pytest.param(GenerationMode.POSITIVE, 1, id="positive-1"),
     *(pytest.param(mode, 20, id=f"{mode.value}-20", marks=pytest.mark.proof) for mode in GenerationMode)])
