@@ -159,6 +159,14 @@ def test_a_run_that_ended_early_says_so(stage):
 
 
 @pytest.mark.proof
+def test_the_stage_and_the_results_name_the_limit_that_stopped_a_run(stage):
+    page, _ = stage(FakeStage([("", PLAIN)], state="budget", progress_ns=3_000_000_000, error="Memory limit reached."))
+    expect(page.locator(".lane-error")).to_have_text("Memory limit reached.")
+    page.get_by_role("tab", name="Results").click()
+    expect(page.get_by_text("everything computed until then is kept. Memory limit reached.")).to_be_visible()
+
+
+@pytest.mark.proof
 def test_what_was_done_is_seen_at_once_and_from_its_link(stage):
     page, fake = stage()
     page.keyboard.press("Space")

@@ -26,6 +26,7 @@ export function Lane({ desk, acting, index, pictures }) {
       <span class=${`lane-swatch lane-${index + 1}`} aria-hidden="true"></span>
       <h2>${lane.title}</h2><${LaneState} run=${lane.run} />
     </header>`}
+    ${lane.run.error && (lane.run.state !== "failed" || lane.run.segments > 0) && html`<p class="note warning lane-error" role="status">${lane.run.error}</p>`}
     <${Headline} desk=${desk} index=${index} />
     <div class=${`lane-canvas ${desk.cutting.value ? "cutting" : ""}`} ref=${wrap} role="application" tabindex="0" ...${hands}
       aria-label=${desk.readOnly ? t("Topology of {lane}. N and Shift+N select the next and the previous node.", { lane: lane.title })
@@ -57,7 +58,7 @@ function Thinned({ drawn, kernel }) {
 function Hint({ desk, index }) {
   const { store, run } = desk.lanes.value[index];
   store.revision.value;
-  if (desk.pictured.value && store.segments().length > 0) return null;
+  if ((desk.pictured.value && store.segments().length > 0) || (run.state === "budget" && !run.segments)) return null;
   const words = run.state === "failed" ? run.error || t("The run failed.") : run.unattended ? unattended() : t("Waiting for the first moments of the run…");
   return html`<p class="lane-hint" role="status">${words}</p>`;
 }
