@@ -84,6 +84,11 @@ def test_a_compose_file_past_a_limit_is_refused_with_that_limit(case):
         imported(text, "compose.yaml")
 
 
+@pytest.mark.parametrize("key", ["!reset []", "!reset {}", "[b]"])
+def test_a_key_that_is_no_scalar_is_refused_with_its_line(key):
+    assert outcome(f"services:\n  a: {{image: a, {key}}}", "compose.yaml") == "The YAML in the file is damaged at line 2."
+
+
 def test_aliases_are_refused_before_they_are_expanded():
     assert steps_of(lambda: outcome(COMPOSE_REFUSALS["aliases in include"][0], "compose.yaml")) < 100_000
 

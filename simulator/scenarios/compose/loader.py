@@ -36,7 +36,9 @@ class Loader(yaml.SafeLoader):
         """The next node. An alias costs as much as its anchor did."""
         node = self._alias(parent, index) if self.check_event(yaml.AliasEvent) else self._written(parent, index)
         is_key = isinstance(parent, yaml.MappingNode) and index is None
-        if is_key and isinstance(node, yaml.ScalarNode) and node.tag != f"{_TAG}merge":
+        if is_key and not isinstance(node, yaml.ScalarNode):
+            raise yaml.MarkedYAMLError(problem="a key is no scalar", problem_mark=node.start_mark)
+        if is_key and node.tag != f"{_TAG}merge":
             return yaml.ScalarNode(f"{_TAG}str", node.value, node.start_mark, node.end_mark)
         return node
 
