@@ -133,3 +133,16 @@ def test_every_extreme_document_gets_a_finite_estimate_and_a_verdict(system):
             needs_to_fit(one)
         except Mistake as refusal:
             assert refusal.status == 413
+
+
+def test_a_challenge_is_measured_with_the_options_of_its_solution(db, who):
+    challenge = {
+        "format": "distviz-challenge/1", "title": "Train longer", "goals": [{"kind": "promise", "broken": True}],
+        "scenario": {"system": "federated_learning", "duration_s": 86400,
+                     "config": {"clients": 200, "rounds": 1, "training": {"batch": 1, "epochs": 1}}},
+        "rules": {"options": [{"path": "rounds", "title": "Rounds", "least": 1, "most": 500},
+                              {"path": "training.epochs", "title": "Epochs", "least": 1, "most": 50}]},
+        "solution": {"options": {"rounds": 140, "training.epochs": 50}}}
+    with pytest.raises(Mistake) as refusal:
+        service.save_challenge(challenge, who)
+    assert refusal.value.status == 413
