@@ -64,12 +64,11 @@ def of_showing(thing: Owned, already: Iterable[str] = ()) -> Phrase | None:
     if not names:
         return None
     if isinstance(thing, Run | Comparison):  # a run can be exported with its requests
-        return Phrase(N_("Whoever sees this also gets the requests of a private recording, with the time at which each arrived: {names}."),
-                      names=names)
+        return Phrase(N_("Sharing this reveals the requests of a private recording and their arrival times: {names}."), names=names)
     if isinstance(thing, Scenario):
-        return Phrase(N_("Whoever sees this scenario also sees its address, {key}, and statistics of a private recording: {names}."),
+        return Phrase(N_("Sharing this scenario reveals its key, {key}, and statistics of a private recording: {names}."),
                       key=thing.key, names=names)
-    return Phrase(N_("Whoever sees this also sees statistics of a private recording and results computed from it: {names}."), names=names)
+    return Phrase(N_("Sharing this reveals statistics of a private recording and results computed from it: {names}."), names=names)
 
 
 def needs_consent(sentence: Phrase | None, confirmed: bool) -> None:

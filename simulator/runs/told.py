@@ -5,8 +5,10 @@ from django.utils.translation import get_language, gettext
 from simulator.engine.words import N_
 from simulator.runs import Phrase
 
-STORED_ONLY = (N_("Budget reached: {most} s of computing."), N_("The run needs more memory than its worker has."))
-"""Errors that released versions stored with runs. Listing them keeps their translations in the catalogue."""
+STORED_ONLY = (N_("Budget reached: {most} s of computing."), N_("The run needs more memory than its worker has."),
+               N_("Budget reached: one seed takes more than {most} s of computing; shorten duration_s."),
+               N_("Budget reached: one replication takes more than {most} s of computing; shorten duration_s."))
+"""Errors that released versions stored. Listing them keeps their translations in the catalogue."""
 
 
 def kept(sentence: str) -> dict | str:

@@ -68,7 +68,7 @@ def test_a_run_that_is_readable_already_stays_as_it_is(page, lead):
 @pytest.mark.parametrize("yes", [False, True])
 def test_a_private_recording_is_shown_only_after_a_yes(page, lead, yes):
     page.once("dialog", lambda dialog: dialog.accept() if yes else dialog.dismiss())
-    fake = lead(refusal="Whoever sees this also gets the requests of a private recording.")
+    fake = lead(refusal="Sharing this reveals the requests of a private recording.")
     if yes:
         expect(page.get_by_role("dialog", name="Follow me")).to_be_visible()
     else:

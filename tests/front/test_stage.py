@@ -163,7 +163,7 @@ def test_the_stage_and_the_results_name_the_limit_that_stopped_a_run(stage):
     page, _ = stage(FakeStage([("", PLAIN)], state="budget", progress_ns=3_000_000_000, error="Memory limit reached."))
     expect(page.locator(".lane-error")).to_have_text("Memory limit reached.")
     page.get_by_role("tab", name="Results").click()
-    expect(page.get_by_text("everything computed until then is kept. Memory limit reached.")).to_be_visible()
+    expect(page.get_by_text("Memory limit reached. The results up to")).to_be_visible()
 
 
 @pytest.mark.proof

@@ -42,7 +42,7 @@ LEAST_SHARE = 8
 
 def conduct(experiment_id: uuid.UUID, generation: int) -> None:
     """One step of an Experiment, and the next one queued where there is more to do."""
-    sentence = N_("Budget reached: one replication takes more than {most} s of computing; shorten duration_s.")
+    sentence = N_("Time limit reached: one replication takes more than {most} s. Shorten duration_s, or raise DISTVIZ_TASK_S.")
     take_step(Experiment, experiment_id, generation, _step, task_queue.queue_experiment, Phrase(sentence, most=settings.DISTVIZ_TASK_S),
               stages.begin_anew)
 

@@ -28,7 +28,7 @@ from simulator.scenarios.hunts import minimization, search as hunting
 
 def pursue(hunt_id: uuid.UUID, generation: int) -> None:
     """One step of a Hunt, and the next one queued where there is more to do."""
-    sentence = N_("Budget reached: one seed takes more than {most} s of computing; shorten duration_s.")
+    sentence = N_("Time limit reached: one seed takes more than {most} s. Shorten duration_s, or raise DISTVIZ_TASK_S.")
     take_step(Hunt, hunt_id, generation, _step, task_queue.queue_hunt, Phrase(sentence, most=settings.DISTVIZ_TASK_S), begin)
 
 

@@ -43,7 +43,7 @@ function Ending({ lane, cursor, kernel, system, open, readOnly, alone }) {
 
 function ended(run) {
   if (run.state === "cancelled") return t("This run was cancelled at {time}; everything computed until then is kept.", { time: span(run.progress_ns) });
-  if (run.state === "budget") return `${t("Budget reached at {time}; everything computed until then is kept.", { time: span(run.progress_ns) })} ${run.error ?? ""}`;
+  if (run.state === "budget") return `${run.error ?? ""} ${t("The results up to {time} are kept.", { time: span(run.progress_ns) })}`;
   return run.error || t("The run failed.");
 }
 
