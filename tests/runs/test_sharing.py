@@ -219,6 +219,27 @@ def test_sharing_tells_nothing_of_others(run, who, other, queued):
     assert again.created >= run.finished and again.started >= run.finished
 
 
+def test_with_private_traces_only_own_public_and_precomputed_runs_are_reused(run, who, other, member, staff, queued, settings):
+    settings.DISTVIZ_PRIVATE_TRACES = True
+    work(queued)
+    assert service.create_run(DOCUMENT, who).state == "done"
+    assert service.create_run(DOCUMENT, other).state == "queued"
+    Run.objects.filter(pk=run.pk).update(visibility="public")
+    assert service.create_run(DOCUMENT, member).state == "done"
+    Run.objects.filter(pk=run.pk).update(visibility="private", session_key="")
+    assert service.create_run(DOCUMENT, staff).state == "done"
+
+
+def test_with_private_traces_a_stranger_does_not_follow_a_run_that_is_being_computed(run, other, queued, monkeypatch, settings):
+    settings.DISTVIZ_PRIVATE_TRACES = True
+    second = service.create_run(DOCUMENT, other)
+    with monkeypatch.context() as patch:
+        after(patch, 10, lambda: (patch.undo(), worker.execute(second.pk, "another task", alone=False)))
+        worker.execute(run.pk, "task", alone=False)
+    assert_whole(run, second)
+    assert Segment.objects.count() == 2 * WHOLE
+
+
 def test_a_branch_that_is_known_is_not_computed_again(run, who, other, queued):
     work(queued)
     run.refresh_from_db()

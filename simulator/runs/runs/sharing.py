@@ -9,6 +9,7 @@ from functools import partial
 from typing import Any
 from uuid import UUID
 
+from django.conf import settings
 from django.db import transaction
 from django.db.models import Q, QuerySet
 from django.utils import timezone
@@ -16,6 +17,8 @@ from django.utils import timezone
 from simulator.runs import task_queue
 from simulator.runs.leased_work import Ending, lease
 from simulator.runs.models import Loan, Run, State
+from simulator.runs.owned import Visibility
+from simulator.runs.owner_keys import same_owner
 from simulator.runs.recordings.storage import traffic_of
 from simulator.runs.runs.identity import trace_key
 from simulator.runs.runs.lineage import joined, part
@@ -32,6 +35,9 @@ def share(run: Run) -> bool:
         return False  # it is computed to be compared with what an older engine had made
     key, now = trace_key(run), timezone.now()
     others = Run.objects.select_for_update(no_key=True).filter(trace_key=key).exclude(pk=run.pk).order_by("created", "pk")
+    if settings.DISTVIZ_PRIVATE_TRACES:
+        precomputed = Q(owner=None, session_key="")
+        others = others.filter(same_owner(run) | Q(visibility=Visibility.PUBLIC) | precomputed)
     known = others.filter(state=State.DONE, summary__events__lte=run.budget_events, trace_bytes__lte=run.budget_bytes).first()
     if known is not None:
         _show(run, known)
