@@ -44,7 +44,7 @@ def tarred(members, mode="w:gz"):
     return packed.getvalue()
 
 
-@pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16", "utf-16-le", "utf-16-be", "cp1252"])
+@pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16", "utf-16-le", "utf-16-be", "utf-32", "cp1252"])
 def test_a_text_is_read_in_any_usual_encoding(encoding):
     found, = texts((TOLD + "0\t:invoke\t:write\t\"café\"\n").encode(encoding))
     assert found.text.lstrip("\ufeff").endswith('"café"\n')

@@ -64,8 +64,10 @@ def of_folder(folder: Path) -> list[Text]:
 
 
 def decoded(content: bytes) -> str:
-    """A text of UTF-8 or UTF-16, else of Windows; Mistake where it is none."""
+    """A text of UTF-8, UTF-16 or UTF-32, else of Windows; Mistake where it is none."""
     encoding = "utf-16" if content.startswith((b"\xff\xfe", b"\xfe\xff")) else _by_zeros(content[:SAMPLE]) or "utf-8-sig"
+    if content.startswith((b"\xff\xfe\0\0", b"\0\0\xfe\xff")):
+        encoding = "utf-32"
     try:
         text = content.decode(encoding)
     except UnicodeDecodeError:

@@ -18,7 +18,8 @@ CHUNK = 1 << 20
 _RATIO_FROM = 16 << 20
 _OTHERS = {b"\xfd7zXZ\0": "xz", b"BZh": "bzip2", b"PK\3\4": "zip", b"(\xb5/\xfd": "zstd", b"PAR1": "Parquet",
            b"7z\xbc\xaf": "7z", b"%PDF": "PDF", b"SQLite format": "SQLite"}
-_MARKS = {b"\xef\xbb\xbf": "utf-8-sig", b"\xff\xfe": "utf-16", b"\xfe\xff": "utf-16"}
+_MARKS = {b"\xef\xbb\xbf": "utf-8-sig", codecs.BOM_UTF32_LE: "utf-32", codecs.BOM_UTF32_BE: "utf-32",
+          b"\xff\xfe": "utf-16", b"\xfe\xff": "utf-16"}
 _LOOKED_AT = 65536
 _NO_LOG = N_("The file is not text; a CSV, JSON-lines or access log file is expected, plain or .gz.")
 

@@ -19,6 +19,7 @@ PIECES = numbered(Piece("shop", "GET /orders/7", 0, 900, "server", children=[
 
 SAVED = {
     "utf-16": lambda text: text.encode("utf-16"),
+    "utf-32": lambda text: text.encode("utf-32"),
     "utf-16 without a mark": lambda text: text.encode("utf-16-le"),
     "a byte-order mark": lambda text: text.encode("utf-8-sig"),
     "gzip": lambda text: gzip.compress(text.encode()),
