@@ -6,6 +6,7 @@ import os
 import time
 
 from celery import Celery, bootsteps
+from celery.concurrency import get_implementation
 from celery.signals import task_postrun, task_prerun, worker_init, worker_process_init, worker_ready
 from kombu.transport import TRANSPORT_ALIASES
 
@@ -65,9 +66,11 @@ def _warm(**_):
 def _add_a_process_for_short_jobs(sender, **_):
     from simulator.runs.jobs import slots
 
-    if isinstance(sender.concurrency, int):  # "auto" is resolved only later
-        slots.provide(sender.concurrency)
-        sender.concurrency += 1
+    if not isinstance(sender.concurrency, int):  # "auto", which Celery would resolve only after this signal
+        sender.pool_cls = get_implementation(sender.pool_cls)
+        sender._resolve_auto_concurrency()
+    slots.provide(sender.concurrency)
+    sender.concurrency += 1
 
 
 @worker_ready.connect
