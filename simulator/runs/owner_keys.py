@@ -39,7 +39,7 @@ def local_work() -> Q:
 
 
 def same_owner(thing: Owned) -> Q:
-    """The rows of whoever made `thing`."""
+    """The rows of the owner of `thing`."""
     if thing.owner_id is not None:
         return Q(owner=thing.owner_id)
     return local_work() if thing.session_key == LOCAL else Q(owner=None, session_key__in=aliases(thing.session_key))

@@ -20,7 +20,7 @@ def again(monkeypatch):
     """The tasks that were put off."""
     found = []
     monkeypatch.setattr(task_queue, "queue_again", lambda *task: found.append(task))
-    monkeypatch.setattr("simulator.runs.runs.patience.announce", lambda *_what: None)
+    monkeypatch.setattr("simulator.runs.runs.requeue.announce", lambda *_what: None)
     return found
 
 

@@ -118,7 +118,7 @@ class JobProcess:
             self._channel.send(value)
 
     def kill(self) -> None:
-        """End the process from any thread; whoever runs its job gets Died."""
+        """End the process from any thread; the thread that runs its job gets Died."""
         if self._code is None:
             with suppress(ProcessLookupError):
                 os.kill(self.pid, signal.SIGKILL)

@@ -38,7 +38,7 @@ class ClientGone(Mistake):
 
 @dataclass(slots=True)
 class Client:
-    """Whoever waits for the current request; `name` is an account or an address."""
+    """The sender of the current request; `name` is an account or an address."""
 
     name: str
     gone: bool = False

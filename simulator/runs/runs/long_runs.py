@@ -7,10 +7,10 @@ from django.db import transaction
 from django.db.models import QuerySet
 
 from simulator.runs import task_queue
-from simulator.runs.announce import announce
 from simulator.runs.jobs import notes
 from simulator.runs.leased_work import lease
 from simulator.runs.models import Run, State
+from simulator.runs.runs.requeue import requeue
 from simulator.runs.runs.sharing import followers
 
 MARK = "long"
@@ -23,11 +23,8 @@ def waiting() -> QuerySet:
 
 
 def defer(run: Run) -> None:
-    """Put a run back in the queue, with its stored segments and its followers."""
-    ours = Run.objects.filter(pk=run.pk, state=State.RUNNING, runner=run.runner)
-    if ours.update(state=State.QUEUED, runner=MARK, attempts=0, lease_until=lease()):
-        announce(run.pk, Run.objects.values_list("segment_count", flat=True).get(pk=run.pk), str(State.QUEUED))
-        task_queue.queue_again(task_queue.RUN, str(run.pk))
+    """Make a run that is being computed wait for a slot."""
+    requeue(run, MARK)
 
 
 def must_wait(run_id: UUID) -> bool:
@@ -43,7 +40,7 @@ def must_wait(run_id: UUID) -> bool:
 
 
 def _next() -> UUID | None:
-    """The oldest waiting run of whoever has the fewest runs being computed."""
+    """The oldest waiting run of the person with the fewest runs being computed."""
     running = Counter(Run.objects.filter(state=State.RUNNING, follows=None).values_list("owner", "session_key"))
     rows = waiting().order_by("created", "lane").values_list("pk", "owner", "session_key")
     return min(rows, key=lambda row: running[row[1:]], default=[None])[0]

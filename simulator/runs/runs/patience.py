@@ -4,10 +4,9 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 
 from simulator.engine.compiled import NotCompiled
-from simulator.runs import compiler, task_queue
-from simulator.runs.announce import announce
-from simulator.runs.leased_work import lease
+from simulator.runs import compiler
 from simulator.runs.models import Run, State
+from simulator.runs.runs.requeue import requeue
 from simulator.runs.workers import unattended
 
 MARK = "compiler"
@@ -20,10 +19,7 @@ def patience(run: Run) -> Iterator[None]:
     try:
         yield
     except NotCompiled:
-        ours = Run.objects.filter(pk=run.pk, state=State.RUNNING, runner=run.runner)
-        if ours.update(state=State.QUEUED, runner=f"{MARK} {int(100 * compiler.done())}", attempts=0, lease_until=lease()):
-            announce(run.pk, run.segment_count, str(State.QUEUED))
-            task_queue.queue_again(task_queue.RUN, str(run.pk))
+        requeue(run, f"{MARK} {int(100 * compiler.done())}")
 
 
 def standing(run: Run) -> str:

@@ -6,7 +6,7 @@ from simulator.runs import long_steps, service, task_queue
 from simulator.runs.hunts import worker as hunts
 from simulator.runs.jobs import notes
 from simulator.runs.models import Run, State
-from simulator.runs.runs import long_runs, worker
+from simulator.runs.runs import long_runs, requeue, worker
 from tests.runs.conftest import BUG, DOCUMENT, PROTOCOL
 
 
@@ -15,7 +15,7 @@ def again(monkeypatch):
     """The tasks that were queued for later."""
     tasks = []
     monkeypatch.setattr(task_queue, "queue_again", lambda *task: tasks.append(task))
-    monkeypatch.setattr(long_runs, "announce", lambda *_what: None)
+    monkeypatch.setattr(requeue, "announce", lambda *_what: None)
     return tasks
 
 
