@@ -37,14 +37,15 @@ def differences(firsts, seconds, confidence: float = 0.95, widening: float = 1.0
     return [Difference(mean, t * error, count, _p(mean, error, count)) for mean, error in zip(means.tolist(), errors.tolist(), strict=True)]
 
 
-def holm(ps: Sequence[float], level: float = 0.05) -> list[bool]:
+def holm(ps: Sequence[float], level: float = 0.05, untested: int = 0) -> list[bool]:
     """Which of these P mean something at `level` all together (Holm, Scand. J. Statist. 6, 1979).
 
     From the smallest on, the i-th of m is compared with level / (m - i); the first that is larger ends it.
+    `untested` more hypotheses count in m as if their P were 1, so `ps` may be chosen after looking at the data.
     """
     rejected = [False] * len(ps)
     for place, index in enumerate(sorted(range(len(ps)), key=lambda one: (ps[one], one))):
-        if ps[index] > level / (len(ps) - place):
+        if ps[index] > level / (len(ps) + untested - place):
             break
         rejected[index] = True
     return rejected

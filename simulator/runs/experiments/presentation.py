@@ -1,6 +1,7 @@
 """Experiments as JSON, as pages and REST show them; texts in the language in force."""
 
-from functools import lru_cache
+from collections.abc import Iterator
+from functools import partial
 from uuid import UUID
 
 from django.utils import timezone
@@ -14,8 +15,10 @@ from simulator.runs.access import Who, can_change
 from simulator.runs.discretion import discreet
 from simulator.runs.experiments import metrics
 from simulator.runs.experiments.stages import phase, probes
+from simulator.runs.jobs import web_jobs
 from simulator.runs.models import Experiment, ExperimentCell
 from simulator.runs.recordings.storage import traffic_of
+from simulator.runs.together import Together
 from simulator.runs.told import in_language, told, told_reading
 from simulator.runs.workers import unattended
 from simulator.scenarios.document import ScenarioDocument, parse
@@ -31,6 +34,12 @@ RATES = ("throughput_per_s", "goodput_per_s", "offered_per_s", "failure_share", 
          "requests", "worst")
 PARTLY = 100
 """An Experiment of more Cells is summed up only once it is over: to do so takes a moment."""
+
+SMALL_REPLICATIONS, SMALL_CELLS = 2_000, 60
+"""The web server sums up an experiment of this size itself; a larger one is a job."""
+
+_answers: Together[tuple[UUID, int], tuple | None] = Together(4)
+"""By experiment and stamp: the stamp decides what is in the database."""
 
 REPLICATION = ("sent", "ok", "failed", *LATENCIES.values(), "throughput_per_s", "goodput_per_s", "offered_per_s", "utilisation", "server_hours",
                "worst_ns", "worst_in_system")
@@ -112,29 +121,37 @@ def _unit(document: ScenarioDocument, path: str) -> str:
 def answer_json(row: Experiment, document: ScenarioDocument) -> dict | None:
     """What an Experiment says as a whole; None while a Cell has fewer than two seeds, or many of them are not finished."""
     if row.plan["kind"] == "sizing":
-        return _sized(row, document)
+        return web_jobs.call(_sized, row, document) if row.done > SMALL_REPLICATIONS else _sized(row, document)
     cells = row.cells.count()
     if row.unfinished and (cells > PARTLY or row.done < 2 * cells):
         return None
-    found = _answer(row.pk, row.stamp)
+    if row.done > SMALL_REPLICATIONS or cells > SMALL_CELLS:
+        found = web_jobs.shared(_answers, (row.pk, row.stamp), _answer, row)
+    else:
+        found = _answers.answer((row.pk, row.stamp), partial(_answer, row))
     if found is None:
         return None
     sentences = {measure: sentence.say(gettext) for measure, sentence in found[1].items()}
     return {**found[0], "sentence": next(iter(sentences.values()), ""), "sentences": sentences}
 
 
-@lru_cache(maxsize=16)
-def _answer(key: UUID, _stamp: int) -> tuple | None:
-    """(ANSWER, its sentences by the measure that they are about) of a grid. The stamp decides what is in the database, so this stays right."""
-    row = Experiment.objects.get(pk=key)
-    cells = list(row.cells.order_by("number").values("facts", "records"))
+def _answer(row: Experiment) -> tuple | None:
+    """(ANSWER, its sentences by the measure that they are about) of a grid."""
+    cells = list(row.cells.order_by("number").values("facts"))
     if any(cell["facts"] is None or cell["facts"]["done"] < 2 for cell in cells):
         return None
     document = parse(row.document)
     if document.facts.studied:
-        return ranking.answer(document, row.plan, cells)
-    found = findings.answer(document, row.plan, cells)
+        return ranking.answer(document, row.plan, _with_records(row, cells))
+    found = findings.answer(document, row.plan, _with_records(row, cells))
     return found, {measure: findings.sentence(document, row.plan, found, cells, measure) for measure in MEASURES}
+
+
+def _with_records(row: Experiment, cells: list[dict]) -> Iterator[dict]:
+    """Each cell with its records, read a few at a time. Its facts in `cells` are brought up to date: a worker may have added seeds."""
+    for cell, whole in zip(cells, row.cells.order_by("number").values("facts", "records").iterator(10), strict=True):
+        cell["facts"] = whole["facts"]
+        yield whole
 
 
 def _sized(row: Experiment, document: ScenarioDocument) -> dict:
@@ -179,8 +196,14 @@ def _remaining(row: Experiment) -> float | None:
     seconds = _seconds(row)
     if not row.unfinished or not row.done or not seconds or _compiled(row) is not None:
         return None
-    left = sizing.remaining(row.plan, needs_pilot(row.plan), probes(row)) if row.plan["kind"] == "sizing" else row.total - row.done
+    left = row.total - row.done
+    if row.plan["kind"] == "sizing":
+        left = web_jobs.call(_probes_left, row) if row.done > SMALL_REPLICATIONS else _probes_left(row)
     return round(seconds / row.done * left, 1)
+
+
+def _probes_left(row: Experiment) -> int:
+    return sizing.remaining(row.plan, needs_pilot(row.plan), probes(row))
 
 
 def _seconds(row: Experiment) -> float | None:

@@ -3,7 +3,7 @@
 from simulator.engine.words import N_
 from simulator.judges.service import FAILURES_AT_MOST
 from simulator.scenarios.document import ScenarioDocument
-from simulator.scenarios.experiments.plan import compared_axis, load_axis, needs_pilot, settles
+from simulator.scenarios.experiments.plan import all_pairs, compared_axis, load_axis, needs_pilot, settles
 from simulator.scenarios.experiments.replication import LEAST_SHARE, LEAST_SHARE_OF_LOSS
 from simulator.scenarios.experiments.sizing import LOOK, looks
 from simulator.scenarios.experiments.verdicts import objective_of
@@ -27,6 +27,7 @@ WARM_UP_TOLD = N_("The first {seconds} s of each replication are left out.")
 SETTLES_NEVER = N_("What happens at set times (actions, a drawn or recorded load, an attack) happens in every replication, so the system "
                    "is not assumed to settle: averages cover all that follows.")
 PAIRED = N_("Differences are paired by seed; what is called significant is so at 5 % for all pairs of one point and one measure together (Holm).")
+LEADERS_ONLY = N_("There are too many values to compare every pair, so each is compared only with those that have the best means.")
 KNEE = N_("The knee is the load at which throughput / mean latency, Kleinrock's power, is largest among the loads that were tried.")
 SERVED = N_("A load is served where no queue keeps growing and at most {most} % of the requests go unanswered.")
 LARGEST = N_("The largest load that is served is the last one before the first that is not, among those that were tried.")
@@ -48,17 +49,21 @@ AMONG_BEST = N_("The best are the choices with the best means, down to the first
 def assumptions(document: ScenarioDocument, plan: dict) -> list[Phrase]:
     """The sentences that hold for this Experiment."""
     if document.facts.studied:
-        ranked = () if compared_axis(document, plan) is None else (PAIRED, AMONG_BEST)
+        ranked = () if compared_axis(document, plan) is None else (*_pairing(document, plan), AMONG_BEST)
         return [Phrase(sentence) for sentence in (SEEDS_SAME, INTERVALS, NO_VALUE, PROMISES, *ranked)]
     said = [Phrase(SEEDS_ALIKE), *_intervals(document), Phrase(LATENCY), Phrase(PERCENTILES), Phrase(UNSTABLE), _served(document, plan),
             *_warm_up(document, plan)]
     if plan["kind"] == "sizing":
         return said + _sizing(plan)
     if compared_axis(document, plan) is not None:
-        said.append(Phrase(PAIRED))
+        said += map(Phrase, _pairing(document, plan))
     if load_axis(document, plan) is not None:
         said += [Phrase(LARGEST), Phrase(KNEE)]
     return said
+
+
+def _pairing(document: ScenarioDocument, plan: dict) -> tuple[str, ...]:
+    return (PAIRED,) if all_pairs(document, plan) else (PAIRED, LEADERS_ONLY)
 
 
 def _served(document: ScenarioDocument, plan: dict) -> Phrase:

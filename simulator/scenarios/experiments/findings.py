@@ -8,15 +8,14 @@ LOAD: {"at": indices, None on the load axis, "axis", "largest_stable": value | N
 the objective where there is one: "largest_met", "met_open", "knee": value | None, "knee_open", "power": [...]}
 """
 
-from collections.abc import Sequence
-from itertools import combinations
+from collections.abc import Iterable, Sequence
 
 from simulator.judges.knee import load
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.experiments import headlines, verdicts
 from simulator.scenarios.experiments.cell import measure
-from simulator.scenarios.experiments.pairs import diffs, lines
-from simulator.scenarios.experiments.plan import compared_axis, load_axis
+from simulator.scenarios.experiments.pairs import PackedColumn, diffs, lines, pairs_of
+from simulator.scenarios.experiments.plan import all_pairs, compared_axis, load_axis
 from simulator.scenarios.experiments.tomorrow import widening_of_differences
 from simulator.scenarios.mistake import Phrase
 
@@ -24,15 +23,16 @@ MEASURES = ("mean_ms", "p99_ms", "failure_share")
 STABLE = {(True, True): "both", (True, False): "a", (False, True): "b", (False, False): "neither"}
 
 
-def answer(document: ScenarioDocument, plan: dict, cells: Sequence[dict]) -> dict:
-    """The ANSWER of all Cells in order, each {"facts", "records"} with two seeds or more."""
+def answer(document: ScenarioDocument, plan: dict, cells: Iterable[dict]) -> dict:
+    """The ANSWER of all Cells in order, each {"facts", "records"} with two seeds or more. It keeps the records of one at a time."""
+    cells, every = [_packed(cell) for cell in cells], all_pairs(document, plan)
     compared, loads = compared_axis(document, plan), load_axis(document, plan)
     objective = verdicts.objective_of(document, plan)
     able = [verdicts.served(cell["facts"], objective).served for cell in cells]
     met = [verdicts.meets(cell["facts"], objective) for cell in cells] if objective else None
     return {
         "compared": compared, "measures": list(MEASURES),
-        "points": [] if compared is None else [_point(at, numbers, cells, able) for at, numbers in lines(plan, compared)],
+        "points": [] if compared is None else [_point(at, numbers, cells, able, every) for at, numbers in lines(plan, compared)],
         "loads": [] if loads is None else [_load(plan, loads, at, numbers, cells, able, met) for at, numbers in lines(plan, loads)],
         "served": sum(able),
     }
@@ -43,20 +43,31 @@ def sentence(document: ScenarioDocument, plan: dict, found: dict, cells: Sequenc
     return headlines.headline(document, plan, found, cells, by)
 
 
-def _point(at: list, numbers: list[int], cells: Sequence[dict], able: Sequence[bool]) -> dict:
+def _packed(cell: dict) -> dict:
+    return {"facts": cell["facts"], "widening": widening_of_differences(cell["records"]),
+            "columns": {name: PackedColumn(_column(cell, name)) for name in MEASURES}}
+
+
+def _point(at: list, numbers: list[int], cells: Sequence[dict], able: Sequence[bool], every: bool) -> dict:
     here = [cells[number] for number in numbers]
-    pairs = list(combinations(range(len(here)), 2))
+    served = [place for place, number in enumerate(numbers) if able[number]]
+    pairs = pairs_of(len(here), None if every else _leaders(served, here))
     found = {name: _differences(here, pairs, name) for name in MEASURES}
     rows = [{"a": a, "b": b, **{name: found[name][place] for name in MEASURES},
              "stable": STABLE[here[a]["facts"]["stable"], here[b]["facts"]["stable"]]} for place, (a, b) in enumerate(pairs)]
-    served = [place for place, number in enumerate(numbers) if able[number]]
     bests = {name: _best(served, here, rows, name) for name in headlines.MEASURES}
     return {"at": at, "cells": numbers, "served": served, "best": bests["mean_ms"], "bests": bests, "pairs": rows}
 
 
+def _leaders(served: Sequence[int], here: Sequence[dict]) -> list[int]:
+    """For each measure of latency the value with the lowest mean among those that serve the load; the first if none does."""
+    latencies = {place: here[place]["facts"]["latency_ms"] for place in served if here[place]["facts"]["latency_ms"]}
+    return [min(latencies, key=lambda place: latencies[place][name.removesuffix("_ms")]["mean"], default=0) for name in headlines.MEASURES]
+
+
 def _differences(here: Sequence[dict], pairs: list[tuple], name: str) -> list[dict | None]:
     """The DIFF of every pair in one measure, None where one of the two has no such number."""
-    return diffs([_column(cell, name) for cell in here], pairs, widening_of_differences(here[0]["records"]))
+    return diffs([cell["columns"][name].unpacked() for cell in here], pairs, here[0]["widening"])
 
 
 def _column(cell: dict, name: str) -> dict[int, float]:
@@ -69,12 +80,11 @@ def _column(cell: dict, name: str) -> dict[int, float]:
 
 def _best(served: Sequence[int], here: Sequence[dict], rows: list[dict], name: str) -> int | None:
     """Fast answers to fewer requests are no better: who does not serve the load is out of the race."""
-    for place in served:
-        against = [row for row in rows if {row["a"], row["b"]} <= {*served} and place in (row["a"], row["b"])]
-        if here[place]["facts"]["latency_ms"] and all(
-                row[name] and row[name]["lower"] == ("a" if row["a"] == place else "b") for row in against):
-            return place
-    return None
+    wins = dict.fromkeys(served, 0)
+    for row in rows:
+        if row["a"] in wins and row["b"] in wins and row[name] and row[name]["lower"]:
+            wins[row[row[name]["lower"]]] += 1
+    return next((place for place in served if wins[place] == len(served) - 1 and here[place]["facts"]["latency_ms"]), None)
 
 
 def _load(plan: dict, axis: int, at: list, numbers: list[int], cells: Sequence[dict], able: Sequence[bool], met: Sequence[bool] | None) -> dict:

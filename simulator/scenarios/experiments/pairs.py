@@ -4,8 +4,10 @@ DIFF: {"difference" (b minus a), "half" (95 %), "count", "p", "significant" (Hol
 "lower": "a" | "b" | None}
 """
 
-from collections.abc import Iterator, Mapping, Sequence
-from itertools import product
+from array import array
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from itertools import combinations, product
+from math import comb, prod
 from typing import Any
 
 from simulator.judges.paired import Difference, differences, holm
@@ -14,6 +16,32 @@ Column = Mapping[int, float]
 """The numbers of one Cell in one measure, by seed."""
 
 Pair = tuple[int, int]
+
+PAIRS_AT_MOST, PAIRS_OF_METRICS_AT_MOST = 10_000, 2_000
+"""In a whole grid. Their number is quadratic in the values of an axis, and a pair has three measures or all metrics of its system."""
+
+
+class PackedColumn:
+    """A Column in 16 bytes a seed: a grid may have a million replications."""
+
+    def __init__(self, column: Column) -> None:
+        self._seeds, self._values = tuple(column), array("d", column.values())
+
+    def unpacked(self) -> Column:
+        """The Column again."""
+        return dict(zip(self._seeds, self._values, strict=True))
+
+
+def compares_all(sizes: Sequence[int], along: int, of_metrics: bool) -> bool:
+    """Whether a grid with axes of these sizes is small enough to compare every pair of values on the axis `along`."""
+    return prod(sizes) // sizes[along] * comb(sizes[along], 2) <= (PAIRS_OF_METRICS_AT_MOST if of_metrics else PAIRS_AT_MOST)
+
+
+def pairs_of(count: int, leaders: Iterable[int] | None = None) -> list[Pair]:
+    """All pairs of `count` values, or only those with one of the leaders."""
+    if leaders is None:
+        return list(combinations(range(count), 2))
+    return sorted({(min(one, other), max(one, other)) for one in leaders for other in range(count) if other != one})
 
 
 def lines(plan: Mapping[str, Any], along: int) -> Iterator[tuple[list[int | None], list[int]]]:
@@ -30,10 +58,11 @@ def lines(plan: Mapping[str, Any], along: int) -> Iterator[tuple[list[int | None
 
 
 def diffs(columns: Sequence[Column], pairs: Sequence[Pair], widening: float = 1.0) -> list[dict[str, Any] | None]:
-    """The DIFF of every pair of columns, None where the two have fewer than two seeds in common."""
+    """The DIFF of each of `pairs`, None where the two have fewer than two seeds in common. Holm's correction counts the other pairs too."""
     known = [pair for pair in pairs if len(_common(columns, pair)) >= 2]
     found = dict(zip(known, _paired(columns, known, widening), strict=True))
-    meant = dict(zip(known, holm([found[pair].p for pair in known]), strict=True))
+    untested = comb(len(columns), 2) - len(pairs)
+    meant = dict(zip(known, holm([found[pair].p for pair in known], untested=untested), strict=True))
     return [_diff(found[pair], meant[pair]) if pair in found else None for pair in pairs]
 
 

@@ -17,6 +17,7 @@ from simulator.scenarios.checked import checked, loaded
 from simulator.scenarios.document import MAX_SEED, Line, Part, ScenarioDocument
 from simulator.scenarios.experiments.axes import cells, check_axes, is_choice, with_cell
 from simulator.scenarios.experiments.replication import LEAST_SHARE_OF_LOSS, least_warm_up
+from simulator.scenarios.experiments.pairs import compares_all
 from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.scenarios.size import expected_work
 
@@ -177,6 +178,12 @@ def compared_axis(document: ScenarioDocument, plan: dict) -> int | None:
     if document.facts.studied:
         several.sort(key=lambda number: not is_choice(document, plan["axes"][number]["path"]))
     return next(iter(several), None)
+
+
+def all_pairs(document: ScenarioDocument, plan: dict) -> bool:
+    """Whether every pair of values on the compared axis is compared; otherwise each value only with those that have the best means."""
+    compared = compared_axis(document, plan)
+    return compared is None or compares_all([len(axis["values"]) for axis in plan["axes"]], compared, bool(document.facts.studied))
 
 
 def _of_whole_runs(document: ScenarioDocument, wanted: Wanted) -> Wanted:

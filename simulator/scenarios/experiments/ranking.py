@@ -9,8 +9,8 @@ before the first of these, "undecided": the others, whose seeds differ too much,
 has no value}. Of a metric that is better neither way, higher is ahead.
 """
 
-from collections.abc import Mapping, Sequence
-from itertools import combinations, takewhile
+from collections.abc import Iterable, Mapping, Sequence
+from itertools import takewhile
 from typing import Any, NamedTuple
 
 from simulator.engine.words import N_
@@ -18,8 +18,8 @@ from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.experiments import studied
 from simulator.scenarios.experiments.axes import label_of, setting_of, unit_of
 from simulator.scenarios.experiments.headlines import NAMED_AT_MOST, joined, listed
-from simulator.scenarios.experiments.pairs import diffs, lines
-from simulator.scenarios.experiments.plan import compared_axis
+from simulator.scenarios.experiments.pairs import PackedColumn, Pair, diffs, lines, pairs_of
+from simulator.scenarios.experiments.plan import all_pairs, compared_axis
 from simulator.scenarios.mistake import Phrase
 
 Json = Mapping[str, Any]
@@ -48,10 +48,11 @@ class Name(NamedTuple):
     later: Phrase
 
 
-def answer(document: ScenarioDocument, plan: dict[str, Any], cells: Sequence[Json]) -> tuple[dict[str, Any], dict[str, Phrase]]:
+def answer(document: ScenarioDocument, plan: dict[str, Any], cells: Iterable[Json]) -> tuple[dict[str, Any], dict[str, Phrase]]:
     """(the ANSWER, its sentences by the metric that they are about) of all Cells in order, each {"facts", "records"}."""
+    cells, every = [_packed(cell) for cell in cells], all_pairs(document, plan)
     compared, metrics = compared_axis(document, plan), studied.metrics(document, [cell["facts"] for cell in cells])
-    points = [] if compared is None else [_point(at, numbers, cells, metrics) for at, numbers in lines(plan, compared)]
+    points = [] if compared is None else [_point(at, numbers, cells, metrics, every) for at, numbers in lines(plan, compared)]
     found = {"compared": compared, "measures": [metric["key"] for metric in metrics], "points": points,
              "broken": sum(cell["facts"]["broken"] for cell in cells)}
     if compared is None:
@@ -64,12 +65,28 @@ def answer(document: ScenarioDocument, plan: dict[str, Any], cells: Sequence[Jso
     return found, {key: joined([*sentences, *_promises(found, names, cells)]) for key, sentences in said.items()}
 
 
-def _point(at: list[int | None], numbers: list[int], cells: Sequence[Json], metrics: Sequence[Json]) -> dict[str, Any]:
+def _packed(cell: Json) -> Json:
+    keys = studied.by_key(cell["facts"], "estimate")
+    return {"facts": cell["facts"], "columns": {key: PackedColumn(studied.column(cell["records"], key)) for key in keys}}
+
+
+def _point(at: list[int | None], numbers: list[int], cells: Sequence[Json], metrics: Sequence[Json], every: bool) -> dict[str, Any]:
+    """Without `every` pair, each metric is ranked against its own leader, and the pairs of the first metric's leader are listed."""
     here = [cells[number] for number in numbers]
-    pairs = list(combinations(range(len(here)), 2))
-    found = {metric["key"]: diffs([studied.column(cell["records"], metric["key"]) for cell in here], pairs) for metric in metrics}
-    rows = [{"a": a, "b": b, "metrics": {key: found[key][place] for key in found}} for place, (a, b) in enumerate(pairs)]
-    return {"at": at, "cells": numbers, "ranks": {metric["key"]: _rank(metric, here, rows) for metric in metrics}, "pairs": rows}
+    rows = _rows(here, pairs_of(len(here), None if every else [_leader(metric, here) for metric in metrics[:1]]), metrics)
+    ranks = {metric["key"]: _rank(metric, here, rows if every else _rows(here, pairs_of(len(here), [_leader(metric, here)]), [metric]))
+             for metric in metrics}
+    return {"at": at, "cells": numbers, "ranks": ranks, "pairs": rows}
+
+
+def _rows(here: Sequence[Json], pairs: Sequence[Pair], metrics: Sequence[Json]) -> list[dict[str, Any]]:
+    found = {key: diffs([cell["columns"][key].unpacked() if key in cell["columns"] else {} for cell in here], pairs)
+             for key in (metric["key"] for metric in metrics)}
+    return [{"a": a, "b": b, "metrics": {key: found[key][place] for key in found}} for place, (a, b) in enumerate(pairs)]
+
+
+def _leader(metric: Json, here: Sequence[Json]) -> int:
+    return next(iter(_rank(metric, here, [])["best"]), 0)
 
 
 def _rank(metric: Json, here: Sequence[Json], rows: Sequence[Json]) -> dict[str, list[int]]:

@@ -54,12 +54,13 @@ function Row({ row, point, choose, chosen, duration_s }) {
 /** What each differs from one of them by, on the same seeds. `first`: that one, until another is chosen; `Cells` fills a row. */
 export function Pairs({ rows, point, measures, first, Cells }) {
   const [chosen, setBase] = useState(null);
-  const base = chosen ?? first;
+  const bases = rows.filter(({ index }) => point.pairs.filter(({ a, b }) => a === index || b === index).length === rows.length - 1);
+  const base = [chosen, first, bases[0]?.index].find((one) => bases.some(({ index }) => index === one)) ?? first;
   const title = (index) => rows.find((row) => row.index === index).title;
   return html`<div class="experiment-pairs">
     <div class="experiment-caption"><h3 id="pairs-title">${t("Paired differences on the same seeds")}</h3>
       <label class="experiment-pick"><span>${t("compared with")}</span><select class="chart-choice" value=${base} onChange=${(event) => setBase(Number(event.target.value))}>
-        ${rows.map((row) => html`<option key=${row.index} value=${row.index} selected=${row.index === base}>${row.title}</option>`)}</select></label></div>
+        ${bases.map((row) => html`<option key=${row.index} value=${row.index} selected=${row.index === base}>${row.title}</option>`)}</select></label></div>
     <div class="table-wrap" tabindex="0" role="region" aria-labelledby="pairs-title"><table class="table experiment-table">
       <thead><tr><th scope="col">${t("against {title}", { title: title(base) })}</th>${measures.map((measure) => html`<th scope="col" key=${measure.key}>${measure.title()}</th>`)}</tr></thead>
       <tbody>${rows.filter(({ index }) => index !== base).map(({ index }) => html`<tr key=${index}><th scope="row">${title(index)}</th>

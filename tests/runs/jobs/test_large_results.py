@@ -1,0 +1,38 @@
+"""The largest experiments that a visitor may make: every page and export of them, with the default limits."""
+
+import pytest
+
+from tests.runs.jobs.watching import FINAL, WEB_MB, small_run_finishes
+from tests.stack import Visitor, forget_peak, peak_mb, wait_until
+
+pytestmark = [pytest.mark.stack, pytest.mark.proof]
+
+POOL = {"format": "distviz-scenario/1", "system": "load_balancer", "title": "Pool", "duration_s": 1,
+        "config": {"arrivals": {"law": "poisson", "rate_per_s": 100}, "service": {"law": "exponential", "mean_ms": 5}}}
+JOB = {"format": "distviz-scenario/1", "system": "map_reduce", "title": "Job", "duration_s": 30, "config": {"splits": 1, "workers": 2}}
+
+
+def means(count):
+    return [{"path": "service.mean_ms", "values": [1 + place / count for place in range(count)]}]
+
+
+EXPERIMENTS = {
+    "1,000 values": {"document": POOL, "axes": means(1000), "seeds": 20, "warm_up_s": 0},
+    "all pairs of 141 values": {"document": POOL, "axes": means(141), "seeds": 20, "warm_up_s": 0},
+    "1,000 values of a system's own metrics": {"document": JOB, "axes": [{"path": "slowness", "values": list(range(1, 1001))}], "seeds": 2},
+    "50 sizings": {"document": POOL, "kind": "sizing", "axes": means(50), "seeds": 50, "warm_up_s": 0,
+                   "sizing": {"low": 1, "high": 32, "below_ms": 7}},
+}
+FILES = ("results.csv", "results.json", "results.parquet", "replications.csv", "replications.parquet", "report.html", "cells/0/")
+
+
+@pytest.mark.parametrize("name", EXPERIMENTS)
+def test_the_web_server_stays_small_while_it_shows_a_large_experiment(stack, name):
+    visitor, web = Visitor(stack), stack.pids()["web"]
+    forget_peak(web)
+    path = f"/api/experiments/{visitor.post('/api/experiments/', EXPERIMENTS[name])['id']}/"
+    found = wait_until(lambda: (now := visitor.json(path))["state"] in FINAL and now, 600, every_s=2)
+    assert found["state"] == "done" and found["answer"]["sentence"], found["error"]
+    assert visitor.get(path.removeprefix("/api")) and all(visitor.get(path + file) for file in FILES)
+    print(f"{found['done']:,} replications in {found['seconds']:.0f} s; web server {peak_mb(web):.0f} MB")
+    assert peak_mb(web) < WEB_MB and small_run_finishes(Visitor(stack))
