@@ -7,9 +7,11 @@ import msgpack
 import pytest
 
 from simulator.runs import codec, service
+from simulator.runs.jobs import web_jobs
 from simulator.runs.models import Run, Segment, State
 from simulator.scenarios import play
 from simulator.scenarios.document import parse
+from simulator.web.socket import shared_state
 from tests.web.browser import PATIENCE_S, Browser, opened, story
 from tests.web.conftest import who_of
 
@@ -77,6 +79,24 @@ def test_sockets_of_both_kinds_get_what_they_read_of_one_run(visitor, run, monke
     assert first == third and all(map(is_as_released, first))
     assert second == fourth == expected
     assert sorted(reads) == [0, 1, 2] and sorted(written) == sorted(expected)
+
+
+@pytest.mark.proof
+def test_a_large_segment_is_converted_for_a_socket_in_a_job(visitor, run, monkeypatch):
+    expected = [codec.written_out(payload) for payload in stored(run)]
+    monkeypatch.setattr(shared_state, "SMALL_SEGMENT", 100)
+    monkeypatch.setattr(codec, "WRITTEN_OUT_AT_MOST", 100)  # in this process it would be refused
+    with web_jobs.serving(web_jobs.Client("test")):
+        web_jobs.call(int)  # starts the process
+
+    async def tell(browser):
+        await browser.say(do="watch", run=run.pk)
+        assert await browser.numbers(3) == [0, 1, 2] and browser.payloads == expected
+
+    try:
+        story(visitor, tell)
+    finally:
+        web_jobs.places.close()
 
 
 def test_a_segment_too_long_for_version_1_is_refused_in_a_sentence(visitor, run, monkeypatch):

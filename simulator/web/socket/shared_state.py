@@ -12,6 +12,7 @@ from channels.db import database_sync_to_async
 from django.utils import translation
 
 from simulator.runs import access, service
+from simulator.runs.jobs import web_jobs
 from simulator.runs.models import Run
 from simulator.runs.reader import Pointer
 from simulator.web import shown
@@ -25,6 +26,9 @@ SNAPSHOTS_AT_MOST = 1000
 
 WRITTEN_OUT_AT_MOST = 16 * 1024 * 1024
 """Bytes of the frames that are kept for clients that read version 1 alone."""
+
+SMALL_SEGMENT = 16 * 1024
+"""Compressed bytes of a segment that the web server converts to version 1 itself."""
 
 
 @dataclass(slots=True)
@@ -112,10 +116,17 @@ class Live:
         if made is None:
             return None
         async with self.writing:
-            return await asyncio.to_thread(service.written_out, payload_in(made))
+            return await asyncio.to_thread(_in_version_1, payload_in(made))
 
     async def _payload(self, run_id: UUID, number: int) -> bytes | None:
         return await self.read(_segment, run_id, number)
+
+
+def _in_version_1(payload: memoryview) -> bytes:
+    if len(payload) <= SMALL_SEGMENT:
+        return service.written_out(payload)
+    with web_jobs.serving(web_jobs.Client("sockets")):  # several sockets may wait for it, so it does not end with one of them
+        return web_jobs.call(service.written_out, bytes(payload))
 
 
 def _run(run_id: UUID) -> Run | None:
