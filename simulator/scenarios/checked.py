@@ -30,6 +30,13 @@ def loaded(raw: dict | str | bytes, prefix: str = "") -> dict:
     return tree
 
 
+def check_stored_size(document: dict) -> None:
+    """Mistake (413) if `document`, with its defaults filled in, could be stored but not read again by `loaded`."""
+    if len(json.dumps(document)) > MAX_BYTES and (size := len(json.dumps(_tidied(document, (), 0)))) > MAX_BYTES:
+        sentence = N_("With all defaults filled in, the document has {size:,} kB; the limit is {most} kB.")
+        raise Mistake("", Phrase(sentence, size=-(-size // 1024), most=MAX_BYTES // 1024), status=413)
+
+
 def tidied(value, field: str, depth: int):
     """What `loaded` would make of `value`, so many levels below the document; a Mistake names `field`, or what is below it."""
     return _tidied(value, (field,), depth)

@@ -10,7 +10,7 @@ from simulator.engine.system import System, registered
 from simulator.engine.words import N_
 from simulator.judges.objective import Objective
 from simulator.scenarios.action_validation import check_action, check_actions, same_cast
-from simulator.scenarios.checked import checked, dotted, loaded
+from simulator.scenarios.checked import check_stored_size, checked, dotted, loaded
 from simulator.scenarios.content import (  # noqa: F401  some are only passed on
     Beat, Hints, Lane, Line, Lines, Part, Points, Prose, Proses, ScheduledAction, Turn, in_language, lanes_told)
 from simulator.scenarios.mistake import Mistake, Phrase
@@ -130,6 +130,7 @@ def parse(raw: dict | str | bytes) -> ScenarioDocument:
     made = _configured(document, document.config)
     if made.config != document.config:  # validators skip defaults, which may contradict what was given: a minimum above the default maximum
         checked(document.facts.config, made.config, "config")
+    check_stored_size(made.document())
     _check_lanes("compare", made, made.compare)
     return _with_story(made)
 

@@ -263,3 +263,19 @@ def test_a_page_of_large_rows_ends_early_and_next_continues(visitor, run_of, mon
 def test_a_run_that_was_stopped_says_what_can_be_exported(visitor, run_of):
     refused = visitor.get(f"/api/runs/{run_of(who_of(visitor), 2, 'budget').pk}/requests.csv")
     assert refused.status_code == 409 and "stopped before its end" in refused.json()["error"]
+
+
+def test_a_document_that_its_defaults_make_too_large_is_refused_before_anything_is_stored(visitor, monkeypatch):
+    monkeypatch.setattr("simulator.scenarios.checked.MAX_BYTES", len(json.dumps(DOCUMENT)) + 100)
+    before = Scenario.objects.count()
+    for address in ("/api/scenarios/check/", "/api/scenarios/", "/api/runs/", "/api/experiments/"):
+        answer = sent(visitor, address, {"document": DOCUMENT})
+        assert answer.status_code == 413 and "defaults filled in" in answer.json()["error"], address
+    assert Scenario.objects.count() == before and not Run.objects.exists()
+
+
+def test_a_scenario_that_cannot_be_read_does_not_break_the_list_for_others(visitor):
+    for key, system in (("a-unreadable", "gone"), ("b-readable", DOCUMENT["system"])):
+        Scenario.objects.create(key=key, document=DOCUMENT | {"system": system}, visibility="public")
+    keys = [row["key"] for row in visitor.get("/api/scenarios/?limit=200").json()["results"]]
+    assert "b-readable" in keys and "a-unreadable" not in keys
