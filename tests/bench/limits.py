@@ -5,7 +5,7 @@ import tempfile
 import time
 from pathlib import Path
 
-from tests.runs.jobs.watching import Peaks, ended, impatient, small_run_finishes
+from tests.runs.jobs.watching import Peaks, cpu_s, ended, impatient, small_run_finishes
 from tests.stack import Stack, Visitor, alive, children, forget_peak, resident_mb, wait_until
 
 ROWS = 3_200_000
@@ -27,14 +27,10 @@ def main() -> None:
             stack.stop()
 
 
-def _ticks(pid: int) -> int:
-    return sum(map(int, Path(f"/proc/{pid}/stat").read_text().rpartition(")")[2].split()[11:13])) if alive(pid) else 0
-
-
 def _busy(pids) -> int:
     """The process that has used two CPU-seconds since now."""
-    before = {pid: _ticks(pid) for pid in pids()}
-    return wait_until(lambda: next((pid for pid in pids() if _ticks(pid) - before.get(pid, 0) > 200), None))
+    before = {pid: cpu_s(pid) for pid in pids()}
+    return wait_until(lambda: next((pid for pid in pids() if cpu_s(pid) - before.get(pid, 0) > 2), None))
 
 
 def _seconds_until_gone(pid: int, since: float) -> float:

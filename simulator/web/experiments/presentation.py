@@ -8,14 +8,17 @@ says what is in them.
 import logging
 from collections.abc import Iterable
 
+import orjson
 from django.urls import NoReverseMatch, reverse
 from django.utils.translation import gettext
 
 from simulator.runs import Mistake, service
+from simulator.runs.jobs import web_jobs
 from simulator.runs.models import Experiment, ExperimentCell
 from simulator.web import shown
 
 S = 1_000_000_000
+SMALL_DOCUMENT = 16 * 1024
 log = logging.getLogger(__name__)
 
 
@@ -46,7 +49,11 @@ def cell(row: ExperimentCell, who) -> dict:
 
 
 def proposal(document: dict, who) -> dict:
-    """What a form begins with."""
+    """What a form begins with. It validates the document once for each choice of each option, so a large one is a job."""
+    return web_jobs.call(_proposal, document, who) if len(orjson.dumps(document)) > SMALL_DOCUMENT else _proposal(document, who)
+
+
+def _proposal(document: dict, who) -> dict:
     made = service.proposed_experiment(document, who)
     return {**made, "paths": [_path(option) for option in made["paths"]]}
 

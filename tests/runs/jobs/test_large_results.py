@@ -1,9 +1,10 @@
-"""The largest experiments that a visitor may make: every page and export of them, with the default limits."""
+"""The largest experiments that a visitor may make: their form, pages and exports, with the default limits."""
 
 import pytest
 
-from tests.runs.jobs.watching import FINAL, WEB_MB, small_run_finishes
-from tests.stack import Visitor, forget_peak, peak_mb, wait_until
+from tests.extremes import diagrams
+from tests.runs.jobs.watching import FINAL, WEB_MB, cpu_s, small_run_finishes
+from tests.stack import Visitor, children, forget_peak, peak_mb, wait_until
 
 pytestmark = [pytest.mark.stack, pytest.mark.proof]
 
@@ -36,3 +37,12 @@ def test_the_web_server_stays_small_while_it_shows_a_large_experiment(stack, nam
     assert visitor.get(path.removeprefix("/api")) and all(visitor.get(path + file) for file in FILES)
     print(f"{found['done']:,} replications in {found['seconds']:.0f} s; web server {peak_mb(web):.0f} MB")
     assert peak_mb(web) < WEB_MB and small_run_finishes(Visitor(stack))
+
+
+def test_the_form_of_a_large_diagram_is_prepared_in_a_job(stack):
+    visitor, web = Visitor(stack), stack.pids()["web"]
+    config = diagrams.chain(99, lambda following: [diagrams.call(following) | {"chance": 0.01}] * 12)
+    key = visitor.post("/api/scenarios/", {"document": POOL | {"system": "architecture", "config": config}})["key"]
+    before = {pid: cpu_s(pid) for pid in (web, *children(web))}
+    assert len(visitor.json(f"/api/experiments/proposal/?scenario={key}")["paths"]) > 1000
+    assert sum(cpu_s(pid) - before.get(pid, 0) for pid in children(web)) > 3 * (cpu_s(web) - before[web])

@@ -1,13 +1,15 @@
 """Requests and measurements for tests of a running product under its limits."""
 
 import json
+import os
 import socket
 from contextlib import contextmanager, suppress
 from itertools import count
+from pathlib import Path
 from threading import Event, Thread
 from urllib.error import HTTPError
 
-from tests.stack import children, family, peak_mb, wait_until
+from tests.stack import alive, children, family, peak_mb, wait_until
 
 WEB_MB = 400
 FINAL = ("done", "failed", "budget", "cancelled")
@@ -34,6 +36,12 @@ def small_run_finishes(visitor):
     """Compute a small run that nobody has asked for before."""
     run = visitor.post("/api/runs/", {"document": SMALL, "seed": next(_seeds)})
     return ended(visitor, f"/api/runs/{run['id']}/")["state"] == "done"
+
+
+def cpu_s(pid):
+    """The CPU time of a process so far; 0 if it has ended."""
+    ticks = Path(f"/proc/{pid}/stat").read_text().rpartition(")")[2].split()[11:13] if alive(pid) else ()
+    return sum(map(int, ticks)) / os.sysconf("SC_CLK_TCK")
 
 
 @contextmanager
