@@ -90,7 +90,7 @@ def endings(row: Run | Search, finish: Callable[[Ending, Phrase], None], too_lon
         with limits.computing(folder_of(row.document)):
             yield
     except Unwanted:
-        log.info("%s: stopped, it is no longer this task's", name)
+        log.debug("%s: stopped, it is no longer this task's", name)
     except Limit as limit:
         finish(limit.state, limit.sentence)
     except Mistake as mistake:

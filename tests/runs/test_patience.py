@@ -44,10 +44,12 @@ def test_a_run_goes_back_to_the_queue_and_says_how_much_is_compiled(db, who, aga
 def test_a_step_of_an_experiment_gives_its_chunk_back(db, who, again, monkeypatch):
     experiment = service.create_experiment(DOCUMENT, who, WANTED)
     monkeypatch.setattr(experiment_worker, "play", refuse)
+    type(experiment).objects.update(lease_until=compiler.WAITING)
     for _time in range(2 * experiment_worker.ATTEMPTS_AT_MOST):
         experiment_worker.conduct(experiment.pk, experiment.generation)
     experiment.refresh_from_db()
     assert experiment.unfinished and experiment.chunks.count() == 1
+    assert experiment.lease_until > experiment.created, "the reconciler would take it for abandoned"
     monkeypatch.setattr(compiler, "done", lambda: 0.4)
     assert service.experiment_entry(experiment, who)["compiled"] == 0.4
     assert set(again) == {(task_queue.EXPERIMENT, str(experiment.pk), experiment.generation)}

@@ -58,6 +58,7 @@ def _step(experiment: Experiment) -> int:
             played = play(experiment, chunk, beat)
     except NotCompiled:
         experiment.chunks.filter(pk=chunk.pk, attempts=chunk.attempts).update(lease_until=compiler.WAITING, attempts=chunk.attempts - 1)
+        wanted(experiment).update(lease_until=lease())
         task_queue.queue_again(EXPERIMENT, str(experiment.pk), experiment.generation)
         return 0
     return add(experiment, chunk, played, time.thread_time() - began)
