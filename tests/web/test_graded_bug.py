@@ -111,3 +111,11 @@ def test_solving_reveals_it_to_the_student_and_the_teacher_but_not_to_a_classmat
 def test_the_websocket_hides_it(visitor):
     run = service.begin(stored(), who_of(visitor))
     assert asyncio.run(_watched(visitor, run))["run"]["config"]["faulty"] == "hidden"
+
+
+def test_a_run_that_violates_nothing_confirms_no_guess(visitor):
+    run = service.begin(stored(), who_of(visitor))
+    worker.execute(run.pk, "here")
+    wrong = next(bug for bug in challenges()[KEY].facts.twins if bug != BUG)
+    right, other = (post(visitor, f"/api/challenges/{KEY}/judge/", {"run": str(run.pk), "answer": bug}).json() for bug in (BUG, wrong))
+    assert right["findings"] == other["findings"] and "checked once" in str(right["findings"]) and not right["met"]

@@ -31,6 +31,10 @@ class Judgement:
 def judge(challenge: ChallengeDocument, evidence: Evidence) -> Judgement:
     """Whether the Run solves the Challenge, with a sentence for each goal and each rule that matters."""
     findings = (*(found(goal, evidence) for goal in challenge.goals), *kept(challenge.rules, challenge.played, evidence))
+    named = [place for place, goal in enumerate(challenge.goals) if goal.kind == "bug"] if evidence.answer else []
+    if not all(one.met for place, one in enumerate(findings) if place not in named):  # or any run would confirm a guess
+        withheld = Finding("goal", False, Phrase(N_("Your answer is checked once the run meets all other goals and rules.")))
+        findings = tuple(withheld if place in named else one for place, one in enumerate(findings))
     untouched = not evidence.journal and not evidence.answer and evidence.document.config == challenge.played.config
     return Judgement(all(one.met for one in findings), faults(challenge.facts, evidence.journal), untouched, findings)
 
