@@ -135,7 +135,8 @@ def inputs_for(document: ScenarioDocument, who: Who) -> dict[str, recordings.Rec
     """The Recordings that `document` names, by key; Mistake where `who` may see none with that key."""
     for key in document.recordings():
         if not any(can_see(who, row) for row in Recording.objects.defer("arrays").filter(key=key)):
-            sentence = N_("config.arrivals.recording: there is no recording {key}; import it, or choose another.")
+            sentence = N_("config.arrivals.recording: there is no recording {key} that you may use. Ask its owner to share it, "
+                          "import the same log, or choose another.")
             raise Mistake("config.arrivals.recording", Phrase(sentence, key=key))
     return inputs_of(document)
 

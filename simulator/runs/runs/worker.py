@@ -205,7 +205,8 @@ def _check_limits(run: Run, store: "Store", playing, until: float) -> None:
 
 
 def _time_is_up() -> Phrase:
-    return Phrase(N_("Time limit reached after {most} s. Shorten duration_s, or raise DISTVIZ_TASK_S."), most=settings.DISTVIZ_TASK_S)
+    sentence = N_("Time limit reached after {most} s. Use a smaller or shorter scenario, or raise DISTVIZ_TASK_S.")
+    return Phrase(sentence, most=settings.DISTVIZ_TASK_S)
 
 
 class Store:

@@ -10,7 +10,7 @@ import { asks } from "./sizing.js";
 
 const STATES = {
   queued: ["stopped", () => t("queued")], running: ["", () => t("running")], done: ["ok", () => t("done")],
-  cancelled: ["stopped", () => t("cancelled")], failed: ["failed", () => t("failed")], budget: ["unknown", () => t("budget reached")],
+  cancelled: ["stopped", () => t("cancelled")], failed: ["failed", () => t("failed")], budget: ["unknown", () => t("limit reached")],
 };
 const PHASES = { warm_up: () => t("finding the warm-up of each cell"), replications: () => t("running the seeds"), probes: () => t("trying different numbers of servers") };
 

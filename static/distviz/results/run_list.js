@@ -11,7 +11,7 @@ const DEEPEST = 4;
 
 function stateTitle(state) {
   return {
-    queued: t("queued"), running: t("running"), done: t("done"), cancelled: t("cancelled"), failed: t("failed"), budget: t("budget reached"),
+    queued: t("queued"), running: t("running"), done: t("done"), cancelled: t("cancelled"), failed: t("failed"), budget: t("limit reached"),
   }[state] ?? state;
 }
 

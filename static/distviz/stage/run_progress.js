@@ -13,7 +13,7 @@ export function isGoing(run) {
 /** Why a Run ended before its time, in a word or two. */
 export function stopped(run) {
   if (run.state === "cancelled") return t("cancelled at {time}", { time: span(run.progress_ns) });
-  if (run.state === "budget") return t("budget reached at {time}", { time: span(run.progress_ns) });
+  if (run.state === "budget") return t("limit reached at {time}", { time: span(run.progress_ns) });
   return t("failed");
 }
 
