@@ -14,12 +14,12 @@ TITLES = {
     "platform_id": "orgdefinedid sisuserid idnumber idnummer numerodidentification numerodeid",
     "email": "email mail emailaddress mailaddress emailid emailadresse mailadresse courriel adressedecourriel adressecourriel "
              "adresseemail adressemail adresseelectronique mel correo correoelectronico direcciondecorreo direcciondecorreoelectronico "
-             "邮箱 电子邮件 电子邮箱 邮件 邮箱地址 邮件地址 电子邮件地址 電子郵件",
+             "enderecodeemail indirizzoemail 邮箱 电子邮件 电子邮箱 邮件 邮箱地址 邮件地址 电子邮件地址 電子郵件",
     "first_name": "firstname firstnames givenname givennames forename forenames first vorname vornamen prenom prenoms 名",
     "last_name": "lastname surname familyname last nachname familienname nomdefamille apellido apellidos primerapellido apellido1 "
-                 "apellidopaterno 姓 姓氏",
+                 "apellidopaterno sobrenome cognome 姓 姓氏",
     "second_last_name": "segundoapellido apellido2 apellidomaterno",
-    "name": "name names nom nombre nombres 名字",
+    "name": "name names nom nome nombre nombres 名字",
     "full_name": "fullname student students studentname displayname participant sortablename vollstandigername vorundnachname "
                  "teilnehmer teilnehmerin teilnehmende studentin nomcomplet prenomnom etudiant eleve nombrecompleto nombreyapellidos "
                  "nombreapellidos alumno alumnoa estudiante firstnamelastname vornamenachname 姓名 全名 学生",
@@ -33,7 +33,7 @@ COLUMNS_SEARCHED = 256
 _TITLE_LENGTH_AT_MOST = 80
 _FIELDS = {title: field for field, titles in TITLES.items() for title in titles.split()}
 _QUALIFIER = re.compile(r"\b(?:students?|participants?|learner|user|school|university|campus|uni|institutional|official|primary|legal|"
-                        r"your|required|optional|s|of|the|des|der|studenten|studierenden|de|del|l|etudiant|alumno|estudiante|"
+                        r"what|is|please|enter|your|required|optional|s|of|the|des|der|studenten|studierenden|de|del|l|etudiant|alumno|estudiante|"
                         r"institucional|universitaire)\b|^学生|^学校|必填")
 _SECOND_CHOICE = re.compile(r"\b(?:preferred|personal|private|privat)\b")
 _SOMEBODY_ELSE = re.compile("advis[eo]r|supervisor|teacher|instructor|tutor|mentor|parent|guardian|manager|emergency|professor|"

@@ -39,6 +39,9 @@ def _without(whole: str, part: str) -> str:
 def _split(name: str, last_first: bool) -> tuple[str, str]:
     """Splits "Lovelace, Ada", "Ada Lovelace", "Max von Test", "DUPONT Marie" and "Sam Roe, Jr."."""
     before, comma, after = (part.strip() for part in name.partition(","))
+    suffix, second_comma, rest = (part.strip() for part in after.partition(","))
+    if second_comma and suffix.lower() in _SUFFIXES:  # "Roe, Jr., Sam"
+        return rest, f"{before}, {suffix}"
     if comma and after.lower() not in _SUFFIXES:
         return after, before
     words = name.split()

@@ -119,6 +119,8 @@ def _person(row: Row) -> Person | None:
     username = _username(login or email)
     if _is_placeholder(username, email, f"{first} {last}".strip(), several_columns=len(row.cells) > 1):
         return None
+    if not (email or first or last) and row.label not in row.cells.values() and row.label.strip(" :：").casefold() in _SUMMARY_ROWS:
+        return None  # a total whose count is in the column of the user names
     wrong = _problem(login, username, email, first, last)
     if row.overlong:
         wrong = N_("This row has more cells than the header. Put quotes around values that contain the separator.")

@@ -13,11 +13,15 @@ SEPARATORS = ",;\t|，；"
 
 
 class Row(NamedTuple):
-    """The cells of one person by field. `overlong`: the row has more cells than the header, so they may be shifted."""
+    """The cells of one person by field. `overlong`: the row has more cells than the header, so they may be shifted.
+
+    `label` is its first cell that is not blank, whichever column that is in.
+    """
 
     line: int
     cells: dict[str, str]
     overlong: bool = False
+    label: str = ""
 
 
 def records(lines: list[str], separator: str, start: int = 0) -> Iterator[tuple[int, list[str]]]:

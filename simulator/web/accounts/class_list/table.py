@@ -104,7 +104,8 @@ def _rows(lines: list[str], header: Header) -> Iterator[Row]:
         beyond = "".join(cells[len(header.titles):]).strip()
         last_is_address = columns.get("email") == max(columns.values()) and "@" in "".join(cells[columns["email"]:][:1])
         overlong = bool(beyond) and ("@" in beyond or not last_is_address)
-        yield Row(line, {field: cells[place] if place < len(cells) else "" for field, place in columns.items()}, overlong)
+        label = next(filter(str.strip, cells))
+        yield Row(line, {field: cells[place] if place < len(cells) else "" for field, place in columns.items()}, overlong, label)
 
 
 def _spelling(cells: list[str]) -> set[str]:
