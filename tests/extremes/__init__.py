@@ -36,6 +36,14 @@ def one_at_a_time(system: str) -> Iterator[tuple[str, Json]]:
             yield f"diagram: {label}", document_of(system, config, 10)
 
 
+def shortened(document: Json) -> Iterator[Json]:
+    """`document`, then the same with a third of the duration each time, down to a second: the first to be admitted is near a budget."""
+    yield document
+    while document["duration_s"] > 1:
+        document = document | {"duration_s": max(1, document["duration_s"] // 3)}
+        yield document
+
+
 def drawn(system: str, seed: int) -> Json:
     """A document with many options at their bounds at once; the same for the same seed."""
     rng = random.Random(f"{system}/{seed}")

@@ -41,7 +41,7 @@ def test_the_web_server_stays_small_while_it_shows_a_large_experiment(stack, nam
 
 def test_the_form_of_a_large_diagram_is_prepared_in_a_job(stack):
     visitor, web = Visitor(stack), stack.pids()["web"]
-    config = diagrams.chain(99, lambda following: [diagrams.call(following) | {"chance": 0.01}] * 12)
+    config = diagrams.chain(99, lambda following: [diagrams.call(following, share=0.01)] * 12)
     key = visitor.post("/api/scenarios/", {"document": POOL | {"system": "architecture", "config": config}})["key"]
     before = {pid: cpu_s(pid) for pid in (web, *children(web))}
     assert len(visitor.json(f"/api/experiments/proposal/?scenario={key}")["paths"]) > 1000
