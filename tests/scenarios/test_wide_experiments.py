@@ -23,7 +23,8 @@ def test_untested_hypotheses_count_as_if_their_p_were_one():
 
 
 @pytest.mark.parametrize(("sizes", "of_metrics", "every"), [
-    ([141], False, True), ([142], False, False), ([20, 50], False, True), ([50, 20], False, False), ([63], True, True), ([64], True, False)])
+    ([141], False, True), ([142], False, False), ([20, 50], False, True), ([50, 20], False, False),
+    ([63], True, True), ([64], True, False)])
 def test_the_pairs_of_all_lines_count_together(sizes, of_metrics, every):
     assert pairs.compares_all(sizes, 0, of_metrics) == every
 

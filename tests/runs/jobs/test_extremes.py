@@ -7,15 +7,18 @@ import pytest
 from django.conf import settings
 
 from tests import extremes
-from tests.runs.jobs.watching import FINAL, WEB_MB, Peaks, impatient, response, small_run_finishes
-from tests.stack import Visitor, forget_peak, wait_until
+from tests.runs.jobs.watching import FINAL, WEB_MB, Peaks, ended, impatient, response, small_run_finishes
+from tests.stack import Stack, Visitor, forget_peak, wait_until
 
 pytestmark = [pytest.mark.stack, pytest.mark.proof]
 
 PIECES = 4
 DRAWN = 6
 GLANCE_S, LOOK_S = 0.15, 4
-"""How long a run is computed before it is cancelled. test_service.py has the runs that reach a limit."""
+"""How long a run is computed before it is cancelled."""
+
+SMALL_MB, SMALL_S = 500, 10
+"""Limits that a run reaches soon. `python -m tests.bench extremes` runs to the default ones."""
 
 INTERNAL_ERRORS = ("Something broke", "The worker died")
 
@@ -34,6 +37,13 @@ def bounded(stack):
         yield stack
     print(f"web server {peaks.web_mb:.0f} MB, largest other process {peaks.jobs_mb:.0f} MB")
     assert peaks.web_mb < WEB_MB and peaks.jobs_mb <= settings.DISTVIZ_MEMORY_MB * 1.02
+
+
+@pytest.fixture(scope="module")
+def small(tmp_path_factory):
+    stack = Stack(tmp_path_factory.mktemp("var"), DISTVIZ_WORKERS="1", DISTVIZ_MEMORY_MB=str(SMALL_MB), DISTVIZ_TASK_S=str(SMALL_S)).start()
+    yield stack
+    stack.stop()
 
 
 def started(visitor, label, document):
@@ -79,3 +89,17 @@ def test_many_options_at_their_bounds_while_somebody_else_computes_a_small_run(b
                 with suppress(TimeoutError):
                     assert not wire.recv(12).startswith(b"HTTP/1.1 5")
     assert small_run_finishes(Visitor(bounded))
+
+
+@pytest.mark.parametrize("system", extremes.SYSTEMS)
+def test_the_longest_run_that_is_admitted_ends_or_reaches_a_limit(small, system):
+    visitor = Visitor(small)
+    long = (extremes.drawn(system, seed) | {"duration_s": 86_400} for seed in range(DRAWN, 4 * DRAWN))
+    with Peaks(small) as peaks:
+        path = next(filter(None, (started(visitor, system, one) for document in long for one in extremes.shortened(document))))
+        assert small_run_finishes(Visitor(small))
+        run = ended(visitor, path)
+        assert run["state"] == "done" or run["error"].startswith(("Time limit", "Memory limit", "Budget")), run["error"]
+        assert visitor.get(path.removeprefix("/api")) and len(visitor.json(f"{path}segments/")) == run["segments"]
+    print(f"{system}: {run['state']}, {run['error']}; job {peaks.jobs_mb:.0f} MB")
+    assert peaks.web_mb < WEB_MB and peaks.jobs_mb <= SMALL_MB * 1.02
