@@ -249,6 +249,17 @@ def test_differences_are_told_from_whichever_side_one_looks(shown):
     expect(pairs.get_by_role("row", name="Least connections")).to_contain_text("−70.2 ± 0.8 ms (−70.2 %)")
 
 
+@pytest.mark.proof
+def test_only_values_that_were_compared_with_all_others_are_offered_as_the_base(shown):
+    grid = made.grid()
+    for point in grid["answer"]["points"]:
+        point["pairs"] = [pair for pair in point["pairs"] if pair["a"] == 0]
+    page, _asked = result(shown, grid)
+    expect(page.get_by_label("compared with").get_by_role("option")).to_have_text(["Power of two"])
+    pairs = page.get_by_role("region", name="Paired differences on the same seeds")
+    expect(pairs.get_by_role("row", name="Least connections")).to_contain_text(" ms")
+
+
 def test_a_line_is_taken_out_of_the_picture_and_a_point_opens_its_cell(shown):
     page, _asked = result(shown, made.grid())
     lines = page.locator(".experiment-line")
