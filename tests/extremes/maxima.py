@@ -22,7 +22,7 @@ _CACHED = [diagrams.clients(100, people=1_000_000, things=100_000), diagrams.ser
 
 MAXIMA = (
     Maximum("edge", "20,000 devices, 200 nodes, 50 sites", {"devices": {"count": 20_000, "nodes": 200}, "sites": {"count": 50}}),
-    Maximum("replicated_log", "250 producers", {"producers": {"count": 250}}),
+    Maximum("replicated_log", "150 producers", {"producers": {"count": 150}}),
     Maximum("replicated_log", "1,000 partitions", {"topics": {"partitions": 1000}}),
     Maximum("replicated_log", "100 topics", {"topics": {"count": 100}}),
     Maximum("replicated_log", "200 brokers, 9 controllers", {"brokers": {"count": 200}, "controllers": {"count": 9}}),

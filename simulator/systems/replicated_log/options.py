@@ -98,7 +98,7 @@ class Controllers(Option, title=N_("Controllers")):
 class Producers(Option, title=N_("Producers")):
     __doc__ = N_("What each producer writes, and how sure it wants to be.")
 
-    count: int = quantity(1, N_("Producers"), ge=0, le=1000, advertised=250)
+    count: int = quantity(1, N_("Producers"), ge=0, le=1000, advertised=150)
     acks: Literal["0", "1", "all"] = quantity("all", N_("Acknowledgement"), source=PRODUCER + "acks", labels={
         "0": N_("none (0)"), "1": N_("by the leader (1)"), "all": N_("by all in-sync replicas (all)")},
         about=N_("Who must have a record before its producer is told so."))
