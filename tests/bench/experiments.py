@@ -1,4 +1,4 @@
-"""Experiments on the real stack: 1,000 cells of 100,000 requests (10^8) from the click to the table, two workers against one, and the kernel.
+"""Experiments on the real stack: 1,000 cells of 100,000 requests (10^8) from the click to the table, against the kernel alone.
 
 A cell is ten seeds of ten thousand requests each (on average over the loads) that are sent after the warm-up. Polls as a page
 does, once a second, with ?since=.
@@ -40,8 +40,7 @@ def main() -> dict:
                 found[workers] = _measured(stack.start(), workers, RATES)
             finally:
                 stack.stop()
-    print(f"two workers are {found[1] / found[2]:.2f} times as fast as one")
-    return {"seconds": found[2], "speed_up": found[1] / found[2]}
+    return {"seconds": found[2]}
 
 
 def _measured(stack: Stack, workers: int, rates: int) -> float:
@@ -54,10 +53,9 @@ def _measured(stack: Stack, workers: int, rates: int) -> float:
     spent_s, used_s = time.monotonic() - began, _cpu_s([*stack.pool(), *stack.jobs()]) - used_s
     cells = len(said["cells"])
     needed_s = _kernel_s(said["requests"])
-    print(f"{workers} worker(s): {cells:,} cells, {said['done']:,} replications, {said['requests']:,} requests in {spent_s:.1f} s "
-          f"({said['requests'] / spent_s:,.0f} requests/s, {1000 * workers * spent_s / said['done']:.2f} ms of a worker each), {size / 1e6:.1f} MB of JSON")
-    print(f"that is {workers * spent_s / needed_s:.1f} times what the kernel needs for as many requests, {needed_s:.1f} CPU-seconds; "
-          f"the workers themselves used {used_s / needed_s:.1f} times as much")
+    print(f"{workers + 1} job processes: {cells:,} cells, {said['done']:,} replications, {said['requests']:,} requests in {spent_s:.1f} s "
+          f"({said['requests'] / spent_s:,.0f} requests/s), {size / 1e6:.1f} MB of JSON")
+    print(f"they used {used_s / needed_s:.1f} times the {needed_s:.1f} CPU-seconds that the kernel needs for as many requests")
     return spent_s
 
 
