@@ -77,3 +77,8 @@ def test_cards_are_larger_where_there_is_room_and_as_ever_on_a_phone(page, site)
 def test_nothing_below_the_window_lets_the_stage_scroll_away(stage):
     page = stage(1440, 420)
     assert page.evaluate("document.documentElement.scrollHeight - innerHeight") == 0
+    before_the_first_drawing = """() => {
+        const canvas = document.querySelector(".timeline-track canvas");
+        canvas.replaceWith(document.createElement("canvas"));
+        return document.documentElement.scrollHeight - innerHeight; }"""
+    assert page.evaluate(before_the_first_drawing) == 0
