@@ -71,5 +71,5 @@ ranges: tools
 # JavaScript has its rules and exempt files in tests/lint_js.toml.
 lint: tools
 	@.venv/bin/ruff check
-	@.venv/bin/ruff check --show-files simulator distviz manage.py | grep '\.py$$' | xargs -r .venv/bin/python -m mypy
+	@.venv/bin/ruff check --show-files simulator distviz manage.py | grep -E '\.pyi?$$' | xargs -r .venv/bin/python -m mypy
 	@.venv/bin/python -m tests.tools.lint_js

@@ -34,7 +34,7 @@ class Presence(bootsteps.StartStopStep):
 
     def start(self, consumer):
         """As soon as it is connected, and every few seconds from then on."""
-        from simulator.runs import workers
+        from simulator.runs.scheduling import workers
 
         name = f"{consumer.hostname}/{os.getpid()}"
         workers.here(name)
@@ -86,7 +86,7 @@ def _note_the_time(**_):
 
 @task_postrun.connect
 def _count_the_time(task, **_):
-    from simulator.runs import workers
+    from simulator.runs.scheduling import workers
 
     workers.spend(task.name, time.monotonic() - _began[0])
 

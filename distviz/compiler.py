@@ -1,7 +1,7 @@
 """Compiles what simulations need as machine code, in a process that each worker has and that leaves the processor to others.
 
-Of several only one compiles at a time (simulator/runs/compiler.py). Killed, it is started again, and goes on with the function that it was
-at.
+Of several only one compiles at a time (simulator/runs/scheduling/compiler.py). If it is killed, it is started again and resumes
+at the same function.
 """
 
 import os
@@ -29,7 +29,7 @@ def look_after() -> Thread:
 
 
 def _look_after() -> None:
-    from simulator.runs.compiler import withdraw
+    from simulator.runs.scheduling.compiler import withdraw
 
     deaths = 0
     try:

@@ -9,7 +9,7 @@ from pathlib import Path
 from distviz.house import Refused
 from distviz.parent import die_with_parent
 
-PATTERNS = ("requirements.txt", "distviz/settings.py", "simulator/*/migrations/*.py", "simulator/scenarios/*/*.json")
+PATTERNS = ("requirements.txt", "distviz/settings.py", "simulator/*/migrations/*.py", "simulator/scenarios/**/*.json")
 
 
 def prepare(root: Path, var: Path, environment: dict) -> str:

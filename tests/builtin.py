@@ -74,7 +74,7 @@ def record(keys: list[str]) -> None:
         sys.exit("ENGINE_VERSION was bumped: run `python -m tests.scenarios.digests --record`.")
     for key in keys:
         if not any(document.system == key for document in library.builtin().values()):
-            sys.exit(f"There is no scenario of a system {key}: add simulator/scenarios/{key}/<name>.json.")
+            sys.exit(f"There is no scenario of a system {key}: add simulator/scenarios/builtin/{key}/<name>.json.")
     wanted = {name: document for name, document in library.builtin().items() if document.system in (*systems(), *keys)}
     golden["digests"] = {name: known.get(name) or {str(seed): simulate(document, seed)["digest"] for seed in SEEDS}
                          for name, document in wanted.items()}

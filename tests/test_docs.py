@@ -19,8 +19,9 @@ from django.core.management import call_command, get_commands, load_command_clas
 
 from simulator.engine import ENGINE_VERSION
 from simulator.engine import system as engine_systems
+from simulator.importers.logs.mapping import parse_mapping
 from simulator.judges.consistency.verdict import MODELS
-from simulator.judges.records.judging import PROMISES
+from simulator.judges.delivery.judging import PROMISES
 from simulator.parts.balancing import strategies as balancing
 from simulator.runs.access import BUDGETS, MB
 from simulator.runs.models import Recording
@@ -29,14 +30,13 @@ from simulator.scenarios.challenges.judging import prove
 from simulator.scenarios.document import parse
 from simulator.scenarios.library import builtin
 from simulator.scenarios.play import simulate
-from simulator.scenarios.recordings.mapping import parse_mapping
 from simulator.web.accounts.models import Scope, Token
 from simulator.web.api.docs import document as openapi
 from tests.builtin_rows import load_builtin
+from tests.importers.traces.written import Piece, numbered, otlp
 from tests.released.asking import commands
 from tests.released.conftest import tasks_at_once
 from tests.released.test_interfaces import OFFERED
-from tests.scenarios.traces.written import Piece, numbered, otlp
 from tests.test_tidy import name, tracked
 
 ROOT = Path(__file__).resolve().parent.parent

@@ -6,14 +6,16 @@ A value that is changed in place would therefore skip the invariants, and surviv
 
 from collections.abc import Callable
 from functools import cached_property
+from typing import cast
 
 from simulator.engine.actor import Crashed, Node
 from simulator.engine.checked_node import RESERVED_NAME, NodeError, check_type, detached, hidden_method, install_checks
 from simulator.engine.cluster import Cluster
-from simulator.engine.edits import edit
+from simulator.engine.field_diff import edit
 from simulator.engine.field_values import FINITE_SCALARS, Snapshot, identical
 from simulator.engine.log import Log
 from simulator.engine.words import N_
+from simulator.engine.world import Role
 
 IN_PLACE = N_("{name} was changed in place: assign a new value to the field instead.")
 SHARED = N_("{name} is a class attribute that was changed, and all nodes and runs share it: make it a field in begin().")
@@ -30,7 +32,7 @@ class CheckedCluster(Cluster):
     def _fields(self) -> dict[str, "_Fields"]:
         return {}
 
-    def add(self, id: str, role: type[Node]) -> Node:
+    def add(self, id: str, role: type[Role]) -> Role:
         """See Cluster.add."""
         classes = self.facts.cache.setdefault("class attributes", {})  # kept across runs, as the attributes are
         if role not in classes:
@@ -48,7 +50,7 @@ class CheckedCluster(Cluster):
         def checked(node: Node, *arguments: object) -> None:
             if len(arguments) == 2:  # a message, which may be delivered twice and is shown as it was sent
                 arguments = (detached(arguments[0]), arguments[1])
-            node.cluster._fields[node.id].run(method, node, *arguments)
+            cast("CheckedCluster", node.cluster)._fields[node.id].run(method, node, *arguments)
 
         return checked
 

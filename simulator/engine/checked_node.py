@@ -7,6 +7,7 @@ import sys
 from copy import deepcopy
 from dataclasses import is_dataclass
 from traceback import walk_tb
+from typing import Literal
 
 from simulator.engine.actor import Node
 from simulator.engine.field_values import immutable, unsupported
@@ -64,7 +65,7 @@ class CheckedNode(Node):
         check_type(f"{type(self).__name__}.invoke(value)", value)
         return super().invoke(f, detached(key), detached(value))
 
-    def complete(self, operation: int, outcome: str, result: object = None) -> None:
+    def complete(self, operation: int, outcome: Literal["ok", "fail", "info"], result: object = None) -> None:
         """See Node.complete."""
         check_type(f"{type(self).__name__}.complete(result)", result)
         super().complete(operation, outcome, detached(result))

@@ -6,7 +6,7 @@ from operator import add
 
 from simulator.engine.clock import NEVER
 from simulator.engine.cluster import BURST
-from simulator.engine.edits import edit, told
+from simulator.engine.field_diff import edit, told
 from simulator.engine.gauge_log import GaugeLog
 from simulator.engine.plain import ATOMS, plain
 from simulator.engine.rows import CANCELLED, DELIVERED, DOWN, FATE, FATES, IN_FLIGHT, MESSAGE, OUTSIDE, ROW, SIZE, TIMER, WAITING

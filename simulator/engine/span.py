@@ -60,5 +60,5 @@ def _silence_s(cluster: Cluster, from_ns: int) -> float | None:
     operations = cluster.operations
     if not operations:
         return None
-    ends = (one.completed_ns for one in operations if one.outcome == "ok" and one.completed_ns > from_ns)
+    ends = (end_ns for operation in operations if operation.outcome == "ok" and (end_ns := operation.completed_ns or 0) > from_ns)
     return max(after - before for before, after in pairwise([from_ns, *sorted(ends), cluster.now_ns])) / S

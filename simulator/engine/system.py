@@ -6,8 +6,9 @@ from typing import Any, NamedTuple
 
 from simulator.engine.action import ActionSpec
 from simulator.engine.cost import NODES_AT_MOST
+from simulator.engine.keyword_aliases import with_aliases
 from simulator.engine.measure import Measure
-from simulator.engine.newcomers import place
+from simulator.engine.hot_reload import place
 from simulator.engine.preset import Preset
 
 _systems: dict[str, "System"] = {}
@@ -26,6 +27,7 @@ class LogFields(NamedTuple):
     accepted: str = ""
 
 
+@with_aliases
 @dataclass(frozen=True, slots=True)
 class System:
     """A kind of distributed system that can be simulated.
@@ -40,13 +42,13 @@ class System:
     left_out: what the model leaves out, a sentence each.
     presets:  options of the Config under a name, such as a product's defaults.
     replicate: replicate(config, seed, order) -> Replication (engine/replication.py), for Experiments of latencies under load.
-    losing:   losing(config, path, count) -> Actions as documents that take `count` of the servers counted at `path` from the very
+    lose_servers: lose_servers(config, path, count) -> Actions as documents that take `count` of the servers counted at `path` from the very
               beginning; None where `path` is no number of servers.
     settles:  settles(config) -> whether the system comes to a steady state if nothing is done to it; None: it always does.
     loads:    dotted paths of the Config's options that say how much load there is, the more the larger; * stands for any place of a list.
     measures: what of the summary tells two runs apart, the most telling first (engine/measure.py).
-    usual:    an option with many choices -> the names of those that are tried first, where to try all takes long. Where metrics
-              are `studied`: an option's path -> the values that the form of an Experiment begins with.
+    default_axes: an option with many choices -> the names of those that are tried first, where to try all takes long. With
+              `experiment_metrics`: an option's path -> the values that the form of an Experiment begins with.
 
     The rest belongs to systems of the actor kernel ("actors"; the other kernel is "traffic"):
     cast:       cast(config) -> {node's id: its Node class}, in order.
@@ -54,7 +56,7 @@ class System:
     messages:   the classes of its messages; timers: the names of its timers.
     properties: what must always and must sometimes be so (engine/properties.py).
     twins:      what Config.faulty can be beside "none": its key and a sentence that says which rule is missing.
-    story:      in which words "Why?" tells of its messages, timers and Actions (engine/retelling.py); {}: which fields changed.
+    story:      in which words "Why?" tells of its messages, timers and Actions (engine/narration.py); {}: which fields changed.
     times:      the fields, of messages, nodes and what they hold, that hold times in ns though no _ns ends their names.
     hue:        the fields, of messages and nodes, that hold a ballot or a term.
     status:     the fields of nodes that say in a word what a node is doing ("leader"); its card shows the first that holds a text.
@@ -67,8 +69,8 @@ class System:
     points:     named points at which an Action can crash a node, with a title each.
     gauges:     name -> (title, unit, function of the cluster): read after every change, so without side effects; None: unknown.
     metrics:    metrics(cluster) -> [(key, title, value, unit)]: what the summary tells beside the usual.
-    wrong:      keys of those metrics that count what clients were answered wrongly; they lead where runs are compared.
-    studied:    keys of those metrics that an Experiment estimates over many seeds, the most telling first; (): it has no such Experiments.
+    error_metrics: keys of those metrics that count what clients were answered wrongly; they lead where runs are compared.
+    experiment_metrics: keys of those metrics that an Experiment estimates over many seeds, the most telling first; (): it has no such Experiments.
     quorums:    quorums(config) -> parts.legs.Quorums by which keys are written and read where that alone decides how stale reads
                 are; None elsewhere.
     joins:      role -> Node class, or joins(config) -> Node class, for roles that may be joined while it runs; the class says what
@@ -101,11 +103,11 @@ class System:
     kernel: str = "traffic"
     compiled: bool = False
     replicate: Callable | None = None
-    losing: Callable | None = None
+    lose_servers: Callable | None = None
     settles: Callable | None = None
     loads: tuple[str, ...] = ()
     measures: tuple[Measure, ...] = ()
-    usual: Mapping[str, tuple[Any, ...]] = field(default_factory=dict)
+    default_axes: Mapping[str, tuple[Any, ...]] = field(default_factory=dict)
     cast: Callable | None = None
     messages: tuple[type, ...] = ()
     timers: tuple[str, ...] = ()
@@ -121,8 +123,8 @@ class System:
     points: Mapping[str, str] = field(default_factory=dict)
     gauges: Mapping[str, tuple] = field(default_factory=dict)
     metrics: Callable | None = None
-    wrong: tuple[str, ...] = ()
-    studied: tuple[str, ...] = ()
+    error_metrics: tuple[str, ...] = ()
+    experiment_metrics: tuple[str, ...] = ()
     quorums: Callable | None = None
     joins: Mapping[str, type | Callable] = field(default_factory=dict)
     renamed: Callable[[Any], Mapping[str, str]] | None = None
@@ -143,8 +145,8 @@ class System:
 
     @property
     def has_experiments(self) -> bool:
-        """Whether Experiments can be made of it: of latencies under load, or of the metrics that are `studied`."""
-        return self.replicate is not None or bool(self.studied)
+        """Whether Experiments can be made of it: of latencies under load, or of its `experiment_metrics`."""
+        return self.replicate is not None or bool(self.experiment_metrics)
 
     def too_many_nodes(self, config) -> bool:
         """Whether `config` has more nodes than can be simulated."""

@@ -9,7 +9,7 @@ from array import array
 from collections import Counter
 from itertools import compress
 
-from simulator.engine.edits import WHOLE, edit
+from simulator.engine.field_diff import WHOLE, edit
 from simulator.engine.failure import note_property
 from simulator.engine.plain import ATOMS, plain
 from simulator.engine.properties import Property

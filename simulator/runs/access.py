@@ -9,8 +9,9 @@ from typing import Any
 from django.db.models import Q, QuerySet
 
 from simulator.engine.words import N_
-from simulator.runs import Forbidden, owner_keys
-from simulator.runs.owned import Owned, Visibility
+from simulator.runs import Forbidden
+from simulator.runs.owners import owner_keys
+from simulator.runs.owners.owned import Owned, Visibility
 
 MB = 1024 * 1024
 DAY_S = 24 * 3600

@@ -18,6 +18,6 @@ class RunsConfig(AppConfig):
 
 
 def _going(instance, **_signal):
-    from simulator.runs.runs.inheritance import leave  # loads all systems: most commands delete nothing
+    from simulator.runs.runs.segment_handover import leave  # loads all systems: most commands delete nothing
 
     leave(instance)

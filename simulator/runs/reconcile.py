@@ -6,8 +6,8 @@ from datetime import datetime
 
 from django.utils import timezone
 
-from simulator.runs import task_queue, workers
-from simulator.runs.leased_work import lease
+from simulator.runs.scheduling import task_queue, workers
+from simulator.runs.scheduling.leased_work import lease
 from simulator.runs.models import UNFINISHED, Experiment, Hunt, Run, State
 
 AT_ONCE = 100

@@ -12,28 +12,28 @@ from simulator.runs.challenges.shelf import change_challenge, delete_challenge, 
 from simulator.runs.challenges.tries import begin, judged, option_of, solved, try_of
 from simulator.runs.codec import version as version_of_segment
 from simulator.runs.codec import written_out
-from simulator.runs.consequences import needs_consent, of_deleting, of_leaving, of_sharing
-from simulator.runs.discretion import discreet, discreet_document, hidden_from, hidden_names, known_scenario
+from simulator.runs.privacy.confirmations import needs_consent, of_deleting, of_leaving, of_sharing
+from simulator.runs.privacy.redaction import discreet, discreet_document, hidden_from, hidden_names, known_scenario
 from simulator.runs.experiments.creation import cancel_experiment, create_experiment, proposed_experiment, run_cell
 from simulator.runs.experiments.exports import export_cells, export_parquet, export_replications, export_results, like_replications, replication_rows
 from simulator.runs.experiments.presentation import cell_json, experiment_entry, experiment_json
-from simulator.runs.histories.brought import Said, typed
+from simulator.runs.histories.uploads import Said, typed
 from simulator.runs.histories.verdicts import judge_file, judge_text, verdicts
 from simulator.runs.hunts.creation import cancel_hunt, create_hunt, hunt_json, proposed_hunt
-from simulator.runs.ownership import adopt
-from simulator.runs.private_sources import private_recordings
-from simulator.runs.quota import most_bytes, stored_bytes
+from simulator.runs.owners.ownership import adopt
+from simulator.runs.privacy.private_sources import private_recordings
+from simulator.runs.owners.quota import most_bytes, stored_bytes
 from simulator.runs.recordings.storage import described, endpoints_of, formats_of_logs, traffic_of
 from simulator.runs.recordings.uploads import preview_recording, store_architecture, store_recording
-from simulator.runs.retention import last_days, set_kept
-from simulator.runs.runs.carried import carried
+from simulator.runs.owners.retention import last_days, set_kept
+from simulator.runs.runs.bundle import carried
 from simulator.runs.runs.creation import branch_comparison, cancel, create_comparison, create_run
 from simulator.runs.runs.explanation import explained, in_words
 from simulator.runs.runs.exports import (
     document_parts, engine_of_export, export_document, export_history, export_messages, export_requests, export_series, export_text,
     import_document,
 )
-from simulator.runs.runs.patience import standing
+from simulator.runs.runs.await_compiler import standing
 from simulator.runs.runs.presentation import run_json, segment_payload, summary
 from simulator.runs.shelf import change_scenario, delete, load_builtin, parsed, save_scenario, set_visibility
 from simulator.runs.systems import systems

@@ -5,12 +5,13 @@ from django.utils.crypto import get_random_string
 from django.utils.text import slugify
 
 from simulator.engine.words import N_
-from simulator.runs import Mistake, Phrase, versions
+from simulator.runs import Mistake, Phrase
+from simulator.runs.gallery import versions
 from simulator.runs.access import Who, needs_change, needs_create
-from simulator.runs.consequences import needs_consent, of_deleting, of_sharing, of_showing
+from simulator.runs.privacy.confirmations import needs_consent, of_deleting, of_sharing, of_showing
 from simulator.runs.models import UNFINISHED, Comparison, Experiment, Hunt, Recording, Run, Scenario
-from simulator.runs.owned import Owned, Visibility
-from simulator.runs.private_sources import recording_keys
+from simulator.runs.owners.owned import Owned, Visibility
+from simulator.runs.privacy.private_sources import recording_keys
 from simulator.scenarios.document import ScenarioDocument, parse
 from simulator.scenarios.library import builtin
 

@@ -6,7 +6,7 @@ from functools import cache, lru_cache
 
 from simulator.engine.actor import snake
 from simulator.engine.cost import NODES_AT_MOST
-from simulator.engine.newcomers import derived
+from simulator.engine.hot_reload import derived
 from simulator.engine.system import System, registered
 from simulator.engine.words import N_
 
@@ -48,8 +48,8 @@ def _protocol(system: System) -> dict:
         "twins": [{"key": key, "sentence": sentence} for key, sentence in system.twins.items()],
         "points": [{"key": key, "title": title} for key, title in system.points.items()],
         "gauges": [{"name": name, "title": title, "unit": unit} for name, (title, unit, _measure) in system.gauges.items()],
-        "studied": list(system.studied),
-        "wrong": list(system.wrong), "unjudged": system.unjudged, "refuses": dict(system.refuses), "nodes": None,
+        "studied": list(system.experiment_metrics),
+        "wrong": list(system.error_metrics), "unjudged": system.unjudged, "refuses": dict(system.refuses), "nodes": None,
     }
 
 

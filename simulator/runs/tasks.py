@@ -10,7 +10,7 @@ from simulator.runs.hunts.worker import pursue
 from simulator.runs.jobs.supervisor import supervised
 from simulator.runs.runs.preparation import prepare
 from simulator.runs.runs.worker import execute
-from simulator.runs.task_queue import EXPERIMENT, HUNT, PREPARATION, RUN, queue_again, queue_preparation
+from simulator.runs.scheduling.task_queue import EXPERIMENT, HUNT, PREPARATION, RUN, queue_again, queue_preparation
 
 
 @shared_task(bind=True, name=RUN)

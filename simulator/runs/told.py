@@ -42,7 +42,7 @@ def told_summary(summary: dict | None) -> dict | None:
 
 
 def told_reading(reading: dict | None) -> dict | None:
-    """How a recorded log was read (scenarios/recordings/provenance.py), its sentences in the language in force."""
+    """How a recorded log was read (importers/logs/provenance.py), its sentences in the language in force."""
     if not reading:
         return None
     calibration = reading["calibration"] and {**reading["calibration"], "sentence": told(reading["calibration"]["sentence"])}

@@ -11,12 +11,12 @@ from simulator.engine import compiled
 from simulator.engine.compiled import NotCompiled
 from simulator.engine.system import registered
 from simulator.parts.balancing.strategies import strategies
-from simulator.runs import compiler
+from simulator.runs.scheduling import compiler
 from simulator.scenarios import play
 from simulator.scenarios.document import ScenarioDocument, bare, parse, with_config
 from simulator.scenarios.experiments.replication import record
 from simulator.scenarios.library import builtin
-from simulator.scenarios.recordings import Recording, scenario
+from simulator.importers.logs import Recording, scenario
 
 log = logging.getLogger(__name__)
 
@@ -46,7 +46,7 @@ def compile_all() -> None:
                 play.prepare(document)
             except Exception:  # a custom strategy may raise anything; restarting this process would not help
                 log.exception("the strategy %s could not be compiled", document.config["strategy"]["name"])
-    from simulator.runs import speed  # needs Django, which `make test` does without
+    from simulator.runs.experiments import speed  # needs Django, which `make test` does without
 
     speed.measure()
 

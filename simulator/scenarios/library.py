@@ -4,11 +4,11 @@ from functools import cache
 from pathlib import Path
 
 from simulator.engine.system import registered
-from simulator.parts.plugins import folders
 from simulator.scenarios.document import ScenarioDocument, parse
+from simulator.scenarios.files import BUILTIN, json_files, plugin_folders, system_folders
 from simulator.scenarios.mistake import Mistake
 
-FOLDER = Path(__file__).parent
+FOLDER = BUILTIN
 
 
 @cache
@@ -17,8 +17,7 @@ def builtin() -> dict[str, ScenarioDocument]:
 
     Load balancers come first, and architectures, made of all the others, last.
     """
-    places = [FOLDER / key for key in registered()] + [place / "scenarios" for place in folders()]
-    files = [file for place in places for file in sorted(place.glob("*.json"))]
+    files = json_files([folder for folder in system_folders() if folder.name in registered()] + plugin_folders())
     documents = {file.stem: _parsed(file) for file in files}
     return dict(sorted(documents.items(), key=lambda item: (_rank(item[1]), item[1].system, item[1].order, item[0])))
 

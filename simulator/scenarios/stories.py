@@ -9,8 +9,7 @@ from simulator.engine.clock import ns_from_s
 from simulator.engine.system import registered
 from simulator.scenarios.action_validation import check_actions
 from simulator.scenarios.checked import checked, loaded
-
-FOLDER = Path(__file__).parent
+from simulator.scenarios.files import json_files, system_folders
 
 
 def borrowed(beats: list[dict[str, Any]], played: dict[str, Any]) -> bool:
@@ -34,7 +33,7 @@ def _signature(beats: list[dict[str, Any]]) -> str:
 @cache
 def _told() -> dict[str, Path]:
     """The files of the built-in Scenarios by the texts of their beats."""
-    documents = {file: json.loads(file.read_text(encoding="utf-8")) for file in sorted(FOLDER.glob("*/*.json"))}
+    documents = {file: json.loads(file.read_text(encoding="utf-8")) for file in json_files(system_folders())}
     return {_signature(document["beats"]): file for file, document in documents.items() if document.get("beats")}
 
 

@@ -8,7 +8,7 @@ from functools import cache
 
 from pydantic import BaseModel
 
-from simulator.engine.newcomers import derived
+from simulator.engine.hot_reload import derived
 from simulator.engine.words import N_
 from simulator.scenarios.mistake import Phrase
 

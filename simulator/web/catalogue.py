@@ -1,6 +1,6 @@
 """Scenarios to choose from, a line each: on the home page, and wherever something is begun with one.
 
-GROUP   {"key", "title", "kernel", "url" (fidelity sheet, or ""), "lines": [Line (runs/catalogue.py), ...]}
+GROUP   {"key", "title", "kernel", "url" (fidelity sheet, or ""), "lines": [Line (runs/gallery/catalogue.py), ...]}
 
 _scenario_choices.html
     own         [GROUP, ...] of what people have saved
@@ -16,8 +16,8 @@ from django.utils.translation import gettext as _
 
 from simulator.runs import service
 from simulator.runs.access import Who
-from simulator.runs.catalogue import Line, lines
-from simulator.runs.home_choice import Choice, choice
+from simulator.runs.gallery.catalogue import Line, lines
+from simulator.runs.gallery.home_choice import Choice, choice
 
 Group = dict[str, Any]
 System = dict[str, Any]

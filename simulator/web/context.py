@@ -2,7 +2,7 @@
 
 from django.http import HttpRequest
 
-from simulator.web.slips import slips
+from simulator.web.load_errors import slips
 from simulator.web.who import who_of
 
 

@@ -9,7 +9,7 @@ from django.template.loader import render_to_string
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy as __
 
-from simulator.web.away import AWAY
+from simulator.web.outages import AWAY
 from simulator.web.context import STRANGER
 
 SENTENCES = {

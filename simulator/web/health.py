@@ -11,7 +11,8 @@ from channels.db import database_sync_to_async
 from django.db import Error as DatabaseTrouble
 from django.db import connection
 
-from simulator.runs import announce, workers
+from simulator.runs import announce
+from simulator.runs.scheduling import workers
 
 T = TypeVar("T")
 

@@ -12,13 +12,14 @@ from django.shortcuts import redirect
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
-from simulator.runs import Mistake, catalogue, demonstration, home_choice, service
+from simulator.runs import Mistake, service
 from simulator.runs.access import Who
-from simulator.runs.catalogue import Line
-from simulator.runs.demonstration import home
-from simulator.runs.home_choice import Choice
+from simulator.runs.gallery import catalogue, demonstration, home_choice
+from simulator.runs.gallery.catalogue import Line
+from simulator.runs.gallery.demonstration import home
+from simulator.runs.gallery.home_choice import Choice
 from simulator.web.catalogue import by_system, listed, own
-from simulator.web.own_systems import shown as own_folder
+from simulator.web.custom_systems import shown as own_folder
 from simulator.web.page import page
 from simulator.web.who import remembered
 from simulator.web.words import in_language

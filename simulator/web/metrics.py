@@ -11,8 +11,8 @@ from prometheus_client.core import CounterMetricFamily, GaugeMetricFamily, Metri
 from prometheus_client.multiprocess import MultiProcessCollector, mark_process_dead
 from prometheus_client.registry import Collector
 
-from simulator.runs import task_queue, workers
 from simulator.runs.models import Experiment, Hunt, Run, State
+from simulator.runs.scheduling import task_queue, workers
 
 PATIENCE_S = 8.0
 """Prometheus waits ten seconds, and a large database is counted slowly."""

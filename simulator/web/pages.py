@@ -107,9 +107,9 @@ from django.utils.translation import gettext as _
 
 from simulator.runs import Mistake, access, service
 from simulator.runs.models import UNFINISHED, Comparison, Experiment, Recording, Run, Scenario
-from simulator.runs.owner_keys import LOCAL
-from simulator.runs.ownership import has_work
-from simulator.web import home, lookup, own_systems, shown
+from simulator.runs.owners.owner_keys import LOCAL
+from simulator.runs.owners.ownership import has_work
+from simulator.web import home, lookup, custom_systems, shown
 from simulator.web.catalogue import choices
 from simulator.web.challenges.presentation import played
 from simulator.web.context import describe
@@ -228,7 +228,7 @@ def _stage(request: HttpRequest, who, rows, comparison: Comparison | None):
     together = shown.brief_comparison(comparison, who) if comparison else None
     system = shown.system(lanes[0]["system"])
     if system is None:
-        raise Mistake("system", own_systems.unknown(lanes[0]["system"]), status=409)
+        raise Mistake("system", custom_systems.unknown(lanes[0]["system"]), status=409)
     t_ns = start_ns(request.GET.get("t"), lanes[0]["duration_ns"])
     return render(request, "stage.html", {
         "title": (together or lanes[0])["title"], "runs": lanes,
@@ -290,15 +290,15 @@ def recording(request: HttpRequest, key: str):
 def system(request: HttpRequest, key: str):
     """The fidelity sheet: what is modelled, what is left out, every parameter with its source."""
     facts = shown.system(key)
-    if facts is None and own_systems.file_of(key):
-        raise Mistake("system", own_systems.unknown(key), status=409)
+    if facts is None and custom_systems.file_of(key):
+        raise Mistake("system", custom_systems.unknown(key), status=409)
     if facts is None:
         raise Http404(f"no system {key}")
     who = remembered(request)
     rows = access.visible(who, Scenario.objects.filter(document__system=key).order_by("-builtin", "created"))
     cards = shown.cards(rows, who)
     return render(request, "system.html", {
-        "system": facts, "file": own_systems.file_of(key), "parameters": parameters(facts["schema"]), "actions": actions(facts), "scenarios": cards,
+        "system": facts, "file": custom_systems.file_of(key), "parameters": parameters(facts["schema"]), "actions": actions(facts), "scenarios": cards,
         "hunt_url": next((card["hunt_url"] for card in cards), None),
         "page_data": data_of(request, system=facts, scenarios=cards),
     })

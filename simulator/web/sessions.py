@@ -10,8 +10,8 @@ from django.contrib.auth import SESSION_KEY
 from django.contrib.sessions.backends import db
 from django.utils import timezone
 
-from simulator.runs.owner_keys import BROWSER, of_session
-from simulator.runs.ownership import has_work
+from simulator.runs.owners.owner_keys import BROWSER, of_session
+from simulator.runs.owners.ownership import has_work
 
 VISITOR = "visitor"
 """Where the session keeps the key under which its visitor makes things: signing in changes the session's own."""

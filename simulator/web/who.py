@@ -4,9 +4,9 @@ from django.conf import settings
 from django.contrib.auth.signals import user_logged_in
 from django.dispatch import receiver
 
-from simulator.runs import ownership
+from simulator.runs.owners import ownership
 from simulator.runs.access import Who
-from simulator.runs.owner_keys import LOCAL, of_session
+from simulator.runs.owners.owner_keys import LOCAL, of_session
 from simulator.web import single_user
 from simulator.web.sessions import VISITOR
 

@@ -10,7 +10,7 @@ from subprocess import PIPE, Popen
 import numpy as np
 
 from simulator.engine.clock import S
-from simulator.scenarios import recordings
+from simulator.importers import logs
 from simulator.scenarios.recordings.queues import random
 
 BEGIN_S = 1_797_240_600  # 2026-12-14T09:30:00Z
@@ -46,7 +46,7 @@ def log(lines: int) -> Iterator[str]:
 def read() -> None:
     """Read a log from standard input, and tell what it cost."""
     began = time.process_time()
-    found = recordings.read(sys.stdin.buffer, "log")
+    found = logs.read(sys.stdin.buffer, "log")
     spent_s, memory_mb = time.process_time() - began, resource.getrusage(resource.RUSAGE_SELF).ru_maxrss / 1024
     print(f"{found.rows:12,} lines {spent_s:7.1f} CPU-s {memory_mb:7,.0f} MB", flush=True)
 

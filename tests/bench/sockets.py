@@ -92,7 +92,8 @@ def _run(queued: bool, seed: int = 1):
 
     from django.utils import timezone
 
-    from simulator.runs import service, task_queue
+    from simulator.runs import service
+    from simulator.runs.scheduling import task_queue
     from simulator.runs.access import Who
     from simulator.runs.models import Run, State
     from simulator.runs.runs import creation

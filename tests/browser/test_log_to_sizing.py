@@ -6,8 +6,8 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import Page, expect
 
-from tests.scenarios.recordings.played import MS, played
-from tests.scenarios.recordings.written import BEGIN_MS, KINDS, Asked
+from tests.importers.logs.played import MS, played
+from tests.importers.logs.written import BEGIN_MS, KINDS, Asked
 
 pytestmark = pytest.mark.proof
 

@@ -5,7 +5,7 @@ import re
 import pytest
 from playwright.sync_api import expect
 
-from tests.scenarios.traces.written import Piece, numbered, otlp
+from tests.importers.traces.written import Piece, numbered, otlp
 
 pytestmark = pytest.mark.proof
 

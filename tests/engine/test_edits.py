@@ -3,7 +3,7 @@
 import json
 from random import Random
 
-from simulator.engine.edits import edit, edited, told
+from simulator.engine.field_diff import edit, edited, told
 from simulator.engine.log import Log
 from simulator.engine.plain import plain
 

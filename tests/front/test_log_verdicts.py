@@ -6,7 +6,7 @@ from playwright.sync_api import expect
 
 from simulator.runs.histories.verdicts import judge_text
 from simulator.web.histories.api import told
-from tests.judges.records import kafka
+from tests.judges.delivery import kafka
 
 
 def test_unseen_records_are_counted_beside_a_violation(page, site):

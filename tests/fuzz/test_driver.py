@@ -10,7 +10,7 @@ import pytest
 
 from tests.fuzz import compose, traces
 from tests.fuzz._campaign import Campaign
-from tests.scenarios.importing import imported
+from tests.importers.importing import imported
 
 
 def planted_bug(data):

@@ -4,12 +4,12 @@ import gzip
 import json
 import random
 
-from simulator.scenarios.traces.attributes import READ
+from simulator.importers.traces.attributes import READ
 from tests.fuzz._mutations import mutate_tree
-from tests.scenarios.importing import outcome
-from tests.scenarios.traces.written import FORMATS, Piece, numbered, zipkin
+from tests.importers.importing import outcome
+from tests.importers.traces.written import FORMATS, Piece, numbered, zipkin
 
-TRACED = ("scenarios/traces", "scenarios/compose", "scenarios/brought.py", "scenarios/recordings/lines.py")
+TRACED = ("importers/traces", "importers/compose", "importers/diagram", "importers/uploads.py", "importers/logs/lines.py")
 
 
 def _request() -> Piece:

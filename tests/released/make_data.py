@@ -12,9 +12,9 @@ from django.test import Client
 from django.utils import timezone
 
 from distviz.celery import app
-from simulator.runs.leased_work import Unwanted
 from simulator.runs.models import Run
 from simulator.runs.runs import worker
+from simulator.runs.scheduling.leased_work import Unwanted
 from simulator.scenarios.document import parse
 from simulator.scenarios.play import simulate
 from simulator.web.accounts.models import Token

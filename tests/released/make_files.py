@@ -8,7 +8,7 @@ from pathlib import Path
 
 from django.test import Client
 
-from simulator.runs import playback
+from simulator.runs.runs import playback
 from tests.released import make_inputs as inputs
 from tests.released.asking import download, upload
 from tests.released.exports import address_of

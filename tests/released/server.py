@@ -19,7 +19,7 @@ from django.test import Client, override_settings
 from distviz import settings as product_settings
 from distviz.celery import app
 from simulator.engine import ENGINE_VERSION
-from simulator.runs.own_systems import folder
+from simulator.runs.custom_systems import folder
 from tests.own_folder import opened
 from tests.released.release import VISITOR, Release
 

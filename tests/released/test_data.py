@@ -7,7 +7,7 @@ import msgpack
 import pytest
 
 from simulator.engine.system import registered
-from simulator.runs import home_choice
+from simulator.runs.gallery import home_choice
 from tests.released.asking import PAGES, answer, download, operations, pages
 from tests.released.compare import differences
 from tests.released.conftest import copies

@@ -4,9 +4,9 @@ from unittest.mock import patch
 
 from distviz.celery import app
 from simulator.engine import ENGINE_VERSION
-from simulator.runs import task_queue
 from simulator.runs.models import Run
 from simulator.runs.reconcile import reconcile
+from simulator.runs.scheduling import task_queue
 from tests.released.asking import download, post
 from tests.released.conftest import copies
 from tests.released.release import VISITOR

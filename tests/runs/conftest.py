@@ -8,7 +8,8 @@ from django.contrib.auth import get_user_model
 
 from distviz.house import wait_for_port
 from distviz.supervisor import valkey as valkey_in
-from simulator.runs import announce, service, task_queue
+from simulator.runs import announce, service
+from simulator.runs.scheduling import task_queue
 from simulator.runs.access import Who
 
 DOCUMENT = {

@@ -6,7 +6,7 @@ import pytest
 
 from simulator.engine.system import registered
 from simulator.runs import Mistake, service
-from simulator.runs.admission import needs_to_fit
+from simulator.runs.scheduling.admission import needs_to_fit
 from simulator.runs.systems import nodes_of, systems
 from simulator.scenarios.action_validation import cast_counts, check_actions
 from simulator.scenarios.document import FORMAT, parse, with_config

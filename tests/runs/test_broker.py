@@ -23,7 +23,7 @@ from kombu.exceptions import OperationalError
 
 from distviz import environment
 from distviz.house import wait_for_port
-from simulator.runs import task_queue
+from simulator.runs.scheduling import task_queue
 from tests.stack import ROOT
 
 QUEUE = Queue("work")

@@ -11,7 +11,7 @@ from simulator.runs.access import can_see
 from simulator.runs.challenges import shelf
 from simulator.runs.challenges.tries import count_of
 from simulator.runs.models import Challenge, HandIn, Run, Try
-from simulator.runs.retention import tidy
+from simulator.runs.owners.retention import tidy
 from simulator.runs.runs import worker
 
 pytestmark = pytest.mark.django_db

@@ -9,8 +9,9 @@ import pytest
 from distviz import compiler as process
 from simulator.engine import compiled
 from simulator.engine.compiled import NotCompiled
-from simulator.runs import compiler, service, speed, task_queue, warm
-from simulator.runs.experiments import worker
+from simulator.runs import service, warm
+from simulator.runs.experiments import speed, worker
+from simulator.runs.scheduling import compiler, task_queue
 from tests.runs.test_experiments import DOCUMENT, SIZING
 
 

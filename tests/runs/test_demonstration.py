@@ -5,8 +5,9 @@ import zlib
 
 import pytest
 
-from simulator.runs import demonstration, playback
 from simulator.runs.access import Who
+from simulator.runs.gallery import demonstration
+from simulator.runs.runs import playback
 from tests.builtin_rows import load_builtin
 
 FILE = importlib.import_module("simulator.runs.management.commands.record-demonstration").FILE

@@ -6,12 +6,13 @@ import json
 import pytest
 
 from simulator.engine import ENGINE_VERSION
-from simulator.runs import Mistake, leased_work, service
+from simulator.runs import Mistake, service
 from simulator.runs.access import Who
 from simulator.runs.experiments import worker as experiment_worker
 from simulator.runs.hunts import worker as hunt_worker
 from simulator.runs.models import Run, Segment
 from simulator.runs.runs import worker as run_worker
+from simulator.runs.scheduling import leased_work
 from tests.runs.conftest import BUG, CRASH, DOCUMENT, PROTOCOL
 from tests.runs.playing import Playing
 from tests.runs.test_making import stored

@@ -6,7 +6,8 @@ from datetime import timedelta
 import pytest
 from django.utils import timezone
 
-from simulator.runs import Forbidden, Mistake, leased_work, reconcile, service, task_queue
+from simulator.runs import Forbidden, Mistake, reconcile, service
+from simulator.runs.scheduling import leased_work, task_queue
 from simulator.runs.access import Who
 from simulator.runs.experiments import worker as experiment_worker
 from simulator.runs.models import Experiment, ExperimentCell, ExperimentChunk, Run

@@ -13,8 +13,8 @@ from django.core.management import CommandError, call_command
 
 from simulator.runs import Mistake
 from simulator.runs.histories import files
-from simulator.runs.histories.brought import Said, histories
 from simulator.runs.histories.files import Text, texts
+from simulator.runs.histories.uploads import Said, histories
 
 TOLD = "0\t:invoke\t:write\t1\n0\t:ok\t:write\t1\n"
 EDN = "{:type :invoke, :process 0, :f :write, :value 1}\n{:type :ok, :process 0, :f :write, :value 1}\n"

@@ -8,7 +8,8 @@ import pytest
 from django.core.management import CommandError, call_command
 from django.utils import timezone
 
-from simulator.runs import Forbidden, Mistake, leased_work, reconcile, service, task_queue
+from simulator.runs import Forbidden, Mistake, reconcile, service
+from simulator.runs.scheduling import leased_work, task_queue
 from simulator.runs.access import BUDGETS, Who
 from simulator.runs.hunts import worker as hunt_worker
 from simulator.runs.models import Hunt, HuntChunk, Run, Scenario

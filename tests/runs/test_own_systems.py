@@ -6,12 +6,13 @@ import pytest
 
 from simulator.engine.system import registered
 from simulator.parts.balancing.strategies import strategies
-from simulator.runs import Mistake, leased_work, service
-from simulator.runs.leased_work import Unwanted
+from simulator.runs import Mistake, service
+from simulator.runs.custom_systems import folder, limits
 from simulator.runs.models import Run, State
-from simulator.runs.own_systems import folder, limits
 from simulator.runs.runs.identity import trace_key
 from simulator.runs.runs.worker import execute
+from simulator.runs.scheduling import leased_work
+from simulator.runs.scheduling.leased_work import Unwanted
 from simulator.scenarios import play
 from simulator.scenarios.document import parse
 from tests.own_folder import example, opened

@@ -3,9 +3,10 @@
 import pytest
 
 from simulator.engine.compiled import NotCompiled
-from simulator.runs import compiler, service, task_queue
+from simulator.runs import service
 from simulator.runs.experiments import worker as experiment_worker
 from simulator.runs.runs import worker as run_worker
+from simulator.runs.scheduling import compiler, task_queue
 from tests.runs.conftest import DOCUMENT
 from tests.runs.test_experiments import WANTED
 

@@ -8,7 +8,8 @@ import redis
 from django.core.management import call_command
 from django.utils import timezone
 
-from simulator.runs import reconcile, service, task_queue
+from simulator.runs import reconcile, service
+from simulator.runs.scheduling import task_queue
 from simulator.runs.models import Hunt, Run
 from tests.runs.conftest import BUG, DOCUMENT, PROTOCOL
 

@@ -10,7 +10,7 @@ from django.utils import timezone
 from distviz import environment
 from simulator.runs import Forbidden, Mistake, service
 from simulator.runs.models import Comparison, Hunt, Run, Segment
-from simulator.runs.retention import tidy
+from simulator.runs.owners.retention import tidy
 from tests.runs.conftest import CRASH, DOCUMENT
 
 LANES = [{"title": name, "config": {"strategy": {"name": name}}} for name in ("random", "round_robin")]

@@ -7,7 +7,7 @@ import redis
 from django.utils import timezone
 
 from simulator.engine import ENGINE_VERSION
-from simulator.runs import speed
+from simulator.runs.experiments import speed
 from simulator.runs.models import Experiment, State
 
 pytestmark = pytest.mark.django_db

@@ -5,7 +5,7 @@ from threading import Event
 
 import pytest
 
-from simulator.runs.together import Together
+from simulator.runs.deduplication.single_flight import Together
 
 
 def test_who_asks_meanwhile_waits_for_the_same_answer():

@@ -7,7 +7,9 @@ import pytest
 
 from distviz import compiler as process
 from simulator.engine import compiled
-from simulator.runs import compiler, speed, warm
+from simulator.runs import warm
+from simulator.runs.experiments import speed
+from simulator.runs.scheduling import compiler
 from simulator.systems.architecture.kernel import compilation as architectures
 from simulator.systems.load_balancer import series
 from simulator.systems.load_balancer.kernel import compilation

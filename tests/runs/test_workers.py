@@ -2,8 +2,9 @@
 
 import pytest
 
-from simulator.runs import announce, service, workers
+from simulator.runs import announce, service
 from simulator.runs.models import Experiment, Hunt, Run
+from simulator.runs.scheduling import workers
 from tests.runs.conftest import BUG, DOCUMENT, PROTOCOL
 from tests.runs.test_experiments import WANTED
 

@@ -19,6 +19,7 @@ from simulator.engine.clock import MS, S
 from simulator.engine.nemesis import PALETTE, Nemesis
 from simulator.engine.network import DELAY_AT_MOST_NS
 from simulator.engine.setup import Setup
+from simulator.importers.logs import ticks
 from simulator.parts import copysets
 from simulator.parts import options as protocols
 from simulator.parts.balancing import distinct, hashing
@@ -27,7 +28,6 @@ from simulator.parts.load.workload import zipf
 from simulator.parts.rendezvous import rendezvous
 from simulator.scenarios import play
 from simulator.scenarios.document import parse
-from simulator.scenarios.recordings import ticks
 from simulator.systems.edge.mqtt import client as mqtt
 from simulator.systems.federated_learning import arithmetic, rounds, splits
 from simulator.systems.load_balancer.config import balancers, servers

@@ -7,7 +7,7 @@ from simulator.engine.action import Action
 from simulator.engine.clock import S
 from simulator.engine.measure import OF_SYSTEM, Measure, compared
 from simulator.engine.system import registered
-from simulator.scenarios.changed import LOOKS, Future, _recovery, changed
+from simulator.scenarios.action_effect import LOOKS, Future, _recovery, changed
 from simulator.scenarios.document import parse
 from simulator.scenarios.play import simulate
 from tests.builtin import builtin, systems

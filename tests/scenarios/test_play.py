@@ -6,7 +6,7 @@ import numpy as np
 import pytest
 
 from simulator.engine.action import Action
-from simulator.scenarios import recordings
+from simulator.importers import logs
 from simulator.scenarios.document import parse
 from simulator.scenarios.mistake import Mistake
 from simulator.scenarios.play import act, prepare, simulate
@@ -89,8 +89,8 @@ def test_a_wrong_seed_is_refused(seed):
 
 
 def _recorded(text: str, **mapping):
-    recording = recordings.read(io.BytesIO(text.encode()), "test", {"format": "csv", "time": "t"} | mapping)
-    document = parse(recordings.scenario(recording, servers=2))
+    recording = logs.read(io.BytesIO(text.encode()), "test", {"format": "csv", "time": "t"} | mapping)
+    document = parse(logs.scenario(recording, servers=2))
     return recording, document
 
 

@@ -3,7 +3,7 @@
 import pytest
 
 from simulator.scenarios.mistake import Mistake
-from simulator.scenarios.promise import EXAMPLE, promised
+from simulator.scenarios.slo_text import EXAMPLE, promised
 
 
 @pytest.mark.parametrize(("text", "meant"), [

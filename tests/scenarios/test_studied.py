@@ -21,7 +21,7 @@ SLOW = {"path": "slow_workers", "values": [0, 1, 2]}
 LUCK = [0.0, 30.0, -20.0, 10.0]
 """What each seed adds in every cell: far more than the cells differ by."""
 
-STUDIED = [key for key, one in registered().items() if one.studied]
+STUDIED = [key for key, one in registered().items() if one.experiment_metrics]
 
 
 def cell(*values, better=-1, unit="s", broken=()) -> dict:
@@ -52,8 +52,9 @@ def test_a_replication_has_the_numbers_of_the_run_of_its_seed(key):
     document = parse(JOB | {"system": key})
     summary, record = simulate(document, 5), studied.record(document, 5)
     told = {metric["key"]: metric["value"] for metric in summary["metrics"]}
-    assert studied.by_key(record, "value") == pytest.approx({key: told[key] for key in document.facts.studied if key in told}, rel=1e-11)
-    assert record["metrics"][0]["key"] == document.facts.studied[0] and record["metrics"][0]["better"] != 0
+    expected = {key: told[key] for key in document.facts.experiment_metrics if key in told}
+    assert studied.by_key(record, "value") == pytest.approx(expected, rel=1e-11)
+    assert record["metrics"][0]["key"] == document.facts.experiment_metrics[0] and record["metrics"][0]["better"] != 0
     assert record["events"] == summary["events"]
 
 
@@ -66,7 +67,7 @@ def test_a_replication_says_which_promises_it_broke_and_when():
 
 def test_what_is_no_number_has_no_value_and_rounding_errors_are_dropped(monkeypatch):
     told = [("a", "A", float("nan"), ""), ("b", "B", "text", ""), ("c", "C", True, "yes"), ("d", "D", 0.1 + 0.2, "")]
-    changed = replace(registered()["map_reduce"], metrics=lambda _cluster: told, studied=("d", "absent", "c", "b", "a"))
+    changed = replace(registered()["map_reduce"], metrics=lambda _cluster: told, experiment_metrics=("d", "absent", "c", "b", "a"))
     monkeypatch.setitem(system._systems, "map_reduce", changed)
     assert list(studied.by_key(studied.record(parse(JOB), 1), "value").items()) == [("d", 0.3), ("c", 1.0), ("b", None), ("a", None)]
 

@@ -234,7 +234,7 @@ def test_gauges_and_metrics_can_be_read_at_any_time(key):
 @every_builtin
 def test_a_built_in_system_has_six_scenarios(key):
     count = len(documents(key))
-    assert count >= 6, f"{key} has {count} of the 6 scenarios that a built-in system has: add files simulator/scenarios/{key}/<name>.json"
+    assert count >= 6, f"{key} has {count} of the 6 scenarios that a built-in system has: add files simulator/scenarios/builtin/{key}/<name>.json"
 
 
 @every_protocol

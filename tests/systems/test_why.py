@@ -3,7 +3,7 @@
 import pytest
 
 from simulator.engine.causality import MOST, SENTENCES, Causality
-from simulator.engine.retelling import STARTS, STORED, USUAL
+from simulator.engine.narration import STARTS, STORED, USUAL
 from simulator.engine.system import registered
 from simulator.scenarios.library import builtin
 from simulator.scenarios.play import prepare

@@ -4,8 +4,8 @@ import json
 
 import pytest
 
-from simulator.runs import home_choice
 from simulator.runs.access import Who
+from simulator.runs.gallery import home_choice
 from simulator.runs.models import Version
 from simulator.scenarios.home import home
 from tests.builtin_rows import load_builtin

@@ -5,11 +5,11 @@ import io
 
 import pytest
 
+from simulator.importers.uploads import kind_of_file
 from simulator.runs.jobs import web_jobs
 from simulator.runs.models import Recording, Scenario
-from simulator.scenarios.brought import kind_of_file
-from tests.scenarios.compose.test_compose import SHOP
-from tests.scenarios.traces.written import FORMATS, Piece, numbered, otlp
+from tests.importers.compose.test_compose import SHOP
+from tests.importers.traces.written import FORMATS, Piece, numbered, otlp
 
 pytestmark = pytest.mark.django_db
 

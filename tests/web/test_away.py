@@ -8,7 +8,7 @@ from django.test import Client
 from redis.exceptions import ConnectionError as NoBroker
 
 from simulator.web import pages
-from simulator.web.away import OneLine
+from simulator.web.outages import OneLine
 
 pytestmark = pytest.mark.django_db
 

@@ -7,7 +7,8 @@ from django.db import connection
 from django.test.utils import CaptureQueriesContext
 
 from simulator.engine.system import registered
-from simulator.runs import service, task_queue
+from simulator.runs import service
+from simulator.runs.scheduling import task_queue
 from simulator.scenarios.library import builtin
 from tests.builtin_rows import load_builtin
 from tests.runs.conftest import PROTOCOL

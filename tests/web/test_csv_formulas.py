@@ -6,7 +6,8 @@ import sys
 
 import pytest
 
-from simulator.runs import service, task_queue
+from simulator.runs import service
+from simulator.runs.scheduling import task_queue
 from tests.web.conftest import DOCUMENT
 
 pytestmark = pytest.mark.django_db

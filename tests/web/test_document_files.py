@@ -9,9 +9,9 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 from rest_framework.exceptions import ParseError
 
+from simulator.importers import logs
 from simulator.runs import Mistake, service
 from simulator.runs.recordings import storage
-from simulator.scenarios import recordings
 from simulator.web.api import parsers
 from simulator.web.runs import document_export, document_import
 from tests.web.conftest import store, who_of
@@ -32,9 +32,9 @@ def read(tmp_path, monkeypatch):
 
 def replay(who, rows):
     numbers = np.arange(rows)
-    log = recordings.Recording("Log", numbers * 10**6, numbers % 7 * 10**5, endpoint=numbers % 2, endpoints=("/a", "/b"))
+    log = logs.Recording("Log", numbers * 10**6, numbers % 7 * 10**5, endpoint=numbers % 2, endpoints=("/a", "/b"))
     storage.keep(log, who)
-    return service.create_run(recordings.scenario(log) | {"duration_s": 1, "warm_up_s": 0}, who)
+    return service.create_run(logs.scenario(log) | {"duration_s": 1, "warm_up_s": 0}, who)
 
 
 def test_the_pieces_are_the_document_and_import_as_the_same_recording(visitor, client_of, monkeypatch):

@@ -5,7 +5,8 @@ import re
 
 import pytest
 
-from simulator.runs import service, task_queue
+from simulator.runs import service
+from simulator.runs.scheduling import task_queue
 from simulator.runs.experiments import worker as experiment_worker
 from simulator.runs.models import Experiment
 from tests.web.conftest import DOCUMENT, who_of

@@ -13,7 +13,7 @@ import pytest
 from django.test import Client
 
 from simulator.engine import ENGINE_VERSION
-from simulator.runs import leased_work, task_queue
+from simulator.runs.scheduling import leased_work, task_queue
 from simulator.runs.experiments import worker as experiment_worker
 from simulator.runs.experiments.parquet import parquet
 from simulator.runs.models import Experiment, Scenario

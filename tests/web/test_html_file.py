@@ -11,7 +11,7 @@ from django.utils.translation import get_language
 
 from simulator.runs import codec, service
 from simulator.runs.models import Run, State
-from simulator.runs.runs import carried, worker
+from simulator.runs.runs import bundle, worker
 from simulator.scenarios.library import builtin
 from simulator.web.sharing import html_file
 from tests.builtin import builtin as built_in
@@ -42,7 +42,7 @@ def texts_once(monkeypatch):
 def played(visitor, monkeypatch):
     """played(document) -> a Run of it, computed."""
     monkeypatch.setattr("simulator.runs.runs.worker.announce", lambda *what: None)
-    monkeypatch.setattr("simulator.runs.leased_work.announce", lambda *what: None)
+    monkeypatch.setattr("simulator.runs.scheduling.leased_work.announce", lambda *what: None)
 
     def play(document: dict) -> Run:
         run = service.create_run(document, who_of(visitor))
@@ -145,7 +145,7 @@ def test_of_a_long_run_a_part_is_left_out_and_that_is_told(visitor, played, monk
 
 
 def test_a_run_that_is_far_too_long_is_refused_with_a_sentence(visitor, played, monkeypatch):
-    monkeypatch.setattr(carried, "LONGEST", 1000)
+    monkeypatch.setattr(bundle, "LONGEST", 1000)
     monkeypatch.setattr(html_file, "BLOCKS_AT_MOST", 1000)
     answer = visitor.get(f"/api/runs/{played(builtin()['paxos-one-proposer'].document()).pk}/file.html")
     assert answer.status_code == 413 and "too long for one file" in answer.json()["error"]

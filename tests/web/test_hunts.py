@@ -9,7 +9,8 @@ import pytest
 from django.test import Client
 
 from simulator.engine import ENGINE_VERSION
-from simulator.runs import service, task_queue
+from simulator.runs import service
+from simulator.runs.scheduling import task_queue
 from simulator.runs.hunts import worker as hunt_worker
 from simulator.runs.models import Hunt, Run, Scenario
 from simulator.runs.runs import worker as run_worker

@@ -4,9 +4,9 @@ import json
 
 import pytest
 
-from simulator.runs import task_queue
-from simulator.runs.idempotency import Attempt
+from simulator.runs.deduplication.idempotency import Attempt
 from simulator.runs.models import Experiment
+from simulator.runs.scheduling import task_queue
 from tests.web.conftest import DOCUMENT
 
 pytestmark = pytest.mark.django_db

@@ -10,8 +10,9 @@ from django.db import OperationalError
 from django.test import override_settings
 from prometheus_client.parser import text_string_to_metric_families
 
-from simulator.runs import service, workers
+from simulator.runs import service
 from simulator.runs.models import Run
+from simulator.runs.scheduling import workers
 from simulator.web import health, metrics
 from simulator.web.operators import Operators
 from tests.runs.conftest import valkey  # noqa: F401

@@ -5,7 +5,7 @@ import json
 import pytest
 
 from simulator.runs.histories.overall import overall
-from tests.judges.records import kafka
+from tests.judges.delivery import kafka
 from tests.runs.test_judge import judged
 
 

@@ -10,9 +10,10 @@ from django.core.management import CommandError, call_command
 from django.test import Client
 from django.utils import timezone
 
-from simulator.runs import ownership, service
+from simulator.runs import service
 from simulator.runs.access import Who
 from simulator.runs.models import Recording, Run, Scenario
+from simulator.runs.owners import ownership
 from simulator.web import single_user
 from tests.web.browser import Browser, opened
 from tests.web.conftest import DOCUMENT

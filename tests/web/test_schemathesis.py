@@ -11,7 +11,8 @@ from hypothesis import settings as hypothesis
 from hypothesis.strategies import booleans
 from schemathesis import GenerationMode, checks
 
-from simulator.runs import service, task_queue
+from simulator.runs import service
+from simulator.runs.scheduling import task_queue
 from simulator.runs.models import Challenge, Experiment, Hunt, Run, State
 from simulator.scenarios.challenges.library import challenges
 from simulator.web.api.docs import document

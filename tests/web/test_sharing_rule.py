@@ -7,7 +7,7 @@ import pytest
 
 from simulator.runs import Mistake, service
 from simulator.runs.models import Assignment, Challenge, Comparison, Experiment, HandIn, Hunt, Recording, Run, Scenario, Try
-from simulator.runs.ownership import owned_models
+from simulator.runs.owners.ownership import owned_models
 from simulator.runs.runs import worker
 from simulator.scenarios.challenges.library import challenges
 from tests.web.conftest import DOCUMENT, who_of

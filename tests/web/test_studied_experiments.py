@@ -10,9 +10,9 @@ from statistics import fmean
 import pytest
 from django.utils import timezone
 
-from simulator.runs import leased_work
 from simulator.runs.experiments import worker
 from simulator.runs.models import Experiment, Run
+from simulator.runs.scheduling import leased_work
 from simulator.scenarios.document import parse, with_config
 from simulator.scenarios.experiments import studied
 from simulator.scenarios.library import builtin

@@ -10,7 +10,7 @@ import pytest
 
 from simulator.runs import access
 from simulator.runs.models import Recording
-from simulator.scenarios.recordings import lines
+from simulator.importers.logs import lines
 
 pytestmark = pytest.mark.django_db
 

@@ -11,7 +11,7 @@ from simulator.engine.words import N_
 from simulator.judges.consistency.history import History, Operation
 from simulator.judges.consistency.malformed import Malformed
 from simulator.judges.consistency.vocabulary import ACKNOWLEDGED, ANSWERED, meant
-from simulator.judges.records import deeds
+from simulator.judges.delivery import deeds
 
 ENDS = ("ok", "fail", "info")
 BEGINNINGS = ("start", "kill", "pause", "partition", "bump", "crash", "isolate")

@@ -3,7 +3,7 @@
 from simulator.judges.consistency.anomalies import witnesses
 from simulator.judges.consistency.history import History
 from simulator.judges.consistency.objects.kind import LOG, recognised
-from simulator.judges.records.judging import lost
+from simulator.judges.delivery.judging import lost
 
 FLAGS_AT_MOST = 80
 OPERATIONS_AT_MOST = 20_000

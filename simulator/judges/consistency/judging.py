@@ -16,7 +16,7 @@ from simulator.judges.consistency.objects.kind import LOG, REGISTER, recognised
 from simulator.judges.consistency.sessions import GUARANTEES
 from simulator.judges.consistency.specification import unknown_kinds
 from simulator.judges.consistency.verdict import MODELS, NO, UNKNOWN, YES, Verdict
-from simulator.judges.records import judging as of_logs
+from simulator.judges.delivery import judging as of_logs
 
 STEPS = 400_000
 """Configurations that a search may look at before it answers "unknown": some seconds, some 100 MB."""

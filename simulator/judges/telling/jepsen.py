@@ -10,7 +10,7 @@ import json
 import re
 from collections.abc import Iterable, Iterator
 
-from simulator.judges.records import deeds
+from simulator.judges.delivery import deeds
 
 ENDS = ("ok", "fail", "info")
 KEYWORD = re.compile(r"[A-Za-z*!_?<>=.+-][A-Za-z0-9*!_?<>=.+#/-]*")

@@ -9,8 +9,8 @@ from django.utils.translation import gettext as _
 from simulator.runs.access import Who
 from simulator.runs.challenges import drafts
 from simulator.runs.challenges.secret import hides_bug, secret_of
-from simulator.runs.discretion import needs_known_bug
 from simulator.runs.models import Challenge, Run, Try
+from simulator.runs.privacy.redaction import needs_known_bug
 from simulator.runs.runs import creation, explanation
 
 

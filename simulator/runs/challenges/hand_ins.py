@@ -11,10 +11,10 @@ from simulator.engine.words import N_
 from simulator.runs import Forbidden, Mistake, Phrase
 from simulator.runs.access import Who, mine, needs_change, needs_create
 from simulator.runs.challenges.tries import count_of, note, verdict
-from simulator.runs.consequences import needs_consent, of_sharing
 from simulator.runs.models import Assignment, Challenge, HandIn, Run, State
-from simulator.runs.owned import Visibility
-from simulator.runs.owner_keys import of_session
+from simulator.runs.owners.owned import Visibility
+from simulator.runs.owners.owner_keys import of_session
+from simulator.runs.privacy.confirmations import needs_consent, of_sharing
 from simulator.runs.told import kept
 
 CHALLENGES_AT_MOST = 50

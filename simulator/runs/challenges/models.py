@@ -5,7 +5,7 @@ import uuid
 from django.db import models
 from django.utils.translation import gettext_lazy as _
 
-from simulator.runs.owned import Owned
+from simulator.runs.owners.owned import Owned
 
 
 class Challenge(Owned):

@@ -4,7 +4,7 @@ from dataclasses import dataclass
 
 from simulator.runs.access import Who, can_change
 from simulator.runs.models import Assignment, Challenge, Run, Try
-from simulator.runs.owner_keys import same_owner
+from simulator.runs.owners.owner_keys import same_owner
 
 BRANCHES_AT_MOST = 20
 """How many ancestors of a run are searched for the challenge that it belongs to."""

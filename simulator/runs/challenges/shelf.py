@@ -11,11 +11,11 @@ from django.utils.text import slugify
 from simulator.engine.words import N_
 from simulator.runs import Forbidden, Mistake, Phrase
 from simulator.runs.access import Who, can_change, needs_change, needs_create
-from simulator.runs.admission import needs_to_fit
 from simulator.runs.challenges.evidence import evidence_of
 from simulator.runs.jobs import web_jobs
 from simulator.runs.models import Challenge, Run
-from simulator.runs.owned import Visibility
+from simulator.runs.owners.owned import Visibility
+from simulator.runs.scheduling.admission import needs_to_fit
 from simulator.scenarios.challenges.document import ChallengeDocument, parse
 from simulator.scenarios.challenges.judging import judge, needs_met, prove
 from simulator.scenarios.challenges.library import challenges

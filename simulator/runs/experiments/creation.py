@@ -9,20 +9,22 @@ from django.utils import timezone
 from simulator.engine.clock import S
 from simulator.engine.words import N_
 from simulator.judges.objective import Objective
-from simulator.runs import Mistake, Phrase, speed, task_queue
+from simulator.runs import Mistake, Phrase
+from simulator.runs.experiments import speed
+from simulator.runs.scheduling import task_queue
 from simulator.runs.access import Who, needs_change, needs_create
-from simulator.runs.admission import needs_to_fit
+from simulator.runs.scheduling.admission import needs_to_fit
 from simulator.runs.announce import announce
 from simulator.runs.experiments import stages
-from simulator.runs.idempotency import Attempt
+from simulator.runs.deduplication.idempotency import Attempt
 from simulator.runs.jobs import web_jobs
-from simulator.runs.leased_work import lease
+from simulator.runs.scheduling.leased_work import lease
 from simulator.runs.models import UNFINISHED, Experiment, ExperimentCell, Run, Scenario, State
-from simulator.runs.own_systems.folder import engine_of, needs_sound
-from simulator.runs.owned import Visibility
+from simulator.runs.custom_systems.folder import engine_of, needs_sound
+from simulator.runs.owners.owned import Visibility
 from simulator.runs.recordings.storage import inputs_for
 from simulator.runs.runs.creation import create_run
-from simulator.runs.runs.renewal import came_from
+from simulator.runs.runs.recompute import came_from
 from simulator.scenarios.document import ScenarioDocument, bare, parse, with_config
 from simulator.scenarios.experiments import plan as experiments
 from simulator.scenarios.experiments.axes import CELLS_AT_MOST, options, value_at
@@ -111,7 +113,7 @@ def proposed_experiment(document: dict, who: Who) -> dict:
     if not whole.facts.has_experiments:
         experiments.planned(whole, {})  # says why not
     found = options(whole)
-    if whole.facts.studied:
+    if whole.facts.experiment_metrics:
         axes, few, pace = proposed_axes(whole, found), [], None
     else:
         usual, pace = _usual_axes(found), speed.expected()
@@ -151,7 +153,7 @@ def _few(document: ScenarioDocument, axes: list[dict]) -> list[dict]:
     found = []
     for axis in axes:
         own = value_at(document, axis["path"])
-        wanted = document.facts.usual.get(axis["path"].rpartition(".")[2], ())
+        wanted = document.facts.default_axes.get(axis["path"].rpartition(".")[2], ())
         others = [value for value in axis["values"] if value["name"] in wanted and value["name"] != own["name"]]
         found.append({"path": axis["path"], "values": [own, *others] if wanted else axis["values"]})
     return found
@@ -159,9 +161,9 @@ def _few(document: ScenarioDocument, axes: list[dict]) -> list[dict]:
 
 def _usual_sizing(document: ScenarioDocument, found: list[dict]) -> dict | None:
     """Looks among one to four times the servers there are, or a few more."""
-    if document.facts.losing is None:
+    if document.facts.lose_servers is None:
         return None
-    servers = next((option for option in found if document.facts.losing(document.options, option["path"], 0) is not None), None)
+    servers = next((option for option in found if document.facts.lose_servers(document.options, option["path"], 0) is not None), None)
     if servers is None:
         return None
     promised = document.objective or Objective()

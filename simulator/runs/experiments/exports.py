@@ -9,7 +9,7 @@ from django.utils.translation import gettext
 from simulator.engine.clock import S
 from simulator.judges.objective import Objective
 from simulator.runs.access import Who
-from simulator.runs.discretion import discreet
+from simulator.runs.privacy.redaction import discreet
 from simulator.runs.experiments import metrics
 from simulator.runs.experiments.parquet import parquet
 from simulator.runs.experiments.presentation import RATES, REPLICATION, experiment_json, replication_json
@@ -27,7 +27,7 @@ def export_cells(row: Experiment) -> list[dict]:
     """A dict a Cell, all with the same keys: its place on each axis, then every number with half its interval."""
     document = parse(row.document)
     cells = list(row.cells.order_by("number").defer("records", "tail"))
-    if document.facts.studied:
+    if document.facts.experiment_metrics:
         keys = metrics.keys(row, document)
         return [_place(document, row.plan, cell) | metrics.cell_row(cell, keys) for cell in cells]
     extras = sorted({name for cell in cells if cell.facts for name in cell.facts["extras"]})
@@ -44,7 +44,7 @@ def export_replications(row: Experiment) -> list[dict]:
 def replication_rows(row: Experiment) -> Iterator[list[dict]]:
     """The rows of `export_replications`, one Cell at a time."""
     document = parse(row.document)
-    written = partial(metrics.replication_row, columns=metrics.keys(row, document)) if document.facts.studied else replication_json
+    written = partial(metrics.replication_row, columns=metrics.keys(row, document)) if document.facts.experiment_metrics else replication_json
     for cell in row.cells.order_by("number").defer("tail", "records"):
         place = _place(document, row.plan, cell)
         yield [place | written(record) for record in row.cells.values_list("records", flat=True).get(pk=cell.pk)]
@@ -54,7 +54,7 @@ def like_replications(row: Experiment) -> dict:
     """A replication that never was, to tell the columns while there is none."""
     document = parse(row.document)
     place = _place(document, row.plan, row.cells.first())
-    if document.facts.studied:
+    if document.facts.experiment_metrics:
         return place | metrics.like_replication(metrics.keys(row, document))
     return place | {"seed": 0, "stable": True} | dict.fromkeys(REPLICATION, 0.5)
 

@@ -41,7 +41,7 @@ def replication_json(record: Mapping[str, Any]) -> dict[str, Any]:
 
 def keys(row: Experiment, document: ScenarioDocument) -> list[str]:
     """The metrics that tables have columns for, also before the first seed."""
-    return list(dict.fromkeys([*document.facts.studied, *(metric["key"] for metric in _measured(row.pk, row.stamp))]))
+    return list(dict.fromkeys([*document.facts.experiment_metrics, *(metric["key"] for metric in _measured(row.pk, row.stamp))]))
 
 
 def cell_row(cell: ExperimentCell, columns: Sequence[str]) -> dict[str, Any]:

@@ -10,17 +10,17 @@ from django.utils.translation import gettext
 from simulator.engine.clock import MS, S, ns_from_s
 from simulator.judges.objective import Objective
 from simulator.judges.tail import unpacked
-from simulator.runs import compiler
+from simulator.runs.scheduling import compiler
 from simulator.runs.access import Who, can_change
-from simulator.runs.discretion import discreet
+from simulator.runs.privacy.redaction import discreet
 from simulator.runs.experiments import metrics
 from simulator.runs.experiments.stages import phase, probes
 from simulator.runs.jobs import web_jobs
 from simulator.runs.models import Experiment, ExperimentCell
 from simulator.runs.recordings.storage import traffic_of
-from simulator.runs.together import Together
+from simulator.runs.deduplication.single_flight import Together
 from simulator.runs.told import in_language, told, told_reading
-from simulator.runs.workers import unattended
+from simulator.runs.scheduling.workers import unattended
 from simulator.scenarios.document import ScenarioDocument, parse
 from simulator.scenarios.experiments import findings, ranking, sizing, verdicts
 from simulator.scenarios.experiments.assumptions import assumptions
@@ -28,7 +28,7 @@ from simulator.scenarios.experiments.axes import label_of, setting_of, title_of,
 from simulator.scenarios.experiments.cell import LATENCIES, estimate
 from simulator.scenarios.experiments.headlines import MEASURES
 from simulator.scenarios.experiments.plan import cell_document, load_axis, needs_pilot
-from simulator.scenarios.experiments.tomorrow import widened, widening
+from simulator.scenarios.experiments.prediction_interval import widened, widening
 
 RATES = ("throughput_per_s", "goodput_per_s", "offered_per_s", "failure_share", "utilisation", "server_hours", "outcomes", "extras",
          "requests", "worst")
@@ -71,7 +71,7 @@ def experiment_json(row: Experiment, who: Who, since: int = -1) -> dict:
     document = parse(row.document)
     cells = row.cells.filter(stamp__gt=since).order_by("number").defer("records", "tail")
     return experiment_entry(row, who) | discreet({
-        "remaining_s": _remaining(row), **(metrics.heading(row, document) if document.facts.studied else {}),
+        "remaining_s": _remaining(row), **(metrics.heading(row, document) if document.facts.experiment_metrics else {}),
         "cells": [_cell(cell, row, document) for cell in cells], "answer": answer_json(row, document),
         "assumptions": [sentence.say(gettext) for sentence in assumptions(document, row.plan)],
         "recording": told_reading(traffic_of(row.document, row)),
@@ -84,7 +84,7 @@ def cell_json(cell: ExperimentCell) -> dict:
     whole = parse(row.document)
     document = cell_document(whole, row.plan, tuple(cell.at), cell.servers)
     found = _cell(cell, row, whole) | {"config": document.config, "actions": [action.model_dump() for action in document.actions]}
-    if document.facts.studied:
+    if document.facts.experiment_metrics:
         return found | {"replications": [metrics.replication_json(record) for record in cell.records]}
     stable = cell.facts is not None and cell.facts["stable"]
     slower = unpacked(bytes(cell.tail)).beyond() if stable else ([], [])
@@ -109,13 +109,13 @@ def axes_json(document: ScenarioDocument, plan: dict) -> list[dict]:
 
 def _value(document: ScenarioDocument, path: str, value) -> dict:
     found = {"value": value, "label": label_of(document, path, value).say(gettext)}
-    return found | {"setting": setting_of(document, path, value).say(gettext)} if document.facts.studied else found
+    return found | {"setting": setting_of(document, path, value).say(gettext)} if document.facts.experiment_metrics else found
 
 
 def _unit(document: ScenarioDocument, path: str) -> str:
     """Pages take "1/s" for requests a second, which a system of studied metrics does not count."""
     unit = unit_of(document, path)
-    return "/s" if unit == "1/s" and document.facts.studied else unit
+    return "/s" if unit == "1/s" and document.facts.experiment_metrics else unit
 
 
 def answer_json(row: Experiment, document: ScenarioDocument) -> dict | None:
@@ -141,7 +141,7 @@ def _answer(row: Experiment) -> tuple | None:
     if any(cell["facts"] is None or cell["facts"]["done"] < 2 for cell in cells):
         return None
     document = parse(row.document)
-    if document.facts.studied:
+    if document.facts.experiment_metrics:
         return ranking.answer(document, row.plan, _with_records(row, cells))
     found = findings.answer(document, row.plan, _with_records(row, cells))
     return found, {measure: findings.sentence(document, row.plan, found, cells, measure) for measure in MEASURES}
@@ -174,7 +174,7 @@ def _probe(probe: dict, known: dict, row: Experiment) -> dict:
 
 def _cell(cell: ExperimentCell, row: Experiment, document: ScenarioDocument) -> dict:
     found = {"number": cell.number, "at": cell.at, "stamp": cell.stamp, "done": cell.facts["done"] if cell.facts else 0, "seeds": row.plan["seeds"]}
-    return found | (metrics.cell_numbers(cell, document) if document.facts.studied else _under_load(cell, verdicts.objective_of(document, row.plan)))
+    return found | (metrics.cell_numbers(cell, document) if document.facts.experiment_metrics else _under_load(cell, verdicts.objective_of(document, row.plan)))
 
 
 def _under_load(cell: ExperimentCell, objective: Objective | None) -> dict:

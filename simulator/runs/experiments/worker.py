@@ -18,13 +18,14 @@ from django.utils import timezone
 from simulator.engine.compiled import NotCompiled
 from simulator.engine.words import N_
 from simulator.judges.tail import NOTHING, Tail, together, unpacked
-from simulator.runs import Phrase, compiler, leased_work, long_steps, task_queue
+from simulator.runs import Phrase
+from simulator.runs.scheduling import compiler, leased_work, long_steps, task_queue
 from simulator.runs.announce import announce
 from simulator.runs.experiments import stages
-from simulator.runs.leased_work import ATTEMPTS_AT_MOST, Beat, Limit, chunk_size, lease, take_step, wanted
+from simulator.runs.scheduling.leased_work import ATTEMPTS_AT_MOST, Beat, Limit, chunk_size, lease, take_step, wanted
 from simulator.runs.models import UNFINISHED, Experiment, ExperimentCell, ExperimentChunk, State
 from simulator.runs.recordings.storage import inputs_of
-from simulator.runs.task_queue import CHAINS, EXPERIMENT
+from simulator.runs.scheduling.task_queue import CHAINS, EXPERIMENT
 from simulator.scenarios.document import ScenarioDocument, parse
 from simulator.scenarios.experiments import cell as cells, replication, studied
 from simulator.scenarios.experiments.plan import cell_document
@@ -146,7 +147,7 @@ def _play_slot(experiment: Experiment, document: ScenarioDocument, row: Experime
     if seed == PILOT:
         played.pilots[row.number] = replication.pilot(document, plan["first_seed"] + plan["seeds"], inputs, beat)
         return
-    if document.facts.studied:
+    if document.facts.experiment_metrics:
         played.take(row.number, studied.record(document, plan["first_seed"] + seed, beat), Tail(NOTHING))
         return
     limit_ms = plan["sizing"]["below_ms"] if plan["sizing"] else None
@@ -197,7 +198,7 @@ def _add_to_cells(experiment: Experiment, played: Played, seeds: int) -> None:
             row.records = cells.added(row.records, played.records[row.number])
             row.tail = tail.pack(compress=len(row.records) == seeds)
             document = played.documents[row.number]
-            row.facts = studied.facts(document, row.records) if document.facts.studied else cells.facts(row.records, tail)
+            row.facts = studied.facts(document, row.records) if document.facts.experiment_metrics else cells.facts(row.records, tail)
     stages.store(rows, ["stamp", "pilot_ns", *(["records", "tail", "facts"] if played.records else [])])
 
 

@@ -12,16 +12,16 @@ from simulator.judges.consistency.objects.judging import noticed
 from simulator.judges.consistency.objects.kind import LOG, recognised
 from simulator.judges.consistency.reading import Read
 from simulator.judges.consistency.verdict import MODELS, TITLES, Verdict
-from simulator.judges.records import judging as records
+from simulator.judges.delivery import judging as records
 from simulator.runs import Mistake, Phrase
-from simulator.runs.histories.brought import NOTHING, Brought, Said, histories
+from simulator.runs.histories.uploads import NOTHING, Brought, Said, histories
 from simulator.runs.histories.files import Text, texts
 from simulator.runs.histories.isolation import LEVELS, levels
 from simulator.runs.histories.overall import overall
 from simulator.runs.jobs import web_jobs
 from simulator.runs.models import Run, State
 from simulator.runs.runs.presentation import operations
-from simulator.runs.together import Together
+from simulator.runs.deduplication.single_flight import Together
 
 HISTORIES_AT_MOST = 100
 OPERATIONS_AT_MOST = 20_000

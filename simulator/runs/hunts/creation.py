@@ -8,17 +8,18 @@ from django.utils.translation import gettext
 
 from simulator.engine.clock import S, ns_from_s
 from simulator.engine.words import N_
-from simulator.runs import Mistake, Phrase, task_queue
+from simulator.runs import Mistake, Phrase
+from simulator.runs.scheduling import task_queue
 from simulator.runs.access import Who, can_change, needs_change, needs_create
-from simulator.runs.admission import needs_to_fit
+from simulator.runs.scheduling.admission import needs_to_fit
 from simulator.runs.announce import announce
 from simulator.runs.histories.verdicts import TITLES
-from simulator.runs.leased_work import lease
+from simulator.runs.scheduling.leased_work import lease
 from simulator.runs.models import UNFINISHED, Hunt, Scenario, State
-from simulator.runs.own_systems.folder import engine_of, needs_sound
-from simulator.runs.owned import Visibility
+from simulator.runs.custom_systems.folder import engine_of, needs_sound
+from simulator.runs.owners.owned import Visibility
 from simulator.runs.told import in_language, told
-from simulator.runs.workers import unattended
+from simulator.runs.scheduling.workers import unattended
 from simulator.scenarios.document import ScenarioDocument, parse
 from simulator.scenarios.hunts import search as hunting
 from simulator.scenarios.hunts.rejection import check_model

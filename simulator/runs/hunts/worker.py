@@ -16,10 +16,11 @@ from django.db.models import F
 from django.utils import timezone
 
 from simulator.engine.words import N_
-from simulator.runs import Phrase, leased_work, long_steps, task_queue
+from simulator.runs import Phrase
+from simulator.runs.scheduling import leased_work, long_steps, task_queue
 from simulator.runs.access import Who
 from simulator.runs.announce import announce
-from simulator.runs.leased_work import ATTEMPTS_AT_MOST, Beat, Limit, chunk_size, finish_search, lease, take_step, wanted
+from simulator.runs.scheduling.leased_work import ATTEMPTS_AT_MOST, Beat, Limit, chunk_size, finish_search, lease, take_step, wanted
 from simulator.runs.models import UNFINISHED, Hunt, HuntChunk, State
 from simulator.runs.runs.creation import create_again
 from simulator.scenarios.document import ScenarioDocument, parse

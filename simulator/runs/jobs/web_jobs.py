@@ -15,12 +15,12 @@ from django.utils import translation
 
 from simulator.engine.words import N_
 from simulator.runs import Mistake
+from simulator.runs.custom_systems import folder
+from simulator.runs.deduplication.single_flight import Together
 from simulator.runs.jobs import child, limits
 from simulator.runs.jobs.child import Job
 from simulator.runs.jobs.places import Busy, Claim, Places
 from simulator.runs.jobs.process import Died, JobProcess, OutOfMemory, OutOfTime
-from simulator.runs.own_systems import folder
-from simulator.runs.together import Together
 
 T = TypeVar("T")
 K = TypeVar("K", bound=Hashable)

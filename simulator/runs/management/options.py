@@ -38,7 +38,7 @@ def use_systems(path: Path | None, complaints: OutputWrapper) -> None:
     if not path.is_dir():
         raise CommandError(f"there is no folder {path}")
     import_module("simulator.systems")  # first, so that the folder cannot take the name of a built-in one
-    from simulator.runs.own_systems import folder
+    from simulator.runs.custom_systems import folder
 
     folder.refresh(path)
     for slip in folder.slips():

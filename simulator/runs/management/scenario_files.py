@@ -6,15 +6,12 @@ from pathlib import Path
 
 from django.core.management.base import CommandError
 
-from simulator import scenarios
-from simulator.parts.plugins import folders
+from simulator.scenarios.files import json_files, plugin_folders, system_folders
 
 
 def builtin_files() -> dict[str, Path]:
     """The file of every built-in scenario by its key, those of plugins included."""
-    of_systems = [folder for folder in sorted(Path(scenarios.__file__).parent.iterdir()) if not (folder / "__init__.py").exists()]
-    places = of_systems + [folder / "scenarios" for folder in folders()]
-    return {file.stem: file for place in places for file in sorted(place.glob("*.json"))}
+    return {file.stem: file for file in json_files(system_folders() + plugin_folders())}
 
 
 def check_name(name: str, own_keys: Iterable[str] = ()) -> None:

@@ -13,12 +13,12 @@ from simulator.runs import Mistake, Phrase
 from simulator.runs.access import Who, can_see, needs_create
 from simulator.runs.jobs import web_jobs
 from simulator.runs.models import Recording
-from simulator.runs.owned import Owned, Visibility
-from simulator.runs.owner_keys import same_owner, usable_by_owner
-from simulator.runs.quota import needs_quota
+from simulator.runs.owners.owned import Owned, Visibility
+from simulator.runs.owners.owner_keys import same_owner, usable_by_owner
+from simulator.runs.owners.quota import needs_quota
 from simulator.runs.shelf import save_scenario
 from simulator.runs.told import kept
-from simulator.scenarios import recordings
+from simulator.importers import logs
 from simulator.scenarios.document import ScenarioDocument
 
 KEPT_LOADED = 4
@@ -30,13 +30,13 @@ ENDPOINTS_AT_MOST, LONGEST_NAME = 1000, 200
 
 def formats_of_logs() -> dict[str, str]:
     """The formats that are read, as people call them."""
-    return {form: gettext(title) for form, title in recordings.formats().items()}
+    return {form: gettext(title) for form, title in logs.formats().items()}
 
 
 def preview_recording(file: BinaryIO, filename: str, mapping: dict | None, who: Who, servers: int | None = None) -> dict:
     """What `file` holds when read by `mapping` (None: as it seems), as JSON, without keeping it. servers: how many there are today."""
     needs_create(who)
-    return recordings.preview(file, filename, mapping, _limits(who), servers).document(gettext)
+    return logs.preview(file, filename, mapping, _limits(who), servers).document(gettext)
 
 
 def store_recording(file: BinaryIO, filename: str, mapping: dict | None, name: str, who: Who,
@@ -47,28 +47,28 @@ def store_recording(file: BinaryIO, filename: str, mapping: dict | None, name: s
     """
     needs_create(who)
     needs_quota(who)
-    return keep(recordings.read(file, name or filename, mapping, _limits(who), servers), who, visibility, replay=True)
+    return keep(logs.read(file, name or filename, mapping, _limits(who), servers), who, visibility, replay=True)
 
 
-def keep(read: recordings.Recording, who: Who, visibility: str = Visibility.PRIVATE, replay: bool = False) -> Recording:
+def keep(read: logs.Recording, who: Who, visibility: str = Visibility.PRIVATE, replay: bool = False) -> Recording:
     """Store what was read as this person's own, unless they have it; `replay`: with a Scenario that plays it."""
     own = next((row for row in Recording.objects.defer("arrays").filter(key=read.key) if who.made(row)), None)
     if own and (read.reading is None or "reading" in own.figures):
         return own
     facts = {
         "arrays": read.to_bytes(), "refused_total": read.refused_total, "warnings": [kept(warning) for warning in read.warnings],
-        "figures": recordings.figures(read) | {"reading": recordings.provenance(read, kept)}}
+        "figures": logs.figures(read) | {"reading": logs.provenance(read, kept)}}
     if own:  # kept by the first release, which remembered less of a log
         Recording.objects.filter(pk=own.pk).update(**facts)
         return Recording.objects.defer("arrays").get(pk=own.pk)
     with transaction.atomic():
         if replay:
-            save_scenario(recordings.replay(read, read.today), who, visibility=visibility, confirmed=True)
+            save_scenario(logs.replay(read, read.today), who, visibility=visibility, confirmed=True)
         return Recording.objects.create(key=read.key, name=read.name[:200], rows=read.rows, span_ns=read.span_ns,
                                         demand=read.demand_ns is not None, visibility=visibility, **facts, **who.marks())
 
 
-def recording_from(raw: dict, field: str) -> recordings.Recording:
+def recording_from(raw: dict, field: str) -> logs.Recording:
     """A Recording out of JSON: {"name", "arrival_ns": [...]}, and where they are known "demand_ns", "asked", "endpoint": a list each, "endpoints": names.
 
     Mistake below `field`.
@@ -88,7 +88,7 @@ def recording_from(raw: dict, field: str) -> recordings.Recording:
     if not known or len(endpoints) > ENDPOINTS_AT_MOST or ("endpoint" in more and more["endpoint"].max() >= len(endpoints)):
         sentence = N_("{field} must name each endpoint that a request has, {most:,} at most.")
         raise Mistake(f"{field}.endpoints", Phrase(sentence, field=f"{field}.endpoints", most=ENDPOINTS_AT_MOST))
-    return recordings.Recording(raw.get("name", "")[:200], arrivals, **{"demand_ns": None} | more, endpoints=endpoints)
+    return logs.Recording(raw.get("name", "")[:200], arrivals, **{"demand_ns": None} | more, endpoints=endpoints)
 
 
 def described(row: Recording) -> dict:
@@ -98,10 +98,10 @@ def described(row: Recording) -> dict:
 
 def _described(pk: int) -> dict:
     row = Recording.objects.get(pk=pk)
-    recording = recordings.Recording.from_bytes(bytes(row.arrays))  # others may have the same requests under another name
+    recording = logs.Recording.from_bytes(bytes(row.arrays))  # others may have the same requests under another name
     reading = reading_of(row)
     today = reading["calibration"]["servers"] if reading["calibration"] and reading["calibration"]["given"] else None
-    return {"preview": recordings.figures(recording) | {"reading": reading}, "document": recordings.scenario(recording, today)}
+    return {"preview": logs.figures(recording) | {"reading": reading}, "document": logs.scenario(recording, today)}
 
 
 def reading_of(row: Recording) -> dict:
@@ -116,7 +116,7 @@ def reading_of(row: Recording) -> dict:
 
 def endpoints_of(row: Recording) -> list[str]:
     """The endpoints that a class of requests can be given, the busiest first."""
-    return recordings.readable(one["name"] for one in reading_of(row)["endpoints"])
+    return logs.readable(one["name"] for one in reading_of(row)["endpoints"])
 
 
 def traffic_of(document: dict, owner: Owned) -> dict | None:
@@ -128,10 +128,10 @@ def traffic_of(document: dict, owner: Owned) -> dict | None:
     rows = Recording.objects.defer("arrays").filter(key=key) if key else Recording.objects.none()
     own = rows.filter(same_owner(owner)).first()
     row = own or rows.exclude(visibility=Visibility.PRIVATE).first() or rows.filter(usable_by_owner(owner)).first()
-    return row and {name: value for name, value in reading_of(row).items() if name not in recordings.OF_LINES}
+    return row and {name: value for name, value in reading_of(row).items() if name not in logs.OF_LINES}
 
 
-def inputs_for(document: ScenarioDocument, who: Who) -> dict[str, recordings.Recording]:
+def inputs_for(document: ScenarioDocument, who: Who) -> dict[str, logs.Recording]:
     """The Recordings that `document` names, by key; Mistake where `who` may see none with that key."""
     for key in document.recordings():
         if not any(can_see(who, row) for row in Recording.objects.defer("arrays").filter(key=key)):
@@ -147,7 +147,7 @@ def has_large_inputs(document: ScenarioDocument) -> bool:
     return bool(named) and Recording.objects.filter(key__in=named, rows__gt=SMALL_ROWS).exists()
 
 
-def inputs_of(document: ScenarioDocument) -> dict[str, recordings.Recording]:
+def inputs_of(document: ScenarioDocument) -> dict[str, logs.Recording]:
     """The Recordings that `document` names, by key: those that are there. Only their requests count: names may be somebody else's."""
     named = document.recordings()
     there = Recording.objects.filter(key__in=named).values_list("key", flat=True) if named else ()
@@ -155,9 +155,9 @@ def inputs_of(document: ScenarioDocument) -> dict[str, recordings.Recording]:
 
 
 @lru_cache(maxsize=KEPT_LOADED)
-def _loaded(key: str) -> recordings.Recording:
+def _loaded(key: str) -> logs.Recording:
     # A key stands for the content, so whoever's row it is, and whatever happens to it later, this stays right.
-    return recordings.Recording.from_bytes(bytes(Recording.objects.filter(key=key).first().arrays))
+    return logs.Recording.from_bytes(bytes(Recording.objects.filter(key=key).first().arrays))
 
 
 def _whole_numbers(values, field: str) -> np.ndarray:
@@ -172,5 +172,5 @@ def _whole_numbers(values, field: str) -> np.ndarray:
     return np.asarray(values, np.int64)
 
 
-def _limits(who: Who) -> recordings.Limits:
-    return recordings.Limits(max_bytes=who.budget.upload_bytes)
+def _limits(who: Who) -> logs.Limits:
+    return logs.Limits(max_bytes=who.budget.upload_bytes)

@@ -8,13 +8,13 @@ from django.utils import translation
 from django.utils.translation import gettext
 
 from simulator.engine.words import N_
+from simulator.importers import uploads
 from simulator.runs import Mistake
 from simulator.runs.access import Who, needs_create
 from simulator.runs.jobs import web_jobs
 from simulator.runs.models import Recording, Scenario
 from simulator.runs.recordings import storage
 from simulator.runs.shelf import save_scenario
-from simulator.scenarios import brought
 
 TIME_FACTOR = 3
 """The longest log, of 20 million rows, takes two thirds of the default time limit on an idle machine."""
@@ -22,7 +22,7 @@ TIME_FACTOR = 3
 ADDRESS = "/api/recordings/architecture/"
 """Takes traces and compose files."""
 
-_NO_LOG: dict[brought.Kind, str] = {
+_NO_LOG: dict[uploads.Kind, str] = {
     "traces": N_("The file holds traces and no log: sent to /api/recordings/architecture/, it becomes a scenario."),
     "compose": N_("The file is a compose file and no log: sent to /api/recordings/architecture/, it becomes a scenario."),
 }
@@ -57,16 +57,16 @@ def store_recording(file: BinaryIO, filename: str, mapping: dict[str, Any] | Non
 def store_architecture(file: BinaryIO, filename: str, who: Who, visibility: str = "private") -> Scenario:
     """Keep a Scenario of the architecture that traces or a compose file show, as this person's own."""
     needs_create(who)
-    document, remarks = _read(brought.scenario_of_file, file, filename)
+    document, remarks = _read(uploads.scenario_of_file, file, filename)
     for language, text in document["text"].items():
         with translation.override(language):
             document["text"][language] = " ".join([text, *(remark.say(gettext) for remark in remarks)])[:TEXT_AT_MOST]
     return save_scenario(document, who, visibility=visibility)
 
 
-def _architecture(file: BinaryIO, filename: str, mapping: dict[str, Any] | None) -> brought.Kind | None:
+def _architecture(file: BinaryIO, filename: str, mapping: dict[str, Any] | None) -> uploads.Kind | None:
     """What the file is, if it is no log. Whoever gives a mapping knows that it is one."""
-    return brought.kind_of_file(file, filename) if mapping is None else None
+    return uploads.kind_of_file(file, filename) if mapping is None else None
 
 
 def _stored(file: BinaryIO, filename: str, mapping: dict[str, Any] | None, name: str, who: Who, visibility: str,

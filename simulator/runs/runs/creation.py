@@ -10,18 +10,19 @@ from simulator.engine.action import Action
 from simulator.engine.clock import S
 from simulator.engine.simulation import plan
 from simulator.engine.words import N_
-from simulator.runs import Mistake, Phrase, task_queue
+from simulator.runs import Mistake, Phrase
+from simulator.runs.scheduling import task_queue
 from simulator.runs.access import Who, can_see, needs_change, needs_create
-from simulator.runs.admission import needs_to_fit
+from simulator.runs.scheduling.admission import needs_to_fit
 from simulator.runs.announce import announce
 from simulator.runs.jobs import web_jobs
-from simulator.runs.leased_work import lease
+from simulator.runs.scheduling.leased_work import lease
 from simulator.runs.models import UNFINISHED, Comparison, Run, Scenario, State
-from simulator.runs.own_systems.folder import engine_of, needs_sound
-from simulator.runs.owned import Visibility
-from simulator.runs.quota import needs_quota
+from simulator.runs.custom_systems.folder import engine_of, needs_sound
+from simulator.runs.owners.owned import Visibility
+from simulator.runs.owners.quota import needs_quota
 from simulator.runs.recordings.storage import has_large_inputs, inputs_for
-from simulator.runs.runs.renewal import came_from
+from simulator.runs.runs.recompute import came_from
 from simulator.runs.runs.sharing import borrow, release, share
 from simulator.scenarios.action_validation import check_action
 from simulator.scenarios.checked import checked

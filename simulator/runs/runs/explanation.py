@@ -14,10 +14,10 @@ from simulator.engine.words import N_
 from simulator.runs import Mistake, Phrase
 from simulator.runs.jobs import web_jobs
 from simulator.runs.models import Run, State
-from simulator.runs.own_systems.folder import engine_of
+from simulator.runs.custom_systems.folder import engine_of
 from simulator.runs.runs.exports import STORY_EVENTS_AT_MOST
 from simulator.runs.runs.worker import prepare
-from simulator.runs.together import Together
+from simulator.runs.deduplication.single_flight import Together
 from simulator.runs.told import told
 
 KEPT = 4

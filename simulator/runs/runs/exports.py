@@ -12,18 +12,18 @@ from simulator.engine.words import N_
 from simulator.judges.telling import chrome_trace, jepsen, shiviz
 from simulator.runs import Mistake, Phrase, codec
 from simulator.runs.access import Who, needs_create
-from simulator.runs.discretion import discreet_run
+from simulator.runs.privacy.redaction import discreet_run
 from simulator.runs.models import Recording, Run, State
-from simulator.runs.own_systems.folder import VERSION_AT_MOST, engine_of
-from simulator.runs.owned import Visibility
-from simulator.runs.owner_keys import usable_by_owner
-from simulator.runs.quota import needs_quota
+from simulator.runs.custom_systems.folder import VERSION_AT_MOST, engine_of
+from simulator.runs.owners.owned import Visibility
+from simulator.runs.owners.owner_keys import usable_by_owner
+from simulator.runs.owners.quota import needs_quota
 from simulator.runs.recordings.storage import inputs_of, keep, recording_from
 from simulator.runs.runs.creation import create_run
 from simulator.runs.runs.presentation import operations, segment_payload
-from simulator.runs.runs.renewal import came_from
+from simulator.runs.runs.recompute import came_from
 from simulator.runs.runs.worker import prepare
-from simulator.scenarios import recordings
+from simulator.importers import logs
 from simulator.scenarios.document import parse
 from simulator.scenarios.recordings.recording import sealed
 
@@ -112,7 +112,7 @@ def recordings_in(document: dict) -> dict:
     return {recording.key: recording for recording in read}
 
 
-def _named(key: str, recording: recordings.Recording) -> recordings.Recording:
+def _named(key: str, recording: logs.Recording) -> logs.Recording:
     """`recording`, without its endpoints if they were no part of what made its `key`: they became one later than the others."""
     bare = replace(recording, endpoint=None, endpoints=())
     return bare if recording.key != key == bare.key else recording

@@ -8,8 +8,8 @@ from pathlib import Path
 
 from simulator.engine.trace import canonical
 from simulator.parts import plugins
+from simulator.runs.custom_systems.folder import engine_of
 from simulator.runs.models import Run
-from simulator.runs.own_systems.folder import engine_of
 
 PROGRAM = str(Path(__file__).resolve().parents[2])
 PAGES = f"{PROGRAM}/web"

@@ -6,12 +6,12 @@ from uuid import UUID
 from django.db import transaction
 from django.db.models import QuerySet
 
-from simulator.runs import task_queue
 from simulator.runs.jobs import notes
-from simulator.runs.leased_work import lease
 from simulator.runs.models import Run, State
 from simulator.runs.runs.requeue import requeue
 from simulator.runs.runs.sharing import followers
+from simulator.runs.scheduling import task_queue
+from simulator.runs.scheduling.leased_work import lease
 
 MARK = "long"
 """The runner of a run that waits for a slot."""

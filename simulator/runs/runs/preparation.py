@@ -10,16 +10,16 @@ from django.conf import settings
 from django.db import transaction
 
 from simulator.engine import compiled
-from simulator.runs import compiler
 from simulator.runs.access import Who
 from simulator.runs.announce import connection
-from simulator.runs.leased_work import Unwanted
 from simulator.runs.models import Run, State
-from simulator.runs.owned import Visibility
+from simulator.runs.owners.owned import Visibility
 from simulator.runs.runs.creation import unasked
 from simulator.runs.runs.identity import trace_key
 from simulator.runs.runs.sharing import share
 from simulator.runs.runs.worker import execute
+from simulator.runs.scheduling import compiler
+from simulator.runs.scheduling.leased_work import Unwanted
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.library import builtin
 

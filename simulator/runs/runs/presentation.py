@@ -8,13 +8,13 @@ from simulator.engine.measure import compared
 from simulator.engine.system import registered
 from simulator.runs import codec
 from simulator.runs.access import Who, can_change, can_see, may_create
-from simulator.runs.discretion import discreet
+from simulator.runs.privacy.redaction import discreet
 from simulator.runs.models import Run, Segment
-from simulator.runs.own_systems.folder import engine_of
-from simulator.runs.runs.patience import compiled_share
+from simulator.runs.custom_systems.folder import engine_of
+from simulator.runs.runs.await_compiler import compiled_share
 from simulator.runs.systems import chosen_of, nodes_of
 from simulator.runs.told import in_language, told, told_each, told_summary
-from simulator.runs.workers import unattended
+from simulator.runs.scheduling.workers import unattended
 
 
 CHANGE = "change"
@@ -53,7 +53,7 @@ def older(run: Run) -> dict | None:
 
 
 def change(run: Run) -> dict | None:
-    """What the Action of a Branch changed, as JSON: {"from_ns", "disturbed", "recovered_ns", see scenarios/changed.py, "measures":
+    """What the Action of a Branch changed, as JSON: {"from_ns", "disturbed", "recovered_ns", see scenarios/action_effect.py, "measures":
     numbers of the time from then on, without the Action and with it, "requests": [{"name", "before", "after": what became of each kind of
     request, where there are several}]}; None where that was not measured."""
     found = (run.summary or {}).get(CHANGE)

@@ -1,9 +1,9 @@
 """Puts a run that is being computed back in the queue."""
 
-from simulator.runs import task_queue
 from simulator.runs.announce import announce
-from simulator.runs.leased_work import lease
 from simulator.runs.models import Run, State
+from simulator.runs.scheduling import task_queue
+from simulator.runs.scheduling.leased_work import lease
 
 
 def requeue(run: Run, reason: str) -> None:

@@ -14,14 +14,14 @@ from django.db import transaction
 from django.db.models import Q, QuerySet
 from django.utils import timezone
 
-from simulator.runs import task_queue
-from simulator.runs.leased_work import Ending, lease
 from simulator.runs.models import Loan, Run, State
-from simulator.runs.owned import Visibility
-from simulator.runs.owner_keys import same_owner
+from simulator.runs.owners.owned import Visibility
+from simulator.runs.owners.owner_keys import same_owner
 from simulator.runs.recordings.storage import traffic_of
 from simulator.runs.runs.identity import trace_key
 from simulator.runs.runs.lineage import joined, part
+from simulator.runs.scheduling import task_queue
+from simulator.runs.scheduling.leased_work import Ending, lease
 
 JSON = dict[str, Any]
 

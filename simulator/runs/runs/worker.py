@@ -26,20 +26,20 @@ from simulator.judges.consistency.staleness import staleness
 from simulator.runs import Phrase, codec
 from simulator.runs.announce import announce
 from simulator.runs.jobs import notes
-from simulator.runs.leased_work import Beat, Limit, Unwanted, endings, lease
+from simulator.runs.scheduling.leased_work import Beat, Limit, Unwanted, endings, lease
 from simulator.runs.models import Run, Segment, State
-from simulator.runs.own_systems.folder import engine_of, needs_sound
+from simulator.runs.custom_systems.folder import engine_of, needs_sound
 from simulator.runs.recordings.storage import inputs_of
 from simulator.runs.runs import long_runs
 from simulator.runs.runs.identity import trace_key
 from simulator.runs.runs.lineage import joined, part
-from simulator.runs.runs.patience import patience
+from simulator.runs.runs.await_compiler import patience
 from simulator.runs.runs.presentation import CHANGE
-from simulator.runs.runs.renewal import renew
+from simulator.runs.runs.recompute import renew
 from simulator.runs.runs.sharing import advance, borrow, end, followers, of, share
 from simulator.runs.told import kept
 from simulator.scenarios import play
-from simulator.scenarios.changed import changed
+from simulator.scenarios.action_effect import changed
 from simulator.scenarios.document import parse
 
 ATTEMPTS_AT_MOST = 10
@@ -176,7 +176,7 @@ def flagged(run: Run, playing: play.Playing) -> dict:
 
 
 def acted(run: Run, playing: play.Playing, store: "Store", until: float) -> dict:
-    """{"change": what the Action of a Branch changed, see scenarios/changed.py}; nothing where that would take too long."""
+    """{"change": what the Action of a Branch changed, see scenarios/action_effect.py}; nothing where that would take too long."""
     if run.branch_at_ns is None or not run.journal or playing.events > MEASURED_AT_MOST[registered()[run.document["system"]].kernel]:
         return {}
 

@@ -48,7 +48,7 @@ AMONG_BEST = N_("The best are the choices with the best means, down to the first
 
 def assumptions(document: ScenarioDocument, plan: dict) -> list[Phrase]:
     """The sentences that hold for this Experiment."""
-    if document.facts.studied:
+    if document.facts.experiment_metrics:
         ranked = () if compared_axis(document, plan) is None else (*_pairing(document, plan), AMONG_BEST)
         return [Phrase(sentence) for sentence in (SEEDS_SAME, INTERVALS, NO_VALUE, PROMISES, *ranked)]
     said = [Phrase(SEEDS_ALIKE), *_intervals(document), Phrase(LATENCY), Phrase(PERCENTILES), Phrase(UNSTABLE), _served(document, plan),

@@ -20,7 +20,7 @@ from simulator.judges import capacity, messages
 from simulator.judges.statistics import mean_intervals
 from simulator.judges.tail import Tail
 from simulator.scenarios.experiments.replication import latencies
-from simulator.scenarios.experiments.tomorrow import widened, widening
+from simulator.scenarios.experiments.prediction_interval import widened, widening
 
 UNSTABLE_AT_LEAST = 2
 UNSTABLE_SHARE = 0.2

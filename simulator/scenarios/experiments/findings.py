@@ -16,7 +16,7 @@ from simulator.scenarios.experiments import headlines, verdicts
 from simulator.scenarios.experiments.cell import measure
 from simulator.scenarios.experiments.pairs import PackedColumn, diffs, lines, pairs_of
 from simulator.scenarios.experiments.plan import all_pairs, compared_axis, load_axis
-from simulator.scenarios.experiments.tomorrow import widening_of_differences
+from simulator.scenarios.experiments.prediction_interval import widening_of_differences
 from simulator.scenarios.mistake import Phrase
 
 MEASURES = ("mean_ms", "p99_ms", "failure_share")

@@ -67,7 +67,7 @@ def planned(document: ScenarioDocument, raw: dict) -> dict:
         sentence = N_("system must be one that serves a load or names metrics to be studied: {system} does neither.")
         raise Mistake("system", Phrase(sentence, system=document.system))
     wanted = checked(Wanted, loaded(raw))
-    if document.facts.studied:
+    if document.facts.experiment_metrics:
         wanted = _of_whole_runs(document, wanted)
     plan = wanted.model_dump() | {"seeds": wanted.seeds or SEEDS[wanted.kind]}
     if wanted.kind == "sizing":
@@ -91,7 +91,7 @@ def cell_document(document: ScenarioDocument, plan: dict, at: tuple[int, ...], s
     sizing = plan["sizing"]
     axes = [*plan["axes"], {"path": sizing["servers"], "values": [servers]}]
     sized = with_cell(document, axes, (*at, 0), "sizing.servers")
-    lost = sized.facts.losing(sized.options, sizing["servers"], sizing["lost"]) if sizing["lost"] else None
+    lost = sized.facts.lose_servers(sized.options, sizing["servers"], sizing["lost"]) if sizing["lost"] else None
     return with_cell(document, axes, (*at, 0), "sizing.lost", lost) if lost else sized
 
 
@@ -160,7 +160,7 @@ def warm_ups(document: ScenarioDocument, plan: dict, pilots: dict[tuple[int, ...
 
 def load_axis(document: ScenarioDocument, plan: dict) -> int | None:
     """The first axis whose values are loads, rising; None where there is none, or where metrics are studied and no load is judged."""
-    if document.facts.studied:
+    if document.facts.experiment_metrics:
         return None
     for number, axis in enumerate(plan["axes"]):
         if document.facts.is_load(axis["path"]) and len(axis["values"]) > 1 and sorted(axis["values"]) == axis["values"]:
@@ -175,7 +175,7 @@ def compared_axis(document: ScenarioDocument, plan: dict) -> int | None:
     """
     load = load_axis(document, plan)
     several = [number for number, axis in enumerate(plan["axes"]) if number != load and len(axis["values"]) > 1]
-    if document.facts.studied:
+    if document.facts.experiment_metrics:
         several.sort(key=lambda number: not is_choice(document, plan["axes"][number]["path"]))
     return next(iter(several), None)
 
@@ -183,7 +183,7 @@ def compared_axis(document: ScenarioDocument, plan: dict) -> int | None:
 def all_pairs(document: ScenarioDocument, plan: dict) -> bool:
     """Whether every pair of values on the compared axis is compared; otherwise each value only with those that have the best means."""
     compared = compared_axis(document, plan)
-    return compared is None or compares_all([len(axis["values"]) for axis in plan["axes"]], compared, bool(document.facts.studied))
+    return compared is None or compares_all([len(axis["values"]) for axis in plan["axes"]], compared, bool(document.facts.experiment_metrics))
 
 
 def _of_whole_runs(document: ScenarioDocument, wanted: Wanted) -> Wanted:
@@ -234,6 +234,6 @@ def _check_kind(document: ScenarioDocument, plan: dict) -> None:
     if sizing.get("largest"):
         if sizing["lost"]:
             raise Mistake("sizing.lost", N_("sizing.lost must be 0 where the largest load is looked for."))
-    elif document.facts.losing is None or document.facts.losing(document.options, sizing["servers"], 0) is None:
+    elif document.facts.lose_servers is None or document.facts.lose_servers(document.options, sizing["servers"], 0) is None:
         raise Mistake("sizing.servers", N_("sizing.servers must be the path of a number of servers, such as servers.0.count."))
     cell_document(document, plan, next(cells(plan["axes"])), sizing["high"])

@@ -37,7 +37,7 @@ def _of_lanes(document: ScenarioDocument, options: Sequence[Option]) -> Iterator
 def _usual(document: ScenarioDocument, options: Sequence[Option]) -> Iterator[Axis]:
     """Alternatives go by their names."""
     by_path = {option["path"]: option for option in options}
-    for path, values in document.facts.usual.items():
+    for path, values in document.facts.default_axes.items():
         if path in by_path and by_path[path]["input"] == "options":
             offered = [choice["value"] for choice in by_path[path]["choices"]]
             yield {"path": path, "values": [value for value in offered if any(name in values for name in value.values())]}

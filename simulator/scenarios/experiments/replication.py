@@ -17,7 +17,7 @@ from simulator.judges.objective import Objective
 from simulator.judges.statistics import mser5
 from simulator.judges.tail import NOTHING, Tail
 from simulator.scenarios.document import ScenarioDocument
-from simulator.scenarios.experiments.tomorrow import RESAMPLED
+from simulator.scenarios.experiments.prediction_interval import RESAMPLED
 from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.scenarios.replayed import replayed
 

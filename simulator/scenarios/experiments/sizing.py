@@ -14,7 +14,7 @@ from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.experiments.axes import amount, called, cells as cells_of, name_of
 from simulator.scenarios.experiments.cell import is_stable, unanswered_share
 from simulator.scenarios.experiments.headlines import AND, OR_MORE, joined, listed
-from simulator.scenarios.experiments.tomorrow import interval
+from simulator.scenarios.experiments.prediction_interval import interval
 from simulator.scenarios.mistake import Phrase
 
 LOOK = 5

@@ -36,7 +36,7 @@ def record(document: ScenarioDocument, seed: int, beat: Callable[[], None] = lam
     return {
         "seed": seed, "events": summary["events"],
         "metrics": [{**told[key], "value": _number(told[key]["value"]), "better": better.get(OF_SYSTEM + key, 0)}
-                    for key in document.facts.studied if key in told],
+                    for key in document.facts.experiment_metrics if key in told],
         "breaches": sorted(breach["property"] for breach in summary["breaches"]),
         "worst_ns": min((breach["at_ns"] for breach in summary["breaches"]), default=None),
     }
@@ -76,7 +76,7 @@ def _told(document: ScenarioDocument, holders: Iterable[Record]) -> list[dict[st
     """Every METRIC that one of these RECORDs or FACTS tells of, the most telling first: a Config need not have them all."""
     found = {metric["key"]: metric for holder in holders for metric in holder["metrics"]}
     return [{name: found[key][name] for name in ("key", "title", "unit", "better")}
-            for key in dict.fromkeys([*document.facts.studied, *found]) if key in found]
+            for key in dict.fromkeys([*document.facts.experiment_metrics, *found]) if key in found]
 
 
 def _estimate(values: Sequence[float]) -> dict[str, Any] | None:

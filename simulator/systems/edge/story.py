@@ -1,6 +1,6 @@
 """What happens between devices, sites, region and cloud, in sentences."""
 
-from simulator.engine.retelling import Line
+from simulator.engine.narration import Line
 from simulator.engine.words import N_
 
 STORY: dict[str, tuple[Line, ...]] = {

@@ -1,6 +1,6 @@
 """What happens in federated learning, in sentences."""
 
-from simulator.engine.retelling import ANY, STARTS, Line
+from simulator.engine.narration import ANY, STARTS, Line
 from simulator.engine.words import N_
 
 _DROPS_OUT: Line = ({"doing": "dropped"}, N_("{node} drops out of round {round}."))

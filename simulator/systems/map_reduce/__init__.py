@@ -102,8 +102,8 @@ def estimate(config: Any, duration_ns: int, _inputs: dict[str, Any]) -> float:
     gauges=GAUGES,
     metrics=metrics,
     measures=MEASURES,
-    studied=("job_s", "map_s", "copies", "again", "copied_mb"),
-    usual={"backups.on": (False, True), "slow_workers": (0, 1, 2)},
+    experiment_metrics=("job_s", "map_s", "copies", "again", "copied_mb"),
+    default_axes={"backups.on": (False, True), "slow_workers": (0, 1, 2)},
     joins={"worker": Worker},
     disturbed=wake_all,
     unjudged=N_("Clients ask for jobs, not for values of keys. The output is compared with that of a sequential run; consistency models "

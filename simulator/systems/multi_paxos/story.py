@@ -1,6 +1,6 @@
 """What happens in multi-Paxos, in sentences."""
 
-from simulator.engine.retelling import ANY, Line
+from simulator.engine.narration import ANY, Line
 from simulator.engine.words import N_
 
 STORY: dict[str, tuple[Line, ...]] = {

@@ -1,6 +1,6 @@
 """What happens in Raft, in sentences."""
 
-from simulator.engine.retelling import ANY, STORED, Line
+from simulator.engine.narration import ANY, STORED, Line
 from simulator.engine.words import N_
 
 STORY: dict[str, tuple[Line, ...]] = {

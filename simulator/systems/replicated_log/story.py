@@ -1,6 +1,6 @@
 """In which words "Why?" tells of what happens in a replicated log."""
 
-from simulator.engine.retelling import ANY, STARTS, STORED, Line
+from simulator.engine.narration import ANY, STARTS, STORED, Line
 from simulator.engine.words import N_
 
 STORY: dict[str, tuple[Line, ...]] = {

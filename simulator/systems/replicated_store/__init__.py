@@ -102,7 +102,7 @@ def estimate(config: Config, duration_ns: int, _inputs: dict) -> float:
     cards={"replica": ("store", "locks", "prepared", "vector", "pending", "epoch", "commit", "safe", "log"), "client": ("current", "home")},
     gauges=GAUGES,
     metrics=metrics,
-    wrong=("stale", "missed", "lost", "lost_updates", "write_skews"),
+    error_metrics=("stale", "missed", "lost", "lost_updates", "write_skews"),
     measures=MEASURES,
     quorums=quorums,
     refuses={"restart_wiped": N_("Replicas rely on their disks: one without its disk would have forgotten what it acknowledged.")},

@@ -1,6 +1,6 @@
 """What happens to sharded files, in sentences: HDFS, then GFS, then hashed shards."""
 
-from simulator.engine.retelling import ANY, Line
+from simulator.engine.narration import ANY, Line
 from simulator.engine.words import N_
 
 HEARD = N_("{node} hears that {src} is there.")

@@ -1,6 +1,6 @@
 """What happens in atomic commit, in sentences."""
 
-from simulator.engine.retelling import ANY, STARTS, STORED, Line
+from simulator.engine.narration import ANY, STARTS, STORED, Line
 from simulator.engine.words import N_
 
 AGAIN = N_("{node} repeats its message.")

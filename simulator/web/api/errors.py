@@ -10,7 +10,7 @@ from rest_framework.response import Response
 from rest_framework.views import set_rollback
 
 from simulator.runs import Forbidden, Mistake, NotCompiled
-from simulator.web.away import AWAY
+from simulator.web.outages import AWAY
 from simulator.web.errors import SENTENCES
 
 logger = logging.getLogger(__name__)

@@ -6,7 +6,7 @@ from drf_spectacular.utils import OpenApiParameter
 from rest_framework.response import Response
 
 from simulator.runs import Mistake, access, service
-from simulator.runs.idempotency import attempt
+from simulator.runs.deduplication.idempotency import attempt
 from simulator.runs.models import Experiment, ExperimentCell, State
 from simulator.web import lookup
 from simulator.web.api import shapes

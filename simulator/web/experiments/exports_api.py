@@ -10,7 +10,7 @@ from drf_spectacular.types import OpenApiTypes
 from simulator.runs import service
 from simulator.runs.jobs import web_jobs
 from simulator.runs.models import Experiment
-from simulator.runs.owned import Visibility
+from simulator.runs.owners.owned import Visibility
 from simulator.web import lookup
 from simulator.web.api.base import CONFIRM, Api, confirmed
 from simulator.web.api.schema import BINARY, operation

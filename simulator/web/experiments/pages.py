@@ -23,7 +23,7 @@ from django.shortcuts import render
 
 from simulator.runs import access, service
 from simulator.runs.models import Experiment, Recording, Run
-from simulator.runs.search import called
+from simulator.runs.gallery.search import called
 from simulator.web import lookup, shown
 from simulator.web.catalogue import choices
 from simulator.web.experiments import presentation as experiment_presentation

@@ -16,7 +16,7 @@ from simulator.web import shown
 from simulator.web.experiments.page_data import amount, shown_in, unit_of
 from simulator.web.experiments.report_plots import COLOURS, plot
 from simulator.web.experiments.report_traffic import traffic
-from simulator.web.promise import promise
+from simulator.web.slo_text import promise
 
 STYLE = """
 body{font:15px/1.45 system-ui,sans-serif;max-width:62rem;margin:2rem auto;padding:0 1rem;color:#1a1a1a;background:#fff}

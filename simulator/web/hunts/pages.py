@@ -26,7 +26,7 @@ from django.utils.translation import gettext as _
 
 from simulator.runs import Mistake, access, service
 from simulator.runs.models import Hunt
-from simulator.runs.search import called
+from simulator.runs.gallery.search import called
 from simulator.web import lookup, shown
 from simulator.web.catalogue import choices
 from simulator.web.hunts import presentation as hunt_presentation

@@ -12,7 +12,7 @@ from drf_spectacular.types import OpenApiTypes
 
 from simulator.runs import service
 from simulator.runs.models import Comparison, Run
-from simulator.runs.owned import Visibility
+from simulator.runs.owners.owned import Visibility
 from simulator.web import lookup
 from simulator.web.api.base import CONFIRM, Api, confirmed
 from simulator.web.api.schema import operation

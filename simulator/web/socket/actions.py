@@ -6,7 +6,7 @@ from django.utils import translation
 from django.utils.translation import gettext_noop as N_
 
 from simulator.runs import Mistake, service
-from simulator.runs.own_systems import folder
+from simulator.runs.custom_systems import folder
 from simulator.web import lookup, shown
 from simulator.web.socket.messages import Message
 from simulator.web.throttling import throttle

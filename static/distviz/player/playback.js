@@ -1,4 +1,4 @@
-// A playback: Runs in one file, which needs no server. Twin of simulator/runs/playback.py.
+// A playback: Runs in one file, which needs no server. Twin of simulator/runs/runs/playback.py.
 
 import { decode } from "../../vendor/msgpack.js";
 import { TraceStore } from "../trace/store.js";

@@ -5,7 +5,7 @@ import { t } from "../lib/text.js";
 import { number, percent, span } from "../lib/format.js";
 import { Calibration } from "./calibration.js";
 
-/** `reading`: see scenarios/recordings/provenance.py; null where nothing is known. `warned`: warnings and refused rows stand elsewhere. */
+/** `reading`: see importers/logs/provenance.py; null where nothing is known. `warned`: warnings and refused rows stand elsewhere. */
 export function Reading({ reading, warned = false }) {
   if (!reading) return null;
   const warnings = warned ? [] : reading.warnings.filter((sentence) => sentence !== reading.work);

@@ -5,7 +5,7 @@ import { t } from "../lib/text.js";
 import { number } from "../lib/format.js";
 import { Reading } from "./reading.js";
 
-/** `reading`: see scenarios/recordings/provenance.py; null where no log is replayed. */
+/** `reading`: see importers/logs/provenance.py; null where no log is replayed. */
 export function ReadingNote({ reading }) {
   if (!reading) return null;
   const doubtful = reading.calibration && !reading.calibration.trusted;

@@ -62,7 +62,7 @@ export class KeptFeed {
   }
 }
 
-/** The Segments in a block: each after its length (simulator/runs/runs/carried.py). */
+/** The Segments in a block: each after its length (simulator/runs/runs/bundle.py). */
 function parts(bytes) {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
   const found = [];

@@ -1,4 +1,4 @@
-// What changed about a field, where the Trace tells only that: of a list or an object. Twin of simulator/engine/edits.py.
+// What changed about a field, where the Trace tells only that: of a list or an object. Twin of simulator/engine/field_diff.py.
 
 /** Give every change and every write of an actor system its whole values, as if the Trace had told them. Values share their parts. */
 export function writeOut(keyframe, { changes = [], disk = [], joined = [] }) {

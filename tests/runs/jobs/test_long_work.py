@@ -2,11 +2,12 @@
 
 import pytest
 
-from simulator.runs import long_steps, service, task_queue
+from simulator.runs import service
 from simulator.runs.hunts import worker as hunts
 from simulator.runs.jobs import notes
 from simulator.runs.models import Run, State
 from simulator.runs.runs import long_runs, requeue, worker
+from simulator.runs.scheduling import long_steps, task_queue
 from tests.runs.conftest import BUG, DOCUMENT, PROTOCOL
 
 

@@ -5,7 +5,7 @@ import pytest
 from simulator.engine.action import Action
 from simulator.engine.clock import S
 from simulator.engine.measure import compared
-from simulator.scenarios.changed import changed
+from simulator.scenarios.action_effect import changed
 from simulator.scenarios.document import parse
 from simulator.scenarios.play import simulate
 from tests.systems.architecture.drawings import chain, clients, constant

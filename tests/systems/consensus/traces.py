@@ -6,7 +6,7 @@ from itertools import groupby
 
 import pytest
 
-from simulator.engine.edits import whole_changes
+from simulator.engine.field_diff import whole_changes
 from simulator.engine.rows import FATES
 from simulator.scenarios import play
 from simulator.scenarios.document import parse

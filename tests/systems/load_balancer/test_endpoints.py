@@ -8,8 +8,8 @@ import pytest
 
 from simulator.engine.clock import MS, S
 from simulator.engine.replication import Order
+from simulator.importers.logs import Recording
 from simulator.parts.load.laws import InputMissing
-from simulator.scenarios.recordings import Recording
 from simulator.systems.load_balancer.kernel import lean
 from simulator.systems.load_balancer.replicate import replicate
 from tests.systems.load_balancer.twins import balancer, compare, drawn_actions, drawn_options, requests

@@ -4,10 +4,10 @@ import numpy as np
 import pytest
 
 from simulator.engine.clock import S
+from simulator.importers.logs.replay import scenario as replay
 from simulator.scenarios.document import parse
 from simulator.scenarios.play import prepare
 from simulator.scenarios.recordings.recording import Recording
-from simulator.scenarios.recordings.replay import scenario as replay
 from simulator.systems.load_balancer import queues
 from tests.proof import seeds
 from tests.quick import outcome

@@ -8,7 +8,7 @@ from simulator.engine.clock import MS, S
 from simulator.engine.replication import Order
 from simulator.engine.simulation import Plan
 from simulator.judges.objective import Objective
-from simulator.scenarios.recordings import Recording
+from simulator.importers.logs import Recording
 from simulator.systems.load_balancer import build
 from simulator.systems.load_balancer.config import Config
 from simulator.systems.load_balancer.replicate import replicate

@@ -10,7 +10,7 @@ from simulator.scenarios.document import parse, with_config
 from simulator.scenarios.play import prepare
 from tests.quick import outcome
 
-FOLDER = Path(__file__).parents[3] / "simulator" / "scenarios" / "raft"
+FOLDER = Path(__file__).parents[3] / "simulator" / "scenarios" / "builtin" / "raft"
 DOCUMENTS = {file.stem.removeprefix("raft-"): parse(file.read_bytes()) for file in sorted(FOLDER.glob("*.json"))}
 BREACHES = {
     "bug-to-find": {"election_safety"}, "stale-read": {"reads_are_never_stale"}, "lease-and-clock": {"reads_are_never_stale"},

@@ -6,7 +6,7 @@ from typing import Any
 
 from django.core.management.base import BaseCommand
 
-from simulator.runs.backups import back_up
+from simulator.runs.management.backups import back_up
 
 
 class Command(BaseCommand):

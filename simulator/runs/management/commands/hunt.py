@@ -43,7 +43,7 @@ class Command(BaseCommand):
         from simulator.engine.checked_node import NodeError
         from simulator.engine.failure import place_of
         from simulator.runs.overrides import overridden
-        from simulator.runs.own_systems import folder
+        from simulator.runs.custom_systems import folder
         from simulator.scenarios.document import parse
         from simulator.scenarios.hunts import search as hunting
         from simulator.scenarios.hunts.rejection import check_model

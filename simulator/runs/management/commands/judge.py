@@ -9,11 +9,11 @@ from django.core.management.base import BaseCommand, CommandError
 from simulator.judges.consistency.objects.kind import KINDS
 from simulator.judges.consistency.verdict import MODELS
 from simulator.judges.consistency.vocabulary import ANSWERED
-from simulator.judges.records.judging import PROMISES
+from simulator.judges.delivery.judging import PROMISES
 from simulator.runs import Mistake
 from simulator.runs.histories import verdicts
 from simulator.runs.histories.isolation import LEVELS
-from simulator.runs.histories.brought import Said, histories, typed
+from simulator.runs.histories.uploads import Said, histories, typed
 from simulator.runs.histories.files import of_folder, texts
 
 TEXT_BYTES = 1024 * 1024 * 1024

@@ -26,13 +26,13 @@ class Command(BaseCommand):
 
     def handle(self, *args: Any, file: str, mapping: str | None = None, start_ms: float | None = None, **options: Any) -> None:
         """Print the figures; CommandError with one sentence where something is wrong."""
-        from simulator.scenarios import recordings  # not for --help: these load every system
+        from simulator.importers import logs  # not for --help: these load every system
+        from simulator.importers.logs.keep_alive import compared
         from simulator.scenarios.checked import loaded
-        from simulator.scenarios.keep_alive import compared
 
         try:
             with open(file, "rb") as opened:
-                read = recordings.read(opened, Path(file).name, loaded(mapping) if mapping else None)
+                read = logs.read(opened, Path(file).name, loaded(mapping) if mapping else None)
             found = compared(read, start_ms)
         except Mistake as mistake:
             raise CommandError(mistake.sentence) from None

@@ -9,9 +9,9 @@ from django.core.management.base import BaseCommand
 from django.db import Error as DatabaseTrouble
 from django.db import close_old_connections
 
-from simulator.runs import task_queue
+from simulator.runs.scheduling import task_queue
 from simulator.runs.reconcile import reconcile
-from simulator.runs.retention import tidy
+from simulator.runs.owners.retention import tidy
 
 TIDY_EVERY_S = 3600
 

@@ -17,8 +17,8 @@ class Command(BaseCommand):
 
     def handle(self, *args: Any, **options: Any) -> None:
         """Write the file and say how large it is."""
-        from simulator.runs import playback  # not for --help: these load every system
-        from simulator.runs.demonstration import recorded
+        from simulator.runs.gallery.demonstration import recorded
+        from simulator.runs.runs import playback  # not for --help: these load every system
 
         FILE.write_bytes(playback.pack(recorded()))
         self.stdout.write(f"wrote {FILE.relative_to(settings.BASE_DIR)}, {FILE.stat().st_size / 1000:.0f} kB")

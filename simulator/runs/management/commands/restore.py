@@ -7,7 +7,7 @@ from typing import Any
 from django.core.management import call_command
 from django.core.management.base import BaseCommand, CommandError
 
-from simulator.runs.backups import restore
+from simulator.runs.management.backups import restore
 
 
 class Command(BaseCommand):

@@ -11,11 +11,11 @@ from django.core.management.base import BaseCommand, CommandError
 from simulator.runs import Mistake
 from simulator.runs.management.options import add_systems, use_systems
 from simulator.runs.management.scenario_files import builtin_files, check_name
-from simulator.scenarios.promise import EXAMPLE, promised
+from simulator.scenarios.slo_text import EXAMPLE, promised
 
 if TYPE_CHECKING:  # what loads the systems is imported where it is used: --help and a mistyped key do not wait for it
     from simulator.scenarios.document import ScenarioDocument
-    from simulator.scenarios.recordings import Recording
+    from simulator.importers.logs import Recording
 
 VERDICTS = ("stability", "service", "objective", "failures", "bottleneck_sentence", "unused_link")
 """What the judges say of a load comes first, a sentence each."""
@@ -58,7 +58,7 @@ class Command(BaseCommand):
             check_name(scenario)
         from simulator.engine.checked_node import NodeError
         from simulator.engine.failure import place_of
-        from simulator.runs.own_systems import folder
+        from simulator.runs.custom_systems import folder
 
         try:
             use_systems(systems, self.stderr)
@@ -79,18 +79,19 @@ class Command(BaseCommand):
         from simulator.runs.overrides import overridden
         from simulator.runs.runs.creation import checked_journal
         from simulator.runs.runs.exports import recordings_in
-        from simulator.scenarios import play, recordings
+        from simulator.scenarios import play
+        from simulator.importers import logs
         from simulator.scenarios.checked import loaded
         from simulator.scenarios.document import parse
 
         inputs, read = {}, None
         if recording:
             with open(recording, "rb") as file:
-                read = recordings.read(file, Path(recording).name, mapping and loaded(mapping), servers=today)
+                read = logs.read(file, Path(recording).name, mapping and loaded(mapping), servers=today)
             inputs[read.key] = read
         if name is None and not inputs:
             raise CommandError("Name a scenario, or a log with --recording.")
-        whole = document_in(name) if name is not None else {"scenario": recordings.replay(read, today)}
+        whole = document_in(name) if name is not None else {"scenario": logs.replay(read, today)}
         inputs |= recordings_in(whole)
         document = overridden(parse(whole["scenario"]), pairs)
         if objective is not None:
@@ -102,16 +103,16 @@ class Command(BaseCommand):
 
 def read_as(read: "Recording", document: "ScenarioDocument") -> dict:
     """How the log was read. Where the Scenario draws the work by a law, its mean is that law's."""
-    from simulator.scenarios import recordings
+    from simulator.importers import logs
 
-    reading, service = recordings.provenance(read), document.config.get("service", {})
+    reading, service = logs.provenance(read), document.config.get("service", {})
     drawn = service.get("law") != "recorded" and service.get("mean_ms")
     return reading | ({"mean_demand_s": drawn / 1000} if drawn else {})
 
 
 def document_in(name: str) -> dict:
     """The run's document in the file `name`, or one around the Scenario in it."""
-    from simulator.runs.own_systems import folder
+    from simulator.runs.custom_systems import folder
     from simulator.runs.runs.exports import FORMAT, check_document
     from simulator.scenarios.checked import loaded
     from simulator.scenarios.document import parse

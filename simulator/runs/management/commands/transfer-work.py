@@ -5,10 +5,10 @@ from argparse import ArgumentParser
 from django.contrib.auth import get_user_model
 from django.core.management.base import BaseCommand, CommandError
 
-from simulator.runs import ownership
 from simulator.runs.access import Who, mine
 from simulator.runs.models import Run
-from simulator.runs.owner_keys import LOCAL, aliases
+from simulator.runs.owners import ownership
+from simulator.runs.owners.owner_keys import LOCAL, aliases
 from simulator.runs.told import in_language
 
 

@@ -24,7 +24,7 @@ def new_system(name: str, own: Path | None = None) -> tuple[str, list[Path]]:
     """
     key = checked(name)
     scenario = f"{key.replace('_', '-')}-first"
-    folder, module = own or ROOT / "scenarios" / key, (own or ROOT / "systems") / f"{key}.py"
+    folder, module = own or ROOT / "scenarios" / "builtin" / key, (own or ROOT / "systems") / f"{key}.py"
     if key in registered() or (folder.exists() and not own) or module.exists() or scenario in builtin():
         raise CommandError(f"There is a system or a scenario called {key} already: choose another name.")
     facts = {"key": key, "title": title_of(key)}

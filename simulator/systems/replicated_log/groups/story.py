@@ -1,6 +1,6 @@
 """In which words "Why?" tells of what happens in groups of consumers."""
 
-from simulator.engine.retelling import ANY, Line
+from simulator.engine.narration import ANY, Line
 from simulator.engine.words import N_
 
 STORY: dict[str, tuple[Line, ...]] = {

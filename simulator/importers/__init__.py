@@ -1,0 +1,1 @@
+"""Importers: request logs, distributed traces and compose files, read and turned into scenarios."""

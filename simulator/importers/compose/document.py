@@ -1,0 +1,33 @@
+"""Loads a compose file: YAML with anchors and merge keys, and nothing that could run or grow without end."""
+
+import re
+from typing import Any, BinaryIO
+
+import yaml
+
+from simulator.engine.words import N_
+from simulator.importers.compose.loader import Loader
+from simulator.importers.logs.lines import Limits, decoded
+from simulator.scenarios.mistake import Mistake, Phrase
+
+LIMITS = Limits(max_bytes=256 << 10, max_text_bytes=256 << 10, max_ratio=2000)
+_PASTED = re.compile(r"^```.*$", re.M)
+"""The fences around a file that was copied from a page."""
+
+
+def documents(file: BinaryIO, limits: Limits = LIMITS) -> list[dict[str, Any]]:
+    """The mappings in `file`, one for each document of the YAML."""
+    text = "".join(decoded(file, limits, N_("The file is not text; a compose file is expected, plain or .gz.")))
+    text = _PASTED.sub("", text).replace("\xa0", " ")
+    try:
+        found = list(yaml.load_all(text, Loader))
+    except yaml.MarkedYAMLError as wrong:
+        line = wrong.problem_mark.line + 1 if wrong.problem_mark else 1
+        if "'\\t'" in str(wrong.problem):
+            raise Mistake("file", Phrase(N_("Line {line:,} is indented with a tab; YAML allows only blanks there."), line=line)) from None
+        raise Mistake("file", Phrase(N_("The YAML in the file is damaged at line {line:,}."), line=line)) from None
+    except Mistake:
+        raise
+    except (yaml.YAMLError, ValueError, OverflowError):
+        raise Mistake("file", N_("The YAML in the file has a character or a value that YAML does not allow.")) from None
+    return [one for one in found if isinstance(one, dict)]

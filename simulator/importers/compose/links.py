@@ -1,0 +1,86 @@
+"""Finds out which part of a compose file needs which."""
+
+import re
+from collections.abc import Iterator, Mapping
+from typing import Any
+
+from simulator.importers.compose.composition import Evidence, Link
+from simulator.importers.compose.services import Service, as_mapping
+from simulator.importers.diagram.kinds import PartKind
+
+_HOST = re.compile(
+    r"(?P<before>//|@|^|[\s=,;|'\"(\[])(?P<host>[a-z0-9][\w.-]*)(?P<after>:(?=\d|\$|$|[\s,;])|(?=[/\s,;|'\")\]?]|$))", re.I | re.A)
+_SAID = re.compile(r"(?:-h|--?host(?:name)?|server|host|address|data source)[\s=]+\Z", re.I)
+_FOR_ADDRESSES = re.compile(
+    r"\w*?(?:HOSTS?|HOSTNAME|ADDR|ADDRESS|ADDRESSES|URLS?|URI|ENDPOINTS?|SERVERS?|BROKERS?|NODES?|PEERS?|UPSTREAMS?|SERVICE|SEEDS|POINTS|CONNECT)",
+    re.I)
+_FOR_CALLERS = re.compile(r"CORS|ORIGIN|ALLOWED|CALLBACK|REDIRECT|PUBLIC|EXTERNAL|ADVERTISED|LISTENERS", re.I)
+"""Settings that name who calls, or how a part itself is called."""
+
+_ORDER: tuple[PartKind, ...] = ("proxy", "service", "cache", "queue", "store")
+
+
+def links(services: Mapping[str, Service], kinds: Mapping[str, PartKind]) -> tuple[Link, ...]:
+    """Each pair once, with all that speaks for it."""
+    hosts = _hosts(services)
+    found: dict[tuple[str, str], list[Evidence]] = {}
+    for name, service in services.items():
+        for target, evidence in _said(service, hosts):
+            if target in services and target != name and evidence not in found.setdefault((name, target), []):
+                found[name, target].append(evidence)
+    for one, other in _alone(services):
+        if (one, other) not in found and (other, one) not in found:
+            found[(one, other) if _ORDER.index(kinds[one]) <= _ORDER.index(kinds[other]) else (other, one)] = ["networks"]
+    places = {name: place for place, name in enumerate(services)}
+    return tuple(Link(*pair, tuple(found[pair])) for pair in sorted(found, key=lambda pair: (places[pair[0]], places[pair[1]])))
+
+
+def _hosts(services: Mapping[str, Service]) -> dict[str, str]:
+    """{name on the network: part}."""
+    hosts: dict[str, str] = {}
+    for name, service in services.items():
+        networks = map(as_mapping, as_mapping(service.get("networks")).values())
+        aliases = [alias for network in networks for alias in as_mapping(network.get("aliases"))]
+        hosts |= {str(host).lower(): name for host in (service.get("container_name"), service.get("hostname"), *aliases) if host}
+    return hosts | {name.lower(): name for name in services}
+
+
+def _said(service: Service, hosts: Mapping[str, str]) -> Iterator[tuple[str, Evidence]]:
+    """The parts that a service names, and where."""
+    for target in as_mapping(service.get("depends_on")):
+        yield target, "depends_on"
+    linked = [name.partition(":") for name in as_mapping(service.get("links"))]
+    for target, _colon, _alias in linked:
+        yield target, "links"
+    hosts = {**hosts, **{alias.lower(): target for target, _colon, alias in linked if alias}}
+    for name, value in as_mapping(service.get("environment")).items():
+        if not _FOR_CALLERS.search(str(name)):
+            for target in _addresses(str(value), hosts, _FOR_ADDRESSES.fullmatch(str(name)) is not None):
+                yield target, "environment"
+    for command in (service.get("entrypoint"), service.get("command")):
+        for target in _addresses(_words(command), hosts, False):
+            yield target, "command"
+
+
+def _words(command: Any) -> str:
+    return " ".join(map(str, command)) if isinstance(command, list) else str(command or "")
+
+
+def _addresses(text: str, hosts: Mapping[str, str], expected: bool) -> Iterator[str]:
+    """The parts whose addresses stand in `text`; a bare name is one only where an address is expected."""
+    for found in _HOST.finditer(text):
+        target = hosts.get(found["host"].lower())
+        start = found.start("host")
+        if target and (expected or found["before"] in ("//", "@") or found["after"] or _SAID.search(text, max(0, start - 20), start)):
+            yield target
+
+
+def _alone(services: Mapping[str, Service]) -> Iterator[tuple[str, str]]:
+    """Pairs that have a network of their own."""
+    members: dict[str, list[str]] = {}
+    for name, service in services.items():
+        for network in as_mapping(service.get("networks")):
+            members.setdefault(network, []).append(name)
+    for names in members.values():
+        if len(names) == 2:
+            yield names[0], names[1]

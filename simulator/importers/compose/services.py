@@ -1,0 +1,158 @@
+"""The services of a compose file as they are in the end: extended, merged, and with their variables filled in."""
+
+import re
+from collections.abc import Mapping
+from typing import Any
+
+from simulator.engine.words import N_
+from simulator.importers.compose.expansion import Budget
+from simulator.importers.compose.variables import filled
+from simulator.importers.diagram.common import shortened
+from simulator.scenarios.mistake import Mistake, Phrase
+
+Service = dict[str, Any]
+
+SERVICES_AT_MOST = 99
+_READ = ("image", "build", "deploy", "scale", "cpus", "cpu_count", "cpu_quota", "cpu_period", "mem_limit", "profiles", "depends_on",
+         "links", "networks", "hostname", "container_name")
+"""What is read of a service, beside its environment and commands."""
+
+_REPLACED = ("command", "entrypoint")
+_MAPPED = ("environment", "depends_on", "networks", "labels")
+_ADDRESS = re.compile(r"(\w+?)_(?:SERVICE_)?(?:ADDR|ADDRESS|HOST|HOSTNAME|URL|URI|ENDPOINT)")
+
+
+def services(documents: list[dict[str, Any]], variables: Mapping[str, str], remarks: list[Phrase]) -> dict[str, Service]:
+    """{name: service}. `remarks` tell what the file leaves to others."""
+    written: dict[str, Service] = {}
+    values = Budget()
+    for document in documents:
+        for name, service in _written(document).items():
+            written[str(name)] = merged(written.get(str(name), {}), _mapping(service), values)
+        if isinstance(others := document.get("include"), list):
+            names = ", ".join(one if isinstance(one, str) else str(_mapping(one).get("path")) for one in others)
+            remarks.append(Phrase(N_("The file includes others that are not here: {names}."), names=shortened(names)))
+    if not written:
+        raise _no_compose_file(documents)
+    if len(written) > SERVICES_AT_MOST:
+        sentence = N_("The file names {count:,} services; a drawing has at most {most:,} parts.")
+        raise Mistake("file", Phrase(sentence, count=len(written), most=SERVICES_AT_MOST), status=413)
+    extending = _Extending(written, remarks, values)
+    found = {name: extending.service(name) for name in written}
+    filling = _Filling(variables, found, values)
+    found = {name: filling.service(service) for name, service in found.items()}
+    if filling.unset:
+        names = ", ".join(map(shortened, sorted(filling.unset)[:10])) + (", …" if len(filling.unset) > 10 else "")
+        remarks.append(Phrase(N_("Variables without a value: {names}."), names=names))
+    return found
+
+
+def merged(base: Any, over: Any, values: Budget) -> Any:
+    """`base` with what `over` adds and replaces, as compose merges files and services that extend one another."""
+    if isinstance(base, list) and isinstance(over, list):
+        values.take(len(base) + len(over))
+        return base + over
+    if not (isinstance(base, dict) and isinstance(over, dict)):
+        return over
+    values.take(len(base) + len(over))
+    both = dict(base)
+    for name, value in over.items():
+        if name in _MAPPED:
+            both[name] = merged(as_mapping(base.get(name)), as_mapping(value), values)
+        else:
+            both[name] = value if name in _REPLACED or name not in base else merged(base[name], value, values)
+    return both
+
+
+def as_mapping(value: Any) -> dict[str, Any]:
+    """Of a list of names, or of texts like NAME=value, what a mapping would say."""
+    if isinstance(value, list):
+        parts = (str(one).partition("=") for one in value if not isinstance(one, (dict, list)))
+        return {name.strip(): text if equals else None for name, equals, text in parts}
+    return _mapping(value)
+
+
+def _mapping(value: Any) -> dict[str, Any]:
+    return value if isinstance(value, dict) else {}
+
+
+def _written(document: dict[str, Any]) -> dict[str, Any]:
+    """The services in `document`; the first compose files had nothing around them."""
+    if "services" in document:
+        return _mapping(document["services"])
+    bare = all(isinstance(one, dict) and ("image" in one or "build" in one) for one in document.values())
+    return document if bare else {}
+
+
+def _no_compose_file(documents: list[dict[str, Any]]) -> Mistake:
+    if any("apiVersion" in document and "kind" in document for document in documents):
+        return Mistake("file", N_("The file describes objects of Kubernetes; a compose file is expected."))
+    return Mistake("file", N_("The file is no compose file: it names no services."))
+
+
+class _Extending:
+    """Resolves `extends`, each service once, and counts every service with all that it inherits."""
+
+    def __init__(self, written: dict[str, Service], remarks: list[Phrase], values: Budget):
+        self.written, self.remarks, self.values = written, remarks, values
+        self.resolved: dict[str, Service] = {}
+
+    def service(self, name: str, heirs: tuple[str, ...] = ()) -> Service:
+        """The service with what it inherits; heirs: the services that are being resolved through it."""
+        if name not in self.resolved:
+            self.resolved[name] = self._extended(name, heirs)
+            self.values.take_all(self.resolved[name])
+        return self.resolved[name]
+
+    def _extended(self, name: str, heirs: tuple[str, ...]) -> Service:
+        service, shown = self.written[name], shortened(name)
+        field = f"services.{shown}.extends"
+        if name in heirs:
+            raise Mistake(field, Phrase(N_("{name} extends itself: {names}."), name=shown, names=shortened(" → ".join((*heirs, name)))))
+        base = service.get("extends")
+        if not base:
+            return service
+        file, base = (base.get("file"), str(base.get("service", ""))) if isinstance(base, dict) else (None, str(base))
+        if file:
+            sentence = N_("{name} extends a service of {file}, which is not here.")
+            self.remarks.append(Phrase(sentence, name=shown, file=shortened(str(file))))
+            return service
+        if base not in self.written:
+            raise Mistake(field, Phrase(N_("{name} extends {base}, which is not in the file."), name=shown, base=shortened(base)))
+        own = {key: value for key, value in service.items() if key != "extends"}
+        inherited: Service = merged(self.service(base, (*heirs, name)), own, self.values)
+        return inherited
+
+
+class _Filling:
+    """Fills variables into whatever a service says. unset: the names of those that have no value."""
+
+    def __init__(self, variables: Mapping[str, str], names: Mapping[str, Service], values: Budget):
+        self.variables, self.names, self.values = variables, names, values
+        self.unset: set[str] = set()
+
+    def service(self, service: Service) -> Service:
+        """What is read of a service."""
+        known = set(self.unset)
+        found: Service = {name: self.all(service[name]) for name in _REPLACED if name in service}
+        environment = as_mapping(service.get("environment"))  # a name without a value has that of the same variable outside
+        found["environment"] = self.all({name: f"${{{name}}}" if value is None else value for name, value in environment.items()})
+        self.unset = known  # nobody minds if a variable has no value there
+        return found | {name: self.all(service[name]) for name in _READ if name in service}
+
+    def all(self, value: Any) -> Any:
+        """`value` with its variables filled in."""
+        if isinstance(value, dict):
+            return {name: self.all(inner) for name, inner in value.items()}
+        if isinstance(value, list):
+            return [self.all(one) for one in value]
+        return filled(value, self.variables, self.missing, self.values) if isinstance(value, str) else value
+
+    def missing(self, name: str) -> str:
+        """CART_ADDR is the address of cart, if there is such a service; any other stays as it is written."""
+        address = _ADDRESS.fullmatch(name)
+        host = address[1].lower().replace("_", "-") if address else ""
+        if host in self.names:
+            return host
+        self.unset.add(name)
+        return f"${{{name}}}"

@@ -1,0 +1,45 @@
+"""Fills variables into the texts of a compose file."""
+
+import re
+from collections.abc import Callable, Mapping
+
+from simulator.importers.compose.expansion import MAX_DEPTH, Budget, too_deep
+
+_VARIABLE = re.compile(r"\$(?:(?P<dollar>\$)|(?P<bare>[A-Za-z_]\w*)|\{(?P<name>[A-Za-z_]\w*)(?P<how>:?[-?+])?)", re.A)
+_LITERAL = re.compile(r".[^$}]*", re.S)
+
+
+def filled(text: str, variables: Mapping[str, str], unset: Callable[[str], str], budget: Budget) -> str:
+    """`text` with the values of its variables, or their defaults; `unset` gives the text for one that has neither."""
+    return _filled(text, 0, variables, unset, budget, depth=0)[0] if "$" in text else text
+
+
+def _filled(text: str, at: int, variables: Mapping[str, str], unset: Callable[[str], str], budget: Budget, depth: int) -> tuple[str, int]:
+    """What stands from `at` on, up to the brace that closes a variable if it is inside one, and where that ends."""
+    if depth > MAX_DEPTH:
+        raise too_deep()
+    parts: list[str] = []
+    while found := _VARIABLE.match(text, at) or _LITERAL.match(text, at):
+        if depth and text[at] == "}":
+            return "".join(parts), at + 1
+        at = found.end()
+        budget.take(1)
+        if found.re is _LITERAL or found["dollar"]:
+            parts.append(found[0] if found.re is _LITERAL else "$")
+            continue
+        other = ""
+        if found["name"]:
+            other, at = _filled(text, at, variables, unset, budget, depth + 1)
+        parts.append(_value(found["bare"] or found["name"], found["how"] or "", other, variables, unset))
+        budget.take(0, len(parts[-1]))
+    return "".join(parts), at
+
+
+def _value(name: str, how: str, other: str, variables: Mapping[str, str], unset: Callable[[str], str]) -> str:
+    value = variables.get(name)
+    there = bool(value) if how.startswith(":") else value is not None
+    if how.endswith("+"):
+        return other if there else ""
+    if how.endswith("-"):
+        return value if there and value is not None else other
+    return value if value is not None else unset(name)

@@ -1,0 +1,35 @@
+"""The limits of a diagram, checked while one is made from a file, so that the error describes the file and not the diagram's JSON."""
+
+from collections.abc import Sequence
+
+from simulator.engine.words import N_
+from simulator.importers.diagram.common import Json
+from simulator.scenarios.mistake import Mistake, Phrase
+from simulator.systems.architecture.drawing import INSTANCES_AT_MOST, PARTS_AT_MOST
+
+MAX_LINKS = 1000
+MAX_CALLS = 10_000
+"""More call steps than this do not fit into a scenario document."""
+
+
+def check_components(count: int) -> None:
+    """Mistake (413) if a diagram cannot have so many components."""
+    _check(count, PARTS_AT_MOST, N_("The diagram of this file would have more than {most:,} components, clients and queues included."))
+
+
+def check_calls(count: int) -> None:
+    """Mistake (413) if a diagram cannot have so many call steps."""
+    _check(count, MAX_CALLS, N_("The diagram of this file would have more than {most:,} calls."))
+
+
+def check_diagram(parts: Sequence[Json], links: Sequence[Json] = ()) -> None:
+    """Mistake (413) if the finished diagram has too many components, instances or links."""
+    check_components(len(parts))
+    instances = sum(part.get("instances", 1) for part in parts)
+    _check(instances, INSTANCES_AT_MOST, N_("The diagram of this file would have more than {most:,} instances."))
+    _check(len(links), MAX_LINKS, N_("The diagram of this file would have more than {most:,} links."))
+
+
+def _check(count: int, most: int, sentence: str) -> None:
+    if count > most:
+        raise Mistake("file", Phrase(sentence, most=most), status=413)

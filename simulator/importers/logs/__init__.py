@@ -1,0 +1,57 @@
+"""Recorded traffic: files of real requests, previewed, read exactly, and made into Scenarios."""
+
+from typing import BinaryIO
+
+from simulator.engine.words import N_
+from simulator.scenarios.mistake import Mistake, Phrase
+from simulator.importers.logs.functions import functions_scenario, tells_functions
+from simulator.importers.logs.lines import Limits
+from simulator.importers.logs.mapping import Mapping, parse_mapping
+from simulator.importers.logs.preview import Preview, columns_of, figures, first_rows
+from simulator.importers.logs.proposal import agreed
+from simulator.importers.logs.provenance import OF_LINES, formats, provenance
+from simulator.importers.logs.reading import Source, head_rows, read_source
+from simulator.scenarios.recordings.recording import Recording
+from simulator.importers.logs.replay import SERVERS_AT_MOST, readable, scenario
+
+__all__ = ["OF_LINES", "Limits", "Mapping", "Preview", "Recording", "figures", "formats", "parse_mapping", "preview", "provenance", "read", "readable",
+           "replay", "scenario"]
+
+
+def preview(file: BinaryIO, filename: str, mapping: Mapping | dict | None = None, limits: Limits | None = None,
+            servers: int | None = None) -> Preview:
+    """Read `file` once through and show what it holds, as `mapping` says; what it leaves open is as it seems.
+
+    servers: how many answer its requests today, if anybody knows: it tells their work from their waiting.
+    """
+    limits = limits or Limits()
+    source = Source(file, limits)
+    mapping = agreed(mapping, source.head)
+    names, rows = head_rows(mapping, source.head)
+    recording = read_source(source, _name(filename), mapping, limits, today(servers))
+    return Preview(mapping, columns_of(names, rows), first_rows(rows), recording)
+
+
+def read(file: BinaryIO, filename: str, mapping: Mapping | dict | None = None, limits: Limits | None = None,
+         servers: int | None = None) -> Recording:
+    """The Recording in `file`, called `filename`; servers as for `preview`. Mistake says what is wrong; status 413 where it is too large."""
+    limits = limits or Limits()
+    source = Source(file, limits)
+    return read_source(source, _name(filename), agreed(mapping, source.head), limits, today(servers))
+
+
+def replay(recording: Recording, servers: int | None = None) -> dict:
+    """The Scenario that suits `recording` best: calls of functions start environments, all others go to `servers` servers."""
+    return functions_scenario(recording) if tells_functions(recording) else scenario(recording, servers)
+
+
+def today(servers: int | None) -> int | None:
+    """`servers` if there can be so many."""
+    if servers is not None and not 1 <= servers <= SERVERS_AT_MOST:
+        raise Mistake("servers", Phrase(N_("servers must be a whole number from 1 to {most:,}."), most=SERVERS_AT_MOST))
+    return servers
+
+
+def _name(filename: str) -> str:
+    """`filename` without what cannot be shown."""
+    return "".join(letter for letter in filename if letter.isprintable())[:200].strip() or "recording"

@@ -1,0 +1,34 @@
+"""What a person should know before trusting a replay of a log, beside what reading it has found."""
+
+import numpy as np
+from numpy.typing import NDArray
+
+from simulator.engine.clock import MAX_NS
+from simulator.engine.words import N_
+from simulator.scenarios.mistake import Phrase
+from simulator.scenarios.recordings.requests import Requests
+from simulator.importers.logs.work import Work
+
+GUESSED = ("upstream", "fitted", "quiet", "few")
+"""Sources of work that leave a doubt."""
+
+
+def doubts(log: Requests, work: Work) -> list[Phrase]:
+    """Warnings, a sentence each, the weightiest first."""
+    found = [_untrusted(work), work.sentence if work.source in GUESSED else None, _long(int(log.start_ns[-1])), _no_work(work.demand_ns)]
+    return [warning for warning in found if warning]
+
+
+def _untrusted(work: Work) -> Phrase | None:
+    return work.calibration.sentence if work.calibration and not work.calibration.trusted else None
+
+
+def _long(span_ns: int) -> Phrase | None:
+    if span_ns < MAX_NS:
+        return None
+    return Phrase(N_("The recording is longer than 90 days: a run shows its beginning, or all of it sped up."))
+
+
+def _no_work(demand_ns: NDArray[np.int64] | None) -> Phrase | None:
+    count = 0 if demand_ns is None else int(np.count_nonzero(demand_ns == 0))
+    return Phrase(N_("Requests that take no time at all: {count:,}."), count=count) if count else None

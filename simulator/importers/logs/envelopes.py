@@ -1,0 +1,116 @@
+"""Takes requests out of what they are wrapped in, one a line: a JSON list, JMeter's XML, the JSON around the lines of a log."""
+
+import json
+import re
+from collections.abc import Callable, Iterator
+from functools import partial
+from itertools import chain
+from typing import Any
+from xml.parsers import expat
+
+from simulator.engine.words import N_
+from simulator.importers.logs.json_lines import DECODER, object_in
+from simulator.importers.logs.listed import holds_list, line_of, listed
+from simulator.scenarios.mistake import Mistake, Phrase
+
+_LONGEST = 1 << 20  # characters of one JSON value
+_FIRST = 5  # lines among which an object is looked for
+_SAMPLES = ("httpSample", "sample")
+
+
+def opened(pieces: Iterator[str]) -> Iterator[str]:
+    """The same text, or the lines inside where it is an envelope."""
+    first = next(pieces, "")
+    while not first.strip() and (more := next(pieces, "")):
+        first += more
+    unwrapped = _envelope(first.lstrip())
+    whole = chain([first], pieces)
+    return unwrapped(whole) if unwrapped else whole
+
+
+def _envelope(text: str) -> Callable[[Iterator[str]], Iterator[str]] | None:
+    if re.match(r"<\?xml|<testResults", text):
+        return _jmeter
+    if holds_list(re.sub(r"^(?://|#|```)[^\n]*\n\s*", "", text)):
+        return listed
+    line = next((line for line in text.split("\n", _FIRST)[:_FIRST] if line.startswith("{")), "")
+    value = object_in(line) or {}
+    if isinstance(value.get("log"), str) and "stream" in value:
+        return partial(_each, lambda value: str(value.get("log", "")))
+    if isinstance(value.get("_source"), dict):
+        return partial(_each, lambda value: line_of(value) + "\n")
+    if re.match(r"\[\s*\{", text) and re.match(r'[^{}]*"_source"', text[text.index("{") + 1:]):
+        return listed
+    return _json_values if re.match(r"\[\s*(\{|$)", text) or _begins_json(text) else None
+
+
+def _begins_json(text: str) -> bool:
+    """Whether a JSON object stands over several lines, and not one a line of which the first is damaged."""
+    return re.match(r'\{\s*\n\s*"', text) is not None
+
+
+def _json_values(pieces: Iterator[str]) -> Iterator[str]:
+    """Each value of a list, or of several lists and objects one after another, as it is written but on one line."""
+    rest = ""
+    for piece in pieces:
+        text, at, lines = rest + piece, 0, []
+        while start := re.compile(r"[\s,\[\]]*(?=[^\s,\[\]])").match(text, at):
+            try:
+                _value, end = DECODER.raw_decode(text, start.end())
+            except (ValueError, RecursionError):
+                break
+            lines.append(re.sub(r"\s*\n\s*", " ", text[start.end():end]))
+            at = end
+        rest = text[at:]
+        if len(rest) > _LONGEST:
+            raise Mistake("file", N_("The JSON in the file is damaged: an object does not end."))
+        if lines:
+            yield "\n".join(lines) + "\n"
+    if rest.strip(" \n,[]"):
+        yield re.sub(r"\s*\n\s*", " ", rest.strip(" \n,[]")) + "\n"  # what is cut off is refused as a line, with its number
+
+
+def _each(inside: Callable[[dict[str, Any]], str], pieces: Iterator[str]) -> Iterator[str]:
+    """What is inside the object of each line: Docker's {"log": "...\\n", "stream": "stdout"}, or {"_source": {...}} of a log store."""
+    rest = ""
+    for piece in pieces:
+        *lines, rest = (rest + piece).split("\n")
+        values = [object_in(line) for line in lines]
+        yield "".join(inside(value) if value else line + "\n" for line, value in zip(lines, values, strict=True))
+    if rest:
+        value = object_in(rest)
+        yield inside(value) if value else rest
+
+
+def _jmeter(pieces: Iterator[str]) -> Iterator[str]:
+    """The attributes of each sample as JSON; of samples within samples (redirects, transactions) only the innermost are requests."""
+    stack: list[dict[str, Any]] = []
+    lines: list[str] = []
+
+    def start(name: str, attributes: dict[str, str]) -> None:
+        if name in _SAMPLES:
+            stack.append({"attributes": attributes, "inner": False})
+
+    def end(name: str) -> None:
+        if name in _SAMPLES:
+            sample = stack.pop()
+            if not sample["inner"]:
+                lines.append(json.dumps(sample["attributes"], ensure_ascii=False))
+            if stack:
+                stack[-1]["inner"] = True
+
+    parser = expat.ParserCreate()
+    parser.StartElementHandler, parser.EndElementHandler = start, end
+    parser.EntityDeclHandler = _no_entities
+    for piece in pieces:
+        try:
+            parser.Parse(piece, False)  # never closed: a test that was stopped leaves no end
+        except expat.ExpatError as wrong:
+            raise Mistake("file", Phrase(N_("The XML in the file is damaged at line {line}."), line=wrong.lineno)) from None
+        if lines:
+            yield "\n".join(lines) + "\n"
+            lines.clear()
+
+
+def _no_entities(*_told: Any) -> None:
+    raise Mistake("file", N_("The XML in the file declares entities; JMeter writes none."))

@@ -1,0 +1,59 @@
+"""The Scenario in which recorded calls of many functions start environments, and how long these are kept."""
+
+import json
+import re
+from functools import cache
+from pathlib import Path
+from typing import Any
+
+from simulator.engine.clock import MAX_NS, S
+from simulator.engine.words import N_
+from simulator.importers.logs.vocabulary import FUNCTION, plain
+from simulator.scenarios.recordings.recording import Recording
+
+AFTERWARDS_S = 1200
+"""So long the run goes on after the last call has ended: then no environment is left that was kept for a fixed time."""
+
+POLICIES: dict[str, tuple[str, dict[str, Any]]] = {
+    "none": (N_("Not kept"), {"keep_alive_s": 0.0}),
+    "fixed_1": (N_("Kept for 1 minute"), {"keep_alive_s": 60.0}),
+    "fixed_10": (N_("Kept for 10 minutes"), {"keep_alive_s": 600.0}),
+    "fixed_20": (N_("Kept for 20 minutes"), {"keep_alive_s": 1200.0}),
+    "histogram": (N_("Kept by habit"), {"learns": True}),
+}
+"""How long an idle environment is kept: by key, what people read and the options of the part."""
+
+
+def tells_functions(recording: Recording) -> bool:
+    """Whether the log is one of functions."""
+    mapping = recording.reading.mapping if recording.reading else {}
+    return bool(re.search(FUNCTION, plain(mapping.get("key") or "")))
+
+
+def functions_scenario(recording: Recording) -> dict[str, Any]:
+    """A Scenario document (for `parse`) with a function for each thing that `recording` asks for; its lanes are policies."""
+    document: dict[str, Any] = json.loads(_template())
+    count = 1 if recording.asked is None else len(set(recording.asked.tolist()))
+    values = {"name": recording.name[:100], "rows": f"{recording.rows:,}", "functions": f"{count:,}"}
+    for part in ("title", "text"):
+        document[part] = {language: text.format(**values) for language, text in document[part].items()}
+    last_ns = recording.span_ns if recording.demand_ns is None else int((recording.arrival_ns + recording.demand_ns).max())
+    document["duration_s"] = min(last_ns // S + 1 + AFTERWARDS_S, MAX_NS // S)
+    clients, function = document["config"]["parts"]
+    clients["arrivals"]["recording"] = recording.key
+    if recording.demand_ns is None:
+        function["steps"][0]["time"] = {"law": "exponential", "mean_ms": 1000.0}
+    for lane in document["compare"]:
+        lane["config"] = under(document, lane.pop("policy"))
+    return document
+
+
+def under(document: dict[str, Any], policy: str) -> dict[str, Any]:
+    """What of the Config differs under one of POLICIES."""
+    clients, function = document["config"]["parts"]
+    return {"parts": [clients, function | POLICIES[policy][1]]}
+
+
+@cache
+def _template() -> str:
+    return (Path(__file__).parent / "functions.json").read_text(encoding="utf-8")

@@ -1,0 +1,160 @@
+"""Writes the pattern of access log lines that nobody named: each value is told by how it looks, not by its place alone.
+
+The result is a pattern as log_format of NGINX has it, so a person can read it, correct it and use it again.
+"""
+
+import re
+from collections import Counter
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass
+from typing import Any
+
+from simulator.importers.logs.times import DateReader, NotATime
+from simulator.importers.logs.vocabulary import UNIT_SECONDS, unit_of
+
+_TOKEN = re.compile(
+    r"(?:([A-Za-z][\w.-]*+)=)?"
+    r'("(?:[^"\\]|\\.)*+"|\[[^\]]*+\]|\d{4}[-/]\d\d[-/]\d\d \d\d:\d\d:\d\d\S*+|[^\s"]\S*+(?:(?<=,) +[^\s"]\S*+)*+)')
+_REQUEST = re.compile(r"[A-Z]{3,10} \S+( HTTP/[\d.]+)?")
+_METHOD = re.compile(r"GET|HEAD|POST|PUT|DELETE|PATCH|OPTIONS|CONNECT|TRACE")
+_NUMBER = re.compile(r"\d+(\.\d+)?(, \d+(\.\d+)?)*(ns|us|µs|ms|s)?")
+_EXACT = re.compile(r"\d+\.\d+(, .*)?|.*s")
+_SECONDS = re.compile(r"\d{1,2}\.\d+(, .*)?|\d+\.\d{3}(, .*)?|.*s")
+_WHOLE = re.compile(r"rt|t|(req|request|resp|response|total)_time(_\w+)?|duration(_\w+)?|elapsed(_\w+)?|took(_\w+)?|latency(_\w+)?", re.I)
+_BEHIND = re.compile(r"urt|(upstream|ups|backend)(_response)?_?(rt|time)(_\w+)?", re.I)
+_AGENT = re.compile(r"[\w.-]+/\d|\w+ \w")
+_PORTS = {"80", "443", "8080", "8443"}
+_CLOSING = {"[": "]", '"': '"', "": ""}
+
+
+@dataclass
+class Token:
+    """What stands at one place of the lines: the key before "=", "[" or '"' around it, its values, and a name once it has one."""
+
+    key: str
+    opening: str
+    values: list[str]
+    name: str
+
+    def all(self, test: Callable[[str], Any]) -> bool:
+        """Whether the test holds for nearly all values that are there."""
+        there = [value for value in self.values if value not in ("-", "")]
+        return bool(there) and sum(bool(test(value)) for value in there) >= 0.9 * len(there)
+
+    def numbers(self) -> list[float]:
+        """The values as numbers, 0 for those that are none."""
+        found = (re.match(r"\d+(\.\d+)?", value) for value in self.values)
+        return [float(number[0]) if number else 0.0 for number in found]
+
+    def written(self) -> str:
+        """As it stands in a pattern."""
+        return (f"{self.key}=" if self.key else "") + f"{self.opening}${self.name}{_CLOSING[self.opening]}"
+
+
+def inferred(head: Sequence[str]) -> dict[str, Any] | None:
+    """Fields of a Mapping for lines that hold a time and a request; None where these are no such lines."""
+    tokens = _tokens(head)
+    time = _first(tokens, lambda token: token.all(_is_date))
+    request = _first(tokens, lambda token: token.opening == '"' and token.all(_REQUEST.fullmatch))
+    method = _first(tokens, lambda token: token.all(_METHOD.fullmatch))
+    if time is None or (request is None and method is None):
+        return None
+    _name_time(tokens[time])
+    _name_client(tokens[:time])
+    found = {"time": f"${tokens[time].name}", "time_is": "end"}
+    if request is not None:
+        tokens[request].name, found["path"] = "request", "$request"
+    elif method is not None:
+        tokens[method].name, found["method"] = "request_method", "$request_method"
+        target = _first(tokens, lambda token: token.all(lambda text: re.match(r"/|https?://", text)))
+        if target is not None:
+            tokens[target].name, found["path"] = "request_uri", "$request_uri"
+    rest = tokens[max(request or 0, method or 0) + 1:]
+    status = _first(rest, lambda token: token.all(re.compile(r"[1-5]\d\d").fullmatch))
+    if status is not None:
+        rest[status].name, found["status"] = "status", "$status"
+        rest = rest[status + 1:]
+    _name_texts(rest)
+    if rest and not rest[0].opening and not rest[0].key and rest[0].all(str.isdigit):
+        rest[0].name = "body_bytes_sent"
+    return {"format": "nginx"} | found | _durations(rest) | {"pattern": " ".join(token.written() for token in tokens)}
+
+
+def _tokens(head: Sequence[str]) -> list[Token]:
+    """The places of the most common kind of line."""
+    cut = [[(found[1] or "", found[2]) for found in _TOKEN.finditer(line)] for line in head if line.strip()]
+    shapes = [tuple((key, text[0] if text[0] in '["' else "") for key, text in line) for line in cut]
+    if not shapes:
+        return []
+    usual = Counter(shapes).most_common(1)[0][0]
+    own = [line for line, shape in zip(cut, shapes, strict=True) if shape == usual]
+    return [Token(key, opening, [line[at][1][1:-1] if opening else line[at][1] for line in own],
+                  re.sub(r"\W", "_", key) or f"value_{at + 1}") for at, (key, opening) in enumerate(usual)]
+
+
+def _first(tokens: list[Token], test: Callable[[Token], bool]) -> int | None:
+    return next((at for at, token in enumerate(tokens) if test(token)), None)
+
+
+def _name_time(token: Token) -> None:
+    iso = token.all(lambda text: re.match(r"\d{4}-\d\d-\d\dT", text))
+    token.name = "time_iso8601" if iso else "time_local"
+
+
+def _name_client(before: list[Token]) -> None:
+    """Address, identity and user, as every common format has them; a virtual host can come first."""
+    for token, name in zip(reversed(before[-3:]), ("remote_user", "identity", "remote_addr"), strict=False):
+        if len(before) in (3, 4) and not token.opening:
+            token.name = name
+
+
+def _name_texts(rest: list[Token]) -> None:
+    """Referer, agent and forwarded-for, as every common format has them."""
+    agent = _first(rest, lambda token: token.opening == '"' and not token.key and token.all(_AGENT.match))
+    for at, name in ((0, "http_user_agent"), (-1, "http_referer"), (1, "http_x_forwarded_for")):
+        if agent is not None and 0 <= agent + at < len(rest) and rest[agent + at].opening == '"' and not rest[agent + at].key:
+            rest[agent + at].name = name
+
+
+def _durations(rest: list[Token]) -> dict[str, Any]:
+    """By key where there is one; else seconds written with their milliseconds, or with a unit; else whole numbers."""
+    numbers = [token for token in rest if token.all(_NUMBER.fullmatch)]
+    whole = [token for token in numbers if _WHOLE.fullmatch(token.key)]
+    behind = [token for token in numbers if _BEHIND.fullmatch(token.key)]
+    if not whole and not behind:
+        exact = [token for token in numbers if not token.key and token.all(_EXACT.fullmatch)]
+        complete = [token for token in exact if "-" not in token.values]  # the time of the whole request is always there
+        whole = sorted(complete, key=lambda token: -sum(token.numbers()))[:1]
+        behind = [token for token in exact if token not in whole][:1]
+    if not whole and not behind:
+        return _whole_numbers([token for token in numbers if not token.key and not token.opening])
+    found: dict[str, Any] = {}
+    for token, name, role in [*((token, "upstream_response_time", "upstream") for token in behind[:1]),
+                              *((token, "request_time", "duration") for token in whole[:1])]:
+        token.name, found[role] = name, f"${name}"
+    first = (whole or behind)[0]
+    following = rest[rest.index(first) + 1:][:1]
+    unit = next((unit for unit in UNIT_SECONDS if following and following[0].all(unit.__eq__)), unit_of(f"x_{first.key}"))
+    if not unit and first.all(_SECONDS.fullmatch):
+        unit = "s"
+    return {"duration": found.get("upstream")} | found | ({"duration_factor": UNIT_SECONDS[unit]} if unit else {})
+
+
+def _whole_numbers(numbers: list[Token]) -> dict[str, Any]:
+    """Apache's %D (us) and %T (s), behind the number of bytes. Its %I and %O are bytes too: those sent are more than the body."""
+    body, rest = numbers[:1], [token for token in numbers[1:] if not set(token.values) <= _PORTS]
+    if not body or not 1 <= len(rest) <= 2:
+        return {}
+    seconds, exact = sorted(rest, key=lambda token: sum(token.numbers())) if len(rest) == 2 else (None, rest[0])
+    if seconds and any(second != number // 1_000_000 for second, number in zip(seconds.numbers(), exact.numbers(), strict=True)):
+        return {}
+    exact.name = "duration"
+    return {"format": "apache", "time_is": "start", "duration": "$duration"} | ({"duration_factor": 1e-6} if seconds else {})
+
+
+def _is_date(text: str) -> bool:
+    try:
+        DateReader("mdy")(text)
+    except NotATime:
+        return False
+    return True

@@ -1,0 +1,26 @@
+"""Policies of keeping idle environments, compared on recorded calls of functions."""
+
+from collections.abc import Iterable
+from typing import Any
+
+from simulator.importers.logs.functions import POLICIES, functions_scenario, under
+from simulator.scenarios import play
+from simulator.scenarios.document import parse
+from simulator.scenarios.recordings.recording import Recording
+
+
+def compared(recording: Recording, start_ms: float | None = None, policies: Iterable[str] = POLICIES) -> list[dict[str, Any]]:
+    """For each policy {"policy", "title", "calls", "cold": those that started an environment, "waited": those that waited for one that was
+    coming back, "idle_gb_s": memory that idle environments held, over time}. start_ms: of an environment."""
+    document = functions_scenario(recording)
+    if start_ms is not None:
+        document["config"]["parts"][1]["start"] = {"law": "deterministic", "mean_ms": start_ms}
+    found = []
+    for policy in policies:
+        chosen = parse(document | {"config": document["config"] | under(document, policy)})
+        playing = play.simulate(chosen, 1, (), {recording.key: recording})
+        told = {row["key"].removeprefix("functions_"): row["value"] for row in playing["metrics"]}
+        calls = playing["operations"]["ok"] + playing["operations"]["fail"] + playing["operations"]["open"]
+        found.append({"policy": policy, "title": POLICIES[policy][0], "calls": calls, "cold": round(told["cold"] * calls),
+                      "waited": round(told.get("waited", 0.0) * calls), "idle_gb_s": told["idle_memory"]})
+    return found

@@ -1,0 +1,152 @@
+"""Finds the rows and columns of a file by its first lines: the delimiter, the header below a title, the cutter that fits."""
+
+import csv
+import re
+from collections.abc import Iterator
+from functools import lru_cache
+
+from simulator.engine.words import N_
+from simulator.importers.logs.formats import Combined, Cutter, Fields, Lines, Objects, Rows, Table, reading
+from simulator.importers.logs.known import KNOWN
+from simulator.importers.logs.mapping import Mapping
+from simulator.importers.logs.patterns import Manner, json_names, parsed
+from simulator.importers.logs.times import usual_unit
+from simulator.importers.logs.vocabulary import alike
+from simulator.scenarios.mistake import Mistake
+
+SEEN = 4000
+"""Characters of a line that guessing looks at: 30 of them stay below the csv module's limit for one value."""
+
+_STAMP = r"\d{4}-\d\d-\d\dT[\d:.]+(?:Z|[+-]\d\d:?\d\d)"
+DELIMITERS = (",", "\t", ";", "|", " ")
+BEFORE = (
+    "",
+    rf"{_STAMP} (?:std(?:out|err) [FP] )?",  # kubectl logs --timestamps, containerd
+    r"[\w.-]+ +\| |\[[\w./ -]+\] ",  # docker compose, kubectl logs --prefix
+    rf"(?:<\d+>)?(?:[A-Z][a-z][a-z] [ \d]\d [\d:]+|{_STAMP}) [^ \n]++ [^ \n]++ ",  # syslog
+    rf"<\d+>\d {_STAMP} (?:[^ \n]++ ){{4}}(?:-|\[[^\]\n]*+\]) ",  # syslog since RFC 5424
+)
+"""Expressions for what may stand before each line."""
+
+_VALUE = re.compile(
+    r"""[\["' ]*([-+]?(\d[\d.,]*|\.\d+)([eE][-+]?\d+)? ?(ns|us|µs|ms|s)?["'\] ]*$|\d{1,4}[-/.](\d\d?|[A-Z][a-z][a-z])[-/.]\d\d|\d{8}T\d)""")
+_UNIT = re.compile(r"[^\w%]*(ns|us|µs|ms|s|sec|seconds?|utc|iso|bytes|b|kb|%|text|int|float|string)?[^\w%]*", re.I)
+_SEPARATOR = re.compile(r'"?sep=(.)"?,*$', re.I)
+
+
+def cutter(mapping: Mapping, head: list[str]) -> Cutter:
+    """What cuts a file that begins with the lines `head` into the columns that `mapping` speaks of."""
+    known = KNOWN.get(mapping.format)
+    if mapping.pattern and json_names(mapping.pattern):
+        return Objects(head)
+    if mapping.pattern or (known and known.patterns):
+        pattern = mapping.pattern or known.patterns[0]  # type: ignore[union-attr]
+        return fitted(pattern, tuple(line[:SEEN] for line in head), known.others if known else "")[0]
+    if mapping.format == "combined":
+        return Combined(head)
+    if mapping.format in ("nginx", "apache", "pattern"):
+        raise Mistake("mapping.pattern", N_("mapping.pattern is missing: paste log_format, LogFormat or Envoy's format string."))
+    if mapping.format in ("jsonl", "nginx_json") or (known and known.kind == "objects"):
+        return Objects(head)
+    if known and known.kind == "fields":
+        return Fields(head)
+    return table(head, mapping.delimiter, mapping.header)
+
+
+def delimiter_of(lines: list[str]) -> str:
+    """The delimiter that cuts most lines into equally many columns; the comma where none does."""
+    told = _SEPARATOR.match(lines[0])
+    if told:
+        return told[1] if told[1] in DELIMITERS else ","
+    lines = lines[:30]
+    best, best_score = ",", 0.0
+    one_column = usual_unit(lines[1:] or lines) is not None
+    decimal = all(re.search(r"[\t;|]", line) and not re.search(r"(?<!\d),|,(?!\d)", line) for line in lines[1:] or lines)
+    for delimiter in () if one_column else DELIMITERS:
+        lengths = [len(cells) for cells, _line in _rows(lines, delimiter)]
+        usual = _usual(lengths)
+        score = lengths.count(usual) / len(lengths) if usual > 1 and not (decimal and delimiter == ",") else 0.0
+        if score > best_score + 0.05 and score >= (0.8 if delimiter == " " else 0.5):
+            best, best_score = delimiter, score
+    return best
+
+
+def has_header(head: list[str], delimiter: str) -> bool:
+    """Whether the first row that is as long as most names the columns."""
+    rows = [_trimmed(cells) for cells, _line in _rows(head, delimiter)]
+    width = _usual([len(cells) for cells in rows if cells] or [0])
+    return not any(_VALUE.match(cell) for cell in next((cells for cells in rows if len(cells) >= width), []))
+
+
+def table(head: list[str], delimiter: str, header: bool) -> Table:
+    """Values between delimiters: the header can stand below a title, and a row of units below the header."""
+    rows = [(cells, line) for cells, line in _rows(head, delimiter) if any(cell.strip() for cell in cells)]
+    if not rows:
+        return Table(delimiter, [])
+    if not header:
+        return Table(delimiter, [f"column {n + 1}" for n in range(_usual([len(cells) for cells, _line in rows]))],
+                     1 if _SEPARATOR.match(head[0]) else 0)
+    width = _usual([len(_trimmed(cells)) for cells, _line in rows])
+    full = [at for at, (cells, _line) in enumerate(rows) if len(_trimmed(cells)) >= width]
+    data = next((at for at in range(full[0] + 1, len(rows)) if any(map(_VALUE.match, rows[at][0]))), full[0] + 1)
+    names = max((rows[at][0] for at in reversed(full) if at < data), key=lambda cells: sum(not _UNIT.fullmatch(cell) for cell in cells))
+    return Table(delimiter, _trimmed(names), rows[data - 1][1])
+
+
+@lru_cache(maxsize=256)
+def fitted(text: str, head: tuple[str, ...], others: str = "") -> tuple[Lines, float]:
+    """The cutter of a pattern that fits most of the lines, as it is, or more loosely; and the share of those it fits."""
+    pattern, best, most = parsed(text), None, -1.0
+    lines = [line for line in head if line.strip() and not (others and re.match(others, line))]
+    for before in BEFORE:
+        for loose in (False, True):
+            found = Lines(pattern, Manner(loose, before), N_("not a line of this format"), others)
+            share = len(first_rows(found, lines)) / max(len(lines), 1)
+            if best is None or share > most + 0.01:
+                best, most = found, share
+            if share > 0.95:
+                return found, share
+    assert best
+    return best, most
+
+
+def places_of(name: str, columns: list[str]) -> list[int]:
+    """The place of a column, however it is written, or of each in "date + time" and "end - start"; none where one lacks."""
+    same = [alike(column) for column in columns]
+    parts = [name] if name in columns else name.split(" - ") if " - " in name else name.split(" + ")
+    places = [columns.index(part) if part in columns else same.index(alike(part)) if alike(part) in same else -1 for part in parts]
+    return [] if -1 in places or len(places) > 8 else places
+
+
+def first_rows(found: Cutter, head: list[str]) -> list[list[str]]:
+    """The cells of the lines `head` that are rows."""
+    if not head:
+        return []
+    rows: Iterator[Rows] = found.cut(["\n".join(head) + "\n"], range(len(found.columns)))
+    return [list(cells) for some in rows for cells in zip(*some.columns, strict=True)]
+
+
+def _rows(head: list[str], delimiter: str) -> Iterator[tuple[list[str], int]]:
+    """Cells of the first lines and the number of the line that each row ends on."""
+    reader = reading([line[:SEEN] for line in head], delimiter)
+    while True:
+        try:
+            cells = next(reader, None)
+        except csv.Error:
+            continue
+        if cells is None:
+            return
+        if not _SEPARATOR.match(head[0]) or reader.line_num > 1:
+            yield cells, reader.line_num
+
+
+def _trimmed(cells: list[str]) -> list[str]:
+    """Without the empty cells at the end."""
+    while cells and not cells[-1].strip():
+        cells = cells[:-1]
+    return cells
+
+
+def _usual(lengths: list[int]) -> int:
+    """The length that comes most often, of several the largest."""
+    return max(set(lengths), key=lambda length: (lengths.count(length), length))

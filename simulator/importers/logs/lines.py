@@ -1,0 +1,181 @@
+"""Text out of a file from a stranger: plain or gzip, in whatever encoding, never more than the limits allow."""
+
+import codecs
+import io
+import re
+import zlib
+from collections.abc import Iterator
+from dataclasses import dataclass
+from itertools import chain
+from typing import Any, BinaryIO
+
+from simulator.engine.words import N_
+from simulator.scenarios.mistake import Mistake, Phrase
+from simulator.importers.logs.envelopes import opened
+from simulator.importers.logs.gatling import as_text, is_binary
+
+CHUNK = 1 << 20
+_RATIO_FROM = 16 << 20
+_OTHERS = {b"\xfd7zXZ\0": "xz", b"BZh": "bzip2", b"PK\3\4": "zip", b"(\xb5/\xfd": "zstd", b"PAR1": "Parquet",
+           b"7z\xbc\xaf": "7z", b"%PDF": "PDF", b"SQLite format": "SQLite"}
+_MARKS = {b"\xef\xbb\xbf": "utf-8-sig", codecs.BOM_UTF32_LE: "utf-32", codecs.BOM_UTF32_BE: "utf-32",
+          b"\xff\xfe": "utf-16", b"\xfe\xff": "utf-16"}
+_LOOKED_AT = 65536
+_NO_LOG = N_("The file is not text; a CSV, JSON-lines or access log file is expected, plain or .gz.")
+
+
+@dataclass(frozen=True, slots=True)
+class Limits:
+    """How much of a file is read. Beyond any of them reading stops with a Mistake, status 413.
+
+    max_bytes: of the file as it comes. max_text_bytes: after decompression. max_ratio: how many
+    times larger than what was read so far the text may grow (after 16 MB). max_rows, max_line_bytes.
+    """
+
+    max_bytes: int = 4 << 30
+    max_text_bytes: int = 8 << 30
+    max_ratio: int = 200
+    max_rows: int = 20_000_000
+    max_line_bytes: int = 64 << 10
+
+
+def texts(file: BinaryIO, limits: Limits) -> Iterator[str]:
+    """The file in pieces of about a megabyte, each of whole lines that end in "\\n". `file` is read from where it stands."""
+    rest = ""
+    for written in opened(decoded(file, limits)):
+        piece = written.replace("\0", "")  # fixed-width exports fill up with them
+        whole, newline, after = piece.rpartition("\n")
+        if not newline:
+            rest += piece
+            _check_line(len(rest), limits)
+            continue
+        text = _plain(rest + whole + newline)
+        _check_lines(text, limits)
+        yield text
+        rest = after
+    if rest := _plain(rest):
+        _check_lines(rest, limits)
+        yield rest + "\n"
+
+
+def decoded(file: BinaryIO, limits: Limits, otherwise: str = _NO_LOG) -> Iterator[str]:
+    """The text of the file in pieces, as it is written but with "\\n" for every kind of line end. A file that holds none is refused by `otherwise`."""
+    return _pieces(_text_chunks(file, limits), otherwise)
+
+
+def _plain(text: str) -> str:
+    """Without the colours of a terminal."""
+    return re.sub(r"\x1b\[[\d;]*[A-Za-z]", "", text) if "\x1b" in text else text
+
+
+def _check_lines(text: str, limits: Limits) -> None:
+    """Refuse a long line. Only where a stretch of half the length has no line end can there be one."""
+    half = max(limits.max_line_bytes // 2, 1)
+    if any(text.find("\n", start, start + half) < 0 for start in range(0, len(text) - half, half)):
+        _check_line(max(map(len, text.split("\n"))), limits)
+
+
+def _check_line(length: int, limits: Limits) -> None:
+    if length > limits.max_line_bytes:
+        sentence = N_("The file holds a line longer than {most:,} bytes; one request a line is expected.")
+        raise Mistake("file", Phrase(sentence, most=limits.max_line_bytes))
+
+
+def _pieces(chunks: Iterator[bytes], otherwise: str) -> Iterator[str]:
+    """Decoded, with "\\n" for every kind of line end."""
+    first = next(chunks)
+    if is_binary(first):
+        yield from as_text(chain([first], chunks))
+        return
+    decoder = io.IncrementalNewlineDecoder(codecs.getincrementaldecoder(_encoding(first[:_LOOKED_AT]))("replace"), translate=True)
+    text = decoder.decode(first)
+    _check_text(text[:_LOOKED_AT], otherwise)
+    yield text
+    for chunk in chunks:
+        yield decoder.decode(chunk)
+    yield decoder.decode(b"", final=True)
+
+
+def _encoding(head: bytes) -> str:
+    """What the file marks or shows: Unicode, else the code page of Chinese or of Western Windows."""
+    for mark, name in _MARKS.items():
+        if head.startswith(mark):
+            return name
+    if len(head) > 3 and head[:200].count(0) * 3 > len(head[:200]):
+        return "utf-16-le" if head[1] == 0 else "utf-16-be"
+    text = head.decode("utf-8", "replace")
+    odd = text[:-1].count("\ufffd")  # the last letter may be cut off
+    if odd * 2 <= sum(len(letters) for letters in re.findall(r"[^\x00-\x7f]+", text)):
+        return "utf-8"
+    runs = re.findall(rb"[\x80-\xff]+", head)
+    return "gb18030" if sum(len(run) > 3 and len(run) % 2 == 0 for run in runs) * 2 > len(runs) else "cp1252"
+
+
+def _check_text(head: str, otherwise: str) -> None:
+    odd = len(re.findall(r"[\x00-\x08\x0b\x0e-\x1a\x1c-\x1f]", head))
+    if odd > len(head) * 0.02 or head.count("\ufffd") > len(head) * 0.2:
+        raise Mistake("file", otherwise)
+
+
+def _text_chunks(file: BinaryIO, limits: Limits) -> Iterator[bytes]:
+    first = file.read(CHUNK)
+    if not first:
+        raise Mistake("file", N_("The file is empty."))
+    for magic, name in _OTHERS.items():
+        if first.startswith(magic):
+            if b"[Content_Types].xml" in first[:1000]:
+                raise Mistake("file", N_("The file is a spreadsheet: save it as CSV, and send that."))
+            raise Mistake("file", Phrase(N_("The file is in the {name} format; send plain text or .gz."), name=name))
+    raw = _raw_chunks(first, file, limits)
+    chunks = _inflated(raw, limits) if first.startswith(b"\x1f\x8b") else raw
+    total = 0
+    for chunk in chunks:
+        total += len(chunk)
+        if total > limits.max_text_bytes:
+            raise _too_large(N_("The text in the file must be at most {most:,} bytes."), limits.max_text_bytes)
+        yield chunk
+    if total == 0:
+        raise Mistake("file", N_("The file is empty."))
+
+
+def _raw_chunks(first: bytes, file: BinaryIO, limits: Limits) -> Iterator[bytes]:
+    total, chunk = 0, first
+    while chunk:
+        total += len(chunk)
+        if total > limits.max_bytes:
+            raise _too_large(N_("The file must be at most {most:,} bytes."), limits.max_bytes)
+        yield chunk
+        chunk = file.read(CHUNK)
+
+
+def _inflated(raw: Iterator[bytes], limits: Limits) -> Iterator[bytes]:
+    """What the gzip members in `raw` hold, one after another, never more than a chunk at once."""
+    member, read, made = zlib.decompressobj(wbits=31), 0, 0
+    for chunk in raw:
+        read += len(chunk)
+        text = b"-"
+        while chunk or len(text) == CHUNK:
+            if member.eof:
+                if not chunk.startswith(b"\x1f\x8b"):
+                    break  # nothing, or padding after the last member
+                member = zlib.decompressobj(wbits=31)
+            text = _inflate(member, chunk)
+            chunk = member.unused_data if member.eof else member.unconsumed_tail
+            made += len(text)
+            if made > _RATIO_FROM and made > read * limits.max_ratio:
+                raise _too_large(N_("The .gz file expands more than {most:,}-fold: this is not a log of requests."), limits.max_ratio)
+            if text:
+                yield text
+    if not member.eof:
+        raise Mistake("file", N_("The .gz file ends in the middle: it was cut off."))
+
+
+def _inflate(member: Any, chunk: bytes) -> bytes:
+    try:
+        return member.decompress(chunk, CHUNK)
+    except zlib.error:
+        raise Mistake("file", N_("The .gz file is damaged and cannot be decompressed.")) from None
+
+
+def _too_large(template: str, most: int) -> Mistake:
+    return Mistake("file", Phrase(template, most=most), status=413)

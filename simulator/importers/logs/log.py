@@ -1,0 +1,99 @@
+"""Reads a log: what it says of each of its requests."""
+
+from operator import itemgetter
+
+import numpy as np
+
+from simulator.engine.words import N_
+from simulator.importers.logs.formats import Rows
+from simulator.importers.logs.known import KNOWN
+from simulator.importers.logs.layout import cutter
+from simulator.importers.logs.lines import Limits
+from simulator.importers.logs.mapping import Mapping
+from simulator.importers.logs.proposal import propose
+from simulator.importers.logs.remarks import check, nothing, remarks, spread_remark
+from simulator.importers.logs.roles import Roles
+from simulator.importers.logs.source import Source
+from simulator.importers.logs.ticks import coarse_tick, spread
+from simulator.importers.logs.values import BAD
+from simulator.scenarios.mistake import Mistake, Phrase
+from simulator.scenarios.recordings.columns import Columns, numbered, slices
+from simulator.scenarios.recordings.requests import Reading, Requests
+
+REFUSED_SHOWN = 20
+
+
+def read_requests(source: Source, mapping: Mapping | None = None, limits: Limits | None = None) -> Requests:
+    """The requests in `source` as `mapping` says, or as it seems where that is None; Mistake where not one can be read."""
+    mapping = mapping or propose(source.head)
+    cutting = cutter(mapping, source.head)
+    roles = Roles(mapping, cutting, source.head)
+    log = _Log((limits or Limits()).max_rows)
+    for rows in cutting.cut(source.texts(), roles.places):
+        log.add(roles.requests_only(rows), roles)
+    return log.requests(mapping, roles)
+
+
+class _Log:
+    """The rows read so far, in a few columns of whole numbers, and those refused."""
+
+    def __init__(self, most: int):
+        self._columns = Columns()
+        self._refused: list[tuple[int, Phrase]] = []
+        self._refused_total = 0
+        self._most = most
+
+    def add(self, rows: Rows, roles: Roles) -> None:
+        """Read all cells of `rows`."""
+        self._refused_total += len(rows.refused)
+        refused = rows.refused[:REFUSED_SHOWN]
+        if rows.lines:
+            columns = roles.read(rows.columns)
+            bad = np.logical_or.reduce([columns[name] == BAD for name in ("time", "duration", "demand") if name in columns])
+            if bad.any():
+                self._refused_total += int(bad.sum())
+                refused += [(rows.lines[at], roles.reason(rows.columns, at)) for at in np.flatnonzero(bad)[:REFUSED_SHOWN]]
+                columns = {name: column[~bad] for name, column in columns.items()}
+            self._columns.add(columns)
+        self._refused = (self._refused + sorted(refused, key=itemgetter(0)))[:REFUSED_SHOWN]
+        if self._columns.count + self._refused_total > self._most:
+            raise Mistake("file", Phrase(N_("The file holds more than {most:,} rows."), most=self._most), status=413)
+
+    def requests(self, mapping: Mapping, roles: Roles) -> Requests:
+        """All of them in order of their start, the first at 0."""
+        columns = self._columns
+        if not columns.count:
+            raise nothing(self._refused, self._refused_total)
+        columns.end()
+        for times in slices(columns["time"]):
+            times[:] = roles.times.settled(times)
+        check(columns, mapping, roles)
+        warnings = remarks(columns, self._refused_total, mapping, roles)
+        endpoints = roles.endpoints.settle(columns["endpoint"]) if "endpoint" in columns else []
+        if endpoints:
+            columns["endpoint"] = columns["endpoint"].astype(np.int8)
+        if "key" in columns:
+            columns["key"] = numbered(columns["key"])
+        tick = _spread(columns, mapping) if mapping.spread else 0
+        if mapping.time_is == "end" and "duration" in columns:
+            for start, duration in zip(slices(columns["time"]), slices(columns["duration"]), strict=True):
+                np.subtract(start, duration, out=start, where=duration > 0)
+        columns.sort("time")
+        offset = int(columns["time"][0])
+        columns["time"] -= offset
+        reading = Reading(
+            mapping.format, mapping.model_dump(mode="json"), mapping.time_is, tick, "response" if "duration" in columns else "none",
+            self._refused, self._refused_total, warnings + [spread_remark(tick)] * bool(tick))
+        return Requests(
+            columns["time"], reading, offset, columns.get("duration"), columns.get("upstream"), columns.get("demand"),
+            columns.get("endpoint"), endpoints, columns.get("status"), columns.get("key"))
+
+
+def _spread(columns: Columns, mapping: Mapping) -> int:
+    """Spread the requests of one tick over it; the tick, 0 where the clock is fine."""
+    columns.sort("time")
+    known = KNOWN.get(mapping.format)
+    tick = known.tick_ns if known and known.tick_ns else coarse_tick(columns["time"])
+    if tick:
+        spread(columns["time"], tick)
+    return tick

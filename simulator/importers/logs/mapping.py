@@ -1,0 +1,92 @@
+"""Which column of a file is the time of arrival and which is the demand, and how to read them."""
+
+from decimal import Decimal
+from typing import Literal
+
+from pydantic import BaseModel, ConfigDict, Field, model_serializer
+
+from simulator.engine.words import N_
+from simulator.scenarios.checked import checked, loaded
+from simulator.importers.logs.known import KNOWN
+from simulator.importers.logs.patterns import roles
+
+FACTOR = 0.001
+"""The demand factor proposed for a column of numbers of unknown unit: milliseconds."""
+
+Format = Literal[
+    "csv", "jsonl", "combined", "pattern", "nginx", "apache", "ingress_nginx", "traefik", "haproxy", "envoy", "aws_alb", "aws_elb",
+    "aws_nlb", "gatling", "vegeta_csv", "aws_cloudfront", "iis", "w3c", "nginx_json", "traefik_json", "caddy", "envoy_json", "vegeta", "k6_json",
+    "jmeter_xml", "mooncake", "k6_csv", "jmeter_csv", "ab",
+    "azure_functions", "gin", "har", "ecs", "elastic_apm"]
+
+_FIRST = {"format", "header", "delimiter", "time", "time_unit", "demand", "demand_factor"}
+
+
+class Mapping(BaseModel):
+    """How to read a file of requests, as JSON:
+
+    {"format": "csv", "header": true, "delimiter": ",", "time": "TIMESTAMP", "time_unit": "auto",
+     "demand": "GeneratedTokens", "demand_factor": 0.02}
+
+    header and delimiter matter to "csv" alone. A csv without a header has columns "column 1", ...;
+    in "jsonl" "request.time" is the field time of the object request. Demand = column x factor, in
+    seconds; demand null: the Scenario's service law decides.
+
+    What a log tells besides is named by further columns, each null where there is none: duration (from
+    start to end, waiting included) and upstream (the part of it behind a proxy), in duration_factor
+    seconds for each 1 (null: guessed), status, method, path, query, and key (what a cache is asked for).
+    time_is says which moment of a request the time is; spread: requests of one tick of a coarse clock
+    are spread over it.
+    """
+
+    model_config = ConfigDict(extra="forbid", strict=True, frozen=True)
+
+    format: Format = Field(title=N_("Format"))
+    header: bool = Field(default=True, title=N_("First line has the column names"))
+    delimiter: Literal[",", ";", "\t", "|", " "] = Field(default=",", title=N_("Delimiter"))
+    time: str = Field(title=N_("Arrival time"), min_length=1, max_length=200)
+    time_unit: Literal["auto", "s", "ms", "us", "ns", "iso", "dmy", "mdy"] = Field(default="auto", title=N_("Unit of the time"))
+    demand: str | None = Field(default=None, title=N_("Service demand"), min_length=1, max_length=200)
+    demand_factor: float = Field(
+        default=FACTOR, title=N_("Demand factor"), gt=0, le=1e6, json_schema_extra={"unit": "s"},
+        description=N_("Seconds of service per unit in the column."))
+
+    time_is: Literal["start", "end"] = Field(default="start", title=N_("The time is that of the"))
+    spread: bool = Field(default=False, title=N_("Spread the requests of one tick of the clock"))
+    pattern: str | None = Field(default=None, title=N_("Pattern of the lines"), min_length=1, max_length=4000)
+    duration: str | None = Field(default=None, title=N_("Duration"), min_length=1, max_length=200)
+    duration_factor: float | None = Field(
+        default=None, title=N_("Duration factor"), gt=0, le=1e6, json_schema_extra={"unit": "s"},
+        description=N_("Seconds per unit in the duration columns."))
+    upstream: str | None = Field(default=None, title=N_("Time at the servers behind"), min_length=1, max_length=200)
+    status: str | None = Field(default=None, title=N_("Status code"), min_length=1, max_length=200)
+    method: str | None = Field(default=None, title=N_("Method"), min_length=1, max_length=200)
+    path: str | None = Field(default=None, title=N_("Path, or the whole request"), min_length=1, max_length=200)
+    query: str | None = Field(default=None, title=N_("Query"), min_length=1, max_length=200)
+    key: str | None = Field(default=None, title=N_("Key for caches"), min_length=1, max_length=200)
+
+    @model_serializer(mode="wrap")
+    def _as_json(self, whole):
+        """Later fields are written where they were set: mappings of the first release look as they did."""
+        return {name: value for name, value in whole(self).items() if name in _FIRST or name in self.model_fields_set}
+
+    def factor_ns(self) -> Decimal:
+        """The factor in ns, exactly as it was written: 0.02 s is 20,000,000 ns."""
+        return Decimal(str(self.demand_factor)) * 1_000_000_000
+
+
+def parse_mapping(raw: dict | str | bytes) -> Mapping:
+    """The Mapping in `raw`; Mistake names "mapping.time" and so on. What a pattern tells need not be said."""
+    told = loaded(raw, "mapping")
+    return checked(Mapping, _of_pattern(told) | told, "mapping")
+
+
+def _of_pattern(told: dict) -> dict:
+    """What a known pattern, or the variables of another, say without being asked."""
+    known = KNOWN.get(told["format"]) if isinstance(told.get("format"), str) else None
+    if known and known.patterns and known.mapping:
+        return dict(known.mapping)
+    pattern = told.get("pattern") or (known.patterns[0] if known and known.patterns else None)
+    if isinstance(pattern, str):
+        return roles(pattern, "time" in told)
+    return {"path": "request", "status": "status"} if told.get("format") == "combined" else {}

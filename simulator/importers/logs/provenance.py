@@ -1,0 +1,86 @@
+"""Where recorded traffic comes from: how its log was read and what its work is, to stand beside every result made with it."""
+
+from collections.abc import Callable
+from typing import Any, get_args
+
+import numpy as np
+from numpy.typing import NDArray
+
+from simulator.engine.clock import MS, S
+from simulator.engine.words import N_
+from simulator.importers.logs.known import KNOWN
+from simulator.importers.logs.mapping import Format
+from simulator.importers.logs.work import SOURCES
+from simulator.scenarios.mistake import Phrase
+from simulator.scenarios.recordings.recording import Recording
+
+TITLES = {"csv": N_("CSV"), "jsonl": N_("JSON lines"), "combined": N_("access log"), "pattern": N_("a pattern of one's own"),
+          "nginx": N_("NGINX"), "nginx_json": N_("NGINX, JSON"), "apache": N_("Apache")}
+"""Of formats that known.py does not name."""
+
+FAILED = 500
+"""Status codes from which on a request has failed at the servers."""
+
+OF_LINES = ("mapping", "refused_rows", "endpoints")
+"""Parts of a PROVENANCE that quote the log: they are for whoever may see it."""
+
+_FEW = 20
+
+
+def provenance(recording: Recording, keep: Callable[[Any], Any] = str) -> dict[str, Any]:
+    """The PROVENANCE of `recording` as JSON, sentences as `keep` makes them.
+
+    {"format", "format_title", "mapping", "time_is", "tick_s", "rows", "refused", "refused_rows": [{"line", "reason"}], "span_s",
+    "mean_demand_s", "mean_duration_s" (as logged), "work_is", "work" (a sentence), "warnings", "calibration", "endpoints"}.
+    What the log does not tell is null.
+    """
+    reading = recording.reading
+    told = {
+        "format": reading.format, "format_title": keep(Phrase(title_of(reading.format))), "mapping": reading.mapping,
+        "time_is": reading.time_is, "tick_s": reading.tick_ns / S,
+    } if reading else {"format": None, "format_title": None, "mapping": None, "time_is": "start", "tick_s": 0.0}
+    duration, demand = _told(recording.duration_ns), recording.demand_ns
+    return told | {
+        "rows": recording.rows, "refused": recording.refused_total,
+        "refused_rows": [{"line": line, "reason": keep(reason)} for line, reason in recording.refused],
+        "span_s": recording.span_ns / S, "mean_demand_s": None if demand is None else float(demand.mean()) / S,
+        "mean_duration_s": float(duration.mean()) / S if len(duration) else None,
+        "work_is": recording.work_is or None, "work": keep(Phrase(SOURCES[recording.work_is])) if recording.work_is else None,
+        "warnings": [keep(warning) for warning in recording.warnings],
+        "calibration": recording.calibration and recording.calibration.document(keep), "endpoints": endpoints(recording),
+    }
+
+
+def title_of(form: str) -> str:
+    """What people call a format."""
+    return KNOWN[form].title if form in KNOWN else TITLES.get(form, form)
+
+
+def formats() -> dict[str, str]:
+    """What people call each format, by its key."""
+    return {form: title_of(form) for form in get_args(Format)}
+
+
+def endpoints(recording: Recording) -> list[dict[str, Any]]:
+    """The endpoints asked for most, as JSON: {"name", "requests", "failed", "mean_duration_ms", "p99_duration_ms", "mean_demand_ms"}."""
+    if recording.endpoint is None or not recording.endpoints:
+        return []
+    found = []
+    for number, name in enumerate(recording.endpoints):
+        places = np.flatnonzero(recording.endpoint == number)
+        duration = _told(None if recording.duration_ns is None else recording.duration_ns[places])
+        found.append({
+            "name": name, "requests": len(places),
+            "failed": None if recording.status is None else int(np.count_nonzero(recording.status[places] >= FAILED)),
+            "mean_duration_ms": float(duration.mean()) / MS if len(duration) else None,
+            "p99_duration_ms": float(np.quantile(duration, 0.99)) / MS if len(duration) >= _FEW else None,
+            "mean_demand_ms": None if recording.demand_ns is None or not len(places) else float(recording.demand_ns[places].mean()) / MS,
+        })
+    return found
+
+
+def _told(duration: NDArray[np.int64] | None) -> NDArray[np.int64]:
+    """The durations that the log tells."""
+    if duration is None:
+        return np.zeros(0, np.int64)
+    return duration if not len(duration) or duration.min() >= 0 else duration[duration >= 0]

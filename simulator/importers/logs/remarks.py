@@ -1,0 +1,93 @@
+"""What a person should know about the way a log was read, and what is too odd to be read at all."""
+
+from collections.abc import Sequence
+from typing import TYPE_CHECKING
+
+import numpy as np
+
+from simulator.engine.clock import MS, S
+from simulator.engine.words import N_
+from simulator.importers.logs.known import KNOWN
+from simulator.importers.logs.mapping import Mapping
+from simulator.scenarios.mistake import Mistake, Phrase
+from simulator.scenarios.recordings.columns import Column, Columns
+
+if TYPE_CHECKING:
+    from simulator.importers.logs.roles import Roles
+
+_UNITS = {"s": N_("seconds"), "ms": N_("milliseconds"), "us": N_("microseconds"), "ns": N_("nanoseconds")}
+_TICKS = {60 * S: N_("whole minutes"), S: N_("whole seconds"), 100 * MS: N_("tenths of a second"), 10 * MS: N_("hundredths of a second")}
+_FEW = 20
+
+
+def nothing(refused: Sequence[tuple[int, Phrase]], count: int = 0) -> Mistake:
+    """What is said where not one request could be read. refused: the first rows with their reasons, of `count`."""
+    if not refused:
+        return Mistake("file", N_("The file holds no requests, only a first line or nothing."))
+    line, reason = refused[0]
+    sentence = N_("None of the {count:,} rows could be read; line {line}: {reason}.")
+    return Mistake("file", Phrase(sentence, count=count or len(refused), line=line, reason=reason))
+
+
+def check(columns: Columns, mapping: Mapping, roles: "Roles") -> None:
+    """Stop at readings that cannot be meant: requests that mostly last longer than the whole log, where nobody told the unit."""
+    if "duration" not in columns or mapping.duration_factor is not None or columns.count < _FEW:
+        return
+    duration, times = columns["duration"], columns["time"]
+    if np.count_nonzero(duration > max(int(times.max() - times.min()), S)) * 2 > len(duration):
+        sentence = N_("Most requests would last longer than the whole log: is {column} their duration, and in which unit?")
+        raise Mistake("mapping.duration_factor", Phrase(sentence, column=mapping.duration))
+
+
+def remarks(columns: Columns, refused: int, mapping: Mapping, roles: "Roles") -> list[Phrase]:
+    """Warnings about the rows as the log has them, in its order. refused: how many more could not be read."""
+    known, times = KNOWN.get(mapping.format), columns["time"]
+    found = [_refused(len(times), refused), Phrase(known.note) if known and known.note else None,
+             _time_guess(times, mapping, roles.time_guess), _length_guess(columns.get("duration"), mapping, roles.length_guess)]
+    if "duration" not in columns:
+        found.append(_disorder(times))
+    return [remark for remark in found if remark]
+
+
+def spread_remark(tick: int) -> Phrase:
+    """That requests of one tick were spread over it."""
+    ticks = Phrase(_TICKS[tick]) if tick in _TICKS else Phrase(N_("steps of {tick}"), tick=length(tick))
+    return Phrase(
+        N_("The times are {grain}. Requests with the same time were spread until the next, always in the same way."), grain=ticks)
+
+
+def length(ns: float) -> Phrase:
+    """A length of time as people say it: 84.1 s, 23.4 h."""
+    for least, size, words in ((2 * 86_400 * S, 86_400 * S, N_("{number} days")), (7200 * S, 3600 * S, N_("{number} h")),
+                               (120 * S, 60 * S, N_("{number} min")), (S, S, N_("{number} s"))):
+        if ns >= least:
+            return Phrase(words, number=f"{ns / size:.3g}")
+    return Phrase(N_("{number} ms"), number=f"{ns / 1e6:.3g}")
+
+
+def _time_guess(times: Column, mapping: Mapping, unit: str) -> Phrase | None:
+    if not unit:
+        return None
+    span, other = float(times.max() - times.min()), "s" if unit == "ms" else "ms"
+    return Phrase(
+        N_("The unit of {column} is a guess: taken as {unit}, the log lasts {span}; as {other} it would be {other_span}."),
+        column=mapping.time, unit=Phrase(_UNITS[unit]), span=length(span), other=Phrase(_UNITS[other]),
+        other_span=length(span * 1000 if other == "s" else span / 1000))
+
+
+def _length_guess(duration: Column | None, mapping: Mapping, unit: str) -> Phrase | None:
+    if not unit or duration is None or not np.any(duration >= 0):
+        return None
+    return Phrase(N_("The unit of {column} is a guess: taken as {unit}, a request takes {mean} on average."),
+                  column=mapping.duration, unit=Phrase(_UNITS[unit]), mean=length(float(duration[duration >= 0].mean())))
+
+
+def _disorder(times: Column) -> Phrase | None:
+    count = int(np.count_nonzero(times[1:] < times[:-1]))
+    return Phrase(N_("{count:,} rows are earlier than the row before; all rows were put in order of time."), count=count) if count else None
+
+
+def _refused(read: int, refused: int) -> Phrase | None:
+    if refused <= read:
+        return None
+    return Phrase(N_("More rows were refused ({refused:,}) than read ({read:,}): is the mapping right?"), refused=refused, read=read)

@@ -1,0 +1,94 @@
+"""The Scenario that replays a Recording."""
+
+import json
+from collections.abc import Iterable
+from functools import cache
+from math import ceil
+from pathlib import Path
+
+from simulator.engine.clock import MAX_NS, S
+from simulator.engine.words import N_
+from simulator.scenarios.mistake import Mistake, Phrase
+from simulator.importers.logs.endpoints import OTHER
+from simulator.scenarios.recordings.recording import SEAL, Recording
+
+LOAD = 0.7
+"""The mean load that the number of servers is chosen for."""
+
+SERVERS_AT_MOST = 1000
+CLASSES = 8
+"""Into how many classes the requests are put: the endpoints asked for most, and the rest."""
+
+GRACEFUL_STOP_S = 3600
+"""How long the requests that are in flight at the end of the recording get to finish."""
+
+_LAW_SERVERS = 10
+_DEMAND = {
+    "recorded": {"en": "Each request's work is the recorded one.", "zh-hans": "每个请求的工作量取自录制数据。"},
+    "estimated": {"en": "Each request's work was estimated from how long it took.", "zh-hans": "每个请求的工作量由其耗时估算而来。"},
+    "drawn": {"en": "The recording holds no demands: they are exponential.", "zh-hans": "录制数据不含工作量，因此采用指数分布。"},
+}
+ESTIMATED = ("fitted", "quiet")
+"""Sources of work (work.py) that made it out of response times."""
+
+
+def scenario(recording: Recording, servers: int | None = None) -> dict:
+    """A Scenario document (for `parse`) that replays `recording` on `servers` servers of one slot.
+
+    servers: None for as many as make the mean load about 70 %. Lasts as long as the recording,
+    rounded up to whole seconds, and ends with a graceful stop. Without recorded demands the mean of an exponential law makes
+    that load. Each of the busiest endpoints is a class of requests.
+    """
+    if servers is not None and not 1 <= servers <= SERVERS_AT_MOST:
+        raise Mistake("servers", Phrase(N_("servers must be a whole number from 1 to {most:,}."), most=SERVERS_AT_MOST))
+    duration_s = min(recording.span_ns // S + 1, MAX_NS // S)
+    seconds = max(recording.span_ns / S, 1e-3)
+    work = recording.demand_ns.sum(dtype=float) / S / seconds if recording.demand_ns is not None else None
+    servers = servers or _servers(work)
+    document = _filled(recording, servers, LOAD if work is None else work / servers)
+    document["duration_s"] = duration_s
+    document["config"] |= {
+        "arrivals": {"law": "recorded", "recording": recording.key, "speed_up": 1},
+        "service": {"law": "recorded"} if work is not None else _law(recording.rows / seconds, servers),
+        "servers": [{"count": servers}], "classes": _classes(recording), "graceful_stop_s": GRACEFUL_STOP_S}
+    return document
+
+
+def _classes(recording: Recording) -> list[dict]:
+    """The classes of requests, of which results tell one by one; none where all ask for the same, or nobody knows for what."""
+    names = readable(recording.endpoints)
+    if len(recording.endpoints) < 2 or not names:
+        return []
+    whole = len(names) == len(recording.endpoints) <= CLASSES
+    return [{"endpoint": name} for name in names[:CLASSES - (not whole)]] + [{"name": OTHER}] * (not whole)
+
+
+def readable(endpoints: Iterable[str]) -> list[str]:
+    """Those that a class of requests can be given."""
+    return [name for name in endpoints if name != OTHER and not name.startswith(SEAL)]
+
+
+def _servers(work: float | None) -> int:
+    """How many servers a mean of `work` busy ones needs."""
+    return _LAW_SERVERS if work is None else min(max(ceil(work / LOAD), 1), SERVERS_AT_MOST)
+
+
+def _law(rate_per_s: float, servers: int) -> dict:
+    mean_ms = LOAD * servers / rate_per_s * 1000
+    return {"law": "exponential", "mean_ms": min(max(float(f"{mean_ms:.3g}"), 0.0001), 86_400_000)}
+
+
+def _filled(recording: Recording, servers: int, load: float) -> dict:
+    """The template with its texts about this recording."""
+    document = json.loads(_template())
+    known = "drawn" if recording.demand_ns is None else "estimated" if recording.work_is in ESTIMATED else "recorded"
+    values = {"name": recording.name[:100], "rows": f"{recording.rows:,}", "servers": servers, "load": f"{100 * load:.0f} %",
+              "demand_en": _DEMAND[known]["en"], "demand_zh": _DEMAND[known]["zh-hans"]}
+    for part in ("title", "text"):
+        document[part] = {language: text.format(**values) for language, text in document[part].items()}
+    return document
+
+
+@cache
+def _template() -> str:
+    return (Path(__file__).parent / "replay.json").read_text(encoding="utf-8")

@@ -1,0 +1,136 @@
+"""Reads the cells of each row by the role that a Mapping gives their column."""
+
+import re
+from collections.abc import Sequence
+from decimal import Decimal
+
+import numpy as np
+
+from simulator.engine.words import N_
+from simulator.importers.logs.endpoints import Endpoints, keys
+from simulator.importers.logs.formats import Cutter, Rows
+from simulator.importers.logs.known import KNOWN
+from simulator.importers.logs.layout import first_rows, places_of
+from simulator.importers.logs.mapping import Mapping
+from simulator.importers.logs.units import length_seconds, time_unit
+from simulator.importers.logs.values import BAD, Column, Remembered, Times, codes, decimal_mark, demands, lengths
+from simulator.scenarios.mistake import Mistake, Phrase
+from simulator.scenarios.recordings.requests import UNKNOWN
+
+Cells = list[Sequence[str]]
+_ROLES = ("time", "duration", "upstream", "demand", "status", "method", "path", "query", "key")
+
+
+class Roles:
+    """What is read of each row, and how.
+
+    places: of the columns to be cut. time_guess, length_guess: units that the file does not tell, or "".
+    """
+
+    def __init__(self, mapping: Mapping, cutting: Cutter, head: list[str]):
+        self.places: list[int] = []
+        self.endpoints = Endpoints()
+        self._mapping, self._names = mapping, cutting.columns
+        known = KNOWN.get(mapping.format)
+        self._only = [(self._place(at), re.compile(fits)) for name, fits in (known.only if known else {}).items()
+                      for at in places_of(name, cutting.columns)]
+        self._at = {role: self._resolved(role) for role in _ROLES if getattr(mapping, role)}
+        rows = first_rows(cutting, head)
+        self._first: Cells = [[row[at] for row in rows] for at in self.places]
+        self._read_by(mapping)
+
+    def _read_by(self, mapping: Mapping) -> None:
+        times = self._joined("time", self._first)
+        unit, guess = time_unit(mapping, times)
+        self.time_guess = unit if guess else ""
+        self.times = Times(unit, decimal_mark(times, mapping.delimiter))
+        texts = [text for role in ("duration", "upstream") if role in self._at and not self._differs(role)
+                 for place in self._at[role] for text in self._first[place]]
+        seconds, self.length_guess = length_seconds(mapping, texts) if texts else (1.0, "")
+        self._lengths = lengths(Decimal(str(seconds)) * 1_000_000_000, decimal_mark(texts, mapping.delimiter))
+        work = self._first[self._at["demand"][0]] if "demand" in self._at else []
+        self._demands = demands(mapping.factor_ns(), decimal_mark(work, mapping.delimiter))
+        self._codes: Remembered = codes()
+
+    def requests_only(self, rows: Rows) -> Rows:
+        """Without the rows of the format that tell of no request."""
+        for place, fits in self._only:
+            rows = rows.only([fits.match(text) is not None for text in rows.columns[place]])
+        return rows
+
+    def read(self, cells: Cells) -> dict[str, Column]:
+        """A column of whole numbers for each role. BAD: no value of its kind; UNKNOWN: the row has none."""
+        found = {"time": self.times.column(self._joined("time", cells))}
+        for role in ("duration", "upstream"):
+            if role in self._at:
+                found[role] = self._length(role, cells)
+        if "upstream" in found:
+            found["upstream"][found["upstream"] == BAD] = UNKNOWN
+        if "demand" in self._at:
+            found["demand"] = self._demands.column(cells[self._at["demand"][0]])
+        if "status" in self._at:
+            found["status"] = self._codes.column(cells[self._at["status"][0]]).astype(np.int16)
+        if "path" in self._at:
+            found["endpoint"], found["key"] = self.endpoints.columns(self._requests(cells))
+        if "key" in self._at:
+            found["key"] = keys(cells[self._at["key"][0]])
+        return found
+
+    def reason(self, cells: Cells, at: int) -> Phrase:
+        """Why row number `at` of `cells` was refused."""
+        row: Cells = [[column[at]] for column in cells]
+        time = self._joined("time", row)[0]
+        if self.times.column([time])[0] == BAD:
+            return Phrase(N_('{column} is "{text}": no time of the kind the other rows have'), column=self._mapping.time, text=time[:40])
+        if "duration" in self._at and self._length("duration", row)[0] == BAD:
+            text = " - ".join(row[place][0] for place in self._at["duration"])
+            return Phrase(N_('{column} is "{text}": no duration from 0 to 90 days'), column=self._mapping.duration, text=text[:40])
+        demand = row[self._at["demand"][0]][0]
+        if not demand.strip():
+            return Phrase(N_("{column} is empty: the demand is missing"), column=self._mapping.demand)
+        return Phrase(N_('{column} is "{text}": no demand from 0 to 90 days'), column=self._mapping.demand, text=demand[:40])
+
+    def _length(self, role: str, cells: Cells) -> Column:
+        """One column, the sum of several, or the time between two."""
+        places = self._at[role]
+        if self._differs(role):
+            end, start = (self.times.column(cells[place]) for place in places)
+            return np.where((end == BAD) | (start == BAD) | (end < start), BAD, end - start)
+        total = self._lengths.column(cells[places[0]])
+        for place in places[1:]:
+            part = self._lengths.column(cells[place])
+            total = np.where((total == BAD) | (part == BAD), BAD, np.where(part == UNKNOWN, total, np.maximum(total, 0) + part))
+        return total
+
+    def _requests(self, cells: Cells) -> Sequence[str]:
+        """The path of each row, with method and query where they have columns of their own."""
+        paths = cells[self._at["path"][0]]
+        if "query" in self._at:
+            paths = [f"{path}?{query.removeprefix('?')}" if query not in ("", "-") else path
+                     for path, query in zip(paths, cells[self._at["query"][0]], strict=True)]
+        if "method" in self._at:
+            paths = [f"{method.strip().upper()} {path}" for method, path in zip(cells[self._at["method"][0]], paths, strict=True)]
+        return paths
+
+    def _joined(self, role: str, cells: Cells) -> Sequence[str]:
+        """Date and time of day can stand in two columns."""
+        columns = [cells[place] for place in self._at[role]]
+        return columns[0] if len(columns) == 1 else [" ".join(parts) for parts in zip(*columns, strict=True)]
+
+    def _differs(self, role: str) -> bool:
+        name = str(getattr(self._mapping, role))
+        return name not in self._names and " - " in name
+
+    def _resolved(self, role: str) -> list[int]:
+        """Places of the column that the Mapping names, or of those in "date + time" and "end - start"."""
+        places = places_of(str(getattr(self._mapping, role)), self._names)
+        if not places:
+            sentence = N_("{field} must be one of the file's columns: {known}.")
+            raise Mistake(f"mapping.{role}", Phrase(sentence, field=f"mapping.{role}", known=", ".join(self._names)[:1000]))
+        return [self._place(place) for place in places]
+
+    def _place(self, column: int) -> int:
+        """Where a column stands among those that are cut."""
+        if column not in self.places:
+            self.places.append(column)
+        return self.places.index(column)

@@ -1,0 +1,57 @@
+"""Which unit plain numbers are in: as the name of their column says, else a guess by their size."""
+
+from collections.abc import Sequence
+
+from simulator.engine.words import N_
+from simulator.importers.logs.mapping import Mapping
+from simulator.importers.logs.times import DATES, guess_unit, scaled, usual_unit
+from simulator.importers.logs.vocabulary import UNIT_SECONDS, likely_unit, plain, unit_of
+from simulator.scenarios.mistake import Mistake, Phrase
+
+_DATED = 1e8  # seconds: smaller numbers count from the start of the file
+_CODES = {str(code) for code in (
+    101, 200, 201, 202, 204, 206, 301, 302, 303, 304, 307, 308, 400, 401, 403, 404, 405, 409, 410, 413, 415, 422, 429, 499,
+    500, 501, 502, 503, 504)}
+_QUIET = 50  # a mean gap from which whole numbers are milliseconds rather than seconds
+
+
+def states(texts: Sequence[str]) -> bool:
+    """Whether most of `texts` are status codes of HTTP."""
+    return sum(text.strip() in _CODES for text in texts) * 2 > len(texts)
+
+
+def time_unit(mapping: Mapping, texts: Sequence[str]) -> tuple[str, bool]:
+    """(unit, whether it is a guess) of the column of times, of which `texts` are the first."""
+    if mapping.time_unit != "auto":
+        return mapping.time_unit, False
+    there = [text for text in texts if text.strip()]
+    unit = guess_unit(there) or usual_unit(there)
+    if unit is None or states(there):
+        raise Mistake("mapping.time", Phrase(
+            N_('mapping.time must be a column of times; {column} holds "{text}".'), column=mapping.time, text=next(iter(texts), "")[:40]))
+    if unit in DATES:
+        return unit, False
+    plain_ones = [text for text in there if guess_unit([text]) not in (None, *DATES)]
+    numbers = [scaled(text, 1) for text in plain_ones]
+    if unit != "s" or max(numbers) >= _DATED:
+        return unit, False
+    if named := unit_of(mapping.time):
+        return named, False
+    if any(scaled(text, 1000) % 1000 for text in plain_ones) or len(numbers) < 2:
+        return "s", False
+    return ("ms" if max(numbers) - min(numbers) >= _QUIET * (len(numbers) - 1) else "s"), True
+
+
+def length_seconds(mapping: Mapping, texts: Sequence[str]) -> tuple[float, str]:
+    """(seconds for each 1, the unit if it is a guess) of the columns of durations, of which `texts` are the first."""
+    if mapping.duration_factor is not None:
+        return mapping.duration_factor, ""
+    if states([text for text in texts if text.strip()]):
+        raise Mistake("mapping.duration", Phrase(
+            N_('mapping.duration must be a column of durations; {column} holds "{text}".'), column=mapping.duration, text=texts[0][:40]))
+    if named := unit_of(mapping.duration or mapping.upstream or ""):
+        return UNIT_SECONDS[named], ""
+    unit = likely_unit(texts, mapping.format == "apache")
+    if unit == "s" and plain(mapping.duration or "") in ("request_time", "upstream_response_time"):
+        return 1.0, ""  # as NGINX calls and writes them
+    return UNIT_SECONDS[unit], "" if all(text[-1:] in ("s", "m", "h") for text in texts if text.strip("- ")) else unit

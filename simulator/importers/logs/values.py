@@ -1,0 +1,175 @@
+"""Columns of text as columns of whole numbers: times, durations, status codes. A value that cannot be read is BAD."""
+
+import re
+import unicodedata
+from collections.abc import Callable, Sequence
+from decimal import Decimal
+
+import numpy as np
+
+from simulator.engine.clock import MAX_NS
+from simulator.importers.logs.times import DATES, MOST_NS, UNITS, DateReader, NotATime, reader, scaled
+from simulator.scenarios.recordings.columns import Column
+from simulator.scenarios.recordings.requests import UNKNOWN
+
+BAD = int(np.iinfo(np.int64).min)
+"""Stands for a text that is no value of its kind."""
+
+_REMEMBERED = 200_000
+_THOUSANDS = re.compile(r"[1-9]\d{0,2}(?:[.,]\d{3})+")
+_NONE = {"", "-", "-1", "null", "none", "nan", "n/a", "na", "#n/a"}
+_PART = re.compile(r"(\d[\d.,]*(?:[eE][-+]?\d+)?) ?(ns|us|µs|μs|ms|s|sec|m|min|h)?")
+_PARTS_NS = UNITS | {"µs": 1_000, "μs": 1_000, "sec": UNITS["s"], "m": 60 * UNITS["s"], "min": 60 * UNITS["s"], "h": 3600 * UNITS["s"]}
+_FINE = re.compile(r":(\d\d)[.,](\d{1,9})(?:Z|(?: ?[+-]\d\d:?\d\d))?$")
+
+
+class Remembered(dict[str, int]):
+    """Texts and what they mean: logs repeat themselves."""
+
+    def __init__(self, read: Callable[[str], int]):
+        self.read = read
+
+    def __missing__(self, text: str) -> int:
+        try:
+            value = self.read(text)
+        except NotATime:
+            value = self._tidied(text)
+        self[text] = value
+        return value
+
+    def column(self, texts: Sequence[str]) -> Column:
+        """The values of `texts`."""
+        if len(self) > _REMEMBERED:
+            self.clear()
+        return np.fromiter(map(self.__getitem__, texts), np.int64, len(texts))
+
+    def _tidied(self, text: str) -> int:
+        """Once more in plain letters, without blanks between thousands: spreadsheets and people write such numbers."""
+        tidy = re.sub(r"(?<=\d)[ '](?=\d{3}(?!\d))", "", unicodedata.normalize("NFKC", text[:200]).strip())
+        try:
+            return BAD if tidy == text else self.read(tidy)
+        except NotATime:
+            return BAD
+
+
+class Times:
+    """Reads a column of times of one unit. decimal: the mark before decimals, "." or ","."""
+
+    def __init__(self, unit: str, decimal: str = "."):
+        self._read = reader(unit)
+        self._scale = 0 if unit in DATES else UNITS[unit]
+        self._remembered = Remembered((lambda text: self._read(_number(text, decimal))) if self._scale else self._read)
+
+    def column(self, texts: Sequence[str]) -> Column:
+        """ns for each text."""
+        quick = (self._whole(texts) if self._scale else self._fine(texts)) if texts else None
+        return self._remembered.column(texts) if quick is None else quick
+
+    def settled(self, times_ns: Column) -> Column:
+        """All times that were read, with day and month where they belong."""
+        return self._read.order.settled(times_ns) if isinstance(self._read, DateReader) else times_ns
+
+    def _whole(self, texts: Sequence[str]) -> Column | None:
+        """Whole numbers, or all with as many digits behind the point; None where that is not so."""
+        behind = len(texts[0].partition(".")[2])
+        if behind:
+            if behind > 9 or self._scale % 10**behind or any(text[-behind - 1:-behind] != "." for text in texts):
+                return None
+            texts = [text[:-behind - 1] + text[-behind:] for text in texts]
+        if not (joined := "".join(texts)).isdigit() or not joined.isascii() or not all(texts) or max(map(len, texts)) > 18:
+            return None
+        numbers, scale = np.fromiter(map(int, texts), np.int64, len(texts)), self._scale // 10**behind
+        return numbers * scale if int(numbers.max()) < MOST_NS // scale else None
+
+    def _fine(self, texts: Sequence[str]) -> Column | None:
+        """Dates with digits behind the second, all written alike: what stands before the second is read where it changes."""
+        found = _FINE.search(texts[0])
+        if not found or set(map(len, texts)) != {len(texts[0])} or not (joined := "".join(texts)).isascii():
+            return None
+        letters = np.frombuffer(joined.encode(), np.uint8).reshape(len(texts), -1)
+        places = [*range(found.start(1), found.end(1)), *range(found.start(2), found.end(2))]
+        digits, fixed = letters[:, places] - 48, np.delete(letters, places, axis=1)
+        changes = [0, *(np.flatnonzero((fixed[1:] != fixed[:-1]).any(axis=1)) + 1).tolist()]
+        if (digits > 9).any() or (digits[:, 0] > 5).any() or len(changes) * 8 > len(texts) + 8:
+            return None
+        weights = [10**power for power in (10, 9, *range(8, 8 - len(found[2]), -1))]
+        within = sum((digits[:, at].astype(np.int64) * weight for at, weight in enumerate(weights)), np.zeros(len(texts), np.int64))
+        starts = self._remembered.column([texts[at] for at in changes])
+        if (starts == BAD).any():
+            return None
+        before: Column = np.repeat(starts - within[changes], np.diff([*changes, len(texts)]))
+        return before + within
+
+
+def decimal_mark(texts: Sequence[str], delimiter: str) -> str:
+    """The mark before the decimals of a column: "," where commas are free for it, and points can only stand between thousands.
+
+    Where all numbers have three digits behind a single point, these are thousandths.
+    """
+    if delimiter in (",", " "):
+        return "."
+    pointed = [text for text in texts if "." in text]
+    thousands = all(map(_THOUSANDS.fullmatch, pointed)) and not (len(pointed) == len(texts) and all(text.count(".") == 1 for text in texts))
+    return "," if thousands or any("," in text for text in texts) else "."
+
+
+def lengths(factor_ns: Decimal, decimal: str = ".") -> Remembered:
+    """Durations in ns: numbers times `factor_ns`, or with a unit of their own, as in 16ms or 1m2.5s. UNKNOWN where a log has none.
+
+    Of several, as NGINX writes them after a retry, the sum counts.
+    """
+    whole = int(factor_ns) if factor_ns == int(factor_ns) and decimal == "." else 0
+
+    def read(text: str) -> int:
+        before, _point, behind = text.partition(".")
+        if whole and len(text) < 18 and (digits := before + behind).isdigit() and digits.isascii() and not whole % 10**len(behind):
+            return within(int(digits) * (whole // 10**len(behind)))
+        if text.strip().lower() in _NONE:
+            return UNKNOWN
+        parts = [part for part in re.split(r", | : ", text.strip()) if part != "-"]
+        return within(sum(map(one, parts))) if parts else UNKNOWN
+
+    def one(text: str) -> int:
+        total, at = 0, 0
+        while at < len(text) or not at:
+            found = _PART.match(text, at)
+            if not found or (at and not found[2]):
+                raise NotATime(text)
+            total += scaled(_number(found[1], decimal), _PARTS_NS[found[2]] if found[2] else factor_ns)
+            at = found.end()
+        return total
+
+    def within(value: int) -> int:
+        if value > MAX_NS:
+            raise NotATime(str(value))
+        return value
+
+    return Remembered(read)
+
+
+def demands(factor_ns: Decimal, decimal: str = ".") -> Remembered:
+    """Work in ns: numbers times `factor_ns`, from 0 to 90 days. What is missing is BAD: every request must have some."""
+    read = lengths(factor_ns, decimal).read
+
+    def strict(text: str) -> int:
+        value = read(text)
+        return BAD if value == UNKNOWN else value
+
+    return Remembered(strict)
+
+
+def codes() -> Remembered:
+    """Status codes; UNKNOWN where there is none."""
+    return Remembered(lambda text: int(found[0]) if (found := re.match(r"\d{1,4}(?=(\.0+)?$)", text, re.ASCII)) else UNKNOWN)
+
+
+def _number(text: str, decimal: str) -> str:
+    """With a point before the decimals, and no marks between thousands. Of two kinds of marks the last one is that of the decimals."""
+    if "," not in text and (decimal == "." or "." not in text):
+        return text
+    if "." in text and "," in text:
+        decimal = max(".,", key=text.rfind)
+    elif decimal not in text and not _THOUSANDS.fullmatch(text):
+        decimal = "." if "." in text else ","
+    other = "," if decimal == "." else "."
+    return text.replace(other, "").replace(",", ".")

@@ -1,0 +1,10 @@
+"""Distributed traces, exported from Jaeger, Zipkin or OpenTelemetry, become a graph of calls, and that a scenario."""
+
+from simulator.importers.traces.graph import CallGraph, Endpoint, call_graph
+from simulator.importers.traces.reading import Traces, read_traces
+from simulator.importers.traces.scenario import Compared, calibration, scenario_of_traces
+from simulator.importers.traces.span import Span
+from simulator.importers.traces.steps import Call, Step, Together, Wait, Work, calls_in
+
+__all__ = ["Call", "CallGraph", "Compared", "Endpoint", "Span", "Step", "Together", "Traces", "Wait", "Work", "calibration", "call_graph",
+           "calls_in", "read_traces", "scenario_of_traces"]

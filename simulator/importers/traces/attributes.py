@@ -1,0 +1,67 @@
+"""What the attributes of a span tell: whether it failed, what it was asked for, and whom it called."""
+
+import re
+from collections.abc import Mapping
+from typing import Any, NamedTuple
+
+from simulator.importers.diagram.common import storable
+from simulator.importers.diagram.kinds import PartKind, kind_by_name, kind_of
+from simulator.importers.traces.fields import scalar
+from simulator.importers.traces.span import Peer, SpanKind
+
+_FAILED = ("error", "otel.status_code", "status.code")
+_STATUS = ("http.status_code", "http.response.status_code")
+_ROUTE = ("http.route", "http.target", "url.path", "http.path", "http.url", "url.full")
+_NAMED = ("peer.service", "server.address", "net.peer.name", "http.url", "url.full", "peer.hostname")
+_SYSTEMS: dict[str, PartKind] = {"db.system.name": "store", "db.system": "store", "db.type": "store", "messaging.system": "queue"}
+_OTHERS = ("service.name", "span.kind", "lc", "sa", "ca", "ma")
+
+READ = frozenset((*_FAILED, *_STATUS, *_ROUTE, *_NAMED, *_SYSTEMS, *_OTHERS))
+"""The names of all attributes that any reader asks for."""
+
+_HOST = re.compile(r"(?:\w+://)?(?:[^/@]*@)?([^/:?,]+)")
+_PATH = re.compile(r"(?:\w+://[^/?]*)?([^?#]*)")
+_NO_NAME = re.compile(r"[\d.]+|localhost|[^\[\]]*+[\[\]].*|", re.S)
+_KINDS: dict[str, SpanKind] = {"client": "client", "server": "server", "producer": "producer", "consumer": "consumer",
+                               "2": "server", "3": "client", "4": "producer", "5": "consumer"}
+
+
+class Facts(NamedTuple):
+    """What a Span holds of its attributes."""
+
+    failed: bool
+    route: str
+    peer: Peer | None
+
+
+def facts(tags: Mapping[str, Any], kind: SpanKind) -> Facts:
+    """What `tags`, {name: value}, tell of a span of this kind."""
+    return Facts(_failed(tags), _route(tags), _peer(tags) if kind in ("client", "producer") else None)
+
+
+def kind_in(said: object) -> SpanKind:
+    """The kind that is written as a name in any case (SPAN_KIND_SERVER among them) or as OpenTelemetry's number."""
+    return _KINDS.get(str(said).lower().removeprefix("span_kind_").removesuffix(".0"), "internal")
+
+
+def _failed(tags: Mapping[str, Any]) -> bool:
+    if any(name in tags and str(tags[name]).lower() not in ("false", "unset", "ok", "0", "1") for name in _FAILED):
+        return True
+    return any(str(tags.get(name, "")).startswith("5") for name in _STATUS)
+
+
+def _route(tags: Mapping[str, Any]) -> str:
+    written = next((scalar(tags[name]) for name in _ROUTE if tags.get(name)), "")
+    path = _PATH.match(written)
+    return path[1] if path else ""
+
+
+def _peer(tags: Mapping[str, Any]) -> Peer | None:
+    """By its name if it has one, else by what it is: a store that is reached by a number is called "postgresql"."""
+    system, kind = next(((scalar(tags[name]), kind) for name, kind in _SYSTEMS.items() if tags.get(name)), ("", None))
+    hosts = (_HOST.match(scalar(tags[name])) for name in _NAMED if tags.get(name))
+    name = next((host[1] for host in hosts if host and not _NO_NAME.fullmatch(host[1])), system)
+    if not name:
+        return None
+    known = kind_of(system or name)
+    return Peer(storable(name), known if known != "service" else kind or kind_by_name(name))

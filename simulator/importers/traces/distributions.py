@@ -1,0 +1,37 @@
+"""Finds the law of a time that was measured many times: one with the same mean and, as nearly as there is one, the same variance."""
+
+from typing import Any
+
+from simulator.engine.clock import MS
+from simulator.engine.words import N_
+from simulator.importers.diagram.common import rounded
+from simulator.importers.traces.steps import Samples
+from simulator.scenarios.mistake import Mistake
+
+SHORTEST_MS = 0.0001
+"""Of a law. What is shorter takes no time."""
+
+_LONGEST_MS = 3_600_000
+_STAGES_AT_MOST, _SCV_AT_MOST = 50, 10_000.0
+
+
+def option_ms(time_ms: float) -> float:
+    """A measured time as the option of a distribution. Mistake where it is too long for one."""
+    if time_ms > _LONGEST_MS:
+        raise Mistake("file", N_("A step in the traces takes more than one hour on average, which is the limit: leave out such spans."))
+    return rounded(time_ms)
+
+
+def law(samples_ns: Samples, factor: float = 1.0) -> dict[str, Any] | None:
+    """The options of a law for `factor` times these samples; None where they take no time."""
+    mean_ms = float(samples_ns.mean()) / MS * factor if len(samples_ns) else 0.0
+    if mean_ms < SHORTEST_MS:
+        return None
+    scv = float(samples_ns.var()) / float(samples_ns.mean()) ** 2  # variance / mean squared
+    mean = {"mean_ms": option_ms(mean_ms)}
+    if scv * _STAGES_AT_MOST < 0.5:
+        return {"law": "deterministic"} | mean
+    if scv > 1.05:
+        return {"law": "hyperexponential"} | mean | {"scv": rounded(min(scv, _SCV_AT_MOST), 4)}
+    stages = min(_STAGES_AT_MOST, round(1 / scv))
+    return {"law": "erlang"} | mean | {"stages": stages} if stages > 1 else {"law": "exponential"} | mean

@@ -1,0 +1,58 @@
+"""Limits on a trace export, each checked before the work that it bounds is done."""
+
+from collections.abc import Iterator, Mapping, Sequence
+
+from simulator.engine.words import N_
+from simulator.importers.diagram.bounds import check_calls
+from simulator.importers.traces.names import Place
+from simulator.importers.traces.visits import Visit
+from simulator.scenarios.mistake import Mistake, Phrase
+
+MAX_CONTAINERS, MAX_VALUES = 8_000_000, 16_000_000
+"""JSON objects and arrays, and the values in them. 128 MB of OTLP with short attributes has about 6 million of each."""
+
+MAX_DOCUMENTS = 1_000_000
+MAX_SERVICES = 99
+MAX_SAMPLES = 20_000_000
+"""An endpoint keeps one time for each of its requests and each endpoint that it ever calls."""
+
+
+def bounded_json(pieces: Iterator[str]) -> Iterator[str]:
+    """The same text, refused before it is parsed if it has too much structure. Brackets and commas in strings count too."""
+    containers = values = 0
+    for piece in pieces:
+        containers += piece.count("{") + piece.count("[")
+        values += piece.count(",")
+        _check(containers, MAX_CONTAINERS, N_("The file has more than {most:,} JSON objects and arrays: export fewer traces."))
+        _check(values, MAX_VALUES, N_("The file has more than {most:,} JSON values: export fewer traces."))
+        yield piece
+
+
+def check_documents(count: int) -> None:
+    """Mistake (413) if the file has too many top-level JSON values."""
+    _check(count, MAX_DOCUMENTS, N_("The file has more than {most:,} JSON documents: export fewer traces."))
+
+
+def check_spans(count: int, most: int) -> None:
+    """Mistake (413) if `count` spans are more than `most`."""
+    _check(count, most, N_("The file holds more than {most:,} spans: export a shorter time or fewer traces."))
+
+
+def check_graph(visits: Mapping[Place, Sequence[Visit]]) -> None:
+    """Mistake (413) if the call graph of these visits, by endpoint, would be too large."""
+    services = len({service for service, _name in visits})
+    if services > MAX_SERVICES:
+        sentence = N_("The traces show {count:,} parts; a drawing has at most {most:,}: export fewer services.")
+        raise Mistake("file", Phrase(sentence, count=services, most=MAX_SERVICES), status=413)
+    calls = samples = 0
+    for requests in visits.values():
+        called = len({call.place for visit in requests for call in visit.calls})
+        calls += called + len({place for visit in requests for place in visit.later})
+        samples += called * len(requests)
+    check_calls(calls)
+    _check(samples, MAX_SAMPLES, N_("Requests times the different calls of their endpoints exceed {most:,}: export fewer traces."))
+
+
+def _check(count: int, most: int, sentence: str) -> None:
+    if count > most:
+        raise Mistake("file", Phrase(sentence, most=most), status=413)

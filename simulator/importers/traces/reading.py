@@ -1,0 +1,102 @@
+"""Reads an export of traces into spans, whatever tool wrote it and however it was saved."""
+
+from collections.abc import Callable, Iterator
+from dataclasses import dataclass
+from typing import Any, BinaryIO
+
+from simulator.engine.words import N_
+from simulator.importers.logs.lines import Limits, decoded
+from simulator.importers.traces import jaeger, otlp, zipkin
+from simulator.importers.traces.documents import documents, too_deep
+from simulator.importers.traces.fields import TIMELESS
+from simulator.importers.traces.limits import check_spans
+from simulator.importers.traces.span import Span
+from simulator.scenarios.mistake import Mistake, Phrase
+
+SPANS_AT_MOST = 100_000
+LIMITS = Limits(max_bytes=128 << 20, max_text_bytes=128 << 20, max_ratio=2000)
+
+_READERS: tuple[tuple[str, Callable[[dict[str, Any]], bool], Callable[[dict[str, Any]], Iterator[Span]]], ...] = (
+    ("OpenTelemetry", otlp.is_resource, otlp.resource),
+    ("Jaeger", jaeger.is_trace, jaeger.trace),
+    ("Jaeger", jaeger.is_span, jaeger.span),
+    ("Zipkin", zipkin.is_span, zipkin.span),
+)
+"""The tool, how what it writes is recognised, and who reads that."""
+
+_ONCE_A_SPAN = ('"startTimeUnixNano"', '"startTime"', '"traceId"')
+"""Of OpenTelemetry, Jaeger and Zipkin. The first one that is there counts: spans of OpenTelemetry have the others too, now and then."""
+
+
+@dataclass(frozen=True)
+class Traces:
+    """spans: each once, in the order of the file. tool: who wrote the first of them. remarks: what was left out, and why."""
+
+    spans: tuple[Span, ...]
+    tool: str
+    remarks: tuple[Phrase, ...]
+
+
+def read_traces(file: BinaryIO, limits: Limits = LIMITS, spans_at_most: int = SPANS_AT_MOST) -> Traces:
+    """The spans in `file`. Mistake says what is wrong with it; status 413 where it is too large."""
+    remarks: list[Phrase] = []
+    found: dict[tuple[str, str, str, str], Span] = {}
+    timeless: list[Span] = []
+    wrote = ""
+    text = decoded(file, limits, N_("The file is not text; traces in JSON are expected, plain or .gz."))
+    for tool, span in _limited(_spans(documents(_counted(text, spans_at_most), remarks)), spans_at_most):
+        if span.start_ns == TIMELESS:
+            timeless.append(span)
+            continue
+        wrote = wrote or tool
+        key = (span.trace, span.id, span.service, span.kind)
+        known = found.get(key)
+        if known is None or span.end_ns - span.start_ns > known.end_ns - known.start_ns:
+            found[key] = span  # collectors send again what was not acknowledged, and finish what was cut short
+    if not found:
+        raise Mistake("file", N_("The file holds no spans; traces exported as JSON from Jaeger, Zipkin or OpenTelemetry are expected."))
+    known_ids = {key[:3] for key in found}  # a record without a time is often a late addition to another one
+    if lost := sum((span.trace, span.id, span.service) not in known_ids for span in timeless):
+        remarks.append(Phrase(N_("Spans without a time, left out: {count:,}."), count=lost))
+    return Traces(tuple(found.values()), wrote, tuple(remarks))
+
+
+def _counted(pieces: Iterator[str], at_most: int) -> Iterator[str]:
+    """The same text, refused before it is taken apart if it tells of too many spans."""
+    count, mark = 0, ""
+    for piece in pieces:
+        mark = mark or next((mark for mark in _ONCE_A_SPAN if mark in piece), "")
+        count += piece.count(mark) if mark else 0
+        check_spans(count, at_most)
+        yield piece
+
+
+def _limited(spans: Iterator[tuple[str, Span]], at_most: int) -> Iterator[tuple[str, Span]]:
+    """The same spans, counted again: `_counted` misses those without a time, with escaped keys, or of a second format."""
+    previous: tuple[str, str] | None = None
+    count = 0
+    try:
+        for tool, span in spans:
+            second_side = tool == "Zipkin" and (span.trace, span.id) == previous  # one record of the first format may be two spans
+            previous = None if second_side else (span.trace, span.id)
+            count += not second_side
+            check_spans(count, at_most)
+            yield tool, span
+    except RecursionError:  # a value that was just shallow enough to be parsed
+        raise too_deep() from None
+
+
+def _spans(values: Iterator[Any]) -> Iterator[tuple[str, Span]]:
+    """The spans in all documents with the tool that writes such; lists and objects around them do not matter."""
+    for value in values:
+        around = [value]
+        while around:
+            inner = around.pop()
+            if isinstance(inner, dict):
+                reader = next(((tool, read) for tool, fits, read in _READERS if fits(inner)), None)
+                if reader:
+                    yield from ((reader[0], span) for span in reader[1](inner))
+                    continue
+                inner = list(inner.values())
+            if isinstance(inner, list):
+                around += reversed([one for one in inner if one and isinstance(one, (dict, list))])

@@ -1,0 +1,118 @@
+"""The scenario that traces make, and how its latencies compare with theirs."""
+
+from collections.abc import Iterator
+from pathlib import Path
+from typing import Any, NamedTuple
+
+import numpy as np
+
+from simulator.engine.clock import MS, S
+from simulator.engine.words import N_
+from simulator.importers.diagram.bounds import check_diagram
+from simulator.importers.diagram.common import Json, Said, clients, duration_s, listed, rounded, spoken, told
+from simulator.importers.traces.diagram import Drawing
+from simulator.importers.traces.graph import CallGraph
+from simulator.importers.traces.names import Place
+from simulator.scenarios.document import FORMAT, parse
+from simulator.scenarios.mistake import Mistake, Phrase
+from simulator.scenarios.play import prepare
+
+MAX_RATE_PER_S = 10_000_000
+REQUESTS_FOR_A_RATE = 10
+"""From fewer nobody can tell how often they come."""
+
+QUANTILES = {"p50": 0.5, "p90": 0.9, "p99": 0.99}
+_TOLD, _SENTENCES = 5, Path(__file__).parent / "scenario.json"
+
+
+class Compared(NamedTuple):
+    """The latencies of what clients ask for, in ms by quantile; simulated: None where no request was answered."""
+
+    measured: dict[str, float]
+    simulated: dict[str, float | None]
+
+
+class Rate(NamedTuple):
+    """Of all requests. measured: else it is only assumed."""
+
+    per_s: float
+    measured: bool
+
+
+def scenario_of_traces(graph: CallGraph, name: str) -> dict[str, Any]:
+    """A Scenario document (for `parse`) of the architecture that the traces show; `name`: of their file. Mistake where there is none."""
+    entries = _entries(graph)
+    began, rate = sum(graph.endpoints[place].began for place in entries), _rate(graph, entries)
+    drawing = Drawing(graph, rate.per_s / began)
+    senders = clients([(*drawing.at[place], graph.endpoints[place].began) for place in entries], rate.per_s)
+    asked = [(one["name"], ask["part"]) for one in senders for ask in one["asks"]]
+    parts, links = [*senders, *drawing.parts], drawing.links(asked)
+    check_diagram(parts, links)
+    return {
+        "format": FORMAT, "system": "architecture", "title": told(_SENTENCES, [("title", {"name": name[:100]})]),
+        "text": told(_SENTENCES, _text(graph, drawing, began, rate)), "watch_for": _watch_for(graph, entries),
+        "duration_s": duration_s(rate.per_s), "config": {"parts": parts, "links": links}}
+
+
+def calibration(graph: CallGraph, seconds: float | None = None) -> dict[Place, Compared]:
+    """The measured latencies of each endpoint that clients ask for beside the simulated ones. seconds: how long to simulate."""
+    document = scenario_of_traces(graph, "")
+    playing = prepare(parse(document | ({"duration_s": seconds} if seconds else {})), keep=False)
+    playing.rush()
+    found = {}
+    for place, asked in zip(_entries(graph), playing.summary()["requests"], strict=True):
+        measured = _quantiles(graph, place)
+        found[place] = Compared(measured, {quantile: asked["latency_ms"][quantile] for quantile in measured})
+    return found
+
+
+def _entries(graph: CallGraph) -> list[Place]:
+    """Where requests begin, most of them first."""
+    services = [place for place in graph.endpoints if graph.kinds[place[0]] in ("service", "proxy") and graph.endpoints[place].began]
+    if not services:
+        raise Mistake("file", N_("No request begins in the traces: each span follows another one."))
+    return sorted(services, key=lambda place: (-graph.endpoints[place].began, place))
+
+
+def _rate(graph: CallGraph, entries: list[Place]) -> Rate:
+    """That of the traces. Where they are too few, nine tenths of the time pass without a request, and there are 100 a second at most."""
+    began = sum(graph.endpoints[place].began for place in entries)
+    if began >= REQUESTS_FOR_A_RATE and graph.lasted_ns > 0:
+        per_s = (began - 1) / graph.lasted_ns * S
+        if per_s > MAX_RATE_PER_S:
+            sentence = N_("The traces show more than {most:,} requests a second: check the unit of their timestamps.")
+            raise Mistake("file", Phrase(sentence, most=MAX_RATE_PER_S), status=413)
+        return Rate(max(0.001, per_s), True)
+    lasted_ns = sum(graph.endpoints[place].began * float(graph.endpoints[place].latency_ns.mean()) for place in entries)
+    return Rate(max(0.001, min(100.0, 0.1 * began * S / lasted_ns if lasted_ns else 100.0)), False)
+
+
+def _quantiles(graph: CallGraph, place: Place) -> dict[str, float]:
+    latency_ns = graph.endpoints[place].latency_ns
+    return {name: float(np.quantile(latency_ns, share)) / MS for name, share in QUANTILES.items()}
+
+
+def _text(graph: CallGraph, drawing: Drawing, began: int, rate: Rate) -> Iterator[Said]:
+    """What is measured, what is assumed, and what had to be drawn otherwise than it is."""
+    yield "measured", {"requests": f"{began:,}", "parts": len(graph.kinds)}
+    yield "rate" if rate.measured else "assumed rate", {"rate": f"{rounded(rate.per_s, 3):,.10g}"}
+    yield "cores", {}
+    if drawing.again:
+        yield "again", {"names": listed(drawing.again)}
+    if drawing.loops:
+        yield "loops", {"names": listed(dict.fromkeys(f"{target[0]} {target[1]}" for _source, target in sorted(drawing.loops)))}
+    if drawing.alone:
+        yield "alone", {"names": listed(drawing.alone)}
+    if drawing.unread:
+        yield "unread", {"names": listed(drawing.unread)}
+
+
+def _watch_for(graph: CallGraph, entries: list[Place]) -> Json:
+    """The latencies that were measured, to be compared with the results, and what to try."""
+    points = []
+    for service, name in entries[:_TOLD]:
+        half, _most, nearly_all = (spoken(time_ms * MS) for time_ms in _quantiles(graph, (service, name)).values())
+        key = "latency" if graph.endpoints[service, name].requests > 1 else "one latency"
+        points.append(told(_SENTENCES, [(key, {"name": f"{service} {name}"[:200], "half": half, "nearly_all": nearly_all})]))
+    points.append(told(_SENTENCES, [("try", {})]))
+    return {language: [point[language] for point in points] for language in points[0]}

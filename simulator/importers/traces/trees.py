@@ -1,0 +1,145 @@
+"""Puts the spans of each trace into their tree: who caused whom, on one clock."""
+
+from collections.abc import Iterable, Iterator
+
+from simulator.importers.traces.span import Span
+
+_MS = 1_000_000
+_BY_CHANCE = 20
+"""A child that outlives its parent by less than this part of itself was waited for: clocks are coarse, and answers are written late."""
+
+
+class Node:
+    """A span with its place in the tree. Its times are on the clock of the root.
+
+    remote: begins the work of a service for a caller. detached: nobody waits for it. followers: roots that only link to this span.
+    linked: is such a root. reaches: another service was called here or further down in the same service, and waited for.
+    """
+
+    __slots__ = ("children", "detached", "end_ns", "followers", "linked", "parent", "reaches", "remote", "span", "start_ns")
+
+    def __init__(self, span: Span):
+        self.span = span
+        self.start_ns, self.end_ns = span.start_ns, span.end_ns
+        self.parent: Node | None = None
+        self.children: list[Node] = []
+        self.followers: list[Node] = []
+        self.remote = self.detached = self.linked = self.reaches = False
+
+
+Roles = dict[tuple[str | None, str | None], Node]
+"""Of the spans that share an id, the first for each (service, kind); None stands for any."""
+
+
+def trees(spans: Iterable[Span]) -> list[Node]:
+    """The roots, in order of time. A span whose parent is not among the spans is one."""
+    nodes = [Node(span) for span in spans]
+    known: dict[tuple[str, str], list[Node]] = {}
+    for node in nodes:
+        known.setdefault((node.span.trace, node.span.id), []).append(node)
+    shared = {key: _by_role(sides) for key, sides in known.items() if len(sides) > 1}
+    for node in nodes:
+        node.parent = _parent(node, known, shared)
+        if node.parent:
+            node.parent.children.append(node)
+    nodes.sort(key=_order)
+    roots = [node for node in nodes if node.parent is None]
+    _open_circles(nodes, roots)
+    roots.sort(key=_order)
+    for root in roots:
+        _settle(root)
+    for root in roots:
+        _follow(root, known)
+    return roots
+
+
+def below(root: Node) -> Iterator[Node]:
+    """`root` and all below it, each before its children."""
+    nodes = [root]
+    while nodes:
+        node = nodes.pop()
+        yield node
+        nodes += reversed(node.children)
+
+
+def _order(node: Node) -> tuple[int, int, str, str, str]:
+    return node.start_ns, -node.end_ns, node.span.service, node.span.operation, node.span.id
+
+
+def _by_role(sides: list[Node]) -> Roles:
+    return {(service, kind): one for one in reversed(sides) for service in (one.span.service, None) for kind in (one.span.kind, None)}
+
+
+def _parent(node: Node, known: dict[tuple[str, str], list[Node]], shared: dict[tuple[str, str], Roles]) -> Node | None:
+    """The client with the same id, if both sides of a call share one; else the side of the parent's id that is of the same service."""
+    span = node.span
+    if span.kind == "server" and (client := shared.get((span.trace, span.id), {}).get((None, "client"))):
+        return client
+    key = span.trace, span.parent
+    if not span.parent or span.parent == span.id or key not in known:
+        return None
+    roles = shared.get(key, {})
+    return roles.get((span.service, "server")) or roles.get((span.service, None)) or roles.get((None, "server")) or known[key][0]
+
+
+def _open_circles(nodes: list[Node], roots: list[Node]) -> None:
+    """Make a root of the first span of each circle of parents, which only a damaged file can hold."""
+    reached = {node for root in roots for node in below(root)}
+    unreached = [node for node in nodes if node not in reached]
+    for node in unreached:
+        if node not in reached:
+            node.parent = None
+            roots.append(node)
+            pending = [node]
+            while pending:
+                one = pending.pop()
+                reached.add(one)
+                one.children = [child for child in one.children if child.parent is one]
+                pending += one.children
+
+
+def _settle(root: Node) -> None:
+    """Set the clocks right, from the root down, and what each span is to its parent."""
+    for node in below(root):
+        if parent := node.parent:
+            called = parent.span.kind == "client" and node.span.kind == "server"
+            node.remote = called or node.span.service != parent.span.service
+            move = _ahead_ns(node, parent) if called else 0 if node.remote else parent.start_ns - parent.span.start_ns
+            node.start_ns, node.end_ns = node.span.start_ns + move, node.span.end_ns + move
+            node.detached = _detached(node, parent, called)
+    for node in reversed(list(below(root))):
+        node.children.sort(key=_order)
+        node.reaches = any(not child.detached and (child.remote or child.reaches) for child in node.children)
+
+
+def _ahead_ns(server: Node, client: Node) -> int:
+    """How far to move a server that seems to have begun before it was called: into the middle of the call, as Zipkin does."""
+    early = client.start_ns - server.span.start_ns
+    if early <= 0:
+        return 0
+    spare = client.end_ns - client.start_ns - (server.span.end_ns - server.span.start_ns)
+    return early + max(spare, 0) // 2
+
+
+def _detached(node: Node, parent: Node, called: bool) -> bool:
+    """Whether `parent` had its answer without `node`."""
+    span = node.span
+    if span.kind == "consumer" or (span.trace, span.parent) in span.links or (parent.span.kind == "producer" and node.remote):
+        return True
+    lasted, late = node.end_ns - node.start_ns, node.end_ns - parent.end_ns
+    fits = lasted <= parent.end_ns - parent.start_ns  # then it may only seem to be late, by the clock of another machine
+    if called:
+        return node.start_ns > parent.end_ns and not fits  # a server may go on after its client has given up
+    if node.remote and fits:
+        return 2 * late > lasted
+    coarse = all(start and start % _MS == 0 for start in (span.start_ns, parent.span.start_ns))
+    return late > lasted // _BY_CHANCE + (_MS if coarse else 0)
+
+
+def _follow(root: Node, known: dict[tuple[str, str], list[Node]]) -> None:
+    """Tell spans that were linked to by a root that it followed them."""
+    for trace, id_ in root.span.links:
+        for one in known.get((trace, id_), [])[:1]:
+            if one is not root:
+                one.followers.append(root)
+                root.linked = True

@@ -1,0 +1,87 @@
+"""Committed records that no consumer read: lost where a consumer got past them, unseen where it may still read them.
+
+An operation that sends several records is a transaction. If its outcome is indeterminate and one of its records was read, it committed.
+"""
+
+from collections.abc import Iterator, Sequence
+from typing import NamedTuple
+
+from simulator.judges.consistency.history import Operation
+from simulator.judges.delivery.partition import Partition, Reading, Sending
+
+
+class Unread(NamedTuple):
+    """A committed record that nobody read.
+
+    passed: a read at its offset or after it, which shows that it is lost; None where it is only unseen.
+    sibling: of an indeterminate transaction, the read of another of its records, which shows that it committed.
+    """
+
+    partition: str
+    sending: Sending
+    passed: Reading | None
+    sibling: Reading | None
+
+
+def unread(partitions: Sequence[Partition]) -> list[Unread]:
+    """Every committed record that nobody read, once each."""
+    committed = _committed(partitions)
+    return [found for partition in partitions for found in _unread(partition, committed)]
+
+
+def _committed(partitions: Sequence[Partition]) -> dict[int, Reading]:
+    """Indeterminate operations that must have committed, by id, each with the first completed read of a record that only it sent."""
+    found: dict[int, Reading] = {}
+    for partition in partitions:
+        for reading in partition.readings:
+            senders = [sending.operation for sending in partition.senders.get(reading.record, ()) if sending.operation.outcome != "fail"]
+            if len(senders) == 1 and senders[0].outcome == "info":
+                found[senders[0].id] = min(found.get(senders[0].id, reading), reading, key=lambda read: _end(read.operation))
+    return found
+
+
+def _unread(partition: Partition, committed: dict[int, Reading]) -> Iterator[Unread]:
+    read = {reading.record: reading for reading in partition.readings}
+    at_offset = {reading.offset: reading for reading in partition.readings}
+    last = at_offset[max(at_offset)] if at_offset else None
+    newest_first = [(senders[0], read[record]) for record, senders in reversed(partition.senders.items()) if record in read]
+    last_of = {sending.operation.id: (sending, reading) for sending, reading in reversed(newest_first)}
+    last_by = {sending.operation.client: (sending, reading) for sending, reading in reversed(newest_first)}
+    for record, senders in partition.senders.items():
+        if record in read or record in partition.perhaps_read:
+            continue
+        found = []
+        for sending in senders:
+            sibling = committed.get(sending.operation.id)
+            if sending.operation.outcome != "ok" and sibling is None:
+                continue
+            passed = None
+            if sending.offset is not None:
+                behind = last is not None and (partition.began or 0) <= sending.offset < last.offset
+                passed = at_offset.get(sending.offset, last if behind else None)
+            elif sibling is not None and not partition.began:
+                passed = _appended_later(sending, sibling, last_of.get(sending.operation.id), newest_first[0] if newest_first else None)
+            elif not partition.began and (later := last_by.get(sending.operation.client)) and _sent_after(later[0], sending):
+                passed = later[1]
+            found.append(Unread(partition.name, sending, passed, sibling))
+        yield from sorted(found, key=lambda candidate: candidate.passed is None)[:1]
+
+
+def _appended_later(sending: Sending, sibling: Reading, own: tuple[Sending, Reading] | None,
+                    newest: tuple[Sending, Reading] | None) -> Reading | None:
+    """A read of a record that comes after one without an offset: later in its transaction, or sent after the commit had been observed."""
+    if own is not None and own[0].step > sending.step:
+        return own[1]
+    if newest is not None and newest[0].operation.begins > _end(sibling.operation):
+        return newest[1]
+    return None
+
+
+def _sent_after(later: Sending, sending: Sending) -> bool:
+    """Of one producer. Without an offset, an acknowledgement may precede the append (acks=0), so other producers prove nothing."""
+    return later.step > sending.step if later.operation is sending.operation else later.operation.begins > _end(sending.operation)
+
+
+def _end(operation: Operation) -> int:
+    assert operation.ends is not None, "only completed operations are compared"
+    return operation.ends

@@ -1,0 +1,266 @@
+"""Holds what clients saw of a log against five promises of delivery. What breaks one is called as in Jepsen's tests of Kafka.
+
+| promise | is broken by |
+|---|---|
+| one_log | inconsistent-offsets: two records at one offset; aborted-read: a refused record was read; those of origins.py |
+| at_least_once | lost-write: a committed record was overwritten, shares its offset with another, or was passed over by all readers |
+| at_most_once | duplicate: one record at two offsets; read-twice: one group read it twice |
+| exactly_once | whatever breaks the last two |
+| in_order | nonmonotonic-poll, poll-skip: a reader went back, or left one out; nonmonotonic-send: a later record stands first |
+
+A record behind the last one that anybody read is unseen, not lost: it may still be read. So is one before the place at which reading began.
+"""
+
+from bisect import bisect_right
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from dataclasses import replace
+from itertools import pairwise
+from typing import NamedTuple
+
+from simulator.engine.words import N_
+from simulator.judges.consistency.history import History, Operation
+from simulator.judges.consistency.verdict import NO, UNKNOWN, YES, Verdict
+from simulator.judges.delivery.delivery import Unread, unread
+from simulator.judges.delivery.origins import premature, read_cycle
+from simulator.judges.delivery.partition import Partition, Reading, Sending, partitions
+
+TITLES = {
+    "exactly_once": N_("Exactly once"), "at_least_once": N_("At least once"), "at_most_once": N_("At most once"),
+    "in_order": N_("In order"), "one_log": N_("One log for all"),
+}
+PROMISES = tuple(TITLES)
+KEPT = {
+    "exactly_once": N_("No acknowledged record was lost, and no record was read twice."),
+    "at_least_once": N_("No acknowledged record was passed over."),
+    "at_most_once": N_("No record was read twice."),
+    "in_order": N_("Nobody read backwards or left a record out, and records stand in the order in which they were sent."),
+    "one_log": N_("Everybody saw the same record at each offset, and only records that had been sent and not refused."),
+}
+UNSEEN = {
+    "exactly_once": N_("No record was passed over or read twice. Unseen records (committed, but never read): {unseen:,}."),
+    "at_least_once": N_("No record was passed over. Unseen records (committed, but never read): {unseen:,}."),
+}
+BROKEN = {
+    "lost-write": N_("{partition}: record {record} was acknowledged at offset {offset} and never read, but {client} read offset {last}."),
+    "duplicate": N_("{partition}: record {record} stands at offset {first} and again at {second}."),
+    "read-twice": N_("{partition}: record {record} was read by {first} and again by {second}."),
+    "inconsistent-offsets": N_("{partition}: at offset {offset}, {first} saw record {one} and {second} saw {other}."),
+    "aborted-read": N_("{partition}: record {record} was refused, and {client} read it at offset {offset}."),
+    "thin-air-read": N_("{partition}: {client} read record {record} at offset {offset}, but nobody sent it to this partition."),
+    "future-read": N_("{partition}: {client} read record {record} at offset {offset} before anybody had begun to send it."),
+    "precommitted-read": N_("{partition}: {client} read record {record} at offset {offset} inside the transaction that sent it."),
+    "G1c": N_("{partition}: {client} read record {record} in a cycle of {count} transactions, each of which read a record of the next."),
+    "nonmonotonic-poll": N_("{partition}: {client} read offset {first} and then {second}."),
+    "poll-skip": N_("{partition}: {client} read offset {first} and then {second}, and left out {between}."),
+    "nonmonotonic-send": N_("{partition}: record {one} was sent before {other}, but stands behind it, at offset {second} after {first}."),
+}
+OVERWRITTEN = N_("{partition}: record {record} was acknowledged at offset {offset} and never read: {client} read record {other} there.")
+TORN = N_("{partition}: torn transaction. Its record {other} was read, so it committed, but its record {record} was never read, "
+          "although {client} read offset {last}.")
+OVERTAKEN = N_("{partition}: record {record} was acknowledged and never read, but {client} read record {other}, which was sent after it.")
+COLLIDED = N_("{partition}: records {record} and {other} were both acknowledged at offset {offset} and never read, so one of them is lost.")
+UNREAD = N_("Undecided: no completed poll returned a record.")
+
+
+class Breach(NamedTuple):
+    """One thing that breaks a promise. name: of BROKEN. conflict: the operations that show it, the one at fault first.
+
+    template: its sentence, where that is not the one in BROKEN.
+    """
+
+    name: str
+    conflict: Sequence[Operation]
+    values: Mapping[str, object]
+    template: str = ""
+
+
+def judge(history: History, promises: Sequence[str] = PROMISES) -> list[Verdict]:
+    """A Verdict of each of `promises`; each has the number of unseen records in `more`."""
+    found = partitions(history)
+    missing = unread(found)
+    breaches = {promise: [(partition.name, breach) for partition in found for breach in search(partition)]
+                for promise, search in SEARCHES.items()}
+    breaches["one_log"] += _circular(found)
+    breaches["at_least_once"] = [(record.partition, _lost(record, record.passed)) for record in missing if record.passed is not None]
+    breaches["at_least_once"] += _collided(missing)
+    breaches["exactly_once"] = breaches["at_least_once"] + breaches["at_most_once"]
+    read, unseen = any(partition.readings for partition in found), sum(record.passed is None for record in missing)
+    return [_verdict(promise, breaches[promise], len(history.operations), read, unseen) for promise in PROMISES if promise in promises]
+
+
+def as_queue(history: History) -> Verdict:
+    """Whether the log was a queue to its clients: all promises were kept, so each record was read once and in order."""
+    found = judge(history)
+    return replace(next((one for one in found if one.verdict == NO), found[0]), model="linearizable")
+
+
+def lost(history: History) -> dict[int, list[int]]:
+    """Committed records that all readers passed over, by the ids of their sends; each with the operations that show it."""
+    return {record.sending.operation.id: [one.id for one in _lost(record, record.passed).conflict]
+            for record in unread(partitions(history)) if record.passed is not None}
+
+
+def affected_sends(history: History) -> dict[str, list[int]]:
+    """The ids of the operations that sent a record which is "lost", "duplicated" (at two offsets) or "unseen"."""
+    found = partitions(history)
+    missing = unread(found)
+    sendings = {
+        "lost": [record.sending for record in missing if record.passed is not None],
+        "duplicated": [sending for partition in found for breach in _repeated(partition) if breach.name == "duplicate"
+                       for sending in partition.senders.get(str(breach.values["record"]), ())],
+        "unseen": [record.sending for record in missing if record.passed is None]}
+    return {kind: sorted({sending.operation.id: True for sending in some}) for kind, some in sendings.items()}
+
+
+def _verdict(promise: str, breaches: list[tuple[str, Breach]], steps: int, read: bool, unseen: int) -> Verdict:
+    if not breaches and not read:
+        return Verdict(promise, UNKNOWN, UNREAD, more={"unseen": unseen})
+    if not breaches and unseen and promise in UNSEEN:
+        return Verdict(promise, YES, UNSEEN[promise], {"unseen": unseen}, steps=steps, more={"unseen": unseen})
+    if not breaches:
+        return Verdict(promise, YES, KEPT[promise], steps=steps, more={"unseen": unseen})
+    partition, first = breaches[0]
+    conflict = tuple(sorted(dict.fromkeys(one.id for one in first.conflict)))
+    same = sum(one.name == first.name for _partition, one in breaches)
+    return Verdict(promise, NO, first.template or BROKEN[first.name], {"partition": partition, **first.values}, key=partition,
+                   conflict=conflict, steps=steps, more={"anomaly": first.name, "count": same, "unseen": unseen})
+
+
+def _lost(record: Unread, passed: Reading) -> Breach:
+    """A committed record that nobody read, although somebody read its offset or a later one."""
+    sending, sibling = record.sending, record.sibling
+    values = {"record": sending.record, "client": passed.operation.client, "last": passed.offset}
+    if sibling is not None:
+        return Breach("lost-write", (sending.operation, sibling.operation, passed.operation), values | {"other": sibling.record}, TORN)
+    if sending.offset is None:
+        return Breach("lost-write", (sending.operation, passed.operation), values | {"other": passed.record}, OVERTAKEN)
+    values["offset"] = sending.offset
+    if passed.offset == sending.offset:
+        return Breach("lost-write", (sending.operation, passed.operation), values | {"other": passed.record}, OVERWRITTEN)
+    return Breach("lost-write", (sending.operation, passed.operation), values)
+
+
+def _collided(missing: Sequence[Unread]) -> Iterator[tuple[str, Breach]]:
+    """Unseen records that were acknowledged at the offset of another: the log holds at most one of them there."""
+    first: dict[tuple[str, int], Sending] = {}
+    for record in missing:
+        sending = record.sending
+        if record.passed is None and sending.offset is not None:
+            earlier = first.setdefault((record.partition, sending.offset), sending)
+            if earlier is not sending:
+                values = {"record": earlier.record, "other": sending.record, "offset": sending.offset}
+                yield record.partition, Breach("lost-write", (earlier.operation, sending.operation), values, COLLIDED)
+
+
+def _circular(found: Sequence[Partition]) -> list[tuple[str, Breach]]:
+    cycle = read_cycle(found)
+    if not cycle:
+        return []
+    partition, first = cycle[0]
+    values = {"client": first.operation.client, "record": first.record, "count": len(cycle)}
+    return [(partition, Breach("G1c", [reading.operation for _partition, reading in cycle], values))]
+
+
+def _repeated(partition: Partition) -> Iterator[Breach]:
+    """A record that stands at two offsets, or that one group read twice."""
+    places: dict[str, tuple[int, Operation]] = {}
+    for offset, records in partition.records.items():
+        for record, operation in records.items():
+            first, shown = places.setdefault(record, (offset, operation))
+            if first != offset:
+                yield Breach("duplicate", (shown, operation), {"record": record, "first": first, "second": offset})
+    before: dict[tuple[str, int, str], Reading] = {}
+    for one in partition.readings:
+        earlier = before.setdefault((one.group, one.offset, one.record), one)
+        if earlier is not one:
+            values = {"record": one.record, "first": earlier.operation.client, "second": one.operation.client}
+            yield Breach("read-twice", (earlier.operation, one.operation), values)
+
+
+def _disagreed(partition: Partition) -> Iterator[Breach]:
+    """Two records at one offset, or a read of one that was refused or not sent yet."""
+    for offset, records in partition.records.items():
+        if len(records) > 1:
+            (one, shown), (other, as_well) = list(records.items())[:2]
+            values = {"offset": offset, "first": shown.client, "one": one, "second": as_well.client, "other": other}
+            yield Breach("inconsistent-offsets", (shown, as_well), values)
+    refused = _refused(partition)
+    for read in partition.readings:
+        if read.record in refused:
+            values = {"record": read.record, "client": read.operation.client, "offset": read.offset}
+            yield Breach("aborted-read", (refused[read.record], read.operation), values)
+    for name, read, sender in premature(partition):
+        values = {"record": read.record, "client": read.operation.client, "offset": read.offset}
+        yield Breach(name, (read.operation, sender or read.operation), values)
+
+
+def _refused(partition: Partition) -> dict[str, Operation]:
+    """Records of which every sending was refused."""
+    taken = {one.record: True for one in partition.sendings if one.operation.outcome != "fail"}
+    return {one.record: one.operation for one in partition.sendings if one.record not in taken}
+
+
+def _disordered(partition: Partition) -> Iterator[Breach]:
+    """A reader that went back or left something out, or records that stand in another order than they were sent in."""
+    yield from _read_in_disorder(partition)
+    yield from _sent_in_disorder(partition)
+
+
+def _read_in_disorder(partition: Partition) -> Iterator[Breach]:
+    refused = _refused(partition)
+    there = [(offset, next(iter(records.values()))) for offset, records in partition.records.items()
+             if any(record not in refused for record in records)]
+    offsets = [offset for offset, _operation in there]
+    for stretch in partition.stretches:
+        for before, after in pairwise(stretch):
+            values = {"client": after.operation.client, "first": before.offset, "second": after.offset}
+            if after.offset <= before.offset:
+                yield Breach("nonmonotonic-poll", (before.operation, after.operation), values)
+                continue
+            place = bisect_right(offsets, before.offset)
+            if place < len(there) and there[place][0] < after.offset:
+                between, shown = there[place]
+                yield Breach("poll-skip", (before.operation, shown, after.operation), values | {"between": between})
+
+
+def _sent_in_disorder(partition: Partition) -> Iterator[Breach]:
+    """Of one client, in the order of its sends; of several, where one had been acknowledged before the other began.
+
+    An indeterminate send may take effect at any later time, so only later records of its own transaction must come after it.
+    """
+    of_operation: dict[int, Sending] = {}
+    latest: Sending | None = None
+    of_client: dict[str, Sending] = {}
+    for one in sorted(_placed(partition), key=lambda one: (one.offset or 0, one.operation.begins, one.step)):
+        mine, ends = of_client.get(one.operation.client), one.operation.ends
+        sibling = of_operation.setdefault(one.operation.id, one)
+        if sibling.step > one.step:
+            yield _overtaken(one, sibling)
+        elif mine is not None and ends is not None and mine.operation.begins > one.operation.begins:
+            yield _overtaken(one, mine)
+        elif latest is not None and ends is not None and ends < latest.operation.begins:
+            yield _overtaken(one, latest)
+        if one.step > sibling.step:
+            of_operation[one.operation.id] = one
+        if mine is None or one.operation.begins > mine.operation.begins:
+            of_client[one.operation.client] = one
+        if latest is None or one.operation.begins > latest.operation.begins:
+            latest = one
+
+
+def _overtaken(one: Sending, other: Sending) -> Breach:
+    values = {"one": one.record, "other": other.record, "first": other.offset, "second": one.offset}
+    return Breach("nonmonotonic-send", (one.operation, other.operation), values)
+
+
+def _placed(partition: Partition) -> list[Sending]:
+    """What was sent, once a record, where it was read first; where nobody read it, as its sender was told."""
+    places = {one.record: one.offset for one in reversed(partition.sendings) if one.offset is not None and one.operation.outcome == "ok"}
+    places |= {one.record: one.offset for one in reversed(partition.readings)}
+    first = {one.record: one for one in reversed(partition.sendings) if one.operation.outcome != "fail"}
+    return [one._replace(offset=places[record]) for record, one in first.items() if record in places]
+
+
+SEARCHES: dict[str, Callable[[Partition], Iterator[Breach]]] = {
+    "at_most_once": _repeated, "in_order": _disordered, "one_log": _disagreed,
+}

@@ -1,0 +1,144 @@
+"""Keeps the module paths of released versions importable after the modules have moved."""
+
+import sys
+from collections.abc import Sequence
+from importlib import import_module
+from importlib.abc import Loader
+from importlib.machinery import ModuleSpec
+from importlib.util import find_spec
+from types import ModuleType
+
+MOVED: dict[str, str] = {
+    "engine.edits": "engine.field_diff",
+    "engine.newcomers": "engine.hot_reload",
+    "engine.retelling": "engine.narration",
+    "judges.records": "judges.delivery",
+    "parts.balancing.newcomers": "parts.balancing.hot_reload",
+    "runs.backups": "runs.management.backups",
+    "runs.catalogue": "runs.gallery.catalogue",
+    "runs.compiler": "runs.scheduling.compiler",
+    "runs.consequences": "runs.privacy.confirmations",
+    "runs.demonstration": "runs.gallery.demonstration",
+    "runs.discretion": "runs.privacy.redaction",
+    "runs.histories.brought": "runs.histories.uploads",
+    "runs.home_choice": "runs.gallery.home_choice",
+    "runs.idempotency": "runs.deduplication.idempotency",
+    "runs.leased_work": "runs.scheduling.leased_work",
+    "runs.own_systems": "runs.custom_systems",
+    "runs.own_systems.slips": "runs.custom_systems.load_errors",
+    "runs.owned": "runs.owners.owned",
+    "runs.playback": "runs.runs.playback",
+    "runs.quota": "runs.owners.quota",
+    "runs.retention": "runs.owners.retention",
+    "runs.runs.carried": "runs.runs.bundle",
+    "runs.runs.inheritance": "runs.runs.segment_handover",
+    "runs.runs.patience": "runs.runs.await_compiler",
+    "runs.runs.renewal": "runs.runs.recompute",
+    "runs.search": "runs.gallery.search",
+    "runs.speed": "runs.experiments.speed",
+    "runs.task_queue": "runs.scheduling.task_queue",
+    "runs.together": "runs.deduplication.single_flight",
+    "runs.versions": "runs.gallery.versions",
+    "runs.workers": "runs.scheduling.workers",
+    "scenarios.brought": "importers.uploads",
+    "scenarios.changed": "scenarios.action_effect",
+    "scenarios.compose": "importers.compose",
+    "scenarios.compose.drawing": "importers.compose.diagram",
+    "scenarios.compose.drawn": "importers.diagram.common",
+    "scenarios.compose.kinds": "importers.diagram.kinds",
+    "scenarios.compose.rows": "importers.diagram.steps",
+    "scenarios.experiments.tomorrow": "scenarios.experiments.prediction_interval",
+    "scenarios.keep_alive": "importers.logs.keep_alive",
+    "scenarios.promise": "scenarios.slo_text",
+    "scenarios.recordings.days": "importers.logs.days",
+    "scenarios.recordings.doubts": "importers.logs.doubts",
+    "scenarios.recordings.endpoints": "importers.logs.endpoints",
+    "scenarios.recordings.envelopes": "importers.logs.envelopes",
+    "scenarios.recordings.formats": "importers.logs.formats",
+    "scenarios.recordings.functions": "importers.logs.functions",
+    "scenarios.recordings.gatling": "importers.logs.gatling",
+    "scenarios.recordings.inference": "importers.logs.inference",
+    "scenarios.recordings.json_lines": "importers.logs.json_lines",
+    "scenarios.recordings.known": "importers.logs.known",
+    "scenarios.recordings.layout": "importers.logs.layout",
+    "scenarios.recordings.lines": "importers.logs.lines",
+    "scenarios.recordings.listed": "importers.logs.listed",
+    "scenarios.recordings.log": "importers.logs.log",
+    "scenarios.recordings.mapping": "importers.logs.mapping",
+    "scenarios.recordings.patterns": "importers.logs.patterns",
+    "scenarios.recordings.preview": "importers.logs.preview",
+    "scenarios.recordings.proposal": "importers.logs.proposal",
+    "scenarios.recordings.provenance": "importers.logs.provenance",
+    "scenarios.recordings.reading": "importers.logs.reading",
+    "scenarios.recordings.remarks": "importers.logs.remarks",
+    "scenarios.recordings.replay": "importers.logs.replay",
+    "scenarios.recordings.roles": "importers.logs.roles",
+    "scenarios.recordings.source": "importers.logs.source",
+    "scenarios.recordings.ticks": "importers.logs.ticks",
+    "scenarios.recordings.times": "importers.logs.times",
+    "scenarios.recordings.units": "importers.logs.units",
+    "scenarios.recordings.values": "importers.logs.values",
+    "scenarios.recordings.vocabulary": "importers.logs.vocabulary",
+    "scenarios.recordings.work": "importers.logs.work",
+    "scenarios.traces": "importers.traces",
+    "scenarios.traces.drawing": "importers.traces.diagram",
+    "scenarios.traces.laws": "importers.traces.distributions",
+    "web.admin_accounts": "web.admin.accounts",
+    "web.admin_challenges": "web.admin.challenges",
+    "web.admin_editor": "web.admin.editor",
+    "web.admin_home": "web.admin.home_page",
+    "web.admin_import": "web.admin.admin_import",
+    "web.admin_lists": "web.admin.lists",
+    "web.admin_versions": "web.admin.version_history",
+    "web.admin_work": "web.admin.work_actions",
+    "web.away": "web.outages",
+    "web.own_systems": "web.custom_systems",
+    "web.promise": "web.slo_text",
+    "web.slips": "web.load_errors",
+}
+"""Former path -> current path, both below `simulator`. An entry for a package also covers its modules."""
+
+
+def forward(package: str, target: str) -> None:
+    """Let `package` look up its missing names in the module `target`, which is imported on first use."""
+
+    class Forwarding(ModuleType):
+        def __getattr__(self, name: str) -> object:
+            if name.startswith("__") or (not current_path(f"{package}.{name}") and find_spec(f"{package}.{name}")):
+                raise AttributeError(name)  # a module of the package itself, which is about to be imported
+            return getattr(import_module(target), name)
+
+        def __setattr__(self, name: str, value: object) -> None:
+            if not current_path(f"{package}.{name}"):  # importing a moved module must not hide a function of the same name
+                super().__setattr__(name, value)
+
+    sys.modules[package].__class__ = Forwarding
+
+
+def current_path(name: str) -> str | None:
+    """The current name of the module that was called `name`; None if it has not moved."""
+    top, _dot, path = name.partition(".")
+    package, _dot, module = path.rpartition(".")
+    if top != "simulator":
+        return None
+    if path in MOVED:
+        return f"simulator.{MOVED[path]}"
+    return f"simulator.{MOVED[package]}.{module}" if package in MOVED else None
+
+
+class MovedModules:
+    """An import hook that makes a former path an alias of the current module: both names give the same object."""
+
+    def find_spec(self, name: str, _path: Sequence[str] | None = None, _target: ModuleType | None = None) -> ModuleSpec | None:
+        """A spec for `name` if it is a former path."""
+        return ModuleSpec(name, _Alias()) if current_path(name) else None
+
+
+class _Alias(Loader):
+    def exec_module(self, module: ModuleType) -> None:
+        sys.modules[module.__name__] = import_module(current_path(module.__name__) or "")
+
+
+def install() -> None:
+    """Add the hook. It comes first, or a module of an aliased package would be loaded a second time under its former name."""
+    sys.meta_path.insert(0, MovedModules())

@@ -1,0 +1,115 @@
+"""What is wrong with a file of one's own, and in which line: found in the error that it raised, told in one sentence."""
+
+import re
+from collections.abc import Iterator
+from pathlib import Path
+from traceback import walk_tb
+from types import FrameType
+from typing import NamedTuple
+
+from simulator.engine.actor import Node
+from simulator.engine.checked_node import NodeError
+from simulator.engine.clock import text_s
+from simulator.engine.words import N_
+from simulator.runs import Mistake, Phrase
+from simulator.runs.custom_systems.files import lies_in, name_of
+from simulator.runs.custom_systems.limits import Endless
+
+TEXT_AT_MOST = 300
+COMPILED = re.compile(r'File "([^"]+)", line (\d+)')
+"""How Numba says where it stopped."""
+
+
+class Slip(NamedTuple):
+    """`said` is wrong in `line` of `file`, a name within the folder; `text` is that line. `module`: which one cannot be used."""
+
+    module: str
+    file: str
+    line: int
+    text: str
+    said: Phrase
+
+    def sentence(self) -> Phrase:
+        """All of it, for a place that shows one sentence."""
+        facts = {"file": self.file, "line": self.line, "said": self.said, "text": self.text}
+        return Phrase(N_("{file}, line {line}: {said} The line reads: {text}") if self.text else N_("{file}, line {line}: {said}"), **facts)
+
+    def mistake(self) -> Mistake:
+        """For whoever asks for what cannot be."""
+        return Mistake("system", self.sentence(), status=409)
+
+
+def slip_of(error: BaseException, folder: Path, sources: dict[str, list[str]], module: str = "") -> Slip | None:
+    """Where code of the folder raised `error`; None where none did. `sources`: the lines of each file, as they were loaded."""
+    found = _syntax(error, folder) or _frame(error, folder) or _compiled(error, folder)
+    if found is None:
+        return None
+    path, line, said = found
+    return slip_at(folder, Path(path), line, said, sources.get(path), module)
+
+
+def slip_at(folder: Path, path: Path, line: int, said: Phrase, source: list[str] | None = None, module: str = "") -> Slip:
+    """A Slip in that line of a file. `source`: its lines, where the file may say something else by now."""
+    lines = source if source is not None else _lines(path)
+    text = lines[line - 1].strip()[:TEXT_AT_MOST] if 0 < line <= len(lines) else ""
+    return Slip(module or name_of(path), str(path.relative_to(folder)), line, text, said)
+
+
+def line_of(path: Path, name: str) -> int:
+    """The line in which a file first gives a value to `name`, as Python or as JSON; 1 where none does."""
+    wanted = re.compile(rf'^\s*(class |def )?"?{re.escape(name)}"?\s*[:(=]')
+    return next((number for number, line in enumerate(_lines(path), 1) if wanted.match(line)), 1)
+
+
+def raised(error: BaseException) -> Phrase:
+    """The error itself, as Python says it."""
+    if isinstance(error, NodeError):
+        return Phrase(error.template, **error.values)
+    if isinstance(error, Endless):
+        return Phrase(N_("This was stopped after {seconds} s: does it ever end?"), seconds=f"{error.seconds:g}")
+    text = " ".join(str(error).split())[:TEXT_AT_MOST]
+    return Phrase("{error}.", error=f"{type(error).__name__}: {text}".rstrip(".: "))
+
+
+def _lines(path: Path) -> list[str]:
+    try:
+        return path.read_text(encoding="utf-8", errors="replace").splitlines()
+    except OSError:
+        return []
+
+
+def _syntax(error: BaseException, folder: Path) -> tuple[str, int, Phrase] | None:
+    if not isinstance(error, SyntaxError) or not lies_in(error.filename or "", folder):
+        return None
+    return str(error.filename), error.lineno or 1, Phrase("{error}.", error=f"{type(error).__name__}: {error.msg}")
+
+
+def _frame(error: BaseException, folder: Path) -> tuple[str, int, Phrase] | None:
+    """The innermost line of the folder, and whose handler it was."""
+    frames = [(frame, line) for frame, line in walk_tb(error.__traceback__) if lies_in(frame.f_code.co_filename, folder)]
+    if not frames:
+        return None
+    frame, line = frames[-1]
+    return frame.f_code.co_filename, line, _in_handler(error, [one for one, _line in frames])
+
+
+def _in_handler(error: BaseException, frames: list[FrameType]) -> Phrase:
+    for frame in frames:
+        first = frame.f_code.co_varnames[:1]
+        node = frame.f_locals.get(first[0]) if first else None
+        if isinstance(node, Node) and hasattr(node, "cluster"):
+            return Phrase(N_("{error} That was {handler} of {node} at {time}."), error=raised(error), handler=frame.f_code.co_name,
+                          node=node.id, time=text_s(node.cluster.now_ns))
+    return raised(error)
+
+
+def _compiled(error: BaseException, folder: Path) -> tuple[str, int, Phrase] | None:
+    for path, line in COMPILED.findall(str(error)):
+        if lies_in(path, folder):
+            return path, int(line), raised(error)
+    return None
+
+
+def broken(slips: dict[str, Slip]) -> Iterator[Slip]:
+    """Each Slip once: a file that others import breaks those as well."""
+    yield from {(slip.file, slip.line): slip for slip in slips.values()}.values()

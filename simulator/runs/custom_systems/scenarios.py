@@ -1,0 +1,59 @@
+"""The Scenarios of a folder of one's own: its JSON files, and one for each system that has none, so that it can be run at once."""
+
+import json
+from collections.abc import Mapping
+from pathlib import Path
+
+from simulator.engine.system import System
+from simulator.engine.words import N_
+from simulator.runs import Mistake, Phrase
+from simulator.runs.custom_systems import files
+from simulator.runs.custom_systems.load_errors import Slip, line_of, slip_at
+from simulator.scenarios.document import FORMAT, ScenarioDocument, parse
+from simulator.scenarios.library import builtin
+
+DURATION_S = 10
+KEY_AT_MOST = 80
+
+
+def scenarios_of(folder: Path, systems: Mapping[str, System]) -> tuple[dict[str, ScenarioDocument], dict[str, Slip]]:
+    """By key the Scenarios of the folder, and by the name of its file what is wrong with each of the others."""
+    found: dict[str, ScenarioDocument] = {}
+    slips: dict[str, Slip] = {}
+    for file in files.scenarios(folder):
+        try:
+            if file.stem in builtin():
+                raise Mistake("", Phrase(N_("distviz comes with something called {name}: give the file another name."), name=file.stem))
+            found[file.stem] = parse(file.read_bytes())
+        except Mistake as slip:
+            slips[file.name] = slip_at(folder, file, _line(file, slip), slip.sentence, module=file.name)
+    told = {document.system for document in found.values()}
+    for name, system in systems.items():
+        if name in told:
+            continue
+        try:
+            found[_free(name.replace("_", "-"), found)] = parse(_first(name, system))
+        except Mistake as slip:  # a title that is too long, say
+            file = files.modules(folder)[name]
+            slips[name] = slip_at(folder, file, line_of(file, slip.field), slip.sentence, module=name)
+    return found, slips
+
+
+def _first(name: str, system: System) -> dict[str, object]:
+    return {"format": FORMAT, "system": name, "title": system.title, "text": system.summary, "duration_s": DURATION_S}
+
+
+def _free(key: str, found: Mapping[str, ScenarioDocument]) -> str:
+    return f"{key}-first" if key in found or key in builtin() else key
+
+
+def _line(file: Path, slip: Mistake) -> int:
+    """The line of a JSON file that a Mistake speaks of."""
+    try:
+        json.loads(file.read_bytes())
+    except json.JSONDecodeError as failure:
+        return failure.lineno
+    except UnicodeDecodeError:
+        return 1
+    names = [part for part in slip.field.split(".") if not part.isdecimal()]
+    return line_of(file, names[-1]) if names else 1

@@ -1,0 +1,1 @@
+"""Deduplication of requests: idempotency keys and single-flight calls."""

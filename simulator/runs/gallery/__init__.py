@@ -1,0 +1,1 @@
+"""The scenario gallery: listing, search, version history and the choice for the home page."""

@@ -1,0 +1,1 @@
+"""Ownership of stored objects: owner keys, transfer, quotas and retention."""

@@ -1,0 +1,105 @@
+"""What a person should know before a thing is deleted or shared: sentences that name what else it touches."""
+
+from collections import Counter
+from collections.abc import Iterable
+
+from django.contrib.auth.base_user import AbstractBaseUser
+from django.utils.text import capfirst
+
+from simulator.engine.words import N_
+from simulator.runs import Mistake, Phrase
+from simulator.runs.access import Who, can_see
+from simulator.runs.models import Assignment, Challenge, Comparison, Experiment, HandIn, Hunt, Recording, Run, Scenario
+from simulator.runs.owners.owned import Owned, Visibility
+from simulator.runs.owners.owner_keys import usable_by_owner
+from simulator.runs.privacy.private_sources import recording_keys, with_parts
+from simulator.runs.told import in_language
+
+NAMED_AT_MOST = 5
+WIDTH = [Visibility.PRIVATE, Visibility.UNLISTED, Visibility.PUBLIC]
+
+
+def of_deleting(thing: Owned, who: Who) -> Phrase | None:
+    """What becomes of others when `thing` goes; None where nobody would notice."""
+    if isinstance(thing, Run) and thing.hand_ins.exists():
+        return Phrase(N_("This run was handed in. The teacher keeps the verdict, but can no longer see the run."))
+    if isinstance(thing, Run | Comparison):
+        branches = thing.branches.count()
+        if isinstance(thing, Comparison):
+            branches += Run.objects.filter(parent__comparison=thing, comparison=None).count()
+        if branches:
+            return Phrase(N_("Branches of this: {count}. They stay whole, but no longer lead back to it."), count=branches)
+    if isinstance(thing, Recording):
+        names = _named(_replaying(thing), who)
+        if names:
+            return Phrase(N_("This recording is replayed by: {names}. They stay as they are, but without it they can no longer be "
+                             "branched, explained or exported in full."), names=names)
+    return None
+
+
+def of_leaving(person: AbstractBaseUser, who: Who) -> list[Phrase]:
+    """What goes with an account, and what becomes of others' things."""
+    counts = {kind._meta.verbose_name_plural: kind.objects.filter(owner=person).count()
+              for kind in (Scenario, Recording, Run, Comparison, Hunt, Experiment, Challenge, Assignment, HandIn)}
+    branches = Run.objects.filter(parent__owner=person).exclude(owner=person).count()
+    recordings = Recording.objects.filter(owner=person).defer("arrays")
+    names = _named([thing for one in recordings for thing in _replaying(one) if thing.owner_id != person.pk], who)
+    return [
+        *(Phrase(N_("{things}: {count}"), things=capfirst(things), count=count) for things, count in counts.items() if count),
+        *([Phrase(N_("Branches that others made: {count}. They stay whole."), count=branches)] if branches else []),
+        *([Phrase(N_("Others replay recordings of this account: {names}. They stay as they are, but can no longer be branched, explained "
+                     "or exported in full."), names=names)] if names else [])]
+
+
+def of_sharing(thing: Owned, visibility: str) -> Phrase | None:
+    """What others get to see with `thing`, of any model, beside itself; None where that is nothing that was kept from them."""
+    if WIDTH.index(Visibility(visibility)) <= WIDTH.index(Visibility(thing.visibility)):
+        return None
+    return of_showing(thing)
+
+
+def of_showing(thing: Owned, already: Iterable[str] = ()) -> Phrase | None:
+    """The same for showing `thing` to somebody new, whatever its visibility. already: keys of recordings that need no confirmation."""
+    names = ", ".join(_private_names(thing, set(already)))
+    if not names:
+        return None
+    if isinstance(thing, Run | Comparison):  # a run can be exported with its requests
+        return Phrase(N_("Sharing this reveals the requests of a private recording and their arrival times: {names}."), names=names)
+    if isinstance(thing, Scenario):
+        return Phrase(N_("Sharing this scenario reveals its key, {key}, and statistics of a private recording: {names}."),
+                      key=thing.key, names=names)
+    return Phrase(N_("Sharing this reveals statistics of a private recording and results computed from it: {names}."), names=names)
+
+
+def needs_consent(sentence: Phrase | None, confirmed: bool) -> None:
+    """Mistake (409) where there is something to know, and nobody has said yes to it."""
+    if sentence and not confirmed:
+        raise Mistake("confirm", Phrase(N_("{what} Confirm that you want this."), what=sentence), status=409)
+
+
+def _replaying(recording: Recording) -> list[Run | Experiment]:
+    """What cannot be computed again without `recording`: others may have kept the same requests for it."""
+    others = Recording.objects.filter(key=recording.key).exclude(pk=recording.pk).defer("arrays")
+    if any(other.visibility != Visibility.PRIVATE for other in others):
+        return []
+    kept = {(other.owner_id, other.session_key) for other in others}
+    asked = ("document", "owner", "session_key", "visibility")
+    return [thing for kind in (Run, Experiment) for thing in kind.objects.filter(document__config__icontains=recording.key).only(*asked)
+            if (thing.owner_id, thing.session_key) not in kept]
+
+
+def _named(things: Iterable[Run | Experiment], who: Who) -> str:
+    """The titles of those that `who` may see, and how many more there are."""
+    counts = Counter(in_language(thing.document["title"]) if can_see(who, thing) else "" for thing in things)
+    hidden = counts.pop("", 0)
+    shown = [title if count == 1 else f"{title} × {count}" for title, count in counts.most_common(NAMED_AT_MOST)]
+    more = hidden + sum(count for _title, count in counts.most_common()[NAMED_AT_MOST:])
+    return ", ".join([*shown, *([f"+{more}"] if more else [])])
+
+
+def _private_names(thing: Owned, already: set[str]) -> list[str]:
+    """The recordings that `thing` is based on and that nobody has shared, as its maker calls them."""
+    rows = Recording.objects.filter(key__in={key for part in with_parts(thing) for key in recording_keys(part)} - already)
+    shared = rows.exclude(visibility=Visibility.PRIVATE).values("key")
+    names = dict(rows.filter(usable_by_owner(thing)).values_list("key", "name"))
+    return sorted(names.get(key, key) for key in set(rows.exclude(key__in=shared).values_list("key", flat=True)))

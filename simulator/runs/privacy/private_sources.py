@@ -1,0 +1,62 @@
+"""The recordings that an object is based on, and what it contains of them. Works for any owned model with a `document` or a `plan`."""
+
+from collections.abc import Iterator
+
+import orjson
+from django.db.models import F
+
+from simulator.runs.models import Comparison, Recording
+from simulator.runs.owners.owned import Owned, Visibility
+
+
+def recording_keys(thing: Owned) -> list[str]:
+    """The keys of the recordings that `thing` replays, in any of its lanes or cells."""
+    mentioned = b'recording"' in orjson.dumps([getattr(thing, "document", None), getattr(thing, "plan", None)])  # lists ask for every row
+    return _values(thing, "recording") if mentioned else []
+
+
+def named_endpoints(thing: Owned) -> list[str]:
+    """The endpoints of those recordings that its request classes name."""
+    return _values(thing, "endpoint", within="classes")
+
+
+def recordings_of(thing: Owned) -> list[Recording]:
+    """Everybody's rows of those recordings, each with `listed`: its endpoints, [{"name", ...}] or None.
+
+    Cached on `thing`: websockets need it where they must not query the database.
+    """
+    cached = thing.__dict__
+    if "recordings_of" not in cached:
+        keys = recording_keys(thing)
+        rows = Recording.objects.filter(key__in=keys).only("key", "name", "owner", "session_key", "visibility")
+        cached["recordings_of"] = list(rows.annotate(listed=F("figures__reading__endpoints"))) if keys else []
+    return list(cached["recordings_of"])
+
+
+def private_recordings(thing: Owned) -> list[Recording]:
+    """The private ones among them, whoever owns them."""
+    return [row for row in recordings_of(thing) if row.visibility == Visibility.PRIVATE]
+
+
+def with_parts(thing: Owned) -> list[Owned]:
+    """`thing`, and the objects with a document of their own that are shared together with it."""
+    return [thing, *thing.runs.all()] if isinstance(thing, Comparison) else [thing]
+
+
+def _values(thing: Owned, option: str, within: str = "") -> list[str]:
+    """The distinct values of every option called `option`, in order; within: a part that the option's path must have."""
+    document, plan = getattr(thing, "document", {}), getattr(thing, "plan", {})
+    found = [*_strings(document, ()), *(one for axis in plan.get("axes", ()) for one in _strings(axis["values"], axis["path"].split(".")))]
+    return list(dict.fromkeys(value for path, value in found if value and path[-1] == option and (not within or within in path)))
+
+
+def _strings(value: object, path: tuple[str, ...] | list[str]) -> Iterator[tuple[tuple[str, ...], str]]:
+    """Every string in a JSON value, with the keys that lead to it."""
+    if isinstance(value, str):
+        yield tuple(path), value
+    elif isinstance(value, dict):
+        for key, inner in value.items():
+            yield from _strings(inner, (*path, key))
+    elif isinstance(value, list):
+        for inner in value:
+            yield from _strings(inner, path)

@@ -1,0 +1,115 @@
+"""What the admin's form for a Scenario is given: the document as the set-up form reads it, and what it is compared with.
+
+admin_scenario.html
+    text        the document as JSON; the form's field, which the script fills
+    system      SYSTEM (see pages.py) | null where the text names none
+    card        CARD, its texts as they are kept
+    fields      what else can be said of it, as Django's form has them
+    document_errors     what is wrong with the text
+    editable    whether this person may save it
+    starts      [{"title", "scenarios": [{"key", "title"}, ...]}, ...] to begin a new one with, by system; empty for a kept one
+    versions    whether there are earlier ones
+    page_data   {"who", "socket", "urls", "system", "card", "recordings", "editable", "lanes": those that a comparison would have,
+                 "origin": {"title", "document"} | null}
+"""
+
+import json
+from itertools import chain, count
+from typing import Any
+
+from django.forms import BaseForm, BoundField, Select
+from django.http import HttpRequest
+from django.utils.text import slugify
+from django.utils.translation import gettext as _
+
+from simulator.runs import Mistake, access, service
+from simulator.runs.gallery import catalogue
+from simulator.runs.models import Recording, Scenario
+from simulator.web import shown
+from simulator.web.pages import data_of, proposed
+from simulator.web.who import who_of
+
+FIELDS = ("key", "visibility", "owner")
+KEY_LENGTH = 60
+EMPTY = {"format": "distviz-scenario/1", "config": {}}
+
+
+def context(request: HttpRequest, scenario: Scenario | None, form: BaseForm, editable: bool) -> dict[str, Any]:
+    """All of the above. `scenario` is None for a new one."""
+    who = who_of(request)
+    held = form["document"].value() if editable or scenario is None else scenario.document
+    text = held if isinstance(held, str) else written(held)
+    origin = scenario.origin if scenario else begun_with(request)
+    card = _card(text, scenario, who)
+    system = shown.system(card["system"]) if card else None
+    document = card["document"] if card else None
+    return {
+        "text": text, "card": card, "system": system, "editable": editable, "origin": origin,
+        "fields": [_styled(form[name], _("made from the title")) for name in FIELDS if editable],
+        "document_errors": form.errors.get("document", []),
+        "starts": [] if scenario else _starts(who), "systems": [] if scenario else shown.systems(),
+        "versions": bool(scenario and scenario.versions.exists()),
+        "page_data": data_of(
+            request, system=system, card=card, editable=editable, origin=_origin(origin),
+            recordings=[shown.recording(row, who) for row in access.visible(who, Recording.objects.defer("arrays"))],
+            lanes=proposed(document, system) if document and system else []),
+    }
+
+
+def begun_with(request: HttpRequest) -> Scenario | None:
+    """The Scenario that a new one begins as a copy of: ?from=<key>."""
+    return Scenario.objects.filter(key=request.GET.get("from", "")).first()
+
+
+def first_text(request: HttpRequest) -> str:
+    """The document of a new Scenario: a copy (?from=<key>), an empty one (?system=<key>), or nothing yet."""
+    origin = begun_with(request)
+    if origin:
+        return written(origin.document)
+    system = request.GET.get("system", "")
+    return written({**EMPTY, "system": system}) if shown.system(system) else ""
+
+
+def free_key(document: dict[str, Any]) -> str:
+    """A key made from the English title; with a number where another Scenario has it."""
+    stem = slugify(service.parsed(document).told("en")["title"])[:KEY_LENGTH] or "scenario"
+    taken = set(Scenario.objects.filter(key__startswith=stem).values_list("key", flat=True))
+    return next(key for key in chain([stem], (f"{stem}-{number}" for number in count(2))) if key not in taken)
+
+
+def written(document: dict[str, Any]) -> str:
+    """Readable JSON."""
+    return json.dumps(document, ensure_ascii=False, indent=2)
+
+
+def _card(text: str, scenario: Scenario | None, who: access.Who) -> dict[str, Any] | None:
+    """None where the text is no document: then it is mended as text."""
+    try:
+        document = service.parsed(json.loads(text)).document()
+        row = Scenario(key=scenario.key if scenario else "new", document=document, owner=who.user)
+        return {**shown.card(row, who), "document": document}
+    except (ValueError, RecursionError, Mistake):
+        return None
+
+
+def _styled(field: BoundField, empty: str) -> BoundField:
+    """A field as the site has them, without the admin's links around it. `empty`: what an input without a text stands for."""
+    widget = field.field.widget
+    field.field.widget = widget = getattr(widget, "widget", widget)
+    widget.attrs |= {"class": "select"} if isinstance(widget, Select) else {"class": "input", "placeholder": empty}
+    if field.errors:
+        widget.attrs |= {"aria-invalid": "true", "aria-describedby": f"{field.id_for_label}-error"}
+    return field
+
+
+def _origin(origin: Scenario | None) -> dict[str, Any] | None:
+    try:
+        return origin and {"title": service.parsed(origin).told(shown.language())["title"], "document": service.parsed(origin).document()}
+    except Mistake:
+        return None  # a newer version no longer understands it
+
+
+def _starts(who: access.Who) -> list[dict[str, Any]]:
+    lines = catalogue.lines(who)
+    groups = [(system["title"], [line for line in lines if line.system == system["key"]]) for system in shown.systems()]
+    return [{"title": title, "scenarios": some} for title, some in groups if some]

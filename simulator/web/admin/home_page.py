@@ -1,0 +1,86 @@
+"""The admin's page for the home page: which Scenarios stand there with a question, the order of the others, and who chose them.
+
+admin_home.html
+    versions    [{"id" ("" for the usual choice), "author", "created", "usual": whether it is that one,
+                 "titles": of the Scenarios, "now": whether it is in force}, ...]
+    page_data   {"who", "socket", "urls", "choice": {"featured", "order"}, "pictures": [name, ...], "moments": their file,
+                 "groups": [{"title", "lines": [{"key", "title", "about", "public"}, ...]}, ...], "put": key of one to be added | ""}
+"""
+
+import json
+from typing import Any, get_args
+
+from django.contrib import messages
+from django.core.exceptions import PermissionDenied
+from django.db.models import QuerySet
+from django.http import HttpRequest, HttpResponse, HttpResponseRedirect
+from django.shortcuts import get_object_or_404, render
+from django.templatetags.static import static
+from django.utils.translation import gettext as _
+
+from simulator.runs import Mistake
+from simulator.runs.gallery import catalogue, home_choice
+from simulator.runs.gallery.home_choice import Picture
+from simulator.runs.models import Version
+from simulator.web import shown
+from simulator.web.pages import data_of
+from simulator.web.who import who_of
+
+DIGITS = 19
+"""A number with fewer is one that a database can look for."""
+
+
+def view(request: HttpRequest) -> HttpResponse:
+    """The page; a POST has a new choice ("choice", JSON), or the earlier one to go back to ("version", empty for the usual one)."""
+    if not request.user.has_perm("runs.change_scenario"):
+        raise PermissionDenied
+    if request.method == "POST":
+        try:
+            home_choice.choose(_wanted(request), who_of(request))
+        except Mistake as slip:
+            messages.error(request, slip.say(_))
+        else:
+            messages.success(request, _("The home page has been updated."))
+        return HttpResponseRedirect(request.path)
+    lines = catalogue.lines(who_of(request))
+    return render(request, "admin_home.html", {
+        "versions": _versions({line.key: line.title for line in lines}),
+        "page_data": data_of(
+            request, choice=home_choice.choice().model_dump(mode="json", by_alias=True), pictures=get_args(Picture),
+            moments=static("distviz/home/moments.svg"), groups=_groups(lines), put=request.GET.get("put", "")),
+    })
+
+
+def _wanted(request: HttpRequest) -> dict[str, Any] | None:
+    if "version" not in request.POST:
+        try:
+            return dict(json.loads(request.POST.get("choice", "")))
+        except (ValueError, TypeError, RecursionError):
+            raise Mistake("choice", _("This is not JSON.")) from None
+    wanted = request.POST["version"]
+    if not wanted:
+        return None
+    return version_of(Version.objects.filter(scenario=None), wanted).document
+
+
+def version_of(rows: QuerySet[Version], wanted: str) -> Version:
+    """The one of `rows` that a form names; 404 where there is none."""
+    return get_object_or_404(rows, pk=int(wanted) if wanted.isdecimal() and len(wanted) < DIGITS else 0)
+
+
+def _groups(lines: list[catalogue.Line]) -> list[dict[str, Any]]:
+    """All Scenarios that can stand there, by system, in the order of the files."""
+    lines = sorted(lines, key=lambda line: (not line.builtin, line.place))
+    groups = [(system["title"], [line for line in lines if line.system == system["key"]]) for system in shown.systems()]
+    return [{"title": title, "lines": [{"key": line.key, "title": line.title, "about": line.about, "public": line.public} for line in some]}
+            for title, some in groups if some]
+
+
+def _versions(titles: dict[str, str]) -> list[dict[str, Any]]:
+    """The newest first, and at the end the usual choice."""
+    rows = Version.objects.filter(scenario=None).select_related("author")
+    made = [{"id": row.pk, "author": row.author and row.author.get_username(), "created": row.created, "usual": row.document is None,
+             "choice": home_choice.understood(row.document)} for row in rows]
+    made.append({"id": "", "author": None, "created": None, "usual": True, "choice": home_choice.usual()})
+    return [{**one, "now": not number, "titles": [titles.get(each.scenario, each.scenario) for each in one["choice"].featured]}
+            for number, one in enumerate(made)]

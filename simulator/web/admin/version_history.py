@@ -1,0 +1,43 @@
+"""The admin's history of a Scenario: who left it how, and the way back.
+
+admin_versions.html
+    scenario    the Scenario
+    versions    [{"id", "author", "created", "now": whether it is in force}, ...], the newest first
+    page_data   {"who", "socket", "urls", "system": SYSTEM, "documents": of the versions, in their order}
+"""
+
+from typing import Any
+
+from django.contrib import messages
+from django.http import HttpRequest, HttpResponse, HttpResponseRedirect
+from django.shortcuts import render
+from django.urls import reverse
+from django.utils.translation import gettext as _
+
+from simulator.runs import Mistake, service
+from simulator.runs.models import Scenario
+from simulator.web import shown
+from simulator.web.admin.home_page import version_of
+from simulator.web.admin.story import with_story
+from simulator.web.pages import data_of
+from simulator.web.who import who_of
+
+
+def view(request: HttpRequest, scenario: Scenario, context: dict[str, Any]) -> HttpResponse:
+    """The list; a POST has the "version" to go back to, as a whole."""
+    if request.method == "POST":
+        version = version_of(scenario.versions.all(), request.POST.get("version", ""))
+        try:
+            service.change_scenario(scenario, who_of(request), with_story(version.document), confirmed=True)
+        except Mistake as slip:
+            messages.error(request, slip.say(_))
+        else:
+            messages.success(request, _("The scenario is back to that version."))
+        return HttpResponseRedirect(reverse("admin:runs_scenario_change", args=[scenario.pk]))
+    rows = list(scenario.versions.select_related("author"))
+    return render(request, "admin_versions.html", {
+        **context, "scenario": scenario,
+        "versions": [{"id": row.pk, "author": row.author and row.author.get_username(), "created": row.created, "now": not number}
+                     for number, row in enumerate(rows)],
+        "page_data": data_of(request, system=shown.system(scenario.document["system"]), documents=[row.document for row in rows]),
+    })

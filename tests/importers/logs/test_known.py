@@ -1,0 +1,64 @@
+"""The same requests, as every program writes them, are read as the same requests."""
+
+from collections import Counter
+
+import numpy as np
+import pytest
+
+from simulator.importers.logs.known import KNOWN
+from simulator.importers.logs.mapping import Format
+from tests.importers.logs.reading import read
+from tests.importers.logs.written import BEGIN_MS, KINDS, Written, asked
+
+MS = 1_000_000
+
+
+@pytest.fixture(params=KINDS, scope="module")
+def kind(request) -> Written:
+    return KINDS[request.param]
+
+
+def test_every_format_is_called_by_its_name(kind):
+    found = read(kind.text(asked(1)))
+    assert (found.reading.format, len(found.start_ns), found.reading.refused_total) == (kind.key, 60, 0)
+
+
+def test_arrivals_are_starts_whatever_the_log_writes(kind):
+    found, requests = read(kind.text(asked(2))), asked(2)
+    moments = [request.end if kind.by_end and kind.unit_ms is None else request.start for request in requests]
+    began = (found.start_ns + found.offset_ns) / MS + (0 if found.offset_ns > BEGIN_MS else BEGIN_MS)
+    assert np.abs(began - sorted(moments)).max() <= kind.tick_ms + 1
+    assert bool(found.reading.tick_ns) == (kind.tick_ms > 1)
+
+
+def test_durations_have_their_unit(kind):
+    found = read(kind.text(asked(3)))
+    if kind.unit_ms is None:
+        assert (found.duration_ns, found.reading.duration_is) == (None, "none")
+    else:
+        assert np.sort(found.duration_ns // MS).tolist() == sorted(request.took for request in asked(3))
+    if found.upstream_ns is not None:
+        assert (found.upstream_ns <= found.duration_ns).all()
+
+
+def test_states_and_endpoints_are_those_that_were_asked_for(kind):
+    found, requests = read(kind.text(asked(4))), asked(4)
+    if found.status is not None:
+        assert Counter(found.status.tolist()) == Counter(request.status for request in requests)
+    if found.endpoint is not None:
+        asked_for = Counter(found.endpoints[place].split(" ")[-1] for place in found.endpoint)
+        assert asked_for == Counter(request.path.partition("?")[0].replace("4711", "{id}") for request in requests)
+        assert len(np.unique(found.key)) == len({request.path for request in requests})
+
+
+def test_a_reading_can_be_repeated_by_its_mapping(kind):
+    found = read(kind.text(asked(5)))
+    again = read(kind.text(asked(5)), found.reading.mapping)
+    assert again.reading.mapping == found.reading.mapping
+    assert (again.start_ns == found.start_ns).all() and again.reading.warnings == found.reading.warnings
+
+
+def test_every_known_format_can_be_named_in_a_mapping():
+    generic = {"csv", "jsonl", "combined", "pattern", "nginx", "apache", "nginx_json"}
+    assert set(Format.__args__) == set(KNOWN) | generic
+    assert {kind.key for kind in KINDS.values()} >= set(Format.__args__) - {"pattern", "w3c", "mooncake", "azure_functions"}

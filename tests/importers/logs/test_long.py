@@ -1,0 +1,66 @@
+"""Long logs are worked on in parts: nothing that is found depends on them, and little memory is needed beside the columns."""
+
+import tracemalloc
+
+import numpy as np
+import pytest
+
+from simulator.importers import logs
+from simulator.scenarios.recordings import columns, demand
+from simulator.scenarios.recordings.columns import Columns, numbered
+from simulator.scenarios.recordings.crowding import others
+from tests.importers.logs.reading import read
+from tests.importers.logs.written import KINDS, asked
+
+
+@pytest.fixture
+def small_parts(monkeypatch):
+    monkeypatch.setattr(columns, "_STEP", 50)
+    monkeypatch.setattr(demand, "DEALT", 70)
+
+
+def test_a_log_says_the_same_whatever_its_parts(monkeypatch):
+    log = read(KINDS["NGINX with both times"].text(asked(1, 900)), {"format": "nginx", "pattern": (
+        '$remote_addr - $remote_user [$time_local] "$request" $status $body_bytes_sent "$http_referer" "$http_user_agent" $request_time')})
+    whole = logs.reading.recorded(log, "whole", servers=9)
+    monkeypatch.setattr(columns, "_STEP", 50)
+    monkeypatch.setattr(demand, "DEALT", 70)
+    parts = logs.reading.recorded(log, "parts", servers=9)
+    assert whole.work_is == "fitted" and parts.digest == whole.digest
+
+
+@pytest.mark.parametrize("times", [
+    np.arange(400) // 3 + np.random.default_rng(1).integers(0, 20, 400), np.arange(400)[::-1] // 2, np.tile(np.arange(200), 2),
+    np.arange(400)], ids=["nearly in order", "backwards", "two logs, one after the other", "in order"])
+def test_rows_are_put_in_order_and_equal_ones_keep_theirs(small_parts, times):
+    rows = Columns()
+    rows.add({"time": times.astype(np.int64), "row": np.arange(400, dtype=np.int16)})
+    rows.end()
+    rows.sort("time")
+    assert rows["row"].tolist() == np.argsort(times, kind="stable").tolist()
+    assert rows["time"].tolist() == sorted(times.tolist())
+
+
+def test_equal_keys_have_equal_numbers_from_zero(small_parts):
+    keys = np.random.default_rng(2).integers(0, 2**62, 90)[np.random.default_rng(3).integers(0, 90, 400)]
+    assert numbered(keys).tolist() == np.unique(keys, return_inverse=True)[1].tolist()
+
+
+@pytest.mark.parametrize(("work", "bytes_each"), [
+    (lambda rows: rows.sort("time"), 2), (lambda rows: numbered(rows["key"]), 5),
+    (lambda rows: others(np.sort(rows["time"]), rows["took"]), 21),
+    (lambda rows: demand.shuffle(rows["work"], rows["kind"]), 10)], ids=["order", "keys", "crowding", "work"])
+def test_each_step_needs_few_bytes_a_request_beside_the_columns(monkeypatch, work, bytes_each):
+    monkeypatch.setattr(columns, "_STEP", 4000)
+    monkeypatch.setattr(demand, "DEALT", 4000)
+    count, chance = 400_000, np.random.default_rng(4)
+    took = chance.integers(1, 90_000_000, count)
+    rows = Columns()
+    rows.add({"time": np.arange(count) * 1_000_000 + took, "took": took, "kind": chance.integers(0, 49, count).astype(np.int8),
+              "key": chance.integers(0, 90, count), "work": took.astype(float)})
+    rows.end()
+    tracemalloc.start()
+    work(rows)
+    peak = tracemalloc.get_traced_memory()[1]
+    tracemalloc.stop()
+    assert peak < count * bytes_each + 2_000_000

@@ -1,0 +1,213 @@
+"""What a graph of calls says, in small cases that can be reckoned by hand."""
+
+import json
+
+import numpy as np
+import pytest
+
+from simulator.importers.traces import Call, Together, Wait, Work, call_graph, calls_in
+from simulator.importers.traces.names import endpoint
+from simulator.importers.traces.trees import trees
+from tests.importers.traces.written import Piece, graph, jaeger, numbered, plain, read, told, zipkin
+
+US = 1000
+
+
+def asked(service: str, name: str, start: int, end: int, *inner: Piece, network: int = 10) -> Piece:
+    """A call as both sides write it down; start and end are those of the client."""
+    server = Piece(service, name, start + network, end - network, "server", children=[*inner])
+    return Piece("shop", name, start, end, "client", children=[server])
+
+
+def shop(*inner: Piece, end: int = 1000, name: str = "GET /orders") -> Piece:
+    return Piece("shop", name, 0, end, "server", children=[*inner])
+
+
+def steps(*roots: Piece, of=("shop", "GET /orders"), **how):
+    return graph(*roots, **how).endpoints[of].steps
+
+
+def test_work_is_what_is_left_between_calls():
+    found = steps(shop(asked("stock", "look", 100, 300), asked("payment", "pay", 350, 950)))
+    assert plain(found) == (
+        ("work", (100 * US,)), ("call", "stock", "look", 1, 1, 1, (20 * US,)), ("work", (50 * US,)),
+        ("call", "payment", "pay", 1, 1, 1, (20 * US,)), ("work", (50 * US,)))
+
+
+def test_a_call_that_is_not_always_made_has_its_share_and_its_place():
+    hits = [shop(asked("cache", "get", 100, 200)) for _turn in range(3)]
+    miss = shop(asked("cache", "get", 100, 200), asked("stock", "look", 300, 900))
+    work, cache, between, stock, after = steps(*hits, miss)
+    assert (cache.share, stock.share, stock.times) == (1, 0.25, 1)
+    assert [one.samples_ns.tolist() for one in (work, between, after)] == [
+        [100 * US] * 4, [0, 0, 0, 100 * US], [800 * US, 800 * US, 800 * US, 100 * US]]
+    assert between.mean_ns == 25 * US
+
+
+def test_calls_in_a_loop_are_one_step():
+    call = steps(shop(*[asked("stock", "look", 100 * at, 100 * at + 80) for at in range(1, 8)]))[1]
+    assert (call.times, call.at_once) == (7, 1)
+
+
+def test_calls_of_one_endpoint_side_by_side_are_one_step_too():
+    call = steps(shop(*[asked("stock", "look", 100 + at, 700 + at) for at in range(5)]))[1]
+    assert (call.times, call.at_once) == (5, 5)
+
+
+def test_a_call_that_only_the_server_wrote_down_is_one_like_the_others():
+    call = steps(shop(asked("stock", "look", 100, 700), Piece("stock", "look", 100, 700, "server")))[1]
+    assert (call.times, call.at_once, call.network_ns.tolist()) == (2, 2, [20 * US])
+
+
+def test_branches_keep_what_comes_one_after_another():
+    root = shop(asked("cart", "list", 100, 300), asked("stock", "look", 300, 800), asked("mail", "send", 100, 700))
+    before, together, after = steps(root)
+    assert isinstance(together, Together)
+    assert [[one.service for one in branch] for branch in together.branches] == [["cart", "stock"], ["mail"]]
+    assert (before.mean_ns, after.mean_ns) == (100 * US, 200 * US)
+
+
+def test_a_branch_that_begins_later_waits():
+    together = steps(shop(asked("cart", "list", 100, 900), asked("mail", "send", 300, 700)))[1]
+    (cart,), (wait, mail) = together.branches
+    assert isinstance(wait, Wait) and wait.mean_ns == 200 * US and (cart.service, mail.service) == ("cart", "mail")
+
+
+def test_work_on_threads_side_by_side_counts_for_each():
+    threads = [Piece("shop", name, 100, 900) for name in ("render", "compress")]
+    before, together, after = steps(shop(*threads))
+    assert [[one.mean_ns for one in branch] for branch in together.branches] == [[800 * US], [800 * US]]
+    assert before.mean_ns + after.mean_ns == 200 * US
+
+
+def test_threads_of_one_name_share_their_work():
+    before, render, after = steps(shop(*[Piece("shop", "render", 100, 900) for _thread in range(4)]))
+    assert (render.mean_ns, render.at_once) == (3200 * US, 4)
+    assert before.mean_ns + after.mean_ns == 200 * US
+
+
+def test_what_nobody_waits_for_is_no_part_of_the_answer():
+    late = Piece("shop", "clean up", 900, 5000, children=[asked("stock", "drop", 1000, 2000)])
+    message = Piece("shop", "publish", 200, 250, "producer", children=[Piece("mail", "receive", 230, 240, "consumer")])
+    found = graph(shop(message, late))
+    one = found.endpoints["shop", "GET /orders"]
+    assert plain(one.steps) == (("work", (1000 * US,)),)
+    assert [(call.service, call.endpoint) for call in one.later] == [("mail", "receive"), ("shop", "clean up")]
+    assert found.endpoints["shop", "clean up"].began == found.endpoints["mail", "receive"].began == 0
+    assert [step.service for step in found.endpoints["shop", "clean up"].steps if isinstance(step, Call)] == ["stock"]
+
+
+def test_a_span_that_follows_from_another_keeps_it_waiting_for_nothing():
+    document = json.loads(jaeger(numbered(shop(Piece("mail", "send", 200, 700)))))
+    assert [call.service for call in steps_of(document)] == ["mail"]
+    document["data"][0]["spans"][1]["references"][0]["refType"] = "FOLLOWS_FROM"
+    assert steps_of(document) == []
+
+
+def steps_of(document) -> list[Call]:
+    found = call_graph(read(json.dumps(document)).spans).endpoints["shop", "GET /orders"]
+    assert len(found.later) + len(list(calls_in(found.steps))) == 1
+    return list(calls_in(found.steps))
+
+
+def test_a_server_that_goes_on_after_its_client_gave_up_keeps_nobody_waiting():
+    client = Piece("shop", "look", 100, 300, "client", children=[Piece("stock", "look", 110, 900, "server")])
+    found = graph(shop(client))
+    assert sum(step.mean_ns for step in found.endpoints["shop", "GET /orders"].steps if isinstance(step, Work)) == 800 * US
+    assert found.endpoints["stock", "look"].latency_ns.tolist() == [790 * US]
+
+
+def test_a_clock_that_is_off_changes_nothing():
+    straight, crooked = (shop(asked("stock", "look", 100, 900, Piece("stock", "sort", 300, 500))) for _turn in range(2))
+    server = crooked.children[0].children[0]
+    for piece in (server, *server.children):
+        piece.start, piece.end = piece.start - 5000, piece.end - 5000
+    assert told(graph(crooked)) == told(graph(straight))
+
+
+def test_a_server_that_seems_to_answer_too_late_is_called_all_the_same():
+    root = shop(asked("stock", "look", 100, 900))
+    root.children[0].children[0].start, root.children[0].children[0].end = 1500, 2100
+    assert plain(steps(root))[1] == ("call", "stock", "look", 1, 1, 1, (200 * US,))
+
+
+def test_ids_in_names_are_folded():
+    found = graph(*[shop(name=f"GET /orders/{number}") for number in (7, 123, 99)])
+    assert list(found.endpoints) == [("shop", "GET /orders/{id}")] and found.endpoints["shop", "GET /orders/{id}"].requests == 3
+
+
+@pytest.mark.parametrize(("written", "route", "name"), [
+    ("GET", "/api/cart?session=1", "GET /api/cart"), ("HTTP GET", "/a/5", "GET /a/{id}"), ("HTTP/1.1 POST", "", "POST"),
+    ("get user-20150901", "", "get user-{id}"), ("order 8812", "", "order {id}"), ("C#Handler.Run", "", "C#Handler.Run"),
+    ("GET http://shop:80/a/77?b=1", "", "GET /a/{id}"), ("job 550e8400-e29b-41d4-a716-446655440000", "", "job {id}"),
+    ("oteldemo.CartService/GetCart", "", "oteldemo.CartService/GetCart"), ("S3.PutObject", "", "S3.PutObject"), ("\n", "", "-")])
+def test_an_endpoint_is_named_by_what_it_is_asked(written, route, name):
+    assert endpoint(written, route) == name
+
+
+def test_stores_and_queues_without_spans_are_parts_by_what_their_callers_tell():
+    text = json.loads(zipkin(numbered(shop(
+        Piece("shop", "SELECT orders", 100, 400, "client"), Piece("shop", "HGET", 500, 600, "client"),
+        Piece("shop", "orders publish", 700, 800, "producer", children=[Piece("mail", "receive", 750, 990, "consumer")])))))
+    tags = {"SELECT orders": {"db.system": "postgresql", "server.address": "10.0.0.7"}, "orders publish": {"messaging.system": "kafka"},
+            "HGET": {"db.system": "redis", "peer.service": "sessions:6379"}}
+    for span in text[0]:
+        span["tags"] = tags.get(span["name"], {})
+    spans = read(json.dumps(text)).spans
+    found = call_graph(spans)
+    assert found.kinds == {"shop": "service", "mail": "service", "postgresql": "store", "sessions": "cache", "kafka": "queue"}
+    steps = found.endpoints["shop", "GET /orders"].steps
+    assert [one.service for one in steps if isinstance(one, Call)] == ["postgresql", "sessions", "kafka"]
+    assert found.endpoints["postgresql", "SELECT orders"].latency_ns.tolist() == [300 * US]
+    assert [one.service for one in found.endpoints["kafka", "orders publish"].later] == ["mail"]
+    without = call_graph(spans, peers=False)
+    assert set(without.kinds) == {"shop", "mail"}
+    assert sum(one.mean_ns for one in without.endpoints["shop", "GET /orders"].steps) == 1000 * US
+
+
+def test_a_batch_follows_the_messages_that_it_links_to():
+    roots = [shop(Piece("shop", "publish", 100, 200, "producer")) for _turn in range(3)]
+    pieces = numbered(*roots, Piece("mail", "send all", 5000, 6000, "consumer"))
+    spans = read(zipkin(pieces)).spans
+    messages = tuple((span.trace, span.id) for span in spans if span.operation == "publish")
+    found = call_graph([span._replace(links=messages) if span.service == "mail" else span for span in spans])
+    assert found.endpoints["mail", "send all"].began == 0
+    assert [(one.service, one.share) for one in found.endpoints["shop", "GET /orders"].later] == [("mail", 1)]
+
+
+def test_requests_and_failures_are_counted_where_they_are():
+    found = graph(shop(asked("stock", "look", 100, 300), Piece("shop", "x", 400, 500, failed=True)), shop(end=3000))
+    one, stock = found.endpoints["shop", "GET /orders"], found.endpoints["stock", "look"]
+    assert (one.requests, one.began, one.failed, stock.requests, stock.began) == (2, 2, 0, 1, 0)
+    assert sorted(one.latency_ns.tolist()) == [1000 * US, 3000 * US]
+
+
+def test_parents_in_a_circle_are_opened():
+    spans = read(zipkin(numbered(shop(Piece("shop", "a", 100, 200, children=[Piece("shop", "b", 120, 150)]))))).spans
+    root, first, second = sorted(spans)
+    roots = trees([root, first._replace(parent=second.id), second])
+    assert [node.span.operation for node in roots] == ["GET /orders", "a"]
+
+
+@pytest.mark.parametrize("kind", ["internal", "client", "producer"])
+def test_a_very_deep_tree_is_read_like_any_other(kind):
+    root = deepest = Piece("shop", "GET /orders", 0, 10_000)
+    for at in range(1, 3000):
+        deepest.children = [Piece("shop" if at % 3 else "stock", "deeper", at, 10_000 - at, kind)]
+        deepest = deepest.children[0]
+    found = graph(root)
+    assert sum(one.requests for one in found.endpoints.values()) > 1000
+
+
+@pytest.mark.proof
+def test_one_request_with_many_calls_is_read_in_time_that_grows_with_them():
+    wide = shop(*[asked(f"part {at % 300}", f"x{at % 7}", 1 + at % 900, 950) for at in range(2000)])
+    found = graph(wide)
+    calls = [step for step in found.endpoints["shop", "GET /orders"].steps if isinstance(step, (Call, Together))]
+    assert len(calls) > 1 and np.all(found.endpoints["shop", "GET /orders"].latency_ns == 1000 * US)
+
+
+def test_spans_that_last_for_ages_break_nothing():
+    ages = 1 << 51
+    found = graph(shop(*[Piece("shop", "wait", at, ages) for at in range(9)], end=ages))
+    assert found.endpoints["shop", "GET /orders"].latency_ns.tolist() == [ages * US]

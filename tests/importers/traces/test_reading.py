@@ -1,0 +1,136 @@
+"""Exports as people save them, and what they are told where nothing can be read."""
+
+import base64
+import gzip
+import json
+from io import BytesIO
+
+import pytest
+
+from simulator.importers.logs.lines import Limits
+from simulator.importers.traces import call_graph, read_traces
+from simulator.scenarios.mistake import Mistake
+from tests.importers.traces.mutated import mutated
+from tests.importers.traces.written import FORMATS, Piece, jaeger, numbered, otlp, read, told, zipkin, zipkin_1
+
+PIECES = numbered(Piece("shop", "GET /orders/7", 0, 900, "server", children=[
+    Piece("shop", "ask stock", 100, 500, "client", children=[Piece("stock", "ask", 200, 400, "server", failed=True)]),
+    Piece("shop", "paint ÄÖ 图", 600, 700)]))
+
+SAVED = {
+    "utf-16": lambda text: text.encode("utf-16"),
+    "utf-32": lambda text: text.encode("utf-32"),
+    "utf-16 without a mark": lambda text: text.encode("utf-16-le"),
+    "a byte-order mark": lambda text: text.encode("utf-8-sig"),
+    "gzip": lambda text: gzip.compress(text.encode()),
+    "gzip in two parts": lambda text: gzip.compress(text[:500].encode()) + gzip.compress(text[500:].encode()),
+    "a list around it": lambda text: f"[{','.join(text.splitlines())}]".encode(),
+    "Windows line ends and empty lines": lambda text: b"\r\n\r\n" + text.replace("\n", "\r\n\r\n").encode() + b"\r\n",
+    "indented": lambda text: "\n".join(json.dumps(json.loads(line), indent=2) for line in text.splitlines()).encode(),
+    "twice": lambda text: (text + "\n" + text).encode(),
+    "escaped letters": lambda text: text.encode("ascii", "backslashreplace") if text.isascii() else text.encode(),
+    "in an answer": lambda text: json.dumps({"status": "ok", "result": [json.loads(line) for line in text.splitlines()]}).encode(),
+    "in a fence": lambda text: f"```json\n{text}\n```\n".encode(),
+}
+
+
+@pytest.mark.parametrize("write", FORMATS)
+@pytest.mark.parametrize("saved", SAVED)
+def test_however_an_export_is_saved_it_holds_the_same(write, saved):
+    text = write(PIECES)
+    assert read(SAVED[saved](text)) == read(text)
+
+
+def test_the_form_of_ids_and_times_does_not_matter():
+    wanted = read(otlp(PIECES))
+
+    def other(found):
+        for name in ("traceId", "spanId", "parentSpanId"):
+            found[name] = base64.b64encode(bytes.fromhex(found[name])).decode()
+        for name in ("startTimeUnixNano", "endTimeUnixNano"):
+            found[name] = int(found[name])
+        found["kind"] = ["", "SPAN_KIND_INTERNAL", "SPAN_KIND_SERVER", "SPAN_KIND_CLIENT"][found["kind"]]
+        return found
+
+    documents = [json.loads(line) for line in otlp(PIECES).splitlines()]
+    for document in documents:
+        for resource in document["resourceSpans"]:
+            scopes = resource.pop("scopeSpans")
+            resource["instrumentationLibrarySpans"] = [{"spans": [other(span) for span in scope["spans"]]} for scope in scopes]
+    assert read("".join(map(json.dumps, documents))) == wanted
+    assert read(json.dumps({"batches": [one for document in documents for one in document["resourceSpans"]]})) == wanted
+
+
+def test_one_trace_of_jaeger_needs_nothing_around_it():
+    trace = json.loads(jaeger(PIECES))["data"][0]
+    assert read(json.dumps(trace)) == read(jaeger(PIECES))
+    for span in trace["spans"]:  # as its stores keep it, one span a line
+        span["process"] = trace["processes"][span.pop("processID")]
+    assert read("\n".join(map(json.dumps, trace["spans"]))) == read(jaeger(PIECES))
+
+
+def test_one_record_of_zipkin_can_hold_both_sides_of_a_call():
+    shop, stock = ({"serviceName": name, "ipv4": "10.0.0.1"} for name in ("shop", "stock"))
+    times = {"cs": (1000, shop), "sr": (1100, stock), "ss": (1300, stock), "cr": (1500, shop)}
+    annotations = [{"timestamp": time, "value": mark, "endpoint": endpoint} for mark, (time, endpoint) in times.items()]
+    found = read(json.dumps([{"traceId": "a", "id": "b", "name": "ask", "timestamp": 1000, "duration": 500, "annotations": annotations}]))
+    assert [(span.service, span.kind, span.start_ns, span.end_ns) for span in found.spans] == [
+        ("shop", "client", 1_000_000, 1_500_000), ("stock", "server", 1_100_000, 1_300_000)]
+
+
+def test_a_last_line_that_was_still_being_written_is_left_out_and_told():
+    lines = otlp(PIECES)
+    found = read(lines + lines[:200])
+    assert found.spans == read(lines).spans
+    assert found.remarks == ("The last line is cut off and was left out.",)
+
+
+def test_a_span_without_a_time_is_left_out_and_told():
+    spans = json.loads(zipkin(PIECES))[0]
+    del spans[3]["timestamp"]
+    spans[2]["timestamp"] = float("nan")
+    found = read(json.dumps(spans))
+    assert len(found.spans) == 2 and found.remarks == ("Spans without a time, left out: 2.",)
+    addition = {name: value for name, value in spans[0].items() if name not in ("timestamp", "duration", "kind")}
+    assert read(json.dumps([*spans[:2], addition])) == read(json.dumps(spans[:2]))
+
+
+@pytest.mark.parametrize(("text", "said"), [
+    (b"", "The file is empty."),
+    (b" \n ", "holds no spans"),
+    (b"[]", "holds no spans"),
+    (b'{"data": [], "errors": [{"code": 404, "msg": "trace not found"}]}', "holds no spans"),
+    (b'{"resourceMetrics": [{"scopeMetrics": []}]}', "holds no spans"),
+    (b"services:\n  web:\n    image: nginx\n", "is not JSON"),
+    (zipkin_1(PIECES)[:-300].encode(), "ends in the middle"),
+    (otlp(PIECES).replace("}\n{", "}\n{,").encode(), "damaged at line 2"),
+    (b"[" * 100_000, "nested too deeply"),
+    (b'{"traceId": "1", "id": "2", "timestamp": ' + b"9" * 5000 + b"}", "a number that is far too long"),
+    (bytes(range(32)) * 9, "is not text"),
+    (b"PK\3\4", "in the zip format"),
+], ids=lambda value: str(value[:20]))
+def test_what_is_no_export_is_refused_in_a_sentence(text, said):
+    with pytest.raises(Mistake, match=said):
+        read(text)
+
+
+def test_past_its_limits_a_file_is_refused():
+    text = zipkin(PIECES).encode()
+    with pytest.raises(Mistake, match="more than 3 spans") as refused:
+        read_traces(BytesIO(text), spans_at_most=3)
+    assert refused.value.status == 413
+    with pytest.raises(Mistake, match="at most 100 bytes") as refused:
+        read_traces(BytesIO(gzip.compress(text)), Limits(max_text_bytes=100))
+    assert refused.value.status == 413
+
+
+@pytest.mark.quick_rows("zipkin", "zipkin_shared")
+@pytest.mark.parametrize("write", FORMATS)
+def test_a_value_that_should_not_be_there_is_passed_over_or_refused(write):
+    read_at_all = 0
+    for document in mutated([json.loads(line) for line in write(PIECES[:2]).splitlines()]):
+        try:
+            read_at_all += bool(told(call_graph(read(json.dumps(document)).spans)))
+        except Mistake as refused:
+            assert "holds no spans" in refused.sentence
+    assert read_at_all > 100

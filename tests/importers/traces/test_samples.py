@@ -1,0 +1,81 @@
+"""Traces as they were found, read as their tools show them. They lie beside the project, not in it."""
+
+import json
+from collections import Counter
+from io import BytesIO
+
+import pytest
+
+from simulator.importers.traces import Call, Together, Work, call_graph, read_traces
+from simulator.importers.traces.timing import calls, critical_path, self_times_ns
+from simulator.importers.traces.trees import below, trees
+from tests.importers.logs.reading import shared
+
+SAMPLES = {
+    "jaeger-bare-trace-ai-agent-57-spans-10-services.json": "Jaeger", "jaeger-nested-calls-9-services.json": "Jaeger",
+    "jaeger-parallel-overlapping-calls-7-services.json": "Jaeger", "otlp-json-in-jaeger-api-v3-result.json": "OpenTelemetry",
+    "otlp-json-lines-shop-incomplete-traces.jsonl": "OpenTelemetry", "otlp-json-nested-spans-one-service.json": "OpenTelemetry",
+    "otlp-json-one-request.json": "OpenTelemetry", "zipkin-v2-clock-skew.json": "Zipkin", "zipkin-v2-messaging-kafka.json": "Zipkin",
+    "zipkin-v2-shared-spans-yelp.json": "Zipkin",
+}
+IN_ORDER = [name for name in SAMPLES if "ai-agent" not in name and "messaging" not in name]
+"""Those in which a service does one thing after another, so that what it does adds up to its own time."""
+
+
+def sample(name: str):
+    """What is in the file, and how it is to be read."""
+    wanted = json.loads(shared("samples/readings.json"))[f"traces/{name}"]
+    return read_traces(BytesIO(shared(f"samples/traces/{name}"))), wanted
+
+
+def in_ms(times_ns) -> dict[str, float]:
+    return {service: time / 1e6 for service, time in times_ns.items() if time}
+
+
+@pytest.mark.parametrize("name", SAMPLES)
+def test_samples_are_read_as_their_tools_show_them(name):
+    found, wanted = sample(name)
+    assert (found.tool, len(found.spans), found.remarks) == (SAMPLES[name], wanted["spans"], ())
+    assert Counter(span.service for span in found.spans) == wanted["spans_of_service"]
+    roots = trees(found.spans)
+    assert sorted([*pair, count] for pair, count in calls(roots).items()) == sorted(wanted["calls"])
+    assert sum(bool(root.span.parent) for root in roots) == wanted["parent_missing"]
+    assert call_graph(found.spans, peers=False).links() == calls(roots)
+
+
+@pytest.mark.parametrize("name", SAMPLES)
+def test_the_time_of_a_sample_goes_where_it_went(name):
+    found, wanted = sample(name)
+    root, tree = max(trees(found.spans), key=lambda root: len(list(below(root)))), wanted["tree"]
+    assert (root.end_ns - root.start_ns) / 1e6 == pytest.approx(tree["ms"])
+    assert in_ms(self_times_ns(root)) == pytest.approx(tree["self_ms"], abs=1e-3)
+    path, critical = critical_path(root), Counter()
+    for stretch in path:
+        critical[stretch.node.span.service] += stretch.end_ns - stretch.start_ns
+    assert in_ms(critical) == pytest.approx(tree["critical_ms"], abs=1e-3)
+    assert [[one.node.span.service, one.node.span.operation] for one in path] == [place for *place, _ms in tree["critical_path"]]
+    assert [(one.end_ns - one.start_ns) / 1e6 for one in path] == pytest.approx([ms for *_place, ms in tree["critical_path"]], abs=1e-3)
+
+
+def own_ns(steps, service: str, found: Counter) -> Counter:
+    """The work in `steps` and the network of their calls, summed up for each service."""
+    for step in steps:
+        if isinstance(step, Together):
+            for branch in step.branches:
+                own_ns(branch, service, found)
+        elif isinstance(step, Call):
+            found[service] += int(step.network_ns.sum())
+        elif type(step) is Work:
+            found[service] += int(step.samples_ns.sum())
+    return found
+
+
+@pytest.mark.parametrize("name", IN_ORDER)
+def test_the_work_in_the_graph_of_a_sample_is_the_self_time_of_its_services(name):
+    found, _wanted = sample(name)
+    wanted, times = Counter(), Counter()
+    for root in trees(found.spans):
+        wanted.update(self_times_ns(root))
+    for endpoint in call_graph(found.spans, peers=False).endpoints.values():
+        own_ns(endpoint.steps, endpoint.service, times)
+    assert in_ms(times) == pytest.approx(in_ms(wanted), abs=0.05)

@@ -1,0 +1,166 @@
+"""Traces become a scenario that runs, and answers about as fast as they did."""
+
+import json
+from io import BytesIO
+
+import numpy as np
+import pytest
+from hypothesis import given, settings
+
+from simulator.importers.traces import calibration, call_graph, read_traces, scenario_of_traces
+from simulator.importers.traces.distributions import law
+from simulator.importers.traces.sizing import size
+from simulator.scenarios.document import parse, with_config
+from simulator.scenarios.mistake import Mistake
+from simulator.scenarios.play import prepare
+from tests.importers.logs.reading import shared
+from tests.importers.traces.drawn import requests
+from tests.importers.traces.test_samples import SAMPLES
+from tests.importers.traces.written import Piece, graph
+
+pytestmark = pytest.mark.xdist_group("architecture")
+
+
+def numbers(document, seconds=5):
+    """The summary of a short run."""
+    playing = prepare(parse(document | {"duration_s": seconds}), keep=False)
+    playing.rush()
+    return playing.summary()
+
+
+def asked(service, name, start, work, *children, network=200):
+    """The client's span and the server's of a call that begins at `start` and works for so long."""
+    return Piece(service, name, start, start + work + 2 * network, "client", children=[
+        Piece(service, name, start + network, start + network + work, "server", children=list(children))])
+
+
+def shop(count=1500, rate_per_s=20.0, seed=1):
+    """Requests that work, ask the stock, then the payment and the mail together, and work again."""
+    chance, at, roots = np.random.default_rng(seed), 0, []
+    for _request in range(count):
+        at += int(chance.exponential(1e6 / rate_per_s))
+        first, stock, pay, mail, last = (1 + chance.exponential([4000, 10_000, 12_000, 3000, 2000])).astype(int).tolist()
+        root = Piece("shop", "GET /orders", at, at, "server")
+        stocked = at + first + stock + 400
+        end = stocked + max(pay, mail) + 400
+        for service, start, work in (("stock", at + first, stock), ("payment", stocked, pay), ("mail", stocked, mail)):
+            call = asked(service, "ask", start, work)
+            call.service = "shop"
+            root.children.append(call)
+        root.end = end + last
+        roots.append(root)
+    return graph(*roots)
+
+
+def parts(document):
+    return {part["name"]: part for part in document["config"]["parts"]}
+
+
+@pytest.mark.proof
+def test_the_simulated_latencies_agree_with_the_traces():
+    (measured, simulated), = calibration(shop(), seconds=600).values()
+    assert simulated == pytest.approx(measured, rel=0.1)
+
+
+@pytest.mark.proof
+def test_waiting_that_was_measured_is_not_taken_for_work():
+    chance, at, free, roots = np.random.default_rng(2), 0, 0, []
+    for gap, work in chance.exponential([10_000, 5000], (20_000, 2)).astype(int).tolist():  # one core, half busy
+        at += gap
+        free = max(at, free) + work + 1
+        roots.append(Piece("shop", "GET /", at, free, "server"))
+    found = graph(*roots)
+    drawn = parts(scenario_of_traces(found, "queue"))["shop"]
+    assert drawn["cores"] <= 2 and drawn["endpoints"][0]["steps"][0]["time"]["mean_ms"] < 9
+    (measured, simulated), = calibration(found, seconds=600).values()
+    assert simulated["p50"] == pytest.approx(measured["p50"], rel=0.25)
+
+
+@pytest.mark.parametrize("name", SAMPLES)
+def test_each_sample_becomes_a_scenario_that_runs(name):
+    found = call_graph(read_traces(BytesIO(shared(f"samples/traces/{name}"))).spans)
+    document = scenario_of_traces(found, name)
+    assert parse(document).told("en")["title"].startswith(name)
+    summary = numbers(document, max(5, 3 / parts(document)["clients"]["arrivals"]["rate_per_s"]))
+    assert summary["operations"]["ok"] > 0 and summary["operations"]["fail"] == 0
+
+
+def test_a_service_that_is_twice_as_slow_changes_the_answer_for_those_who_ask_it():
+    cart = [Piece("cart", "GET /cart", at, at + 5000, "server") for at in range(0, 2_000_000, 100_000)]
+    found = graph(*cart, *[Piece("shop", "GET /orders", at, at + 30_400, "server", children=[
+        Piece("shop", "look", at + 5000, at + 25_400, "client", children=[Piece("stock", "look", at + 5200, at + 25_200, "server")])])
+        for at in range(0, 2_000_000, 100_000)])
+    document = scenario_of_traces(found, "shop")
+    drawn = [part | ({"speed": 0.5} if part["name"] == "stock" else {}) for part in document["config"]["parts"]]
+    slower = with_config(parse(document), {"parts": drawn}).document()
+    before, after = ({one["name"]: one["latency_ms"]["p50"] for one in numbers(one, 20)["requests"]} for one in (document, slower))
+    assert after["shop.GET /orders"] - before["shop.GET /orders"] == pytest.approx(20, rel=0.15)
+    assert after["cart.GET /cart"] == pytest.approx(before["cart.GET /cart"], rel=0.01)
+
+
+def test_what_has_no_spans_of_its_own_is_a_store_a_cache_or_a_queue():
+    from tests.importers.traces.written import numbered, read, zipkin
+
+    tags = {"SELECT orders": {"db.system": "postgresql"}, "INSERT orders": {"db.system": "postgresql"}, "HGET": {"db.system": "redis"},
+            "orders publish": {"messaging.system": "kafka"}}
+    text = json.loads(zipkin(numbered(Piece("Shop-API", "GET /orders", 0, 1000, "server", children=[
+        Piece("Shop-API", "HGET", 50, 100, "client"), Piece("Shop-API", "SELECT orders", 100, 400, "client"),
+        Piece("Shop-API", "INSERT orders", 500, 700, "client"), Piece("Shop-API", "orders publish", 700, 800, "producer", children=[
+            Piece("mail", "receive", 750, 990, "consumer")])]))))
+    for span in text[0]:
+        span["tags"] = tags.get(span["name"], {})
+    document = scenario_of_traces(call_graph(read(json.dumps(text)).spans), "shop")
+    found = parts(document)
+    assert {name: part["kind"] for name, part in found.items()} == {
+        "clients": "clients", "shop_api": "service", "mail": "service", "postgresql": "store", "redis": "cache", "kafka": "queue"}
+    assert found["redis"]["target"] == "postgresql" and (found["kafka"]["target"], found["kafka"]["endpoint"]) == ("mail", "receive")
+    calls = [(step["part"], step["endpoint"]) for step in found["shop_api"]["endpoints"][0]["steps"] if step["do"] == "call"]
+    assert calls == [("redis", "read"), ("postgresql", "read"), ("postgresql", "write"), ("kafka", "put")]
+    assert {part["name"]: part["answered"] > 0 for part in numbers(document)["parts"]} == dict.fromkeys(found, True)
+
+
+def test_a_service_that_is_asked_again_is_drawn_twice_and_one_that_asks_itself_pauses():
+    again = Piece("shop", "price", 300, 400, "server")
+    found = graph(Piece("shop", "GET /", 0, 1000, "server", children=[
+        Piece("cart", "list", 100, 900, "server", children=[again, Piece("cart", "list", 500, 800, "server")])]))
+    document = scenario_of_traces(found, "shop")
+    assert set(parts(document)) == {"clients", "shop", "cart", "shop_2"}
+    assert "shop_2" in document["text"]["en"] and "shop_2" in document["text"]["zh-hans"]
+    assert numbers(document)["operations"]["fail"] == 0
+
+
+def test_many_endpoints_and_many_calls_fit_into_a_drawing():
+    calls = [Piece("stock", f"look {chr(97 + at % 26)}{chr(97 + at // 26)}", 10 * at, 10 * at + 9, "server") for at in range(90)]
+    wide = [Piece("mail", f"send {chr(97 + at)}", 900, 1000, "server") for at in range(20)]
+    document = scenario_of_traces(graph(Piece("shop", "GET /", 0, 1000, "server", children=calls + wide)), "shop")
+    summary = numbers(document, 2)
+    answered = {part["name"]: part["answered"] for part in summary["parts"]}
+    assert answered["stock"] + answered["stock_2"] == pytest.approx(90 * summary["operations"]["ok"], rel=0.02)
+
+
+@pytest.mark.proof
+@settings(max_examples=30, deadline=None)
+@given(requests())
+def test_whatever_was_traced_can_be_drawn(root):
+    parse(scenario_of_traces(graph(root), "x"))
+
+
+def test_more_parts_than_a_drawing_can_have_are_refused_in_a_sentence():
+    many = Piece("shop", "GET /", 0, 1000, "server", children=[Piece(f"part {at}", "x", 0, 9, "server") for at in range(120)])
+    with pytest.raises(Mistake, match="The traces show 121 parts; a drawing has at most 99"):
+        scenario_of_traces(graph(many), "shop")
+
+
+@pytest.mark.parametrize(("times", "wanted"), [
+    ([5, 5, 5], {"law": "deterministic", "mean_ms": 5}), ([1e-6], None), ([], None),
+    ([1, 3], {"law": "erlang", "mean_ms": 2, "stages": 4}), ([0, 2], {"law": "exponential", "mean_ms": 1}),
+    ([0, 0, 0, 4], {"law": "hyperexponential", "mean_ms": 1, "scv": 3})])
+def test_a_law_has_the_mean_and_the_variance_of_what_was_measured(times, wanted):
+    assert law((np.array(times) * 1e6).astype(np.int64)) == wanted
+
+
+def test_parts_are_about_half_busy():
+    assert size(1.0, 1.0) == (1, pytest.approx(0.5)) and size(0.0, 0.0) == (1, 1.0)
+    for at_once in (2.0, 7.5, 40.0, 3000.0):
+        found = size(at_once, 1.0)
+        assert 0.35 < at_once * found.work / found.cores <= 0.5

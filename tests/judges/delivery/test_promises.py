@@ -1,0 +1,108 @@
+"""Promises of delivery: a right log keeps all, each broken twin breaks its own, and other people's histories are understood."""
+
+import json
+
+import pytest
+
+from simulator.judges.consistency.reading import read
+from simulator.judges.delivery.judging import PROMISES, judge, lost
+from simulator.judges.telling import jepsen
+from tests.judges.delivery import logs
+from tests.proof import seeds
+
+BROKEN = {
+    logs.Loses: ("one_log", {"inconsistent-offsets"}), logs.Repeats: ("at_most_once", {"duplicate"}),
+    logs.ReadsAgain: ("at_most_once", {"read-twice"}), logs.LeavesOut: ("at_least_once", {"lost-write"}),
+    logs.Overtakes: ("in_order", {"nonmonotonic-send"}), logs.KeepsRefused: ("one_log", {"aborted-read"}),
+}
+tried = pytest.mark.parametrize("tried", seeds(40, 1000, first=0))
+
+
+def verdicts(history):
+    return {one.model: one for one in judge(history)}
+
+
+@tried
+def test_a_right_log_keeps_every_promise(tried):
+    assert [seed for seed in tried if any(one.verdict != "yes" for one in judge(logs.Log(seed).history()))] == []
+
+
+@tried
+@pytest.mark.parametrize("broken", BROKEN)
+def test_each_broken_log_is_seen_by_name(broken, tried):
+    promise, names = BROKEN[broken]
+    found = [verdicts(broken(seed).history())[promise] for seed in tried]
+    caught = [one for one in found if one.verdict == "no"]
+    assert len(caught) > 0.8 * len(found) and {one.more["anomaly"] for one in caught} == names
+
+
+def test_exactly_once_is_at_least_once_and_at_most_once():
+    for twin in BROKEN:
+        for seed in range(20):
+            found = verdicts(twin(seed).history())
+            assert (found["exactly_once"].verdict == "yes") == (found["at_least_once"].verdict == found["at_most_once"].verdict == "yes")
+
+
+def test_what_nobody_could_have_read_yet_is_not_lost():
+    log = logs.Log(1)
+    log.told("producer-1", "send", "a", "first", 0)
+    log.told("consumer-1", "poll", "a", None, [[0, "first"]])
+    log.told("producer-1", "send", "a", "second", 1)
+    assert lost(logs.of_rows(log.rows)) == {} and verdicts(logs.of_rows(log.rows))["exactly_once"].verdict == "yes"
+
+
+def test_what_stands_before_the_place_where_reading_began_is_not_lost():
+    log = logs.Log(1)
+    for offset, record in enumerate("abcd"):
+        log.told("producer-1", "send", "a", record, offset)
+    log.told("consumer-1", "seek", "a", -1, None)
+    log.told("consumer-1", "seek", "a", 2, None)
+    log.told("consumer-2", "seek", "a", 3, None)
+    log.told("consumer-2", "poll", "a", "group", [[3, "d"]])
+    for history in (logs.of_rows(log.rows), read("\n".join(map(json.dumps, log.rows)))[0].history):
+        assert list(lost(history)) == [2], "the first reader had to begin at c, and the second went on behind it"
+
+
+def test_without_a_reader_nothing_is_decided():
+    log = logs.Log(1)
+    log.told("producer-1", "send", "a", "first", 0)
+    assert {one.verdict for one in judge(logs.of_rows(log.rows))} == {"unknown"}
+
+
+@pytest.mark.quick_rows(
+    "ReadsAgain-<lambda>2", "LeavesOut-<lambda>2", "Overtakes-<lambda>1", "Overtakes-<lambda>2", "KeepsRefused-<lambda>2")
+@pytest.mark.parametrize("write", [lambda rows: "".join(jepsen.edn_lines(rows)), lambda rows: "".join(jepsen.json_lines(rows)),
+                                   lambda rows: "\n".join(map(json.dumps, rows))])
+@pytest.mark.parametrize("kind", [logs.Log, *BROKEN])
+def test_an_exported_history_gets_the_same_verdicts(kind, write):
+    for seed in range(10):
+        log = kind(seed)
+        made = log.history()
+        found, = read(write(log.rows))
+        assert [one.row() for one in judge(found.history)] == [one.row() for one in judge(made)], seed
+
+
+KAFKA = """
+{:type :invoke, :process 0, :f :txn, :value [[:send 5 1] [:send 5 2]]}
+{:type :ok, :process 0, :f :txn, :value [[:send 5 [0 1]] [:send 5 [1 2]]]}
+{:type :invoke, :process 1, :f :assign, :value [5]}
+{:type :ok, :process 1, :f :assign, :value [5]}
+{:type :invoke, :process 0, :f :send, :value [[:send 5 3]]}
+{:type :ok, :process 0, :f :send, :value [[:send 5 [3 3]]]}
+{:type :invoke, :process 1, :f :poll, :value [[:poll]]}
+{:type :ok, :process 1, :f :poll, :value [[:poll {5 [[0 1] %s[3 3]]}]]}
+"""
+
+
+def test_histories_of_jepsens_workload_for_kafka_are_judged():
+    right, = read(KAFKA % "[1 2] ")
+    assert {one.verdict for one in judge(right.history)} == {"yes"} and not right.transactional
+    wrong, = read(KAFKA % "")
+    found = {one.model: one.more.get("anomaly") for one in judge(wrong.history) if one.verdict == "no"}
+    assert found == {"exactly_once": "lost-write", "at_least_once": "lost-write", "in_order": "poll-skip"}
+    assert lost(wrong.history) == {0: [0, 3]}
+
+
+def test_all_promises_are_asked_for_by_name():
+    for promise in PROMISES:
+        assert [one.model for one in judge(logs.Log(3).history(), [promise])] == [promise]
