@@ -15,6 +15,7 @@ reference. Fields whose names begin with "_" are not shown. checked_cluster.py e
 import re
 from heapq import heappush
 from math import floor
+from types import GenericAlias
 
 from simulator.engine import chance
 from simulator.engine.rows import pack_head
@@ -42,6 +43,7 @@ class Node:
 
     __slots__ = ("__dict__", "cluster", "disk", "drift_ppm", "free_ns", "handling_ns", "held_ns", "hindered", "id", "inbox",
                  "index", "kinds", "links", "options", "random", "roster", "seen", "skew_ns", "skew_since_ns", "state", "timers")
+    __class_getitem__ = classmethod(GenericAlias)  # Node[Config], for type checkers: see actor.pyi
 
     def begin(self) -> None:
         """Give every field its first value. Asks are not possible here."""

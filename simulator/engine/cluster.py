@@ -8,6 +8,7 @@ Semantics of faults are in faults.py; this file keeps them.
 """
 
 from heapq import heappop, heappush
+from types import GenericAlias
 
 from simulator.engine.actor import Crashed, Node, snake
 from simulator.engine.agenda import BIRTH, Kinds, Later
@@ -31,6 +32,8 @@ class Cluster(Ledger):
     node: whose event it is. ghost: a dict for history variables of properties. slips: events in which a missing rule made a difference
     (see Node.lacks). operation: of the client's operation that properties are asked about.
     """
+
+    __class_getitem__ = classmethod(GenericAlias)  # Cluster[Config], for type checkers: see cluster.pyi
 
     def __init__(self, facts, options, seed: int, network: Network, setup, trace):
         """facts: the System. setup: the nodes' clocks and disks (see setup.py). trace: None where nothing is told."""
@@ -118,9 +121,9 @@ class Cluster(Ledger):
         """All operations of the clients, in the order of their invocation."""
         return self.telling.operations
 
-    def of(self, role: str) -> list[Node]:
-        """The nodes of a role, in order, also those that joined, crashed or left."""
-        return [*self.playing.get(role, ())]
+    def of(self, role: str | type[Node]) -> list[Node]:
+        """The nodes of a role (its name or its class), in order, also those that joined, crashed or left."""
+        return [*self.playing.get(role if isinstance(role, str) else role.role, ())]
 
     def link(self, sender: Node, dst: str) -> Link:
         """The link from `sender` to `dst`, made at its first use."""
