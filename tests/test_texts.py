@@ -16,7 +16,7 @@ from tests.tools.texts_templates import bare_texts
 UPDATE = "run `python -m tests.tools.messages` and translate what it names, in simulator/web/locale/zh_Hans/LC_MESSAGES"
 PLACEHOLDER = re.compile(r"%\(\w+\)[sd]|\{\w*(?:![rsa])?(?::[^{}]*)?\}")
 CHINESE = re.compile(r"[\u4e00-\u9fff]")
-SAME_IN_CHINESE = {"API", "Apache", "CSV", "JSON lines", "MapReduce", "MQTT", "NGINX", "NGINX, JSON", "p50", "p90", "p99", "null", "Paxos", "Multi-Paxos", "Raft", "Saga",
+SAME_IN_CHINESE = {"API", "Apache", "CSV", "JSON Lines", "MapReduce", "MQTT", "NGINX", "NGINX, JSON", "p50", "p90", "p99", "null", "Paxos", "Multi-Paxos", "Raft", "Saga",
                    "Delta", "FedAvg", "FedProx", "FedSGD", "Krum", "SCAFFOLD"}
 WORDS = re.compile(r"[^\W\d_]")
 SHOWN = {"title", "description"}

@@ -3,6 +3,7 @@
 import re
 from dataclasses import dataclass, field
 
+from simulator.engine.recorded_words import sentence
 from simulator.engine.words import N_
 
 
@@ -77,6 +78,9 @@ class ActionRefused(ValueError):
         super().__init__(template.format(**values) if values else template)
         self.field, self.template, self.values = field, template, values
 
+    def __str__(self) -> str:
+        return sentence(self.template, self.values)
+
 
 def check_params(spec: ActionSpec, params: dict) -> dict:
     """`params` with defaults filled in; ActionRefused names the one that is wrong."""
@@ -84,8 +88,8 @@ def check_params(spec: ActionSpec, params: dict) -> dict:
     for name in params:
         if name not in known:
             if not known:
-                raise ActionRefused(f"params.{name}", N_("{kind} takes no {name}: it takes no parameters."), kind=spec.kind, name=name)
-            sentence = N_("{kind} takes no {name}; it takes: {allowed}.")
+                raise ActionRefused(f"params.{name}", N_("{kind} has no parameter {name}: it takes no parameters."), kind=spec.kind, name=name)
+            sentence = N_("{kind} has no parameter {name}. Valid parameters: {allowed}.")
             raise ActionRefused(f"params.{name}", sentence, kind=spec.kind, name=name, allowed=", ".join(known))
     return {name: _checked(param, params.get(name, param.default)) for name, param in known.items()}
 
@@ -96,7 +100,7 @@ def _checked(param: Param, value) -> float | str:
     number = not isinstance(value, bool) and isinstance(value, (int, float))
     if number and param.minimum <= value <= param.maximum and not (param.integer and value != int(value)):
         return int(value) if param.integer else float(value)
-    whole = N_("{name} must be a whole number from {least} to {most}.")
+    whole = N_("{name} must be an integer from {least} to {most}.")
     sentence = whole if param.integer else N_("{name} must be a number from {least} to {most}.")
     least, most = f"{param.minimum:g}", f"{param.maximum:g}"
     raise ActionRefused(f"params.{param.name}", sentence, name=param.name, least=least, most=most)
@@ -105,5 +109,5 @@ def _checked(param: Param, value) -> float | str:
 def _checked_text(param: Param, value) -> str:
     if isinstance(value, str) and (value in param.choices or param.pattern and re.fullmatch(param.pattern, value)):
         return value
-    sentence = N_("{name} must be one of: {choices}.") if param.choices else N_("{name} must be a text of the form {pattern}.")
+    sentence = N_("{name} must be one of: {choices}.") if param.choices else N_("{name} must be a string of the form {pattern}.")
     raise ActionRefused(f"params.{param.name}", sentence, name=param.name, choices=", ".join(param.choices), pattern=param.pattern)

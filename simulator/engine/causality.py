@@ -21,24 +21,24 @@ NO_WORDS: Mapping[str, tuple] = {}
 MOST = 20
 """Events that an explanation may have."""
 
-GOT = N_("{dst} got {kind} from {src}.")
-GOT_ONE = N_("{dst} got {kind} from {src}: {field} became {value}.")
-GOT_TWO = N_("{dst} got {kind} from {src}: {field} became {value}, {other} became {other_value}.")
-WENT_OFF = N_("{node}: timer {kind} went off.")
-WENT_OFF_ONE = N_("{node}: timer {kind} went off: {field} became {value}.")
-WENT_OFF_TWO = N_("{node}: timer {kind} went off: {field} became {value}, {other} became {other_value}.")
+GOT = N_("{dst} received {kind} from {src}.")
+GOT_ONE = N_("{dst} received {kind} from {src}: {field} became {value}.")
+GOT_TWO = N_("{dst} received {kind} from {src}: {field} became {value}, {other} became {other_value}.")
+WENT_OFF = N_("{node}: timer {kind} fired.")
+WENT_OFF_ONE = N_("{node}: timer {kind} fired: {field} became {value}.")
+WENT_OFF_TWO = N_("{node}: timer {kind} fired: {field} became {value}, {other} became {other_value}.")
 STARTED = N_("{node} started.")
 STARTED_ONE = N_("{node} started: {field} became {value}.")
 STARTED_TWO = N_("{node} started: {field} became {value}, {other} became {other_value}.")
-DONE = N_("From outside: {kind} {target}.")
-DONE_ONE = N_("From outside: {kind} {target}: {field} became {value}.")
-DONE_TWO = N_("From outside: {kind} {target}: {field} became {value}, {other} became {other_value}.")
-WROTE = N_("{node}: its write has reached the disk.")
-WROTE_ONE = N_("{node}: its write has reached the disk: {field} became {value}.")
-WROTE_TWO = N_("{node}: its write has reached the disk: {field} became {value}, {other} became {other_value}.")
-BROKE = N_("The rule was broken at {at_s} s by {node}.")
+DONE = N_("External action: {kind} {target}.")
+DONE_ONE = N_("External action: {kind} {target}: {field} became {value}.")
+DONE_TWO = N_("External action: {kind} {target}: {field} became {value}, {other} became {other_value}.")
+WROTE = N_("{node}: disk write completed.")
+WROTE_ONE = N_("{node}: disk write completed: {field} became {value}.")
+WROTE_TWO = N_("{node}: disk write completed: {field} became {value}, {other} became {other_value}.")
+BROKE = N_("{node} violated the rule at {at_s} s.")
 FELL = N_("{node} crashed.")
-FELL_AT = N_("{node} crashed at the point {point}.")
+FELL_AT = N_("{node} crashed at crash point {point}.")
 
 SENTENCES = {"deliver": (GOT, GOT_ONE, GOT_TWO), "timer": (WENT_OFF, WENT_OFF_ONE, WENT_OFF_TWO),
              "start": (STARTED, STARTED_ONE, STARTED_TWO), "action": (DONE, DONE_ONE, DONE_TWO),

@@ -17,10 +17,10 @@ from simulator.engine.log import Log
 from simulator.engine.words import N_
 from simulator.engine.world import Role
 
-IN_PLACE = N_("{name} was changed in place: assign a new value to the field instead.")
-SHARED = N_("{name} is a class attribute that was changed, and all nodes and runs share it: make it a field in begin().")
-NO_FIELD = N_("{name} is persisted but is not a field: give it a first value in begin().")
-DURABLE = N_("{name} must be a tuple of field names; a single name needs a comma after it.")
+IN_PLACE = N_("{name} was mutated in place: assign a new value to the field instead.")
+SHARED = N_("The class attribute {name} was modified, but it is shared by all nodes and runs: make it a field in begin().")
+NO_FIELD = N_("{name} is persisted but is not a field: initialise it in begin().")
+DURABLE = N_("{name} must be a tuple of field names; a single name needs a trailing comma.")
 DIFFERENT = object()
 """Replaces the previous value of a field where the engine's comparison would miss a change."""
 

@@ -12,7 +12,7 @@ MB = 1024 * 1024
 NODES_AT_MOST = 65_500
 """A row of the trace has 16 bits for a node; the rest is for nodes that join."""
 
-LOWER = N_("lower {field}")
+LOWER = N_("reduce {field}")
 
 
 @dataclass(frozen=True, slots=True)

@@ -21,7 +21,7 @@ drop, duplicate, delay, deliver   One message in flight is lost, sent twice, tak
 from simulator.engine.action import Action, ActionRefused, ActionSpec, Param, check_params
 from simulator.engine.clock import MS
 from simulator.engine.network import Link
-from simulator.engine.recorded_words import recorded
+from simulator.engine.recorded_words import sentence
 from simulator.engine.rows import DROPPED, IN_FLIGHT, MESSAGE, OUTSIDE, ROW, SIZE
 from simulator.engine.timers import change_clock
 from simulator.engine.words import N_
@@ -34,10 +34,10 @@ CUTS_AT_MOST = 25_000
 """Of one partition, each direction for itself: every keyframe lists what is cut. A rack of ten among a thousand nodes is 20,000."""
 GROUPS = rf"{NAME}(,{NAME})*(\|{NAME}(,{NAME})*)+"
 
-_NOT_RUNNING = N_("{target} is {state}: there is nothing to stop.")
-_NOT_DOWN = N_("{target} is {state}: only a crashed node restarts.")
+_NOT_RUNNING = N_("{target} is {state}, so it cannot be stopped.")
+_NOT_DOWN = N_("{target} is {state}: only a crashed node can be restarted.")
 _GONE = N_("{target} has been removed.")
-_SETTLED = N_("Message {target} is not in flight any more.")
+_SETTLED = N_("Message {target} is no longer in flight.")
 _MILLISECONDS = "ms"
 
 
@@ -48,35 +48,35 @@ def _spec(kind: str, title: str, role: str, states: tuple, otherwise: str, done:
 FAULTS = (
     _spec("crash", N_("Crash"), NODE, RUNNING, _NOT_RUNNING, N_("crashed {target}"), key="c"),
     _spec("restart", N_("Restart"), NODE, ("down",), _NOT_DOWN, N_("restarted {target}"), key="c"),
-    _spec("restart_wiped", N_("Restart without its disk"), NODE, ("down",), _NOT_DOWN, N_("restarted {target} without its disk"), key="w"),
-    _spec("pause", N_("Pause"), NODE, ("up",), N_("{target} is {state}: only a node that is up can pause."), N_("paused {target}"), key="z"),
-    _spec("resume", N_("Resume"), NODE, ("paused",), N_("{target} is {state}: only a paused node resumes."), N_("resumed {target}"), key="z"),
+    _spec("restart_wiped", N_("Wipe disk and restart"), NODE, ("down",), _NOT_DOWN, N_("restarted {target} with an empty disk"), key="w"),
+    _spec("pause", N_("Pause"), NODE, ("up",), N_("{target} is {state}: only a running node can be paused."), N_("paused {target}"), key="z"),
+    _spec("resume", N_("Resume"), NODE, ("paused",), N_("{target} is {state}: only a paused node can be resumed."), N_("resumed {target}"), key="z"),
     _spec("isolate", N_("Isolate"), NODE, PRESENT, _GONE, N_("isolated {target}"), key="i"),
-    _spec("slow", N_("Slow down"), NODE, PRESENT, _GONE, N_("{target} now takes {handling_ms} ms for each message"),
-          Param("handling_ms", N_("Time for each message"), 20.0, 0.0, 600_000.0, _MILLISECONDS), key="s"),
-    _spec("slow_disk", N_("Slow disk"), NODE, PRESENT, _GONE, N_("forced writes of {target} now take {fsync_ms} ms"),
-          Param("fsync_ms", N_("Time for a forced write"), 50.0, 0.0, 600_000.0, _MILLISECONDS), key="k"),
-    _spec("skew", N_("Move the clock"), NODE, PRESENT, _GONE, N_("the clock of {target} jumped by {ms} ms"),
-          Param("ms", N_("By"), 1000.0, -86_400_000.0, 86_400_000.0, _MILLISECONDS), key="t"),
-    _spec("drift", N_("Let the clock drift"), NODE, PRESENT, _GONE, N_("the clock of {target} now runs {ppm} ppm fast"),
+    _spec("slow", N_("Slow down"), NODE, PRESENT, _GONE, N_("{target} now takes {handling_ms} ms per message"),
+          Param("handling_ms", N_("Processing time per message"), 20.0, 0.0, 600_000.0, _MILLISECONDS), key="s"),
+    _spec("slow_disk", N_("Slow disk"), NODE, PRESENT, _GONE, N_("fsync on {target} now takes {fsync_ms} ms"),
+          Param("fsync_ms", N_("fsync latency"), 50.0, 0.0, 600_000.0, _MILLISECONDS), key="k"),
+    _spec("skew", N_("Skew clock"), NODE, PRESENT, _GONE, N_("the clock on {target} jumped by {ms} ms"),
+          Param("ms", N_("Amount"), 1000.0, -86_400_000.0, 86_400_000.0, _MILLISECONDS), key="t"),
+    _spec("drift", N_("Add clock drift"), NODE, PRESENT, _GONE, N_("the clock on {target} now drifts by {ppm} ppm"),
           Param("ppm", N_("Drift"), 10_000.0, -500_000.0, 500_000.0, "ppm")),
     _spec("remove", N_("Remove"), NODE, PRESENT, _GONE, N_("removed {target}"), key="Delete"),
-    _spec("cut", N_("Cut this direction"), LINK, ("open", "altered"), N_("{target} is already cut."), N_("cut {target}"), key="x"),
-    _spec("mend", N_("Repair"), LINK, ("cut", "altered"), N_("There is nothing to repair on {target}."), N_("repaired {target}"), key="h"),
-    _spec("delay_link", N_("Delay its messages"), LINK, (), "", N_("messages on {target} now take {ms} ms longer"),
-          Param("ms", N_("By"), 100.0, 0.0, 86_400_000.0, _MILLISECONDS)),
-    _spec("lose", N_("Lose messages"), LINK, (), "", N_("{target} now loses {share} of its messages"),
+    _spec("cut", N_("Block link (one way)"), LINK, ("open", "altered"), N_("The link {target} is already down."), N_("link {target} went down"), key="x"),
+    _spec("mend", N_("Restore"), LINK, ("cut", "altered"), N_("The link {target} is healthy: there is nothing to restore."), N_("restored {target}"), key="h"),
+    _spec("delay_link", N_("Delay messages"), LINK, (), "", N_("messages on {target} now take {ms} ms longer"),
+          Param("ms", N_("Amount"), 100.0, 0.0, 86_400_000.0, _MILLISECONDS)),
+    _spec("lose", N_("Drop messages"), LINK, (), "", N_("{target} now drops {share} of its messages"),
           Param("share", N_("Share"), 0.5, 0.0, 1.0)),
     _spec("duplicate_link", N_("Duplicate messages"), LINK, (), "", N_("{target} now duplicates {share} of its messages"),
           Param("share", N_("Share"), 0.5, 0.0, 1.0)),
-    _spec("partition", N_("Partition the network"), "", (), "", N_("the network is cut: {groups}"),
+    _spec("partition", N_("Partition the network"), "", (), "", N_("network partition: {groups}"),
           Param("groups", N_("Groups"), "", pattern=GROUPS), key="p"),
-    _spec("heal", N_("Heal the network"), "", (), "", N_("the network is whole again"), key="h"),
-    _spec("drop", N_("Drop it"), MAIL, ("in flight",), _SETTLED, N_("dropped message {target}"), key="Delete"),
-    _spec("duplicate", N_("Duplicate it"), MAIL, ("in flight",), _SETTLED, N_("duplicated message {target}"), key="d"),
-    _spec("delay", N_("Delay it"), MAIL, ("in flight",), _SETTLED, N_("delayed message {target} by {ms} ms"),
-          Param("ms", N_("By"), 100.0, 0.001, 86_400_000.0, _MILLISECONDS), key="l"),
-    _spec("deliver", N_("Deliver it now"), MAIL, ("in flight",), _SETTLED, N_("delivered message {target} at once"), key="Enter"),
+    _spec("heal", N_("Heal the network"), "", (), "", N_("healed the network"), key="h"),
+    _spec("drop", N_("Drop message"), MAIL, ("in flight",), _SETTLED, N_("dropped message {target}"), key="Delete"),
+    _spec("duplicate", N_("Duplicate message"), MAIL, ("in flight",), _SETTLED, N_("duplicated message {target}"), key="d"),
+    _spec("delay", N_("Delay message"), MAIL, ("in flight",), _SETTLED, N_("delayed message {target} by {ms} ms"),
+          Param("ms", N_("Amount"), 100.0, 0.001, 86_400_000.0, _MILLISECONDS), key="l"),
+    _spec("deliver", N_("Deliver now"), MAIL, ("in flight",), _SETTLED, N_("delivered message {target} immediately"), key="Enter"),
 )
 
 
@@ -84,8 +84,8 @@ def specs(points, joins, own: tuple[ActionSpec, ...]) -> tuple[ActionSpec, ...]:
     """All Actions of a system: the faults, crash points and joins that it has, and its own."""
     more = []
     if points:
-        more.append(_spec("crash_at", N_("Crash at a point"), NODE, RUNNING, _NOT_RUNNING, N_("{target} will crash at: {point}"),
-                          Param("point", N_("Point"), next(iter(points)), choices=tuple(points))))
+        more.append(_spec("crash_at", N_("Set a crash point"), NODE, RUNNING, _NOT_RUNNING, N_("{target} will crash at: {point}"),
+                          Param("point", N_("Crash point"), next(iter(points)), choices=tuple(points))))
     named = [spec.kind for spec in own]  # a system in which several roles may be joined says which one
     more += [ActionSpec(f"add_{role}", N_("Add a node"), done=N_("added {target}"), shortcut="a") for role in joins if f"add_{role}" not in named]
     return (*own, *FAULTS, *more)
@@ -104,7 +104,7 @@ def perform(cluster, spec: ActionSpec, action: Action, by: str = "") -> None:
         cluster.facts.disturbed(cluster)
     cluster.action_row()
     values = {"target": action.target, **params} | (_doing(cluster, spec)(cluster, target, **params) or {})
-    row = action.document() | {"params": params, "said": recorded(spec.done).format(**values), "values": values}
+    row = action.document() | {"params": params, "said": sentence(spec.done, values), "values": values}
     cluster.telling.action(cluster, row | ({"by": by} if by else {}))
 
 
@@ -123,7 +123,7 @@ def _target(cluster, spec: ActionSpec, target: str):
         raise ActionRefused("target", N_("target must be the number of a message in flight."))
     node = cluster.nodes.get(target)
     if node is None or not spec.suits(node.role):
-        raise ActionRefused("target", N_("There is no such node here: {target}."), target=target)
+        raise ActionRefused("target", N_("Unknown node: {target}."), target=target)
     return node
 
 
@@ -247,11 +247,11 @@ def _partition(cluster, _target, groups: str) -> None:
     parts = [part.split(",") for part in groups.split("|")]
     for id in (id for part in parts for id in part):
         if id not in cluster.nodes:
-            raise ActionRefused("params.groups", N_("groups names {id}, which is not a node of this run."), id=id)
+            raise ActionRefused("params.groups", N_("groups contains {id}, which is not a node in this run."), id=id)
     sides = {id: {nth for nth, part in enumerate(parts) if id in part} for part in parts for id in part}
     pairs = [(a, b) for a in sides for b in sides if a != b and sides[a].isdisjoint(sides[b])]
     if len(pairs) > CUTS_AT_MOST:
-        raise ActionRefused("params.groups", N_("groups would cut {count:,} one-way links; at most {most:,} can be cut at once."),
+        raise ActionRefused("params.groups", N_("groups would take down {count:,} one-way links; the limit is {most:,} at a time."),
                             count=len(pairs), most=CUTS_AT_MOST)
     _cut_all(cluster, pairs)
 
@@ -272,7 +272,7 @@ def _mend(cluster, pair) -> None:
 
 def _heal(cluster, _target) -> None:
     if not cluster.cut and not any(link.altered for link in cluster.altered.values()):
-        raise ActionRefused("kind", N_("No link is cut: there is nothing to heal."))
+        raise ActionRefused("kind", N_("No link is down: there is nothing to heal."))
     for pair in sorted(cluster.cut | set(cluster.altered)):
         _mended(cluster, pair)
     cluster.telling.network(cluster)

@@ -1,28 +1,47 @@
-"""What a Trace says of an Action, where people are told it in better words.
+"""Keeps digests stable when a sentence of the trace is reworded.
 
-The words of a Trace are part of its digest, so they change together with ENGINE_VERSION only: then these lines can go.
+Notes, violations and actions carry sentences. A trace holds their current wording, but its digest is computed over the wording that
+was released. recorded_words.json has, for each system and for the shared code, {released wording: current wording}. When you reword such
+a sentence, update or add its entry there; tests/scenarios/golden.json fails otherwise.
 """
 
-RECORDED = {
-    "crashed {target}; requests failed: {count}": "crashed {target}: {count} requests failed",
-    "draining {target}; requests left to finish: {count}": "draining {target}: {count} requests are left to finish",
-    "repaired {target}": "mended {target}",
-    "messages on {target} now take {ms} ms longer": "messages on {target} now take {ms} ms more",
-    "paused {target}; requests waiting there: {count}": "paused {target}: {count} requests wait there",
-    "rack {rack} is back; data nodes restarted: {count}": "rack {rack} is back: {count} data nodes restarted",
-    "rack {rack} is lost; data nodes crashed: {count}": "rack {rack} is lost: {count} data nodes crashed",
-    "removed {target}; requests failed: {count}": "removed {target}: {count} requests failed",
-    "the clock of {target} now runs {ppm} ppm fast": "the clock of {target} now runs {ppm} millionths too fast",
-    "{target} comes back after {downtime_s} s with speed {speed}; requests failed: {count}":
-        "{target} comes back after {downtime_s} s with speed {speed}: {count} requests failed",
-    "{target} will be the active name node": "{target} is to be the active name node",
-    "{target} will leave once others have what it holds": "{target} is to leave once others have what it holds",
-    "{target} will leave; its blocks are copied first": "{target} is to leave: its blocks are copied first",
-    "{target} will stay": "{target} is to stay",
-}
-"""Words of today, and those of the Trace."""
+import json
+from collections.abc import Mapping
+from importlib.resources import files
+
+BY_SYSTEM: dict[str, dict[str, str]] = json.loads(files("simulator.engine").joinpath("recorded_words.json").read_bytes())
+RECORDED = {current: released for texts in BY_SYSTEM.values() for released, current in texts.items()}
+"""Current wording -> released wording."""
+
+TABLES_WITH_SENTENCES = frozenset({"actions", "breaches", "notes"})
 
 
-def recorded(done: str) -> str:
-    """How a Trace puts what an ActionSpec calls `done`."""
-    return RECORDED.get(done, done)
+class Sentence(str):
+    """A template filled with values. `recorded` is the same in the released wording."""
+
+    recorded: str
+
+
+def sentence(template: str, values: Mapping[str, object]) -> Sentence:
+    """Fill `template` with `values`."""
+    made = Sentence(template.format(**values) if values else template)
+    made.recorded = recorded(template).format(**values) if values else recorded(template)
+    return made
+
+
+def recorded(template: str) -> str:
+    """The released wording of `template`."""
+    return RECORDED.get(template, template)
+
+
+def as_recorded(row: Mapping[str, object]) -> Mapping[str, object]:
+    """A row of one of TABLES_WITH_SENTENCES as the digest sees it."""
+    template, said = row.get("template"), row.get("said")
+    if isinstance(said, Sentence):
+        return {**row, "said": said.recorded}
+    return {**row, "template": RECORDED[template]} if isinstance(template, str) and template in RECORDED else row
+
+
+def reworded(system: str) -> dict[str, str]:
+    """Released wording -> current wording of the sentences that a stored trace of `system` may hold."""
+    return BY_SYSTEM["shared"] | BY_SYSTEM.get(system, {})

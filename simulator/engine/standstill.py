@@ -6,8 +6,7 @@ REQUESTS_PER_CLIENT, REQUESTS_BESIDES = 20, 200_000
 RETRIES_AT_MOST = 3_000_000
 """More requests of closed-loop clients or more retries than this at one instant are taken for an endless loop."""
 
-SENTENCE = N_("Simulated time stopped at {at_s:g} s: requests or retries follow each other without taking any time. "
-              "Raise think_ms or backoff_ms above 0.")
+SENTENCE = N_("Simulated time stalled at {at_s:g} s: requests or retries are looping with zero delay. Set think_ms or backoff_ms above 0.")
 
 
 class StandstillError(Exception):

@@ -7,14 +7,14 @@ from simulator.engine.words import N_
 
 PERCENTILES = {"p50": 0.5, "p90": 0.9, "p99": 0.99}
 MEASURES = (
-    Measure("breaches", N_("Promises broken"), "", -1),
+    Measure("breaches", N_("Invariants violated"), "", -1),
     Measure("latency_ms.p99", N_("p99"), "ms", -1),
     Measure("latency_ms.mean", N_("Mean latency"), "ms", -1),
-    Measure("operations.ok", N_("Answered"), "", 1),
-    Measure("operations.fail", N_("Refused"), "", -1),
+    Measure("operations.ok", N_("Succeeded"), "", 1),
+    Measure("operations.fail", N_("Failed"), "", -1),
     Measure("operations.info", N_("Outcome unknown"), "", -1),
-    Measure("operations.open", N_("Still waiting"), "", -1),
-    Measure("silence_s", N_("Longest time without an answer"), "s", -1),
+    Measure("operations.open", N_("Still pending"), "", -1),
+    Measure("silence_s", N_("Longest time without a response"), "s", -1),
     Measure("messages.sent", N_("Messages sent")),
 )
 """What tells two runs of actors apart, whatever the system; its metrics come on top."""

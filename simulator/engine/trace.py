@@ -9,6 +9,7 @@ import json
 from hashlib import sha256
 
 from simulator.engine.plain import plain
+from simulator.engine.recorded_words import TABLES_WITH_SENTENCES, as_recorded
 
 _spelled = json.JSONEncoder(sort_keys=True, separators=(",", ":"), allow_nan=False, check_circular=False, default=plain).encode
 
@@ -62,7 +63,7 @@ class Trace:
         self._rows.setdefault(table, []).append(row)
         self.rows_total += 1
         if self.older is not None:
-            self.older.setdefault(table, sha256()).update(canonical(older or row) + b"\n")
+            self.older.setdefault(table, sha256()).update(canonical(as_recorded(row) if table in TABLES_WITH_SENTENCES else older or row) + b"\n")
 
     def rows(self, table: str, rows: list) -> None:
         """The same for many rows, where nobody wants to know what engines up to 5 had."""
@@ -104,7 +105,8 @@ class Trace:
         for table, rows in self._rows.items():
             done = self._hashed.get(table, 0)
             if done < len(rows):
-                self._hash(table).update(lines(rows[done:] if done else rows))
+                new = rows[done:] if done else rows
+                self._hash(table).update(lines([*map(as_recorded, new)] if table in TABLES_WITH_SENTENCES else new))
                 self._hashed[table] = len(rows)
 
     def _hash(self, table: str):

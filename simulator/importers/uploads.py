@@ -43,7 +43,7 @@ def scenario_of_file(file: BinaryIO, filename: str) -> tuple[dict[str, Any], tup
     try:
         parse(document)
     except Mistake as invalid:
-        sentence = N_("The scenario made from this file exceeds a limit. {reason}")
+        sentence = N_("The scenario generated from this file exceeds a limit. {reason}")
         raise Mistake("file", Phrase(sentence, reason=invalid.sentence), invalid.status) from invalid
     return document, remarks
 

@@ -14,9 +14,9 @@ from simulator.judges.stability import Stability
 
 ROUNDING = 1e-9
 
-OFFERED = N_("Unstable: {load} % of the work that the servers can do is asked of them, so the queues grow for as long as it lasts.")
-OFFERED_ONE = N_("Unstable: {server} is given {load} % of the work that it can do, so its queue grows for as long as it lasts.")
-OFFERED_SOME = N_("Unstable: {count} servers are given more work than they can do; {server} most, {load} % of what it can.")
+OFFERED = N_("Unstable: the offered load is {load} % of the servers' capacity, so the queues grow for as long as the load lasts.")
+OFFERED_ONE = N_("Unstable: the load on {server} is {load} % of its capacity, so its queue grows for as long as the load lasts.")
+OFFERED_SOME = N_("Unstable: {count} servers are overloaded; the worst is {server}, at {load} % of its capacity.")
 SENTENCES = (OFFERED, OFFERED_ONE, OFFERED_SOME)
 
 

@@ -8,11 +8,12 @@ from simulator.judges import service
 from simulator.judges.objective import Held, unless
 from simulator.judges.service import Service, less_than, more_than
 
-SERVED = N_("The load is served: {share} % of {count} finished requests were answered, {processed} of {messages} queued messages were "
-            "processed, and no queue keeps growing.")
-DEAD = N_("Not served: {failed} of {messages} messages in {queue} ({share} %) became dead letters or were lost; at most {most} % may.")
-BACKLOG = N_("Not served: {pending} of {messages} messages in {queue} have not been processed, and the backlog keeps growing.")
-OVERDUE = N_("Not served: {missed} of {messages} messages in {queue} ({share} %) are overdue or were given up; at most {most} % may be.")
+SERVED = N_("Load served: {share} % of {count} finished requests succeeded, {processed} of {messages} queued messages were processed, "
+            "and all queues are stable.")
+DEAD = N_("Load not served: {failed} of {messages} messages in {queue} ({share} %) were dead-lettered or lost; the limit is {most} %.")
+BACKLOG = N_("Load not served: {pending} of {messages} messages in {queue} have not been processed, and the backlog keeps growing.")
+OVERDUE = N_("Load not served: {missed} of {messages} messages in {queue} ({share} %) are overdue, dead-lettered or lost; the limit is "
+             "{most} %.")
 
 Queues = Mapping[str, Sequence[int]]
 """The fields of Messages, by the name of the queue. Each is checked by itself, or a busy queue would hide one that loses everything."""

@@ -12,22 +12,24 @@ from simulator.engine.words import N_
 from simulator.judges.service import FAILURES_AT_MOST, Service, less_than, more_than
 from simulator.parts.options import Option, quantity
 
-MET = N_("The objective is met: {share} % of the requests were answered within {below} ms; {used} % of the error budget is used.")
-MET_ANSWERED = N_("The objective is met: {failed} % of the requests were not answered; {used} % of the error budget is used.")
-LATE = N_("The objective is missed: {share} % of the requests were answered within {below} ms, not {wanted} %.")
-FAILED = N_("The objective is missed: {failed} % of the requests were not answered; at most {most} % may be.")
-LATE_AND_FAILED = N_("The objective is missed: {share} % of the requests were answered within {below} ms, not {wanted} %, "
-                     "and {failed} % were not answered at all; at most {most} % may be.")
-GROWS = N_("The objective is missed: a queue keeps growing, so sooner or later every answer is late.")
-NOTHING = N_("No request is over, so nothing can be said of the objective.")
+MET = N_("SLO met: {share} % of requests succeeded within {below} ms; {used} % of the error budget is used.")
+MET_ANSWERED = N_("SLO met: {failed} % of requests failed; {used} % of the error budget is used.")
+LATE = N_("SLO missed: {share} % of requests succeeded within {below} ms; the target is {wanted} %.")
+FAILED = N_("SLO missed: {failed} % of requests failed; the limit is {most} %.")
+LATE_AND_FAILED = N_("SLO missed: {share} % of requests succeeded within {below} ms (target: {wanted} %), and {failed} % failed (limit: "
+                     "{most} %).")
+GROWS = N_("SLO missed: a queue keeps growing, so latency will eventually exceed any threshold.")
+NOTHING = N_("No request has finished, so the SLO cannot be evaluated.")
 
 
-class Objective(Option, title=N_("Objective")):
+class Objective(Option, title=N_("SLO")):
     """What the clients are promised."""
 
-    percentile: float = quantity(0.99, N_("Share answered in time"), gt=0, lt=1, about=N_("0.99: all but one request in a hundred."))
-    below_ms: float | None = quantity(None, N_("Answered within"), "ms", gt=0, le=86_400_000, about=N_("Empty: no limit."))
-    failure_share: float = quantity(FAILURES_AT_MOST, N_("At most failed"), ge=0, lt=1, about=N_("0.001: one request in a thousand."))
+    percentile: float = quantity(0.99, N_("Latency percentile"), gt=0, lt=1, about=N_(
+        "0.99 (p99): 99 % of requests must succeed within the latency threshold."))
+    below_ms: float | None = quantity(None, N_("Latency threshold"), "ms", gt=0, le=86_400_000, about=N_("Empty: no limit."))
+    failure_share: float = quantity(FAILURES_AT_MOST, N_("Maximum error rate"), ge=0, lt=1,
+                                    about=N_("0.001: one request in a thousand may fail."))
 
 
 @dataclass(frozen=True, slots=True)

@@ -14,8 +14,8 @@ from simulator.engine.words import N_
 from simulator.judges.capacity import ROUNDING
 from simulator.judges.stability import Stability
 
-BEYOND = N_("Unstable: the recording asks for {load} % of the work that the servers can do while it lasts. "
-            "At its end they still need {left} s, however well it was spread.")
+BEYOND = N_("Unstable: the recorded load is {load} % of the servers' capacity. Even with perfect balancing, they need another {left} s "
+            "to clear the backlog after the recording ends.")
 
 
 class RecordedLoad(NamedTuple):

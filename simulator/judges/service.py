@@ -19,23 +19,22 @@ HANGING_AT_LEAST = 12
 """Fewer that hang are chance. Whether the slowest request of all is over or not is a toss-up, even where the tail is heavy, and
 so it is for the next one: fewer than one right run in 2^12 has as many."""
 
-SERVED = N_("The load is served: {share} % of {count} requests were answered, and no queue keeps growing.")
-ALL = N_("The load is served: all {count} requests were answered, and no queue keeps growing.")
-TOO_SHORT = N_("The load is served so far: {share} % of {count} requests were answered. "
-               "The run is too short to tell whether a queue would keep growing.")
-IN_FLIGHT = N_("The load is served: {count} requests were answered, none failed, and no queue keeps growing. "
-               "Still in flight at the end: {unfinished}.")
-SERVED_IN_FLIGHT = N_("The load is served: {share} % of {count} finished requests were answered, and no queue keeps growing. "
-                      "Still in flight at the end: {unfinished}.")
-TOO_SHORT_IN_FLIGHT = N_("The load is served so far: {share} % of {count} finished requests were answered. "
-                         "Still in flight at the end: {unfinished}. The run is too short to tell whether a queue would keep growing.")
+SERVED = N_("Load served: {share} % of {count} requests succeeded, and all queues are stable.")
+ALL = N_("Load served: all {count} requests succeeded, and all queues are stable.")
+TOO_SHORT = N_("Load served so far: {share} % of {count} requests succeeded. The run is too short to determine whether the queues are "
+               "stable.")
+IN_FLIGHT = N_("Load served: {count} requests succeeded, none failed, and all queues are stable. Still in flight at the end: {unfinished}.")
+SERVED_IN_FLIGHT = N_("Load served: {share} % of {count} finished requests succeeded, and all queues are stable. Still in flight at the "
+                      "end: {unfinished}.")
+TOO_SHORT_IN_FLIGHT = N_("Load served so far: {share} % of {count} finished requests succeeded. Still in flight at the end: "
+                         "{unfinished}. The run is too short to determine whether the queues are stable.")
 NOTHING = N_("Nothing was measured: no legitimate request was sent after the warm-up.")
-NOBODY = N_("Not served: nobody was answered. Requests without an answer: {count}.")
-FAILED = N_("Not served: {failed} of {count} requests ({share} %) were not answered; at most {most} % may be.")
-GROWS = N_("Not served: a queue keeps growing.")
-HANGING = N_("Not served: {hanging} of {users} users wait for a response that does not come, and so send no more requests.")
-STORED = N_("Not served: a queue keeps growing, so requests wait longer and longer.")
-STORED_NOTHING = N_("Nothing was asked: no request was sent.")
+NOBODY = N_("Load not served: no request succeeded. Unsuccessful requests: {count}.")
+FAILED = N_("Load not served: {failed} of {count} requests ({share} %) failed; the limit is {most} %.")
+GROWS = N_("Load not served: a queue keeps growing.")
+HANGING = N_("Load not served: {hanging} of {users} users are stuck waiting for a response and have stopped sending requests.")
+STORED = N_("Load not served: a queue keeps growing, so queueing delay keeps rising.")
+STORED_NOTHING = N_("No load: no requests were sent.")
 """Stored summaries hold these."""
 
 

@@ -40,14 +40,14 @@ BATCHES_AT_LEAST = 8
 SPANS = (1.0, 0.5, 0.25)
 MEAN_REFLECTED = sqrt(2.0 / pi)  # mean of |Z|, Z standard normal
 
-STABLE = N_("No queue keeps growing.")
-TOO_SHORT = N_("The run is too short to tell whether a queue would keep growing.")
-STORED = (N_("The load is served: no queue keeps growing."), N_("The run is too short to tell whether the load can be served."))
+STABLE = N_("All queues are stable.")
+TOO_SHORT = N_("The run is too short to determine whether the queues are stable.")
+STORED = (N_("Load served: all queues are stable."), N_("The run is too short to determine whether the load can be served."))
 """What runs were told before: their summaries hold these texts."""
-OVERLOAD = N_("Unstable: more work arrives than the servers can do, so the queues grow for as long as it lasts.")
-ONE_SERVER = N_("Unstable: {server} is given more work than it can do, so its queue grows for as long as it lasts.")
-SOME_SERVERS = N_("Unstable: {count} servers are given more work than they can do; the queue of {server} grows fastest.")
-BALANCER = N_("Unstable: {balancer} is given more work than its cores can do, so requests wait inside it for longer and longer.")
+OVERLOAD = N_("Unstable: the offered load exceeds the servers' capacity, so the queues grow for as long as the load lasts.")
+ONE_SERVER = N_("Unstable: {server} is overloaded, so its queue grows for as long as the load lasts.")
+SOME_SERVERS = N_("Unstable: {count} servers are overloaded; the queue at {server} grows fastest.")
+BALANCER = N_("Unstable: the CPU cores of {balancer} are saturated, so queueing delay in the balancer keeps rising.")
 
 
 @dataclass(frozen=True, slots=True)

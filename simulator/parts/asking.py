@@ -29,7 +29,7 @@ class Asker(Node):
     def given(self, f: str, key: str, value) -> dict:
         """An operation given by hand, at once or when its turn comes; what an Action says of it."""
         if len(self.waiting) >= QUEUE:
-            raise ActionRefused("target", N_("{client} already has {count} operations waiting."), client=self.id, count=QUEUE)
+            raise ActionRefused("target", N_("{client} already has {count} pending operations."), client=self.id, count=QUEUE)
         if self.current is None:
             self.cancel_timer("think")
             self.ask(f, key, value)

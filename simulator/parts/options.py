@@ -12,7 +12,7 @@ from simulator.engine.setup import Setup
 from simulator.engine.words import N_
 from simulator.parts.omitted_fields import NATIVE, ExcludeIf, Model
 
-CHOSEN = N_("chosen for this laboratory")
+CHOSEN = N_("chosen for distviz")
 PBS = "Bailis et al., Probabilistically Bounded Staleness, VLDB 2012, table 3 (LNKD-SSD)"
 
 
@@ -40,14 +40,14 @@ def quantity(default: Any, title: str, unit: str = "", *, about: str = "", sourc
 
 
 class ConstantDelay(Option, title=N_("Constant")):
-    __doc__ = N_("Every message takes equally long.")
+    __doc__ = N_("Every message has the same delay.")
 
     law: Literal["constant"] = "constant"
     delay_ms: float = quantity(1.0, N_("Delay"), "ms", ge=0, le=86_400_000)
 
 
 class UniformDelay(Option, title=N_("Uniform")):
-    __doc__ = N_("Evenly spread between two bounds.")
+    __doc__ = N_("Uniformly distributed between a minimum and a maximum.")
 
     law: Literal["uniform"] = "uniform"
     minimum_ms: float = quantity(0.5, N_("Minimum"), "ms", ge=0, le=86_400_000)
@@ -62,7 +62,7 @@ class UniformDelay(Option, title=N_("Uniform")):
 
 
 class ExponentialDelay(Option, title=N_("Exponential")):
-    __doc__ = N_("A minimum, and an exponential part that makes the mean: now and then a message is late.")
+    __doc__ = N_("Shifted exponential: a fixed minimum plus an exponential tail, so an occasional message is slow.")
 
     law: Literal["exponential"] = "exponential"
     minimum_ms: float = quantity(0.5, N_("Minimum"), "ms", ge=0, le=86_400_000)
@@ -77,30 +77,32 @@ class ExponentialDelay(Option, title=N_("Exponential")):
 
 
 class MixedDelay(Option, title=N_("Pareto or exponential")):
-    __doc__ = N_("Most delays follow a Pareto law and are rarely very short or very long; the others follow an exponential law and can be either.")
+    __doc__ = N_("A mixture: most delays are Pareto-distributed and rarely extreme; the rest are exponentially distributed and can be "
+                 "very short or very long.")
 
     law: Literal["pareto_or_exponential"] = "pareto_or_exponential"
-    share: float = quantity(0.9122, N_("Share of the Pareto law"), ge=0, le=1, source=PBS)
-    minimum_ms: float = quantity(0.235, N_("Minimum of the Pareto law"), "ms", ge=0, le=86_400_000, source=PBS)
-    shape: float = quantity(10.0, N_("Shape of the Pareto law"), ge=0.01, le=1000, source=PBS)
-    rate_per_ms: float = quantity(1.66, N_("Rate of the exponential law"), "1/ms", ge=1e-6, le=1e6, source=PBS)
+    share: float = quantity(0.9122, N_("Pareto mixture weight"), ge=0, le=1, source=PBS)
+    minimum_ms: float = quantity(0.235, N_("Pareto scale (minimum)"), "ms", ge=0, le=86_400_000, source=PBS)
+    shape: float = quantity(10.0, N_("Pareto shape"), ge=0.01, le=1000, source=PBS)
+    rate_per_ms: float = quantity(1.66, N_("Exponential rate"), "1/ms", ge=1e-6, le=1e6, source=PBS)
 
 
 Delay = Annotated[Union[ConstantDelay, UniformDelay, ExponentialDelay, MixedDelay], Field(discriminator="law")]
 
 
 class NetworkOptions(Option, title=N_("Network")):
-    __doc__ = N_("What happens to a message between two nodes.")
+    __doc__ = N_("How messages travel between nodes.")
 
-    delay: Delay = Field(ExponentialDelay(), title=N_("Delay of a message"), description=N_("One way, between any two nodes."),
+    delay: Delay = Field(ExponentialDelay(), title=N_("Network delay"), description=N_("One-way delay between any two nodes."),
                          json_schema_extra={"unit": "", "source": CHOSEN})
-    loss: float = quantity(0.0, N_("Lost"), ge=0, le=1, about=N_("Share of messages that are lost on the way."))
-    duplicate: float = quantity(0.0, N_("Duplicated"), ge=0, le=1, about=N_("Share of messages that arrive twice."))
-    fifo: bool = quantity(False, N_("In order"), about=N_("Whether messages between two nodes keep their order, as with TCP."))
-    reorder: float = quantity(0.0, N_("Held back"), ge=0, le=1, about=N_("Share of messages that are held back, so that later ones overtake them."))
-    reorder_ms: float = quantity(10.0, N_("Held back by up to"), "ms", ge=0, le=86_400_000)
-    bandwidth_kb_s: float | None = quantity(None, N_("Bandwidth of a link"), "kB/s", ge=0.001, le=1e9, about=N_("Empty: unlimited."))
-    message_bytes: int = quantity(1000, N_("Size of a message"), "B", ge=1, le=1_000_000_000)
+    loss: float = quantity(0.0, N_("Message loss"), ge=0, le=1, about=N_("Fraction of messages lost in transit."))
+    duplicate: float = quantity(0.0, N_("Duplication"), ge=0, le=1, about=N_("Fraction of messages delivered twice."))
+    fifo: bool = quantity(False, N_("In order"), about=N_("Whether messages between two nodes are delivered in order, as with TCP."))
+    reorder: float = quantity(0.0, N_("Reordering"), ge=0, le=1, about=N_(
+        "Fraction of messages that are delayed so that later ones overtake them."))
+    reorder_ms: float = quantity(10.0, N_("Maximum reordering delay"), "ms", ge=0, le=86_400_000)
+    bandwidth_kb_s: float | None = quantity(None, N_("Link bandwidth"), "kB/s", ge=0.001, le=1e9, about=N_("Leave empty for no limit."))
+    message_bytes: int = quantity(1000, N_("Message size"), "B", ge=1, le=1_000_000_000)
 
     def law(self) -> Network:
         """The same as the engine takes it."""
@@ -110,44 +112,46 @@ class NetworkOptions(Option, title=N_("Network")):
 
 
 class DiskOptions(Option, title=N_("Disks")):
-    __doc__ = N_("How long it takes to write data so that it survives a crash.")
+    __doc__ = N_("How long it takes to make a write durable.")
 
-    fsync_ms: float = quantity(0.0, N_("Time of a forced write"), "ms", ge=0, le=600_000)
-    flush_ms: float = quantity(5000.0, N_("Lazy writes reach the disk after"), "ms", ge=0, le=86_400_000,
+    fsync_ms: float = quantity(0.0, N_("fsync latency"), "ms", ge=0, le=600_000)
+    flush_ms: float = quantity(5000.0, N_("Writeback delay (no fsync)"), "ms", ge=0, le=86_400_000,
                                source=N_("Linux, vm.dirty_writeback_centisecs: 5 s"))
 
 
 class ClockOptions(Option, title=N_("Clocks")):
-    __doc__ = N_("How far the nodes' clocks are from the true time.")
+    __doc__ = N_("How far the nodes' clocks deviate from true time.")
 
-    skew_ms: float = quantity(0.0, N_("Skew up to"), "ms", ge=0, le=86_400_000)
-    drift_ppm: float = quantity(0.0, N_("Drift up to"), "ppm", ge=0, le=500_000)
+    skew_ms: float = quantity(0.0, N_("Maximum skew"), "ms", ge=0, le=86_400_000)
+    drift_ppm: float = quantity(0.0, N_("Maximum drift"), "ppm", ge=0, le=500_000)
 
 
 class NemesisOptions(Option, title=N_("Nemesis")):
-    __doc__ = N_("Breaks things at random while the system runs, and repairs them after a while.")
+    __doc__ = N_("Injects random faults while the system runs and repairs each one after a while.")
 
-    rate_per_s: float = quantity(0.0, N_("Faults a second"), "1/s", ge=0, le=1000, about=N_("0: no nemesis."))
+    rate_per_s: float = quantity(0.0, N_("Faults per second"), "1/s", ge=0, le=1000, about=N_("0 disables the nemesis."))
     faults: tuple[Literal[tuple(PALETTE)], ...] = Field(
-        ("crash", "pause", "partition", "cut", "delay_link", "lose"), title=N_("Faults"), description=N_("What it may break."), max_length=len(PALETTE),
+        ("crash", "pause", "partition", "cut", "delay_link", "lose"), title=N_("Faults"), description=N_("The types of fault to inject."), max_length=len(PALETTE),
         json_schema_extra={"unit": "", "source": CHOSEN})
-    mean_duration_ms: float = quantity(500.0, N_("Mean duration of a fault"), "ms", ge=0.001, le=86_400_000)
-    until_share: float = quantity(0.8, N_("Until"), ge=0, le=1, about=N_("After this share of the run everything is repaired, and nothing breaks any more."))
+    mean_duration_ms: float = quantity(500.0, N_("Mean fault duration"), "ms", ge=0.001, le=86_400_000)
+    until_share: float = quantity(0.8, N_("Until"), ge=0, le=1, about=N_(
+        "After this fraction of the run, all faults are repaired and no new ones are injected."))
     spare: Literal["nobody", "majority"] = quantity(
-        "majority", N_("Spares"), labels={"nobody": N_("nobody"), "majority": N_("a majority of every role")},
-        about=N_("Whether it spares more than half of the nodes of each role with three or more."))
+        "majority", N_("Protected nodes"), labels={"nobody": N_("none"), "majority": N_("a majority of each role")},
+        about=N_("Whether the nemesis leaves a majority untouched in each role that has three or more nodes."))
 
 
 class ActorConfig(Option):
     """What the Configs of all systems of actors have in common."""
 
-    network: NetworkOptions = Field(NetworkOptions(), title=N_("Network"), description=N_("What happens to a message between two nodes."))
-    disk: DiskOptions = Field(DiskOptions(), title=N_("Disks"), description=N_("How long it takes to write data so that it survives a crash."))
-    clocks: ClockOptions = Field(ClockOptions(), title=N_("Clocks"), description=N_("How far the nodes' clocks are from the true time."))
-    stagger_ms: float = quantity(10.0, N_("Nodes start within"), "ms", ge=0, le=86_400_000,
-                                 about=N_("Nodes start one by one within this time: if they started together, they would hardly ever race."))
+    network: NetworkOptions = Field(NetworkOptions(), title=N_("Network"), description=N_("How messages travel between nodes."))
+    disk: DiskOptions = Field(DiskOptions(), title=N_("Disks"), description=N_("How long it takes to make a write durable."))
+    clocks: ClockOptions = Field(ClockOptions(), title=N_("Clocks"), description=N_("How far the nodes' clocks deviate from true time."))
+    stagger_ms: float = quantity(10.0, N_("Startup window"), "ms", ge=0, le=86_400_000,
+                                 about=N_("Nodes start at staggered times within this window. If they started simultaneously, races "
+                                          "would be rare."))
     nemesis: NemesisOptions = Field(NemesisOptions(), title=N_("Nemesis"),
-                                    description=N_("Breaks things at random while the system runs, and repairs them after a while."))
+                                    description=N_("Injects random faults while the system runs and repairs each one after a while."))
 
     def setup(self) -> Setup:
         """How the engine makes the nodes."""

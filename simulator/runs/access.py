@@ -122,14 +122,14 @@ def may_create(who: Who) -> bool:
 def needs_create(who: Who) -> None:
     """Forbidden unless this person may create."""
     if not who.may_create:
-        raise Forbidden(N_("Sign in first: only signed-in users can create things here."))
+        raise Forbidden(N_("Sign in first: only signed-in users can create content on this server."))
 
 
 def needs_change(who: Who, thing: Owned) -> None:
     """Forbidden unless this person may change `thing`."""
     needs_create(who)
     if not can_change(who, thing):
-        raise Forbidden(N_("This belongs to somebody else."))
+        raise Forbidden(N_("This belongs to another user."))
 
 
 def visible(who: Who, things: QuerySet) -> QuerySet:

@@ -17,7 +17,7 @@ class Scenario(Owned):
 
     key = models.SlugField(_("key"), max_length=80, unique=True)
     document = models.JSONField(_("document"))
-    builtin = models.BooleanField(_("built in"), default=False, editable=False)
+    builtin = models.BooleanField(_("built-in"), default=False, editable=False)
     origin = models.ForeignKey("self", models.SET_NULL, null=True, editable=False, related_name="copies")
 
     class Meta(Owned.Meta):
@@ -51,9 +51,9 @@ class Recording(Owned):
     name = models.CharField(_("name"), max_length=200)
     arrays = models.BinaryField(editable=False)
     rows = models.PositiveIntegerField(_("rows"))
-    span_ns = models.BigIntegerField(_("span in ns"))
-    demand = models.BooleanField(_("with service demand"))
-    refused_total = models.PositiveIntegerField(_("rows refused"), default=0)
+    span_ns = models.BigIntegerField(_("duration (ns)"))
+    demand = models.BooleanField(_("includes service demand"))
+    refused_total = models.PositiveIntegerField(_("rejected rows"), default=0)
     warnings = models.JSONField(_("warnings"), default=list)
     figures = models.JSONField(default=dict, editable=False)
 
@@ -95,7 +95,7 @@ class State(models.TextChoices):
     DONE = "done", _("done")
     CANCELLED = "cancelled", _("cancelled")
     FAILED = "failed", _("failed")
-    BUDGET = "budget", _("budget reached")
+    BUDGET = "budget", _("limit reached")
 
 
 UNFINISHED = (State.QUEUED, State.RUNNING)
@@ -119,7 +119,7 @@ class Run(Owned):
     scenario = models.ForeignKey(Scenario, models.SET_NULL, null=True, related_name="runs")
     document = models.JSONField(_("document"))
     seed = models.BigIntegerField(_("seed"))
-    journal = models.JSONField(_("journal"), default=list)
+    journal = models.JSONField(_("action log"), default=list)
     duration_ns = models.BigIntegerField()
     window_ns = models.BigIntegerField()
     sample_ns = models.BigIntegerField()
@@ -226,7 +226,7 @@ class Hunt(Owned):
 
     engine_version = models.CharField(_("engine version"), max_length=8)
     state = models.CharField(_("state"), max_length=9, choices=State, default=State.QUEUED)
-    tally = models.JSONField(_("tally"))
+    tally = models.JSONField(_("counts"))
     shrinking = models.JSONField(null=True)
     worst_run = models.ForeignKey(Run, models.SET_NULL, null=True, related_name="worst_of")
     shrunk_run = models.ForeignKey(Run, models.SET_NULL, null=True, related_name="shrunk_from")
@@ -306,7 +306,7 @@ class Experiment(Owned):
     claimed = models.PositiveIntegerField(default=0)
     slots = models.JSONField(null=True)
     slot_s = models.FloatField(null=True)
-    done = models.PositiveIntegerField(_("replications done"), default=0)
+    done = models.PositiveIntegerField(_("replications completed"), default=0)
     total = models.PositiveIntegerField(_("replications"), default=0)
     events = models.BigIntegerField(default=0)
     requests = models.BigIntegerField(default=0)

@@ -21,7 +21,7 @@ def overridden(document: ScenarioDocument, pairs: Iterable[str]) -> ScenarioDocu
     for pair in pairs:
         key, equals, text = pair.partition("=")
         if not equals or not key or key == "config":
-            raise Mistake("set", Phrase(N_("--set takes KEY=VALUE, e.g. arrivals.rate_per_s=200, not {pair}."), pair=pair))
+            raise Mistake("set", Phrase(N_("--set expects KEY=VALUE (e.g. arrivals.rate_per_s=200), not {pair}."), pair=pair))
         path = key.split(".")
         if path[0] in WHOLE:
             raw = merged(raw, _nested(path, _value(text), raw))

@@ -60,7 +60,7 @@ def save_scenario(document: dict, who: Who, key: str | None = None, visibility: 
         with transaction.atomic():
             made.save(force_insert=True)
     except IntegrityError:
-        raise Mistake("key", Phrase(N_("key must be a new one: {key} is taken."), key=made.key), status=409) from None
+        raise Mistake("key", Phrase(N_("key must be unique: {key} is already in use."), key=made.key), status=409) from None
     return made
 
 
@@ -69,7 +69,7 @@ def change_scenario(scenario: Scenario, who: Who, document: dict | None = None, 
     """Replace the document, who may see it, or both. Runs made from it keep what they were made from."""
     needs_change(who, scenario)
     if scenario.builtin:
-        raise Mistake("key", N_("A built-in scenario stays as it is: save a copy under another key."), status=409)
+        raise Mistake("key", N_("Built-in scenarios are read-only. Save a copy under a different key."), status=409)
     before, replayed = scenario.document, recording_keys(scenario)
     if document is not None:
         scenario.document = parse(document).document()
@@ -105,7 +105,7 @@ def delete(thing: Scenario | Recording | Run | Comparison | Hunt | Experiment, w
     if isinstance(thing, Scenario) and thing.builtin:
         raise Mistake("key", N_("A built-in scenario cannot be deleted."), status=409)
     if isinstance(thing, Run) and thing.comparison_id:
-        raise Mistake("run", N_("This run is a lane of a comparison: delete the comparison."), status=409)
+        raise Mistake("run", N_("This run is a lane in a comparison. Delete the comparison instead."), status=409)
     if isinstance(thing, Run | Comparison) and _lanes(thing).filter(state__in=UNFINISHED).exists():
         raise Mistake("run", N_("This is still being computed: cancel it first."), status=409)
     if isinstance(thing, Hunt) and thing.unfinished:

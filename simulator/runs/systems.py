@@ -10,7 +10,7 @@ from simulator.engine.hot_reload import derived
 from simulator.engine.system import System, registered
 from simulator.engine.words import N_
 
-NO_BUG = N_("None: the system works as it should")
+NO_BUG = N_("None (correct implementation)")
 SHORT_CONFIG = 64 * 1024
 
 

@@ -5,9 +5,9 @@ from django.utils.translation import get_language, gettext
 from simulator.engine.words import N_
 from simulator.runs import Phrase
 
-STORED_ONLY = (N_("Budget reached: {most} s of computing."), N_("The run needs more memory than its worker has."),
-               N_("Budget reached: one seed takes more than {most} s of computing; shorten duration_s."),
-               N_("Budget reached: one replication takes more than {most} s of computing; shorten duration_s."))
+STORED_ONLY = (N_("Time limit reached: {most} s of compute time."), N_("The run needs more memory than the worker has available."),
+               N_("Time limit reached: one seed takes more than {most} s to compute. Reduce duration_s."),
+               N_("Time limit reached: one replication takes more than {most} s to compute. Reduce duration_s."))
 """Errors that released versions stored. Listing them keeps their translations in the catalogue."""
 
 

@@ -39,7 +39,7 @@ def check_action(facts: System, options, raw: dict, duration_ns: int, others: It
     spec = _spec(facts, raw["kind"], field)
     raw = _renamed(facts, options, raw)
     if not 0 <= raw["at_ns"] < duration_ns:
-        sentence = Phrase(N_("{field} must be within the run: from 0 to before {end_ns} ({end})."),
+        sentence = Phrase(N_("{field} must be within the run: at least 0 and less than {end_ns} ({end})."),
                           field=f"{field}.at_ns", end_ns=duration_ns, end=text_s(duration_ns))
         raise Mistake(f"{field}.at_ns", sentence)
     _check_target(facts, spec, options, raw, others, f"{field}.target")
@@ -68,7 +68,7 @@ def _renamed(facts: System, options, raw: dict) -> dict:
 def _spec(facts: System, kind: str, field: str) -> ActionSpec:
     kinds = {spec.kind: spec for spec in facts.actions}
     if kind in facts.refuses:
-        sentence = N_("{field}: {kind} cannot be done here: {reason}")
+        sentence = N_("{field}: {kind} is not supported here: {reason}")
         raise Mistake(f"{field}.kind", Phrase(sentence, field=f"{field}.kind", kind=kind, reason=Phrase(facts.refuses[kind])))
     if kind not in kinds:
         raise Mistake(f"{field}.kind", Phrase(N_("{field} must be {wanted}."), field=f"{field}.kind", wanted=one_of(kinds)))
@@ -82,7 +82,7 @@ def _check_target(facts: System, spec: ActionSpec, options, raw: dict, others, f
             raise Mistake(field, Phrase(N_("{field} must be empty: {kind} applies to the whole system."), field=field, kind=spec.kind))
     elif spec.role == "message":
         if not MESSAGE.fullmatch(target):
-            raise Mistake(field, Phrase(N_("{field} must be the number of a message, such as 1041."), field=field))
+            raise Mistake(field, Phrase(N_("{field} must be a message number, such as 1041."), field=field))
     else:
         counts = _counts(facts, options, raw, others)
         if spec.role == "link":
@@ -96,7 +96,7 @@ def _check_link(counts: Mapping[str, int | None], target: str, field: str) -> No
     ends = target.split("->")
     if len(ends) != 2 or ends[0] == ends[1] or not all(_known(counts, end) for end in ends):
         first, *_rest, last = _ends(counts)
-        sentence = N_("{field} must be a link between two different nodes that are there by then, such as {first}->{last}.")
+        sentence = N_("{field} must be a link between two different nodes that exist at that time, such as {first}->{last}.")
         raise Mistake(field, Phrase(sentence, field=field, first=first, last=last))
 
 
@@ -105,9 +105,9 @@ def _check_node(counts: Mapping[str, int | None], target: str, field: str) -> No
         ends = _ends(counts)
         ranges = ", ".join(f"{first} - {last}" if first != last else first for first, last in zip(ends[::2], ends[1::2], strict=True))
         if len(ends) == 2:
-            sentence = N_("{field} must be one of the nodes there are by then: {first} to {last}.")
+            sentence = N_("{field} must be a node that exists at that time: {first} to {last}.")
             raise Mistake(field, Phrase(sentence, field=field, first=ends[0], last=ends[1]))
-        raise Mistake(field, Phrase(N_("{field} must be one of the nodes there are by then: {nodes}."), field=field, nodes=ranges))
+        raise Mistake(field, Phrase(N_("{field} must be a node that exists at that time: {nodes}."), field=field, nodes=ranges))
 
 
 def _check_groups(facts: System, options, raw: dict, params: dict, others, field: str) -> None:
@@ -119,7 +119,7 @@ def _check_groups(facts: System, options, raw: dict, params: dict, others, field
     strangers = [name for group in groups for name in group if not _known(counts, name)]
     if strangers or any(len(set(group)) < len(group) for group in groups):
         first, *_rest, last = _ends(counts)
-        sentence = N_("{field} must be groups of nodes that are there by then, each node once in a group, such as {first}|{last}.")
+        sentence = N_("{field} must be groups of nodes that exist at that time, with no node repeated in a group, such as {first}|{last}.")
         raise Mistake(field, Phrase(sentence, field=field, first=first, last=last))
 
 

@@ -33,7 +33,7 @@ def loaded(raw: dict | str | bytes, prefix: str = "") -> dict:
 def check_stored_size(document: dict) -> None:
     """Mistake (413) if `document`, with its defaults filled in, could be stored but not read again by `loaded`."""
     if len(json.dumps(document)) > MAX_BYTES and (size := len(json.dumps(_tidied(document, (), 0)))) > MAX_BYTES:
-        sentence = N_("With all defaults filled in, the document has {size:,} kB; the limit is {most} kB.")
+        sentence = N_("With all defaults filled in, the document is {size:,} kB; the limit is {most} kB.")
         raise Mistake("", Phrase(sentence, size=-(-size // 1024), most=MAX_BYTES // 1024), status=413)
 
 
@@ -64,11 +64,11 @@ def _decoded(raw):
         raise
     except json.JSONDecodeError as failure:
         where = Phrase(N_("line {line}, column {column}"), line=failure.lineno, column=failure.colno)
-        raise Mistake("", Phrase(N_("The document is not JSON: see {where}."), where=where)) from None
+        raise Mistake("", Phrase(N_("The document is not valid JSON: see {where}."), where=where)) from None
     except RecursionError:
         raise _too_deep(()) from None
     except ValueError:  # bytes that are no text, an int of thousands of digits
-        raise Mistake("", N_("The document must be JSON in UTF-8, with numbers of a sensible length.")) from None
+        raise Mistake("", N_("The document must be UTF-8 JSON without excessively long numbers.")) from None
 
 
 def _without_twins(pairs: list[tuple]) -> dict:
@@ -76,7 +76,7 @@ def _without_twins(pairs: list[tuple]) -> dict:
     if len(result) < len(pairs):
         names = [name for name, _value in pairs]
         twin = next(name for name in result if names.count(name) > 1)
-        raise Mistake(twin, Phrase(N_("{field} is given twice in the same object."), field=twin))
+        raise Mistake(twin, Phrase(N_("{field} appears twice in the same object."), field=twin))
     return result
 
 
@@ -104,7 +104,7 @@ def _tidied(value, path: tuple, depth: int):
 
 def _text(value, path: tuple) -> str:
     if not isinstance(value, str) or NOT_TEXT.search(value):
-        raise Mistake(dotted(path), Phrase(N_("{field} holds a text that is not valid Unicode."), field=dotted(path)))
+        raise Mistake(dotted(path), Phrase(N_("{field} contains a string that is not valid Unicode."), field=dotted(path)))
     return value
 
 
@@ -162,7 +162,7 @@ def _unknown(problem: dict, path: tuple, found: tuple, prefix: str) -> Mistake:
     owner = path[:-1] if path and path[-1] == problem["loc"][-1] else path
     field = dotted((*owner, problem["loc"][-1]), prefix)
     names = ", ".join(at(root, root, owner, tree).get("properties", {})) or "-"
-    return Mistake(field, Phrase(N_("{field} is not known; known here: {names}."), field=field, names=names))
+    return Mistake(field, Phrase(N_("Unknown field {field}. Valid fields: {names}."), field=field, names=names))
 
 
 def _tag(problem: dict, path: tuple, found: tuple, prefix: str) -> Mistake:

@@ -38,6 +38,7 @@ class ScenarioDocument(Part):
     format: Literal["distviz-scenario/1"]
     system: str = Field(max_length=100)
     title: Line | Lines = "Untitled"
+    summary: Line | Lines | None = None
     text: Prose | Proses = ""
     watch_for: Prose | Points | Hints = ""
     config: dict[str, Any] = Field(default_factory=dict)
@@ -126,7 +127,7 @@ def parse(raw: dict | str | bytes) -> ScenarioDocument:
     if document.warm_up_ns >= document.duration_ns:
         raise Mistake("warm_up_s", N_("warm_up_s must be shorter than duration_s."))
     if document.objective is not None and document.facts.kernel != "traffic" and document.facts.replicate is None:
-        raise Mistake("objective", Phrase(N_("objective must be left out: {system} serves no load that could be measured against one."), system=document.system))
+        raise Mistake("objective", Phrase(N_("objective must be omitted: {system} serves no load that can be measured against an SLO."), system=document.system))
     made = _configured(document, document.config)
     if made.config != document.config:  # validators skip defaults, which may contradict what was given: a minimum above the default maximum
         checked(document.facts.config, made.config, "config")
@@ -215,12 +216,12 @@ def _check_beats(document: ScenarioDocument) -> None:
     for index, beat in enumerate(beats):
         field = f"beats.{index}"
         if beat.at_ns >= document.duration_ns:
-            raise Mistake(f"{field}.at_ns", Phrase(N_("{field} must be within the run: from 0 to before {end_ns} ({end})."),
+            raise Mistake(f"{field}.at_ns", Phrase(N_("{field} must be within the run: at least 0 and less than {end_ns} ({end})."),
                                                    field=f"{field}.at_ns", end_ns=document.duration_ns, end=text_s(document.duration_ns)))
         if index and beat.at_ns <= beats[index - 1].at_ns:
-            raise Mistake(f"{field}.at_ns", Phrase(N_("{field} must be later than the beat before it."), field=f"{field}.at_ns"))
+            raise Mistake(f"{field}.at_ns", Phrase(N_("{field} must be later than the previous beat."), field=f"{field}.at_ns"))
         if beat.turn is not None and index < len(beats) - 1:
-            raise Mistake(f"{field}.turn", Phrase(N_("{field} must be left out: only the last beat asks for something."), field=f"{field}.turn"))
+            raise Mistake(f"{field}.turn", Phrase(N_("{field} must be omitted: only the last beat can prompt the viewer to act."), field=f"{field}.turn"))
     if beats and beats[-1].turn is not None:
         _check_turn(document, beats[-1].at_ns, beats[-1].turn, f"beats.{len(beats) - 1}.turn")
 

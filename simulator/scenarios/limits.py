@@ -15,11 +15,11 @@ INTERPRETER_MB = 250
 FASTER_MACHINE = 2
 """The machine may be so many times as fast as the reference machine."""
 
-TOO_MUCH_MEMORY = N_("The scenario needs at least {count:,} MB of memory; a run may use {most:,} MB: {advice}.")
-TOO_MUCH_TIME = N_("The scenario needs about {count:,} s to compute; a run may take {most:,} s: {advice}.")
+TOO_MUCH_MEMORY = N_("The scenario needs at least {count:,} MB of memory, but the limit per run is {most:,} MB: {advice}.")
+TOO_MUCH_TIME = N_("The scenario needs about {count:,} s to compute, but the limit per run is {most:,} s: {advice}.")
 NEVER_ADVANCES = N_("Simulated time would never advance, because nothing in this loop takes time: raise {field} above 0.")
-TOO_MANY_NODES = N_("The scenario has {count:,} nodes; at most {most:,} are simulated: {advice}.")
-FEWER_NODES = N_("lower the number of nodes")
+TOO_MANY_NODES = N_("The scenario has {count:,} nodes, but the limit is {most:,}: {advice}.")
+FEWER_NODES = N_("reduce the number of nodes")
 
 
 @dataclass(frozen=True, slots=True)

@@ -24,7 +24,7 @@ def promised(text: str, field: str = "objective") -> dict[str, Any]:
         elif failed and "failure_share" not in found:
             found["failure_share"] = _share(failed)
         else:
-            sentence = N_('{field} must read like "{example}", not "{text}".')
+            sentence = N_('{field} must have the form "{example}", not "{text}".')
             raise Mistake(field, Phrase(sentence, field=field, example=EXAMPLE, text=text[:LONGEST]))
     return found
 

@@ -2,6 +2,7 @@
 
 import json
 from functools import cache
+from hashlib import sha256
 from pathlib import Path
 from typing import Any
 
@@ -9,7 +10,7 @@ from simulator.engine.clock import ns_from_s
 from simulator.engine.system import registered
 from simulator.scenarios.action_validation import check_actions
 from simulator.scenarios.checked import checked, loaded
-from simulator.scenarios.files import json_files, system_folders
+from simulator.scenarios.files import BUILTIN, json_files, system_folders
 
 
 def borrowed(beats: list[dict[str, Any]], played: dict[str, Any]) -> bool:
@@ -27,14 +28,16 @@ def _in_order(played: dict[str, Any]) -> dict[str, Any]:
 
 
 def _signature(beats: list[dict[str, Any]]) -> str:
-    return json.dumps([beat["text"] for beat in beats], sort_keys=True)
+    return sha256(json.dumps([beat["text"] for beat in beats], sort_keys=True).encode()).hexdigest()[:16]
 
 
 @cache
 def _told() -> dict[str, Path]:
-    """The files of the built-in Scenarios by the texts of their beats."""
+    """The files of the built-in Scenarios by the signature of their beats, also in the wordings of earlier versions."""
     documents = {file: json.loads(file.read_text(encoding="utf-8")) for file in json_files(system_folders())}
-    return {_signature(document["beats"]): file for file, document in documents.items() if document.get("beats")}
+    by_key = {file.stem: file for file in documents}
+    former = {signature: by_key[key] for signature, key in json.loads((BUILTIN / "former_beats.json").read_bytes()).items()}
+    return former | {_signature(document["beats"]): file for file, document in documents.items() if document.get("beats")}
 
 
 @cache

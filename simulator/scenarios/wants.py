@@ -93,7 +93,7 @@ def _either(phrases: list[Phrase]) -> Phrase:
 
 
 def _number(schema: dict) -> Phrase:
-    noun = Phrase(N_("a whole number")) if schema["type"] == "integer" else Phrase(N_("a number"))
+    noun = Phrase(N_("an integer")) if schema["type"] == "integer" else Phrase(N_("a number"))
     ranged = _ranged(noun, schema)
     return Phrase(N_("{what} ({unit})"), what=ranged, unit=schema["unit"]) if schema.get("unit") else ranged
 
@@ -104,25 +104,25 @@ def _ranged(noun: Phrase, schema: dict) -> Phrase:
     if least is not None and most is not None:
         return Phrase(N_("{number} from {least} to {most}"), number=noun, least=_figure(least), most=_figure(most))
     if above is not None and most is not None:
-        return Phrase(N_("{number} above {above} and at most {most}"), number=noun, above=_figure(above), most=_figure(most))
+        return Phrase(N_("{number} greater than {above} and at most {most}"), number=noun, above=_figure(above), most=_figure(most))
     if least is not None and below is not None:
-        return Phrase(N_("{number} from {least} to below {below}"), number=noun, least=_figure(least), below=_figure(below))
+        return Phrase(N_("{number} of at least {least} and less than {below}"), number=noun, least=_figure(least), below=_figure(below))
     if above is not None and below is not None:
-        return Phrase(N_("{number} above {above} and below {below}"), number=noun, above=_figure(above), below=_figure(below))
+        return Phrase(N_("{number} greater than {above} and less than {below}"), number=noun, above=_figure(above), below=_figure(below))
     if least is not None:
-        return Phrase(N_("{number} not below {least}"), number=noun, least=_figure(least))
+        return Phrase(N_("{number} of at least {least}"), number=noun, least=_figure(least))
     if above is not None:
-        return Phrase(N_("{number} above {above}"), number=noun, above=_figure(above))
+        return Phrase(N_("{number} greater than {above}"), number=noun, above=_figure(above))
     return noun
 
 
 def _text(schema: dict) -> Phrase:
     if "pattern" in schema:
-        return Phrase(N_("a text of the form {pattern}"), pattern=schema["pattern"])
+        return Phrase(N_("a string of the form {pattern}"), pattern=schema["pattern"])
     if "maxLength" in schema:
         least, most = schema.get("minLength", 0), schema["maxLength"]
-        return Phrase(N_("a text of {least} to {most} characters"), least=least, most=most)
-    return Phrase(N_("a text"))
+        return Phrase(N_("a string of {least} to {most} characters"), least=least, most=most)
+    return Phrase(N_("a string"))
 
 
 def _list(schema: dict) -> Phrase:
@@ -138,7 +138,7 @@ def _object(schema: dict) -> Phrase:
 
 
 def _anything(_schema: dict) -> Phrase:
-    return Phrase(N_("something else"))
+    return Phrase(N_("a different value"))
 
 
 def _figure(number) -> str:

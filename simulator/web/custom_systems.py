@@ -57,7 +57,7 @@ def file_of(system: str) -> Path | None:
 
 def unknown(system: str) -> Phrase:
     """Why something of a system cannot be shown: its file is broken, or lies in a folder that is not in use."""
-    sentence = N_("There is no system called {system} now. If it is your own, mend its file, or start distviz with its folder.")
+    sentence = N_("The system {system} is not available. If it is a custom system, fix its file or start distviz with its folder.")
     return Phrase(sentence, system=system)
 
 
@@ -71,7 +71,7 @@ def _file(current: folder.Folder, name: str) -> dict[str, str]:
         return {"file": file, "title": _(system.title), "about": _(system.summary), "kernel": system.kernel,
                 "run": reverse("scenario", args=[first]), "url": reverse("system", args=[name])}
     if strategy is not None:
-        about = _("A strategy of the load balancer, in its menus under {family}.").format(family=_(strategy.family))
+        about = _("A load-balancing strategy, listed in the menus under {family}.").format(family=_(strategy.family))
         return {"file": file, "title": _(strategy.title), "about": about, "kernel": "traffic", "run": "",
                 "url": reverse("system", args=["load_balancer"])}
     return {"file": file, "title": file, "about": _("It registers neither a system nor a strategy."), "kernel": "", "run": "", "url": ""}

@@ -13,17 +13,17 @@ from simulator.web.outages import AWAY
 from simulator.web.context import STRANGER
 
 SENTENCES = {
-    400: __("This request could not be understood."),
+    400: __("The request is malformed."),
     401: __("Sign in first."),
-    403: __("You are not allowed to see or change this."),
-    404: __("There is nothing at this address, or you are not allowed to see it."),
-    405: __("This address does not answer that kind of request."),
-    406: __("This address has no answer in the format that was asked for."),
-    413: __("What you sent is larger than this address accepts."),
-    415: __("This address does not read content of that type."),
-    429: __("Too many requests in a short time: please wait a moment."),
-    500: __("Something broke on our side; it has been noted."),
-    503: __("A service that this needs is not answering: try again in a moment."),
+    403: __("You do not have permission to view or change this."),
+    404: __("This URL does not exist, or you do not have permission to view it."),
+    405: __("This URL does not support that HTTP method."),
+    406: __("This URL is not available in the requested format."),
+    413: __("The request body is too large for this URL."),
+    415: __("This URL does not accept that content type."),
+    429: __("Too many requests. Wait a moment and try again."),
+    500: __("An internal error occurred. It has been logged."),
+    503: __("A required service is not responding. Try again in a moment."),
 }
 
 
@@ -72,7 +72,7 @@ def server_error(request):
 
 def csrf(request, reason=""):
     """CSRF_FAILURE_VIEW."""
-    return answer(request, 403, _("This form did not come from our own page, or the page is too old: reload it."))
+    return answer(request, 403, _("The form has expired or was not submitted from this site. Reload the page."))
 
 
 class ErrorPages:

@@ -56,7 +56,7 @@ def demonstrate(request: HttpRequest) -> HttpResponse:
     server, at = request.POST.get("server", ""), request.POST.get("at_ns", "0")
     most = round(home().demonstration.until_s * S)
     if not at.isdecimal() or len(at) > len(str(most)) or int(at) > most:
-        raise Mistake("at_ns", _("at_ns must be a whole number from 0 to {most:,}.").format(most=most))
+        raise Mistake("at_ns", _("at_ns must be an integer from 0 to {most:,}.").format(most=most))
     made = demonstration.start(who, int(at), server)
     return redirect(reverse("compare", args=[made.pk]) + (f"?t={int(at) / S:.6f}" if server else ""))
 

@@ -155,7 +155,7 @@ def _started(request: HttpRequest, row: Scenario, who):
     seed = request.POST.get("seed", "")
     try:
         if seed and not seed.isdecimal() or len(seed) > 20:
-            raise Mistake("seed", _("seed must be a whole number from 0."))
+            raise Mistake("seed", _("seed must be a non-negative integer."))
         run = service.create_run(row.document, who, int(seed) if seed else None, row)
     except Mistake as slip:
         messages.error(request, slip.say(_))

@@ -23,7 +23,7 @@ def parameters(schema: dict) -> list[dict]:
 
 def actions(system: dict) -> list[dict]:
     """Every ACTION of a SYSTEM, in its order."""
-    done_to = {"": _("the whole system"), "node": _("any node"), "link": _("a link, one direction"), "message": _("a message in flight"),
+    done_to = {"": _("the whole system"), "node": _("any node"), "link": _("one direction of a link"), "message": _("a message in flight"),
                **system["roles"]}
     points = {point["key"]: point["title"] for point in system["points"]}
     return [{
@@ -38,7 +38,7 @@ def _taken(param: dict, points: dict) -> dict:
         return {"title": param["title"], "bounds": _(", ").join(points.get(one, one) for one in param["choices"]), "default": ""}
     if param["pattern"]:
         groups = param["name"] == "groups"
-        bounds = _("groups of nodes, such as a-0,b-0|b-1") if groups else _("a text of the form {pattern}").format(pattern=param["pattern"])
+        bounds = _("groups of nodes, such as a-0,b-0|b-1") if groups else _("a string of the form {pattern}").format(pattern=param["pattern"])
         return {"title": param["title"], "bounds": bounds, "default": str(param["default"])}
     least, most, default = (_text(param[name]) for name in ("minimum", "maximum", "default"))
     return {"title": param["title"], "bounds": f"{least} – {most} {param['unit']}".strip(), "default": default}

@@ -60,8 +60,8 @@ class SignIn(LoginView):
         """The same page, which says how long no password is looked at."""
         log.warning("too many failed sign-ins from %s", asker(self.request))
         minutes = -(-wait_s // MINUTE_S)
-        sentence = ngettext("Too many wrong passwords: try again in {minutes} minute.",
-                            "Too many wrong passwords: try again in {minutes} minutes.", minutes).format(minutes=minutes)
+        sentence = ngettext("Too many failed sign-in attempts. Try again in {minutes} minute.",
+                            "Too many failed sign-in attempts. Try again in {minutes} minutes.", minutes).format(minutes=minutes)
         form = self.get_form_class()(initial={"username": self.request.POST.get("username", "")})
         page = self.render_to_response(self.get_context_data(form=form, refused=sentence), status=429)
         page["Retry-After"] = str(wait_s)

@@ -12,8 +12,8 @@ def promise(asked: Mapping[str, Any] | None) -> str:
         return ""
     values = {"share": f"{100 * asked['percentile']:.6g}", "most": f"{100 * (asked.get('failure_share') or 0):.6g}"}
     if asked.get("below_ms") is None:
-        return _("at most {most} % failed").format(**values)
+        return _("at most {most} % errors").format(**values)
     values["below"] = f"{asked['below_ms']:,.6g}"
     if asked.get("failure_share") is None:  # a sizing of an older version
-        return _("{share} % within {below} ms").format(**values)
-    return _("{share} % within {below} ms, at most {most} % failed").format(**values)
+        return _("p{share} ≤ {below} ms").format(**values)
+    return _("p{share} ≤ {below} ms, at most {most} % errors").format(**values)

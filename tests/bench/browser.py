@@ -23,12 +23,12 @@ BUSY = {
 def main() -> None:
     with product_page() as page:
         large_run(page)
-        for scenario in ("The duel", "Calm"):
+        for scenario in ("Paxos: duelling proposers cause a livelock", "Calm"):
             opening(page, scenario, known=True)
             opening(page, scenario, known=False)
         branching(page, "Calm", 30, None)
-        branching(page, "The duel", 1, "acceptor-2")
-        branching(page, "Raft: the isolated leader", 1, "server-2")
+        branching(page, "Paxos: duelling proposers cause a livelock", 1, "acceptor-2")
+        branching(page, "Raft: leader in a minority partition", 1, "server-2")
         for measure in (playing, scrubbing):
             open_busy_run(page)
             measure(page)

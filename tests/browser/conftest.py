@@ -37,7 +37,7 @@ def staff(page):
     """The page, signed in with the password that the product told when it was new."""
     told, = [line for line in [*page.stack.past, *page.stack.lines] if "with the password" in line]
     page.goto("/accounts/login/?next=/admin/")
-    page.get_by_label("User name").fill("admin")
+    page.get_by_label("Username").fill("admin")
     page.get_by_label("Password", exact=True).fill(re.search(r"with the password (\S+)", told).group(1))
     page.get_by_role("main").get_by_role("button", name="Sign in").click()
     page.wait_for_url("**/admin/")

@@ -29,8 +29,9 @@ FOR_STAFF = [
     "/admin/auth/user/", "/admin/auth/user/add/", "/admin/auth/user/1/change/", "/admin/auth/user/1/history/",
     "/admin/auth/user/1/password/", "/admin/auth/group/add/", "/admin/password_change/", "/admin/auth/user/import/",
     "/accounts/", "/accounts/password/"]
-STAGES = ["One slow server", "The duel", "The leader crashes", "Raft: the isolated leader", "Crash when all have voted yes",
-          "Cut the network: the available store answers", "HDFS: lose a rack, watch the blocks come back"]
+STAGES = ["Round robin with one slow server", "Paxos: duelling proposers cause a livelock", "Multi-Paxos: leader failover",
+          "Raft: leader in a minority partition", "2PC: the blocking problem",
+          "CAP theorem: choosing availability (AP)", "HDFS: rack failure and re-replication"]
 
 
 def barriers(page: Page, within: dict | None = None, **options) -> Iterator[str]:
@@ -124,7 +125,7 @@ def test_nothing_in_what_one_has_brought_keeps_a_visitor_out(page):
     found += barriers(page)
     page.goto("/judge/")
     page.locator("input[type=file]").set_input_files(file_of(STALE))
-    expect(page.get_by_role("region", name="What each consistency model says")).to_be_visible()
+    expect(page.get_by_role("region", name="Verdict for each consistency model")).to_be_visible()
     found += barriers(page)
     assert found == []
 

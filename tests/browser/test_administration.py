@@ -13,7 +13,7 @@ def test_staff_write_a_scenario_run_it_and_put_it_on_the_home_page(staff):
     page = staff
     page.get_by_role("navigation", name="Administration").get_by_role("link", name="Scenarios").click()
     page.get_by_role("link", name="Add scenario").click()
-    page.get_by_label("Start with a copy of").select_option(label="Raft: the isolated leader")
+    page.get_by_label("Start from a copy of").select_option(label="Raft: leader in a minority partition")
     page.get_by_role("button", name="Start").click()
 
     page.get_by_label("Title English", exact=True).fill("Seven servers, one cut off")
@@ -36,15 +36,15 @@ def test_staff_write_a_scenario_run_it_and_put_it_on_the_home_page(staff):
 
     page.goto("/admin/runs/scenario/?q=seven-servers")
     page.get_by_role("link", name="Seven servers, one cut off").click()
-    page.get_by_role("link", name="Put on the home page").click()
+    page.get_by_role("link", name="Add to home page").click()
     expect(page.get_by_label("Question, place 6 English")).to_have_value("Seven servers, one cut off")
     page.get_by_label("Question, place 6 English").fill("Six against one: who leads?")
     page.get_by_role("button", name="Save", exact=True).click()
     expect(page.get_by_text("The home page has been updated.")).to_be_visible()
-    page.get_by_role("link", name="See the home page").click()
+    page.get_by_role("link", name="View the home page").click()
     expect(page.get_by_role("article").last).to_contain_text("Six against one: who leads?")
 
     page.goto("/admin/runs/scenario/home/")
-    page.get_by_role("listitem").filter(has_text="Original choice").get_by_role("button", name="Restore this").last.click()
-    page.get_by_role("link", name="See the home page").click()
+    page.get_by_role("listitem").filter(has_text="Default selection").get_by_role("button", name="Restore this version").last.click()
+    page.get_by_role("link", name="View the home page").click()
     expect(page.get_by_role("article").last).to_contain_text("One key, two answers")

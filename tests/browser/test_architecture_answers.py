@@ -43,7 +43,7 @@ def asked(page: Page, kind: str = "grid") -> None:
 
 def varied(page: Page, name: str, values: str) -> None:
     """One more axis, with these values."""
-    page.get_by_label("Vary something else too").select_option(label=name)
+    page.get_by_label("Vary another option").select_option(label=name)
     axis = page.get_by_role("region", name=name)
     axis.get_by_label("a list").check()
     axis.get_by_label("Values", exact=True).fill(values)
@@ -75,10 +75,10 @@ def test_a_drawing_says_how_many_instances_it_takes_and_what_they_cost(page):
 
 def test_the_largest_load_can_be_looked_for(page):
     asked(page, "sizing")
-    page.get_by_label("What is looked for").select_option(label="the largest: hungry › Arrivals › Rate")
-    for name, value in (("From", "100"), ("To", "107"), ("Largest number of seeds", "5")):
+    page.get_by_label("Search for").select_option(label="the largest: hungry › Arrivals › Rate")
+    for name, value in (("From", "100"), ("To", "107"), ("Maximum seeds", "5")):
         page.get_by_label(name, exact=True).fill(value)
-    page.get_by_role("button", name="Find the largest load").click()
+    page.get_by_role("button", name="Find the maximum load").click()
     assert [size["servers"] for size in result(page)["answer"]["sizes"]] == [107]
     expect(page.locator(".experiment-sentence")).to_contain_text("within 80 ms is 107 requests/s or more.")
 
@@ -88,7 +88,7 @@ def test_whoever_kills_a_cache_reads_whom_it_cost_what(page):
     run = posted(page, "/api/runs/", {"document": bakery()})
     branch = posted(page, f"/api/runs/{run['id']}/branch/", {"at_ns": 15_000_000_000, "action": {"kind": "crash", "target": "shelf-0"}})
     page.goto(f"/runs/{branch['id']}/?t=16")
-    table = page.get_by_role("table", name="What it cost each kind of request")
+    table = page.get_by_role("table", name="Impact by request type")
     bread, cake = (table.get_by_role("row", name=f"counter.{name}").get_by_role("cell") for name in ("bread", "cake"))
     expect(bread).to_have_text(["33.9 ms", "51.2 ms"])  # it comes from the cellar now
     before, after = cake.all_inner_texts()

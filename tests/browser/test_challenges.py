@@ -19,10 +19,10 @@ def teacher(browser: Browser, page: Page) -> Iterator[Page]:
     other = context.new_page()
     other.set_default_timeout(PATIENCE_MS)
     other.goto("/challenges/raft-two-leaders/")
-    other.get_by_role("link", name="Give it to a class").click()
+    other.get_by_role("link", name="Assign to a class").click()
     other.get_by_label("Title").fill("Week 3")
-    other.get_by_role("button", name="Make the link").click()
-    expect(other.get_by_role("heading", name="Give this link to your class")).to_be_visible()
+    other.get_by_role("button", name="Create link").click()
+    expect(other.get_by_role("heading", name="Share this link with your class")).to_be_visible()
     yield other
     context.close()
 
@@ -30,7 +30,7 @@ def teacher(browser: Browser, page: Page) -> Iterator[Page]:
 def begin(page: Page, link: str) -> None:
     """Open the teacher's link, and start what it leads to."""
     page.goto(link)
-    page.get_by_role("link", name="Two leaders").click()
+    page.get_by_role("link", name="Raft: two leaders at the same time").click()
     page.get_by_role("button", name="Start").click()
     page.wait_for_url(re.compile("/runs/[0-9a-f-]{36}/"))
 
@@ -51,7 +51,7 @@ def test_a_challenge_is_solved_by_keyboard_handed_in_and_in_the_teachers_list(pa
     solution = run_id(page)
     page.reload()  # the panel is still there, and knows for whom it is played
     panel.get_by_label("Your name").fill("Ada Lovelace")
-    panel.get_by_role("button", name="Hand in").click()
+    panel.get_by_role("button", name="Submit").click()
     expect(panel).to_contain_text("Handed in: Week 3")
 
     teacher.reload()

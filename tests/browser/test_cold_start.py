@@ -46,4 +46,4 @@ def test_a_diagram_is_sized_with_the_defaults_of_the_form_after_a_cold_start(col
         sizes = result(page)["answer"]["sizes"]
         assert len(sizes) > 1, "the defaults compare strategies, of which the compiler has not compiled all for diagrams"
         assert all(size["servers"] for size in sizes)
-        expect(page.get_by_text("Compiling, once")).to_have_count(0)
+        expect(page.get_by_text("Compiling (one-off)")).to_have_count(0)

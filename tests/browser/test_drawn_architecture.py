@@ -26,20 +26,20 @@ def drag(page, source, target):
 def test_who_draws_six_parts_runs_them_and_kills_the_cache_reads_that_the_store_is_what_requests_wait_for(page):
     page.set_viewport_size({"width": 1440, "height": 1200})
     page.goto("/scenarios/architecture-shop-checkout/")
-    page.get_by_role("button", name="Draw anew").click()
+    page.get_by_role("button", name="New diagram").click()
     for title in ("Load balancer", "Service", "Service", "Cache", "Store"):
         page.get_by_role("button", name=f"Add: {title}", exact=True).click()
     for source, target in pairwise(("clients", "balancer", "service", "service_2", "cache", "store")):
         drag(page, source, target)
     page.locator('[data-part="store"]').click()
     page.get_by_label("Cores", exact=True).fill("1")
-    page.get_by_role("group", name="Work for a read").get_by_label("Mean service time", exact=True).fill("4")
+    page.get_by_role("group", name="CPU time per read").get_by_label("Mean service time", exact=True).fill("4")
     page.get_by_role("button", name="Run", exact=True).click()
     page.wait_for_url(re.compile("/runs/[0-9a-f-]{36}/"))
     wait_until_done(page, f"/api/runs/{run_id(page)}/")
     drawn = page.url.split("?")[0]
     page.goto(f"{drawn}?t=39")
-    slowest = page.locator("dt").filter(has_text="most of the time goes on").locator("+ dd")
+    slowest = page.locator("dt").filter(has_text="largest latency share").locator("+ dd")
     expect(slowest).to_contain_text("service")
     page.goto(f"{drawn}?t=10")
     expect(slowest).to_be_visible()

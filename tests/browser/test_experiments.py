@@ -138,14 +138,14 @@ def test_an_access_log_says_how_many_servers_it_needs_with_one_of_them_lost(page
     page.locator("#file").set_input_files(APACHE)
     page.get_by_role("button", name="Import", exact=True).click()
     page.wait_for_url(re.compile("/recordings/[0-9a-f]{16}/"))
-    page.get_by_role("link", name="How many servers does it need?").click()
+    page.get_by_role("link", name="How many servers are needed?").click()
     choose(page, "Least connections", "Random")
-    page.get_by_text("Set-up shared by all cells").click()
+    page.get_by_text("Setup shared by all cells").click()
     page.get_by_label("Speed-up", exact=True).fill("1000")
     page.get_by_label("Mean service time", exact=True).fill("200")
     page.get_by_label("Duration", exact=True).fill("150")
-    page.get_by_label("Latency below", exact=True).fill("3000")
-    page.get_by_label("Largest number of seeds", exact=True).fill("10")
+    page.get_by_label("Latency threshold", exact=True).fill("3000")
+    page.get_by_label("Maximum seeds", exact=True).fill("10")
     expect(page.get_by_text("such that p99 stays below 3,000 ms with one server lost?")).to_be_visible()
     page.get_by_role("button", name="Find the number of servers").click()
     said = result(page)
@@ -157,5 +157,5 @@ def test_an_access_log_says_how_many_servers_it_needs_with_one_of_them_lost(page
     for size in sizes:
         verdicts = {probe["servers"]: probe["holds"] for probe in size["probes"]}
         assert verdicts[size["servers"]] is True and verdicts.get(size["servers"] - 1) is not True
-    page.get_by_text("Every number of servers that was tried").click()
-    expect(page.get_by_role("region", name="Every number of servers that was tried").get_by_role("row")).to_have_count(1 + sum(len(size["probes"]) for size in sizes))
+    page.get_by_text("All server counts tested").click()
+    expect(page.get_by_role("region", name="All server counts tested").get_by_role("row")).to_have_count(1 + sum(len(size["probes"]) for size in sizes))

@@ -26,7 +26,7 @@ def test_a_question_runs_its_scenario(page):
     expect(page.locator(".player")).to_be_visible()
     page.get_by_role("article").filter(has_text="Two leaders at once").click()
     page.wait_for_url(re.compile("/runs/[0-9a-f-]{36}/"))
-    expect(page.get_by_role("heading", level=1)).to_have_text("Raft: the isolated leader")
+    expect(page.get_by_role("heading", level=1)).to_have_text("Raft: leader in a minority partition")
 
 
 @pytest.mark.proof
@@ -35,7 +35,7 @@ def test_the_tools_are_a_menu_for_the_mouse_and_the_keyboard(page, size):
     page.set_viewport_size(size)
     page.goto("/runs/")
     menu = page.get_by_role("navigation", name="Main").locator("summary")
-    expect(page.get_by_role("navigation", name="Main").get_by_role("link")).to_have_text(["Explore", "My work"])
+    expect(page.get_by_role("navigation", name="Main").get_by_role("link")).to_have_text(["Explore", "My runs"])
     menu.press("Enter")
     page.keyboard.press("Tab")
     expect(page.get_by_role("link", name="Challenges")).to_be_focused()

@@ -33,7 +33,7 @@ def file_of(text, name="history.edn"):
 
 
 def row_of(page, model):
-    return page.get_by_role("region", name="What each consistency model says").get_by_role("row").filter(has=page.get_by_role("rowheader", name=re.compile(f"^{model}")))
+    return page.get_by_role("region", name="Verdict for each consistency model").get_by_role("row").filter(has=page.get_by_role("rowheader", name=re.compile(f"^{model}")))
 
 
 def reached_by_tab(page, target, most=60):
@@ -50,7 +50,7 @@ def test_a_file_is_dropped_its_verdicts_are_read_and_the_smallest_part_is_shown_
     page.goto("/judge/")
     page.evaluate(DROP, [page.locator(".drop").element_handle(), "history.edn", STALE])
     expect(page.get_by_role("status").filter(has_text="4 operations of 2 clients.")).to_be_visible()
-    assert [one.split("\n")[0] for one in page.get_by_role("region", name="What each consistency model says").get_by_role("rowheader").all_inner_texts()] == MODELS
+    assert [one.split("\n")[0] for one in page.get_by_role("region", name="Verdict for each consistency model").get_by_role("rowheader").all_inner_texts()] == MODELS
     expect(row_of(page, "Linearizable")).to_contain_text("broken")
     expect(row_of(page, "Sequentially")).to_contain_text("holds")
     expect(page.get_by_role("listitem").filter(has_text="Stale reads")).to_contain_text("1")
@@ -105,7 +105,7 @@ def test_a_file_that_is_no_history_gets_one_sentence_with_the_line_and_the_next_
 
 @pytest.mark.proof
 def test_the_history_of_a_run_is_judged_by_a_button_and_its_stale_read_is_read_in_words(page):
-    run_scenario(page, "Raft: bug to find, an old value")
+    run_scenario(page, "Raft: find the stale-read bug")
     wait_until_done(page, f"/api/runs/{run_id(page)}/")
     page.get_by_role("tab", name="History").click()
     judge = page.get_by_role("button", name="Check this history")
@@ -131,5 +131,5 @@ def test_what_a_file_does_not_say_is_said_on_the_page(page):
     queue = "0 :invoke :enqueue 1\n0 :ok :enqueue 1\n0 :invoke :enqueue 2\n0 :ok :enqueue 2\n0 :invoke :dequeue nil\n0 :ok :dequeue 2\n"
     page.get_by_label("Choose another file").set_input_files(file_of(queue, "history.txt"))
     expect(row_of(page, "Linearizable")).to_contain_text("1 was enqueued first and never dequeued, but 2 was.")
-    page.get_by_label("Check it as").select_option("Queue without order")
+    page.get_by_label("Data type").select_option("Unordered queue")
     expect(row_of(page, "Linearizable")).to_contain_text("holds")

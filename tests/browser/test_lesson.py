@@ -47,7 +47,7 @@ def crash_a_server(page: Page) -> None:
 @pytest.mark.proof
 def test_a_class_follows_one_breaks_away_and_one_comes_back(page, others):
     curious, unlucky = others
-    run = run_scenario(page, "Raft: figure 8 without the rule")
+    run = run_scenario(page, "Raft: figure 8 without the commit rule")
     page.get_by_role("button", name="Pause").click()
     page.get_by_role("button", name="Follow me").click()
     code = page.locator(".lesson-large").inner_text()
@@ -59,7 +59,7 @@ def test_a_class_follows_one_breaks_away_and_one_comes_back(page, others):
         expect(strip(one)).to_contain_text("You follow your teacher")
     expect(strip(page)).to_contain_text("2 follow you")
 
-    page.get_by_role("button", name="To the start").click()
+    page.get_by_role("button", name="Go to the start").click()
     page.get_by_role("tab", name="Log", exact=True).click()
     for one in others:
         stands_at(one, "0.000")
@@ -87,7 +87,7 @@ def test_a_class_follows_one_breaks_away_and_one_comes_back(page, others):
     crash_a_server(page)
     page.wait_for_url(lambda url: "/runs/" in url and run not in url)
     page.reload()
-    curious.get_by_role("button", name="Back to the teacher").click()
+    curious.get_by_role("button", name="Rejoin the teacher").click()
     for one in others:
         one.wait_for_url(f"**/runs/{run_id(page)}/**")
         expect(strip(one)).to_contain_text("You follow your teacher")

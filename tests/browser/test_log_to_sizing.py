@@ -45,16 +45,16 @@ def test_the_pages_of_a_log_are_no_wider_than_a_phone(page, tmp_path):
     page.set_viewport_size({"width": 390, "height": 844})
     page.goto("/recordings/")
     page.locator("#file").set_input_files(tmp_path / "ingress.log")
-    page.get_by_label("Servers that answer these requests today").fill("15")
-    name = page.get_by_role("rowheader", name="Its replay")
+    page.get_by_label("Current number of servers").fill("15")
+    name = page.get_by_role("rowheader", name="Replay")
     expect(name).to_be_visible()
     assert name.evaluate("(cell) => cell.scrollWidth <= cell.offsetWidth"), "it does not lie over the number beside it"
-    page.get_by_text("What was asked for").click()
+    page.get_by_text("Requests by endpoint").click()
     expect(page.get_by_role("rowheader", name="GET /checkout")).to_be_visible()
     assert page.evaluate(WIDTH) == 390
     page.get_by_role("button", name="Import", exact=True).click()
     page.wait_for_url(re.compile("/recordings/[0-9a-f]{16}/"))
-    page.get_by_text("What was asked for").click()
+    page.get_by_text("Requests by endpoint").click()
     assert page.evaluate(WIDTH) == 390
 
 
@@ -65,12 +65,12 @@ def test_an_ingress_log_becomes_a_sizing_with_calibration_and_objective(page, tm
     page.locator("#file").set_input_files(tmp_path / "ingress.log")
     hand.done += 2  # the button, and the file
     expect(page.get_by_label("Format", exact=True)).to_have_value("ingress_nginx")
-    hand.type("Servers that answer these requests today", "15")
+    hand.type("Current number of servers", "15")
     expect(page.get_by_text("The model can be trusted.").or_(page.get_by_text("Trust the order of strategies"))).to_be_visible()
     hand.click("button", "Import")
     page.wait_for_url(re.compile("/recordings/[0-9a-f]{16}/"))
-    hand.click("link", "How many servers does it need?")
-    hand.type("Latency below", "400")
+    hand.click("link", "How many servers are needed?")
+    hand.type("Latency threshold", "400")
     hand.click("button", "Find the number of servers")
     page.wait_for_url(re.compile("/experiments/[0-9a-f-]{36}/"))
     expect(page.locator(".experiment-size-answer").first).to_be_visible()

@@ -35,7 +35,7 @@ def patch(page: Page, path: str, **changes) -> None:
 
 @pytest.mark.proof
 def test_paxos_is_crashed_cut_and_healed_and_its_link_gives_the_same_digest(page, browser, stack):
-    parent = run_scenario(page, "The duel")
+    parent = run_scenario(page, "Paxos: duelling proposers cause a livelock")
     pause_at(page, 1.03)
     page.mouse.dblclick(*point_on(page, "acceptor-2"))
     expect(page.locator(".toast")).to_contain_text("crashed acceptor-2")
@@ -88,7 +88,7 @@ def test_a_crash_after_all_voted_yes_shows_who_is_in_doubt_since_when_and_who_wa
     page.mouse.click(*point_on(page, "coordinator-1"), button="right")
     page.get_by_role("menuitem", name=re.compile("^Crash at a point")).click()
     page.get_by_role("combobox", name="Point").select_option("all_voted_yes")
-    page.get_by_role("button", name="Do it").click()
+    page.get_by_role("button", name="Apply").click()
     branched(page, before)
     wait_until_done(page, f"/api/runs/{run_id(page)}/")
 
@@ -111,7 +111,7 @@ def test_a_crash_after_all_voted_yes_shows_who_is_in_doubt_since_when_and_who_wa
 
 @pytest.mark.proof
 def test_the_flag_of_a_broken_promise_leads_to_the_moment_and_says_why(page):
-    run_scenario(page, "The lost disk")
+    run_scenario(page, "Paxos: disk loss violates agreement")
     pause_at(page, 0.2)
     page.get_by_role("link", name=re.compile("^Broken at 2.300 s")).click()
     expect(page.locator(".transport-now")).to_have_text("2.300 s")
@@ -119,6 +119,6 @@ def test_the_flag_of_a_broken_promise_leads_to_the_moment_and_says_why(page):
     steps = why.get_by_role("listitem")
     expect(steps.filter(has_text="restarts without its disk")).not_to_have_count(0)
     assert 2 <= steps.count() <= 20
-    expect(why).to_contain_text("Vector time")
+    expect(why).to_contain_text("Vector clock")
     steps.filter(has_text="restarts without its disk").first.get_by_role("button").click()
     expect(page.locator(".transport-now")).to_have_text("1.500 s")

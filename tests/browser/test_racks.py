@@ -9,7 +9,7 @@ from tests.browser.conftest import run_id, run_scenario, seek, wait_until_done
 from tests.front.hands import box_of
 
 pytestmark = pytest.mark.proof
-TITLE = "HDFS: lose a rack, watch the blocks come back"
+TITLE = "HDFS: rack failure and re-replication"
 
 
 def title_of_rack(page: Page, node: str) -> tuple[float, float]:
@@ -37,7 +37,7 @@ def test_a_rack_is_lost_by_hand_and_its_blocks_come_back(page):
     rack = title_of_rack(page, "data_node-4")
     expect(page.get_by_role("heading", name="Rack 1", exact=True)).to_be_visible()
     page.mouse.click(*rack, button="right")
-    page.get_by_role("menuitem", name="Lose a rack").click()
+    page.get_by_role("menuitem", name="Fail a rack").click()
     expect(page.locator(".toast")).to_contain_text("rack 1 is lost; data nodes crashed: 4")
     expect(page).not_to_have_url(re.compile(parent))
     page.get_by_role("button", name="Pause", exact=True).click()  # it plays on, so that what follows is seen

@@ -16,7 +16,7 @@ AT_S = 21.0
 def test_the_picture_of_the_readme(page: Page, tmp_path):
     """The stage of one slow server in the middle of its run. DISTVIZ_PICTURES=1 replaces the picture in the repository."""
     page.set_viewport_size({"width": 1280, "height": 800})
-    run_scenario(page, "One slow server")
+    run_scenario(page, "Round robin with one slow server")
     wait_until_done(page, f"/api/runs/{run_id(page)}/")
     if page.get_by_role("button", name="Pause").count():
         page.keyboard.press("Space")

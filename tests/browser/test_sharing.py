@@ -11,7 +11,7 @@ from playwright.sync_api import expect
 from tests.browser.conftest import run_id, run_scenario, seek, wait_until_done
 from tests.conftest import PATIENCE_MS
 
-SCENARIO, BROKEN_S = "Raft: figure 8 without the rule", 4.12
+SCENARIO, BROKEN_S = "Raft: figure 8 without the commit rule", 4.12
 ACTING = re.compile("^(Act on|Heal|Compare|Undo|Share|Cancel|To the parent|Cut the network|Crash|Try it|Break)")
 NOBODY = "00000000-0000-4000-8000-000000000000"
 
@@ -64,7 +64,7 @@ def test_a_run_plays_from_a_file_with_the_network_off(page, quiet, tmp_path):
     wait_until_done(page, f"/api/runs/{run_id(page)}/")
     page.get_by_role("button", name="Share this", exact=True).click()
     with page.expect_download() as download:
-        page.get_by_role("button", name="Save as one HTML file").click()
+        page.get_by_role("button", name="Save as a single HTML file").click()
     file = tmp_path / download.value.suggested_filename
     download.value.save_as(file)
     assert file.name.startswith("distviz-raft-figure-8-without-the-rule-engine-")
@@ -99,7 +99,7 @@ def test_a_run_is_framed_by_a_foreign_page(page, quiet, stack, elsewhere):
     leads_through_the_run(framed)
     expect(framed.get_by_role("combobox", name="Speed")).to_have_value("0.5")
     assert blog.context.cookies() == [], "whoever looks is asked for nothing"
-    expect(blog.frame_locator("iframe >> nth=1").get_by_text("This run is private, or no longer there.")).to_be_visible()
+    expect(blog.frame_locator("iframe >> nth=1").get_by_text("This run is private or no longer exists.")).to_be_visible()
     with blog.context.expect_page() as opened:
         framed.get_by_role("link", name="Open in distviz").click()
     assert opened.value.url.startswith(f"{stack.url}/runs/{run}/?t={BROKEN_S}")

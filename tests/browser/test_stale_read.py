@@ -10,11 +10,11 @@ from tests.browser.test_protocols import branched, pause_at
 
 pytestmark = pytest.mark.proof
 CUT_NS = 10_000_000_000
-TITLE = "Cut the network: the available store answers"
+TITLE = "CAP theorem: choosing availability (AP)"
 
 
 def flags_of(page):
-    return page.get_by_role("group", name="Wrong answers that clients got").get_by_role("link")
+    return page.get_by_role("group", name="Incorrect responses to clients").get_by_role("link")
 
 
 def test_cut_the_network_see_the_stale_read_click_the_flag_and_read_the_witness(page):
@@ -63,7 +63,7 @@ def test_a_flag_is_a_link_that_opens_the_witness_and_arrows_lead_from_one_to_the
 
 
 def test_staleness_against_time_stands_beside_what_theory_says(page):
-    id = run_scenario(page, "How eventual? Staleness in milliseconds")
+    id = run_scenario(page, "Probabilistically bounded staleness: how eventual?")
     told = wait_until_done(page, f"/api/runs/{id}/")["summary"]["staleness"]
     page.get_by_role("tab", name="Charts").click()
     chart = page.get_by_role("tabpanel", name="Charts").get_by_role("slider", name="Stale reads by age")

@@ -15,8 +15,8 @@ NEXT_AND_SKIP = """async (button) => {
 
 @pytest.mark.proof
 def test_a_visitor_plays_the_story_of_the_slow_server_to_its_end(page):
-    told = run_scenario(page, "One slow server")
-    panel = page.get_by_role("region", name="What is going on")
+    told = run_scenario(page, "Round robin with one slow server")
+    panel = page.get_by_role("region", name="What is happening")
     for number in (1, 2, 3, 4):
         panel.get_by_role("button", name="Next").evaluate(NEXT_AND_SKIP)
         expect(panel.get_by_text(f"{number} of 4")).to_be_visible()

@@ -21,4 +21,4 @@ def test_traces_chosen_under_import_open_as_a_scenario_and_run(page, tmp_path):
     expect(page.get_by_text("answers half of its requests within 30.4 ms")).to_be_visible()
     page.get_by_role("button", name="Run", exact=True).first.click()
     page.wait_for_url(re.compile("/runs/[0-9a-f-]{36}/"))
-    expect(page.get_by_role("group", name="Current state")).to_contain_text("Healthy:")
+    expect(page.get_by_role("group", name="Current status")).to_contain_text("Healthy:")

@@ -7,10 +7,10 @@ from playwright.sync_api import expect
 @pytest.mark.proof
 def test_write_skew_is_named_drawn_told_and_shown_in_time(page):
     page.goto("/judge/")
-    page.get_by_role("button", name="An example with transactions").click()
-    region = page.get_by_role("region", name="Isolation of transactions")
+    page.get_by_role("button", name="Show a transaction example").click()
+    region = page.get_by_role("region", name="Transaction isolation")
     expect(region.get_by_role("heading", level=2)).to_have_text("Repeatable read is broken: write skew")
-    levels = region.get_by_role("list", name="Isolation levels, the weakest first").get_by_role("listitem")
+    levels = region.get_by_role("list", name="Isolation levels, weakest first").get_by_role("listitem")
     assert [level.split(": ")[1] for level in levels.all_text_contents()] == ["holds", "holds", "broken", "holds", "broken", "broken"]
     anomaly = region.get_by_role("article")
     expect(anomaly.get_by_role("img", name="Which must come after which: T1 → T2 → T1")).to_be_visible()

@@ -32,7 +32,7 @@ def cell(number: int, at: list[int], load: float, strength: float, done: int = S
         "number": number, "at": at, "servers": servers, "stamp": number + 1, "done": done, "seeds": SEEDS, "stable": stable,
         "unstable": 0 if stable or not done else SEEDS, "requests": COUNTED * done, "warm_up_s": 4.2 if done else None,
         "stability": None if stable or not done else "Unstable: the queues grew with every seed.",
-        "served": stable, "service": None if not done else "The load is served." if stable else "Not served: a queue keeps growing.", "objective": None,
+        "served": stable, "service": None if not done else "The load is served." if stable else "Load not served: a queue keeps growing.", "objective": None,
         "worst": {"seed": 3, "at_ns": 12_345_000_000, "in_system": 61} if done else None,
         **(measures if done else dict.fromkeys(measures)),
     }
@@ -52,7 +52,7 @@ def grid(done: int = SEEDS, **more) -> dict:
     going = done < SEEDS
     return {
         "id": ID, "url": f"/experiments/{ID}/", "state": "running" if going else "done", "phase": "replications" if going else None, "kind": "grid",
-        "title": "One slow server", "system": "load_balancer", "scenario": "one-slow", "config": {}, "duration_ns": 60_000_000_000, "warm_up_s": None,
+        "title": "Round robin with one slow server", "system": "load_balancer", "scenario": "one-slow", "config": {}, "duration_ns": 60_000_000_000, "warm_up_s": None,
         "first_seed": 1, "seeds": SEEDS, "axes": axes(), "sizing": None, "objective": None, "cells_total": len(cells), "done": len(cells) * done, "total": len(cells) * SEEDS,
         "events": 9_000_000, "requests": len(cells) * done * COUNTED, "seconds": 12.3, "stamp": 40 + done, "error": None, "visibility": "private", "mine": True,
         "created": "2026-01-01T10:00:00+00:00", "cells": cells, "answer": _answer(cells) if done > 1 else None,

@@ -51,7 +51,7 @@ class FakeStage:
         traffic = Traffic(**options)
         duration = traffic.seconds * S
         return {
-            "id": str(uuid.uuid4()), "state": "done", "title": "One slow server", "system": "load_balancer", "seed": 1,
+            "id": str(uuid.uuid4()), "state": "done", "title": "Round robin with one slow server", "system": "load_balancer", "seed": 1,
             "duration_ns": duration, "window_ns": S, "sample_ns": S // 20, "segments": traffic.seconds, "progress_ns": duration,
             "parent": None, "branch_at_ns": None, "journal": [], "actions": traffic.happened(0, traffic.seconds)["actions"],
             "config": {"strategy": {"name": options.get("strategy", "random")}, "balancers": {"count": options.get("balancers", 1)}}, "comparison": None, "lane": 0, "lane_title": "",

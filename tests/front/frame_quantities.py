@@ -5,13 +5,13 @@ from collections import defaultdict
 
 NUMBER = r"\d+(?:,\d{3})*(?:\.\d+)?"
 COUNTERS = {
-    "nodes up": "nodes_up", "messages in flight": "in_flight", "Messages under way": "in_flight", "operations in progress": "in_progress",
-    "waiting": "queued", "Waiting in queues": "queued", "in service": "busy", "ok": "ok", "failed": "failed", "in the system": "in_system",
+    "nodes up": "nodes_up", "messages in flight": "in_flight", "Messages in flight": "in_flight", "operations in progress": "in_progress",
+    "waiting": "queued", "Queued requests": "queued", "in service": "busy", "ok": "ok", "failed": "failed", "in the system": "in_system",
 }
 """Titles in the inspector and the transport bar, beside those of the gauges."""
 HEADLINES = {
-    "still to be read": "lag", "offline partitions": "offline", "under-replicated": "under_replicated", "lost": "lost",
-    "being replicated": "replicating", "keys on which replicas disagree": "divergent", "mean age": "age", "connected": "connected",
+    "consumer lag": "lag", "offline partitions": "offline", "under-replicated": "under_replicated", "lost": "lost",
+    "being replicated": "replicating", "divergent keys": "divergent", "mean age": "age", "connected": "connected",
     "dropped": "dropped", "readings dropped": "dropped", "sent": "traffic", "privacy spent": "epsilon", "maps": "maps_done",
     "reducers": "reduces_done", "caught up": "lag_gone_in", "backup copies": "copies",
 }
@@ -89,21 +89,21 @@ def _replicated_log(lane):
     texts = [at["text"] for at in lane["canvas"]]
     rows = [text for text in texts if re.fullmatch(r"t\d+-\d+", text)]
     names = [at for at in lane["canvas"] if at["text"] in rows]
-    if "still to be read" in lane["headline"] and names and not any("more partitions" in text for text in texts):
+    if "consumer lag" in lane["headline"] and names and not any("more partitions" in text for text in texts):
         left = min(at["x"] for at in names)
         lines = [[other for other in lane["canvas"] if abs(other["y"] - at["y"]) < 3] for at in names if at["x"] == left]
         yield "lag", "sum of the rows", sum(int(value_of(max(line, key=lambda at: at["x"])["text"])) for line in lines)
 
 
 def _sharded_files(lane):
-    if "Data nodes declared dead" in lane["inspector"] and len(lane["listed"]) < 40:
+    if "DataNodes declared dead" in lane["inspector"] and len(lane["listed"]) < 40:
         yield "dead", "list", sum("declared dead" in text for text in lane["listed"].values())
         if any(at["text"] == "declared dead" for at in lane["canvas"]):
             yield "dead", "cards", sum(at["text"] == "declared dead" for at in lane["canvas"])
 
 
 def _replicated_store(lane):
-    named = re.findall(r"\b[a-z]\w*", lane["headline"].get("keys on which replicas disagree", "").replace("unknown", ""))
+    named = re.findall(r"\b[a-z]\w*", lane["headline"].get("divergent keys", "").replace("unknown", ""))
     if named:
         yield "divergent", "keys named", len(named)
 
@@ -119,7 +119,7 @@ def _architecture(lane):
     counts = [at["text"] for at in lane["canvas"] if re.fullmatch(NUMBER, at["text"])]
     for match in re.finditer(rf"({NUMBER}) of ({NUMBER}) (?:customer )?requests failed", lane["status"]):
         yield "failing", "status", int(100 * int(value_of(match[1])) / int(value_of(match[2])) + 0.5)
-        yield from (("failing", "headline", text) for title, text in lane["headline"].items() if title == "requests that fail")
+        yield from (("failing", "headline", text) for title, text in lane["headline"].items() if title == "failed requests")
     if counts:
         yield "in_progress", "cards of the clients", sum(int(value_of(text)) for text in counts)
 

@@ -34,13 +34,13 @@ def system() -> dict:
 
 def document(**changed) -> dict:
     """A whole Scenario document, every default spelled out."""
-    raw = {"format": "distviz-scenario/1", "system": "load_balancer", "title": "One slow server", "duration_s": 60, "warm_up_s": 5}
+    raw = {"format": "distviz-scenario/1", "system": "load_balancer", "title": "Round robin with one slow server", "duration_s": 60, "warm_up_s": 5}
     return parse(raw | changed).document()
 
 
 def data(**more) -> dict:
     """What the server puts beside the set-up form and the new comparison."""
-    scenario = {"key": "one-slow", "title": "One slow server", "text": "", "compare_url": "/compare/new/?scenario=one-slow",
+    scenario = {"key": "one-slow", "title": "Round robin with one slow server", "text": "", "compare_url": "/compare/new/?scenario=one-slow",
                 "document": more.get("document") or document()}
     return {"who": WHO, "socket": "/ws/", "scenario": scenario, "system": system(), "recordings": [RECORDING], "document": document(),
             "urls": {"runs": "/api/runs/", "scenarios": "/api/scenarios/", "comparisons": "/api/comparisons/",

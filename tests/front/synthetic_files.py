@@ -176,7 +176,7 @@ def files_system(actions=()) -> dict:
     """SYSTEM of the made-up one, as the server gives it."""
     return {
         "key": "sharded_files", "title": "Made-up file system", "kernel": "actors", "schema": {}, "actions": list(actions), "nodes": None,
-        "roles": {"client": "Client", "name_node": "Name node", "data_node": "Data node"},
+        "roles": {"client": "Client", "name_node": "NameNode", "data_node": "DataNode"},
         "messages": [{"kind": kind, "title": title, "fields": fields, "about": ""} for kind, title, fields in KINDS], "timers": [],
         "properties": [], "twins": [], "hue": [], "points": [], "gauges": [],
     }

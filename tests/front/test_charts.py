@@ -105,7 +105,7 @@ def test_a_growing_run_keeps_its_plots(charts):
 def test_the_results_name_every_number(charts):
     page = charts()
     results = page.get_by_role("region", name="Results")
-    expect(results).to_contain_text("The load is served: no queue keeps growing.")
+    expect(results).to_contain_text("Load served: all queues are stable.")
     for text in ("19,366", "41.4 ms", "62.2 ms", "71.2 %", "0.999", "0123456789abcdef"):
         expect(results.get_by_text(text).first).to_be_visible()
     expect(results.get_by_role("link", name="requests (CSV)")).to_have_attribute("href", "/api/runs/00000000-0000-0000-0000-000000000000/requests.csv")
@@ -113,7 +113,7 @@ def test_the_results_name_every_number(charts):
 
 def test_servers_sort_by_any_column(charts):
     page = charts()
-    table = page.get_by_role("region", name="Server by server")
+    table = page.get_by_role("region", name="By server")
     table.get_by_role("button", name="mean queue").click()
     expect(table.get_by_role("rowheader").first).to_have_text("server-0")
     table.get_by_role("button", name="sent").click()
@@ -128,7 +128,7 @@ def test_a_comparison_is_summed_up_and_unstable_lanes_get_no_latency(charts):
         "The load was not served by “random” (0.16 %): too many requests failed. “round robin” could not keep up with the load. "
         "On the same 19,366 requests “power of two” answered 99 % within 41.4 ms."
     )
-    row = page.get_by_role("row", name="p99: 99 % within")
+    row = page.get_by_role("row", name="p99 latency")
     expect(row.get_by_role("cell")).to_contain_text(["best: 41.4 ms", "59.9 ms", "unstable"])
     expect(page.locator(".histogram path")).to_have_count(2)
 

@@ -65,7 +65,7 @@ def drag(page, source, target):
 @pytest.mark.proof
 def test_a_whole_architecture_is_drawn_from_an_empty_sheet(sheet):
     page, posted = sheet()
-    page.get_by_role("button", name="Draw anew").click()
+    page.get_by_role("button", name="New diagram").click()
     expect(page.locator("[data-part]")).to_have_count(1)
     expect(page.get_by_text("Somebody has to answer the clients")).to_be_visible()
     for title in ("Load balancer", "Service", "Service", "Cache"):
@@ -95,7 +95,7 @@ def test_the_keyboard_connects_removes_and_takes_back(sheet):
     page.get_by_role("button", name="Asks…").press("Enter")
     expect(page.get_by_role("status").filter(has_text="Choose the part")).to_be_visible()
     part(page, names[0]).press("Enter")
-    expect(page.get_by_text("Nobody asks clients: they ask others.")).to_be_visible()
+    expect(page.get_by_text("Clients only send requests and cannot be called.")).to_be_visible()
     part(page, names[1]).press("Delete")
     expect(part(page, names[1])).to_have_count(0)
     page.keyboard.press("Control+z")
@@ -108,7 +108,7 @@ def test_the_keyboard_connects_removes_and_takes_back(sheet):
 @pytest.mark.proof
 def test_a_connection_has_numbers_of_its_own_once_they_are_changed(sheet):
     page, posted = sheet()
-    page.get_by_role("button", name="Draw anew").click()
+    page.get_by_role("button", name="New diagram").click()
     page.get_by_role("button", name="Add: Store").click()
     page.get_by_role("button", name="clients asks store").first.press("Enter")
     timeout = page.get_by_label("Time-out", exact=True)
@@ -123,21 +123,21 @@ def test_a_connection_has_numbers_of_its_own_once_they_are_changed(sheet):
 @pytest.mark.proof
 def test_a_threat_is_chosen_beside_the_drawing(sheet):
     page, posted = sheet()
-    stolen = page.locator("fieldset", has=page.locator("legend", has_text="Stolen tokens")).last
-    stolen.get_by_label("Clients who use them", exact=True).fill("customers")
+    stolen = page.locator("fieldset", has=page.locator("legend", has_text="Token theft: expiry versus revocation")).last
+    stolen.get_by_label("Attacking clients", exact=True).fill("customers")
     assert sent(page, posted)["threats"]["stolen"]["thieves"] == "customers"
 
 
 @pytest.mark.proof
 def test_a_threat_follows_the_name_of_its_part_and_undo_takes_back_only_the_name(sheet):
     page, posted = sheet(threats={"stolen": {"thieves": "customers"}})
-    thieves = page.get_by_label("Clients who use them", exact=True)
+    thieves = page.get_by_label("Attacking clients", exact=True)
     part(page, "customers").click()
     for typed in ("buy", "buyers"):
         page.get_by_label("Name", exact=True).first.fill(typed)
         expect(thieves).to_have_value(typed)
     page.get_by_label("Stolen at", exact=True).fill("7")
-    for button, name in (("Draw anew", ""), ("Undo", "buyers"), ("Undo", "customers")):
+    for button, name in (("New diagram", ""), ("Undo", "buyers"), ("Undo", "customers")):
         page.get_by_role("button", name=button, exact=True).click()
         expect(thieves).to_have_value(name)
     expect(page.get_by_label("Stolen at", exact=True)).to_have_value("7")
@@ -287,7 +287,7 @@ def test_what_cannot_be_connected_says_why(edit, source, target, why):
 def test_a_function_takes_the_limits_of_a_provider_with_one_choice(sheet):
     page, posted = sheet("architecture-cold-starts")
     part(page, "thumbnails").click()
-    provider = page.get_by_label("As with", exact=True)
+    provider = page.get_by_label("Preset", exact=True)
     expect(provider).to_have_value("")
     provider.select_option("Azure Functions, Consumption plan, HTTP")
     expect(provider).to_have_value("azure_functions")

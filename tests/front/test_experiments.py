@@ -64,7 +64,7 @@ def test_the_form_says_how_much_it_is_and_asks_for_what_was_picked(shown):
     page.get_by_label("To", exact=True).fill("900")
     page.get_by_label("Values", exact=True).fill("4")
     expect(page.get_by_role("list", name="The values: Arrivals › Rate").get_by_role("listitem")).to_have_text(
-        ["600 60 %", "700 70 %", "800 80 %", "900 90 %", "percent: share of what the servers can handle"])
+        ["600 60 %", "700 70 %", "800 80 %", "900 90 %", "percentages are relative to server capacity"])
     page.get_by_label("Seeds", exact=True).fill("5")
     expect(page.get_by_text("2 × 4 × 5 seeds = 40 replications in 8 cells. About 1.8M requests.")).to_be_visible()
     expect(page.get_by_text("Within budget: 8 of 1,000 cells, 40 of 2,000 replications, 1.8M of 100M requests.")).to_be_visible()
@@ -98,7 +98,7 @@ def test_starting_again_after_a_lost_answer_makes_no_second_experiment(shown):
 
 def test_the_strategies_to_tick_stand_in_their_families(shown):
     page, _asked = form(shown)
-    hashes = page.get_by_role("group", name="Strategy").get_by_role("group", name="By client")
+    hashes = page.get_by_role("group", name="Strategy").get_by_role("group", name="Client affinity")
     expect(hashes.get_by_role("listitem").locator("label").filter(has_text="Maglev").first).to_be_visible()
     expect(hashes.get_by_role("checkbox", name="Random")).to_have_count(0)
 
@@ -111,9 +111,9 @@ def test_a_strategy_can_stand_there_twice_with_other_options(shown):
     choices.get_by_label("Peak EWMA", exact=True).check()
     first = choices.get_by_role("listitem").filter(has_text="Peak EWMA").first
     first.get_by_label("About Peak EWMA, and its options").click()
-    first.get_by_role("button", name="Add it again with other options").click()
+    first.get_by_role("button", name="Duplicate with different options").click()
     page.get_by_role("button", name="Start the experiment").click()
-    expect(page.get_by_text("Two of them are the same: change an option of one.")).to_be_visible()
+    expect(page.get_by_text("Two entries are identical. Change an option in one of them.")).to_be_visible()
     first.get_by_label("Choices", exact=True).fill("5")
     expect(choices.get_by_label("Peak EWMA, Choices 5", exact=True)).to_be_checked()
     page.get_by_role("button", name="Stop varying Arrivals › Rate").click()
@@ -126,7 +126,7 @@ def test_a_strategy_can_stand_there_twice_with_other_options(shown):
 @pytest.mark.proof
 def test_any_other_field_can_be_varied_by_its_title(shown):
     page, asked = form(shown)
-    more = page.get_by_label("Vary something else too")
+    more = page.get_by_label("Vary another option")
     more.select_option("timeout_ms")
     axis = page.get_by_role("region", name="Timeout")
     axis.get_by_label("a list").check()
@@ -150,13 +150,13 @@ def test_what_is_over_budget_is_said_before_it_is_asked(shown):
 def test_the_question_of_a_sizing_is_a_sentence(shown):
     page, asked = form(shown)
     page.get_by_role("tab", name="Sizing").click()
-    page.get_by_label("Latency below", exact=True).fill("250")
+    page.get_by_label("Latency threshold", exact=True).fill("250")
     page.get_by_label("Percentile", exact=True).select_option("p99.9")
     expect(page.get_by_text("What is the smallest number of servers such that p99.9 stays below 250 ms with one server lost?")).to_be_visible()
-    page.get_by_label("Servers lost", exact=True).fill("2")
+    page.get_by_label("Failed servers", exact=True).fill("2")
     page.get_by_role("button", name="Find the number of servers").click()
-    expect(page.get_by_text("This must be more than the number of servers lost.")).to_be_visible()
-    page.get_by_label("Servers lost", exact=True).fill("1")
+    expect(page.get_by_text("Must be greater than the number of failed servers.")).to_be_visible()
+    page.get_by_label("Failed servers", exact=True).fill("1")
     page.get_by_role("button", name="Find the number of servers").click()
     page.wait_for_url("**/experiments/1/")
     sent = asked[-1][2]
@@ -167,8 +167,8 @@ def test_the_question_of_a_sizing_is_a_sentence(shown):
 def test_the_tabs_turn_with_the_arrow_keys(shown):
     page, _asked = form(shown, query="?kind=sizing")
     page.get_by_role("tab", name="Sizing").press("ArrowLeft")
-    expect(page.get_by_role("tab", name="Compare over a grid")).to_be_focused()
-    expect(page.get_by_role("tab", name="Compare over a grid")).to_have_attribute("aria-selected", "true")
+    expect(page.get_by_role("tab", name="Parameter sweep")).to_be_focused()
+    expect(page.get_by_role("tab", name="Parameter sweep")).to_have_attribute("aria-selected", "true")
 
 
 @pytest.mark.proof
@@ -184,7 +184,7 @@ def test_an_experiment_is_made_again_as_it_was(shown):
 def test_a_changed_document_is_sent_whole_though_its_scenario_is_known(shown):
     """An experiment made again, or made of a run, differs from the scenario that both are of."""
     promised = {"objective": {"percentile": 0.99, "below_ms": 300, "failure_share": 0.001}}
-    scenario = {"key": "one-slow", "title": "One slow server", "document": pages.document()}
+    scenario = {"key": "one-slow", "title": "Round robin with one slow server", "document": pages.document()}
     for more, sends in (({}, "scenario"), (promised, "document")):
         page, asked = form(shown, scenario=scenario, document=pages.document() | more)
         page.get_by_role("button", name="Start the experiment").click()
@@ -223,7 +223,7 @@ def test_a_sizing_begins_with_few_strategies_and_says_how_long_it_may_take(shown
     page.get_by_role("tab", name="Sizing").click()
     expect(page.get_by_text("2 of 20 chosen")).to_be_visible()
     expect(page.get_by_text(re.compile(r"That takes about \d+ s here \(an estimate\)"))).to_be_visible()
-    page.get_by_role("tab", name="Compare over a grid").click()
+    page.get_by_role("tab", name="Parameter sweep").click()
     expect(page.get_by_text("4 of 20 chosen")).to_be_visible()
 
 
@@ -235,7 +235,7 @@ def test_an_unstable_cell_never_gets_a_latency(shown):
     expect(row.get_by_text("unstable", exact=True)).to_be_visible()
     expect(row).not_to_contain_text(" ms")
     expect(page.get_by_role("region", name="Paired differences on the same seeds").get_by_text("both unstable")).to_have_count(6)
-    expect(page.get_by_text("No stable cell is selected here, so there is no tail to show.")).to_be_visible()
+    expect(page.get_by_text("Select a stable cell to see its tail latency.")).to_be_visible()
 
 
 @pytest.mark.proof
@@ -280,11 +280,11 @@ def test_a_cell_shows_its_seeds_its_tail_and_opens_at_its_worst_moment(shown):
     grid.get_by_role("button", name="Random, 500/s").press("Enter")
     cell = page.get_by_role("region", name="Random · 500/s")
     expect(cell).to_contain_text("seed 3 at 12.3 s: 61 requests in the system")
-    cell.get_by_text("Seed by seed").click()
+    cell.get_by_text("Results by seed").click()
     expect(cell.get_by_role("row")).to_have_count(made.SEEDS + 1)
-    tails = page.get_by_role("region", name="Tail: share of requests slower than")
+    tails = page.get_by_role("region", name="Tail latency: fraction of slower requests")
     expect(tails.locator("svg[role=img] path")).to_have_count(4)
-    tails.get_by_role("button", name="Add the chosen cell").click()
+    tails.get_by_role("button", name="Add the selected cell").click()
     expect(tails.locator("svg[role=img] path")).to_have_count(5)
     cell.get_by_role("button", name="Open the worst moment on the stage").click()
     page.wait_for_url("**/runs/1/?t=12.345000000")
@@ -326,8 +326,8 @@ def test_it_can_be_cancelled_and_what_was_found_stays(shown):
 def test_a_sizing_says_its_answer_and_every_number_that_was_tried(shown):
     page, _asked = result(shown, made.sizing())
     expect(page.locator(".experiment-size-answer")).to_have_text(["9 servers", "15 servers", "none", "8 servers"])
-    page.get_by_text("Every number of servers that was tried").click()
-    table = page.get_by_role("region", name="Every number of servers that was tried")
+    page.get_by_text("All server counts tested").click()
+    table = page.get_by_role("region", name="All server counts tested")
     expect(table.get_by_role("row")).to_have_count(17)
     expect(table.get_by_text("undecided")).to_have_count(1)
     table.get_by_role("button", name="Random").nth(1).click()

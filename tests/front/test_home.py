@@ -97,8 +97,9 @@ def titles(page) -> list[str]:
 @pytest.mark.proof
 def test_scenarios_are_found_by_all_that_they_tell_and_by_their_system(page, lines):
     every = lines()
-    assert every == ["Split votes", "Old value", "The duel"]
-    for words, found in (("raft lease", ["Old value"]), ("PROPOSERS", ["The duel"]), ("nobody", ["Split votes"]),
+    assert every == ["Split votes", "Old value", "Paxos: duelling proposers cause a livelock"]
+    for words, found in (("raft lease", ["Old value"]), ("PROPOSERS", ["Paxos: duelling proposers cause a livelock"]),
+                         ("nobody", ["Split votes"]),
                          ("", every), ("nothing", [])):
         page.get_by_role("searchbox").fill(words)
         expect(page.locator("li:visible")).to_have_count(len(found))
@@ -115,11 +116,12 @@ def test_a_system_and_a_bug_narrow_the_list_and_stand_in_the_address(page, lines
     page.get_by_role("link", name="Raft", exact=True).click()
     page.get_by_label("bug").uncheck()
     assert len(titles(page)) == 3 and page.url.endswith("/home.html")
-    assert lines("?q=duel") == ["The duel"] and lines("?system=paxos") == ["The duel"]
+    assert lines("?q=duel") == ["Paxos: duelling proposers cause a livelock"] and lines("?system=paxos") == [
+        "Paxos: duelling proposers cause a livelock"]
 
 
 def test_links_on_the_page_lead_to_the_search_and_to_a_system_that_it_has_hidden(page, lines):
-    assert lines("?system=paxos&q=duel") == ["The duel"]
+    assert lines("?system=paxos&q=duel") == ["Paxos: duelling proposers cause a livelock"]
     page.get_by_role("link", name="Find").click()
     expect(page.get_by_role("searchbox")).to_be_focused()
     page.get_by_role("link", name="Understand Raft").click()
@@ -131,6 +133,6 @@ def test_links_on_the_page_lead_to_the_search_and_to_a_system_that_it_has_hidden
 def test_a_folder_of_ones_own_systems_stands_above_the_search_and_disturbs_nothing(page, lines):
     ring = {"file": "ring.py", "title": "Token ring", "about": "", "kernel": "actors", "run": "/scenarios/ring/", "url": ""}
     own = render_to_string("_own_folder.html", {"folder": {"path": "/own", "files": [ring]}})
-    assert lines("?q=duel", own)[1:] == ["The duel"]
+    assert lines("?q=duel", own)[1:] == ["Paxos: duelling proposers cause a livelock"]
     with page.expect_request("**/stage/stage_actors.js"):
         page.get_by_role("button", name="Run: Token ring").hover()

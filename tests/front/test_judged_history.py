@@ -27,7 +27,7 @@ def test_verdicts_and_operations_are_in_view_together(page, site):
     site.answer("/api/runs/[^/]+/verdicts/", lambda _asked: told(answer([0, 1, 2])))
     page.get_by_role("tab", name="History").click()
     page.get_by_role("button", name="Check this history").click()
-    expect(page.get_by_role("region", name="What each consistency model says")).to_be_in_viewport()
+    expect(page.get_by_role("region", name="Verdict for each consistency model")).to_be_in_viewport()
     expect(page.locator(".history-rows tr[aria-current]")).to_be_in_viewport(ratio=WHOLE)
     page.get_by_role("button", name="Linearizable: Smallest part (3)").click()
     expect(page.locator(".verdict-part").get_by_role("listitem")).to_have_count(3)

@@ -115,7 +115,7 @@ def test_who_takes_the_clock_is_on_their_own_until_one_button_leads_back(page, f
     expect(strip).to_contain_text("You are on your own")
     follow.asked_for(2, do="follow")
     follow.tell(t_ns=11 * S)
-    page.get_by_role("button", name="Back to the teacher").click()
+    page.get_by_role("button", name="Rejoin the teacher").click()
     stands_at(page, 11)
 
 
@@ -143,8 +143,8 @@ def test_the_strip_takes_a_line_of_a_phone(page, follow):
     page.set_viewport_size(PHONE)
     strip = page.locator(".lesson-strip")
     assert strip.bounding_box()["height"] <= 36
-    page.get_by_role("button", name="To the start").click()
-    expect(page.get_by_role("button", name="Back to the teacher")).to_be_visible()
+    page.get_by_role("button", name="Go to the start").click()
+    expect(page.get_by_role("button", name="Rejoin the teacher")).to_be_visible()
     assert strip.bounding_box()["height"] <= 36
     assert page.evaluate("document.documentElement.scrollWidth") <= PHONE["width"]
 
@@ -161,6 +161,6 @@ def test_nothing_that_leads_a_class_keeps_anybody_out(page, lead):
 
 @pytest.mark.proof
 def test_nothing_that_follows_keeps_anybody_out(page, follow):
-    page.get_by_role("button", name="To the start").click()
-    expect(page.get_by_role("button", name="Back to the teacher")).to_be_visible()
+    page.get_by_role("button", name="Go to the start").click()
+    expect(page.get_by_role("button", name="Rejoin the teacher")).to_be_visible()
     assert list(barriers(page, {"include": [[".lesson-strip"]]})) == []

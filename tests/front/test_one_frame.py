@@ -116,7 +116,7 @@ def test_an_architecture_counts_all_requests_in_progress_and_has_no_times_withou
     page.get_by_role("tab", name="Charts").click()
     expect(page.locator(".chart", has_text="Latency").locator(".chart-blank")).to_contain_text("Unknown")
     page.get_by_role("tab", name="Results").click()
-    assert page.get_by_role("region", name="Part by part").locator("tbody td").all_inner_texts()[2:7] == ["–"] * 5
+    assert page.get_by_role("region", name="By component").locator("tbody td").all_inner_texts()[2:7] == ["–"] * 5
     expect(page.locator(".view-results")).to_contain_text("app is saturated")
     assert {part["worked_ms"] for part in stage.runs.first[0]["summary"]["parts"]} == {None}
 
@@ -131,7 +131,7 @@ def as_older_engines_stored(payload):
 @pytest.mark.proof
 def test_an_older_run_shows_its_last_sample_says_so_and_has_no_epsilon_without_noise(page, site):
     for scenario, t_ns, title, value in ((PARTITIONED_STORE, 800_400_000, "Replicas up", "3"),
-                                         ("federated-two-liars", 6_001_000_000, "Privacy spent, epsilon", None)):
+                                         ("federated-two-liars", 6_001_000_000, "Privacy budget spent (epsilon)", None)):
         runs = FakeCluster(scenario)
         runs.payloads = {id: [as_older_engines_stored(payload) for payload in payloads] for id, payloads in runs.payloads.items()}
         stage = Stage(page, site, runs)

@@ -133,5 +133,5 @@ def test_a_stage_with_a_file_of_its_own_runs_under_hashed_names(page, site, coll
     scenario = next(one.document() for one in library.builtin().values() if one.document()["system"] == "replicated_store")
     own = names["distviz/systems/replicated_store.js"]
     FakeCluster(scenario).open(page, site, t_ns=1_000_000_000, system_module=f"/static/{own}")
-    expect(page.locator(".lane-headline")).to_contain_text("keys on which replicas disagree")
+    expect(page.locator(".lane-headline")).to_contain_text("divergent keys")
     assert own in asked and asked <= set(names.values()) and not wrong

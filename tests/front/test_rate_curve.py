@@ -115,12 +115,12 @@ def test_the_points_are_a_table_of_numbers_too(curve):
 
 
 @pytest.mark.proof
-@pytest.mark.parametrize("shape", ["A day", "Flash crowd", "Ramp", "Step", "Attack"])
+@pytest.mark.parametrize("shape", ["Daily cycle", "Flash crowd: the backlog outlasts the spike", "Ramp", "Step", "Attack"])
 def test_a_ready_made_shape_is_a_curve_that_the_server_takes(curve, shape):
     page, asked = curve
     page.get_by_role("button", name=shape, exact=True).click()
     arrivals = sent(page, asked)
-    assert arrivals["points"] != POINTS and (arrivals["repeat_s"] == 60) == (shape == "A day")
+    assert arrivals["points"] != POINTS and (arrivals["repeat_s"] == 60) == (shape == "Daily cycle")
 
 
 @pytest.mark.parametrize("arrivals", [

@@ -132,7 +132,7 @@ def test_the_menu_of_strategies_is_grouped_by_what_they_go_by(shown):
         if "family" in choice:
             known.setdefault(choice["family"], set()).add(choice["properties"]["name"]["const"])
     assert {family: set(names) for family, names in shown_.items()} == known and len(known) == 5
-    assert "maglev" in shown_["By client"] and shown_["Reference"] == ["least_work_left"]
+    assert "maglev" in shown_["Client affinity"] and shown_["Reference"] == ["least_work_left"]
 
 
 @pytest.mark.proof
@@ -143,13 +143,13 @@ def test_a_slip_is_named_at_its_field_and_nothing_typed_is_lost(shown):
     field = page.get_by_role("group", name="Arrivals").get_by_label("Rate", exact=True)
     expect(field).to_be_focused()
     expect(field).to_have_attribute("aria-invalid", "true")
-    expect(field).to_have_accessible_description("This must be a number.")
+    expect(field).to_have_accessible_description("Enter a number.")
     expect(field).to_have_value("12x")
     assert asked == []
 
 
 def test_a_refusal_of_the_server_stands_at_its_field_until_that_is_changed(shown):
-    sentence = "There may be at most 1,000 servers in all."
+    sentence = "The total number of servers is limited to 1,000."
     page, _asked = form(shown, {"/api/runs/": (400, {"error": sentence, "field": "config.servers"})})
     page.get_by_label("Number, group 1").fill("1000")
     page.get_by_role("button", name="Add a group").click()
@@ -172,7 +172,7 @@ def test_what_was_typed_into_another_choice_and_before_a_reload_is_kept(shown):
     law.select_option("bursty")
     page.reload()
     expect(page.get_by_label("High rate", exact=True)).to_have_value("4000")
-    page.get_by_text("One change").click()
+    page.get_by_text("1 change").click()
     page.get_by_role("button", name="Undo all").click()
     expect(page.get_by_text("No changes")).to_be_visible()
 
@@ -209,7 +209,7 @@ def test_a_comparison_asks_for_what_differs_and_no_more(shown):
     page.get_by_role("button", name="Start the comparison").click()
     expect(page.get_by_text("This lane is the same as another")).to_be_visible()
     third = page.get_by_role("region", name="Lane 3")
-    third.get_by_label("Change something else").select_option("detection_ms")
+    third.get_by_label("Change another option").select_option("detection_ms")
     third.get_by_label("Detection time", exact=True).fill("100")
     third.get_by_label("Title of lane 3").fill("Quick to notice")
     page.get_by_role("button", name="Start the comparison").click()
@@ -236,9 +236,9 @@ def test_a_log_is_looked_at_mapped_and_imported(shown):
     page, asked = shown("recordings", pages.data(upload_bytes_at_most=1_000_000, formats=[]), answers)
     page.get_by_label("Choose a file").set_input_files({"name": "log.csv", "mimeType": "text/csv", "buffer": b"when,size\n1,44\n"})
     expect(page.get_by_text("All times are whole seconds.")).to_be_visible()
-    page.get_by_text("One row was refused").click()
+    page.get_by_text("1 row was rejected").click()
     expect(page.get_by_role("row", name="3 no time")).to_be_visible()
-    page.get_by_label("Work of a request").select_option("size")
+    page.get_by_label("Service time").select_option("size")
     page.get_by_label("Seconds of work per unit").fill("0.02")
     expect(page.get_by_text("44 becomes 0.88 s of work")).to_be_visible()
     answers["/api/recordings/preview/"] = (200, PREVIEW | {"mapping": PREVIEW["mapping"] | {"demand": "size", "demand_factor": 0.02}})

@@ -33,12 +33,12 @@ def form(page, site):
 
 def test_bugs_are_numbered_until_one_asks_what_they_are(form):
     page, _ = form("paxos-bug")
-    bug = page.get_by_role("combobox", name="Bug to find")
+    bug = page.get_by_role("combobox", name="Planted bug")
     expect(bug.locator("option")).to_have_text([re.compile("^None"), "Bug 1", *[re.compile(r"^Bug \d$")] * (bug.locator("option").count() - 2)])
-    page.get_by_label("Show what they are").check()
+    page.get_by_label("Reveal the bugs").check()
     expect(bug.locator("option").nth(1)).not_to_have_text("Bug 1")
     before = bug.input_value()
-    page.get_by_role("button", name="A random one").click()
+    page.get_by_role("button", name="Pick at random").click()
     assert bug.input_value() not in (before, "none")
     expect(bug.locator("option").nth(1)).to_have_text("Bug 1")
 

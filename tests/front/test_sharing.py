@@ -35,7 +35,7 @@ def asked(page, site, stage):
 
 def test_a_click_shares_the_moment_and_another_takes_it_back(page, site, stage, asked):
     page.get_by_role("button", name="Share this", exact=True).click()
-    expect(page.get_by_text("Anyone with the link can now see this run. The link to this moment is on the clipboard.")).to_be_visible()
+    expect(page.get_by_text("Anyone with the link can now view this run. A link to this moment has been copied.")).to_be_visible()
     assert page.evaluate(CLIPBOARD) == f"{site}/runs/{stage.first[0]['id']}/?t=1.5"
     page.get_by_role("button", name="Make it private again").click()
     expect(page.get_by_text("Only you can see this run now.")).to_be_visible()
@@ -45,7 +45,7 @@ def test_a_click_shares_the_moment_and_another_takes_it_back(page, site, stage, 
 
 def test_the_keys_share_and_copy(page, asked):
     page.keyboard.press("y")
-    expect(page.get_by_text("So far only you can open it.")).to_be_visible()
+    expect(page.get_by_text("Currently only you can open it.")).to_be_visible()
     assert asked == []
     page.keyboard.press("Shift+Y")
     expect(page.get_by_text("Anyone with the link can now see this run.")).to_be_visible()
@@ -54,9 +54,9 @@ def test_the_keys_share_and_copy(page, asked):
 
 def test_the_dialog_has_the_html_of_a_frame(page, site, stage, asked):
     page.get_by_role("button", name="More ways to share").click()
-    code = page.get_by_role("textbox", name="HTML of the frame").input_value()
+    code = page.get_by_role("textbox", name="Embed code").input_value()
     assert f'src="{site}/embed/runs/{stage.first[0]["id"]}/?t=1.5"' in code and 'title="One slow server"' in code
-    page.get_by_role("button", name="Let anyone with the link see it").click()
+    page.get_by_role("button", name="Share with anyone who has the link").click()
     expect(page.get_by_text("Anyone with the link can open it.")).to_be_visible()
     assert [change for _url, change in asked] == [{"visibility": "unlisted"}]
 
@@ -76,9 +76,9 @@ def test_where_only_this_computer_reaches_the_server_a_file_is_offered(page, sit
     site.answer("/api/.*file.html", answer)
     page.get_by_role("button", name="Share this", exact=True).click()
     expect(page.get_by_text("Only this computer can reach this server")).to_be_visible()
-    expect(page.get_by_role("textbox", name="HTML of the frame")).to_have_count(0)
+    expect(page.get_by_role("textbox", name="Embed code")).to_have_count(0)
     page.once("dialog", lambda dialog: dialog.accept() if sure else dialog.dismiss())
-    page.get_by_role("button", name="Save as one HTML file").click()
+    page.get_by_role("button", name="Save as a single HTML file").click()
     expect(page.get_by_role("alert").filter(has_text="Too long.")).to_have_count(int(sure))
     assert asked == ["file.html", "file.html?confirm=true"][:1 + sure]
     page.troubles.clear()  # that the server said no
@@ -92,7 +92,7 @@ def test_a_stage_that_only_shows_takes_no_action_and_offers_none(page, site, sta
     for key in ("n", "c", "b", "p", "h", "u", "Enter", "Shift+Y"):
         canvas.press(key)
     expect(page.locator(".menu, .toast, dialog")).to_have_count(0)
-    expect(page.get_by_role("button", name="Act on it…")).to_have_count(0)
+    expect(page.get_by_role("button", name="Actions…")).to_have_count(0)
     page.keyboard.press("?")
     help_ = page.get_by_role("dialog", name="Help")
     expect(help_.get_by_text("Play or pause")).to_be_visible()

@@ -127,7 +127,7 @@ def test_a_hidden_process_takes_its_messages_along(view):
 
 def test_the_search_leads_from_match_to_match(view):
     page = view("spacetime", t_ns=0)
-    field = page.get_by_role("searchbox", name="Find messages by kind, process or field")
+    field = page.get_by_role("searchbox", name="Find messages by type, process or field")
     field.fill("reply client-1")
     field.press("Enter")
     first = page.evaluate("desk.selection.value.message")
@@ -162,8 +162,8 @@ def test_the_whole_run_and_time_to_the_right(view):
     page = view("spacetime")
     page.get_by_role("button", name="Whole run").click()
     expect(page.get_by_text("drawn as densities")).to_be_visible()
-    page.get_by_role("button", name="Time to the right").click()
-    expect(page.get_by_role("button", name="Time to the right")).to_have_attribute("aria-pressed", "true")
+    page.get_by_role("button", name="Horizontal time axis").click()
+    expect(page.get_by_role("button", name="Horizontal time axis")).to_have_attribute("aria-pressed", "true")
     heads = page.get_by_role("group", name="Processes").get_by_role("button")
     assert heads.count() == 9
     boxes = [heads.nth(place).bounding_box() for place in range(9)]
@@ -223,4 +223,4 @@ def test_the_filter_takes_words_and_outcomes(view):
     left = [one for one in wanted if one["outcome"] != "ok" or one["completed_ns"] > ACTORS.end]
     expect(page.locator(".history-rows tbody tr")).to_have_count(len(left))
     page.get_by_role("searchbox").fill("nobody said this")
-    expect(page.get_by_text("No operation fits this filter.")).to_be_visible()
+    expect(page.get_by_text("No operations match this filter.")).to_be_visible()

@@ -207,7 +207,7 @@ def test_the_menu_greys_with_the_reason_and_takes_numbers(stage):
     expect(restart).to_contain_text("only a crashed node restarts")
     menu.get_by_role("menuitem", name=re.compile("^Slow down")).click()
     page.get_by_label("Slowdown factor").fill("7")
-    page.get_by_role("button", name="Do it").click()
+    page.get_by_role("button", name="Apply").click()
     expect(page.locator(".toast.bad")).to_contain_text("Only crashes here.")
     act = fake.asked_for(do="act")[0]
     assert act["action"] == {"kind": "slow", "target": "server-4", "params": {"factor": 7}}

@@ -39,7 +39,7 @@ def shown(page, site):
 @pytest.mark.proof
 def test_a_branch_shows_what_its_action_changed(shown):
     inspector = shown(parent="1", branch_at_ns=S, change=CHANGE)
-    table = inspector.get_by_role("table", name="What the action changed")
+    table = inspector.get_by_role("table", name="Impact of the action")
     expect(table.get_by_role("row")).to_have_text(["from 1.000 s onwithout itwith it", "p99322 ms667 ms", "Failed013"])
     expect(inspector.get_by_text("Time to recover: 700 ms.")).to_be_visible()
 
@@ -50,13 +50,13 @@ def test_it_also_stands_beside_the_node_that_was_hit(shown):
     for server, times in (("server-2", 1), ("server-1", 0)):
         inspector.get_by_role("button", name=server).click()
         expect(inspector.get_by_role("heading", name=server)).to_be_visible()
-        expect(inspector.get_by_role("heading", name="What the action changed")).to_have_count(times)
+        expect(inspector.get_by_role("heading", name="Impact of the action")).to_have_count(times)
         inspector.get_by_role("button", name="Overview").click()
 
 
 @pytest.mark.proof
 def test_a_queue_that_keeps_growing_has_no_latency(shown):
-    stable = {"key": "stable", "title": "No queue keeps growing", "unit": "yes", "better": 1, "before": True, "after": False}
+    stable = {"key": "stable", "title": "No queue grows without bound", "unit": "yes", "better": 1, "before": True, "after": False}
     inspector = shown(parent="1", branch_at_ns=S, change=CHANGE | {"recovered_ns": None, "measures": [stable, SLOWER | {"after": None}]})
     expect(inspector.get_by_role("row", name="p99")).to_have_text("p99322 msunstable")
     expect(inspector.get_by_text("It had not recovered by the end")).to_be_visible()
@@ -66,7 +66,7 @@ def test_a_queue_that_keeps_growing_has_no_latency(shown):
 def test_a_run_that_is_no_branch_says_nothing_of_it(shown):
     inspector = shown(change=None)
     expect(inspector.get_by_role("row", name="sent")).to_be_visible()
-    expect(inspector.get_by_text("What the action changed")).to_have_count(0)
+    expect(inspector.get_by_text("Impact of the action")).to_have_count(0)
 
 
 @pytest.mark.proof

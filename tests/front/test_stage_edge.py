@@ -213,7 +213,7 @@ def test_a_line_across_an_uplink_cuts_it_and_a_double_click_crashes_a_device(pag
 @pytest.mark.proof
 def test_a_phone_has_the_legend_and_no_letter_that_is_too_small(page, stage):
     stage(OUTAGE, 19, size=(390, 844))
-    assert {"Age of data", "≤ 3 s", "spool full"} <= set(written(page))
+    assert {"Data age", "≤ 3 s", "spool full"} <= set(written(page))
     assert min(page.evaluate("() => [...window.drawn.values()]")) >= LEAST_PX - 0.05
 
 
@@ -237,6 +237,6 @@ def test_lanes_with_tasks_are_compared_by_how_long_these_take(page, stage):
 def test_the_svg_of_a_moment_has_a_dot_for_each_device(page, stage):
     stage(scenario(3, {"devices": {"count": 120, "nodes": 3}, "readings": {"every_s": 1}, "mqtt": {"wills": False}}), 2.9)
     root: ElementTree.Element = saved_svg(page)
-    assert {"site-2", "Devices by the age of their data", "40 devices"} <= set(texts(root))
+    assert {"site-2", "Devices by data age", "40 devices"} <= set(texts(root))
     sizes = [circle.get("r") for circle in root.iter(f"{SVG}circle")]
     assert 120 in map(sizes.count, set(sizes))

@@ -58,7 +58,7 @@ def test_the_menu_of_a_node_takes_texts_and_greys_with_the_reason(stage):
     expect(menu.get_by_role("menuitem", name=re.compile("^Restart C"))).to_contain_text("only a crashed node restarts")
     menu.get_by_role("menuitem", name=re.compile("^Crash at a point")).click()
     page.get_by_role("combobox", name="Point").select_option(index=0)
-    page.get_by_role("button", name="Do it").click()
+    page.get_by_role("button", name="Apply").click()
     expect(page.locator(".toast")).to_contain_text("proposer-1 will crash at")
     assert fake.acts()[0]["kind"] == "crash_at" and fake.acts()[0]["params"]["point"]
 
@@ -121,7 +121,7 @@ def test_a_message_can_be_selected_and_dropped(stage):
     page.get_by_role("button", name=re.compile("^Prepare proposer-0 to acceptor-0")).click()
     expect(heading).to_have_text("Prepare, proposer-0 to acceptor-0")
     expect(page.get_by_role("row", name=re.compile("^fate in flight"))).to_be_visible()
-    page.get_by_role("button", name="Act on it…").click()
+    page.get_by_role("button", name="Actions…").click()
     page.get_by_role("menuitem", name=re.compile("^Drop it")).click()
     expect(page.get_by_role("row", name=re.compile("^fate dropped by hand"))).to_be_visible()
     assert fake.acts()[0]["kind"] == "drop"
@@ -137,7 +137,7 @@ def test_a_flag_leads_to_its_moment_its_node_and_why(stage):
     expect(page.get_by_role("heading", name="acceptor-2")).to_be_visible()
     why = page.get_by_role("region", name="Why?")
     expect(why.get_by_role("listitem")).to_have_count(2)
-    expect(why).to_contain_text("Lamport time")
+    expect(why).to_contain_text("Lamport clock")
     assert len(fake.asked) == 1
     why.get_by_role("button", name=re.compile("lost its disk")).click()
     expect(page.locator(".transport-now")).to_have_text("1.500 s")
@@ -158,7 +158,7 @@ def test_the_verdict_is_told_in_words(stage):
     verdict = page.get_by_role("region", name="Verdict")
     expect(verdict).to_contain_text("Invariant violated: Only a single value is chosen.")
     expect(verdict.get_by_role("listitem").filter(has_text="Reached at")).not_to_have_count(0)
-    verdict.get_by_role("button", name="Show the moment, and why").click()
+    verdict.get_by_role("button", name="Jump there and explain").click()
     expect(page.get_by_role("region", name="Why?")).to_be_visible()
 
 
@@ -228,7 +228,7 @@ def test_a_run_is_held_to_the_promises_of_its_own_design_alone(stage):
     page, _ = stage(FakeCluster("hdfs-pipeline"))
     page.get_by_role("tab", name="Results").click()
     promises = page.get_by_role("tabpanel").locator(".promises")
-    expect(promises).to_contain_text("Only one name node at a time writes the edit log.")
+    expect(promises).to_contain_text("Single writer: only one NameNode at a time writes the edit log.")
     expect(promises).not_to_contain_text("lease of a chunk")
 
 
@@ -272,4 +272,4 @@ def test_a_slider_says_how_the_network_is_cut_already_and_where_that_is_no_cut_i
     page, _ = stage(FakeCluster("paxos-lost-disk"))
     expect(page.get_by_role("slider", name="Network")).to_have_attribute("aria-valuetext", "2 | 1")
     stage(FakeCluster("raft-bridge"), t_ns=2_500_000_000)
-    expect(page.get_by_role("slider", name="Network")).to_have_attribute("aria-valuetext", "cut in another way")
+    expect(page.get_by_role("slider", name="Network")).to_have_attribute("aria-valuetext", "custom partition")

@@ -7,7 +7,7 @@ from playwright.sync_api import expect
 
 from tests.front.synthetic_files import FakeFiles, Files
 
-LOSE = {"kind": "lose_rack", "title": "Lose a rack", "role": "", "states": [], "otherwise": "", "shortcut": "", "done": "lost rack {rack}",
+LOSE = {"kind": "lose_rack", "title": "Fail a rack", "role": "", "states": [], "otherwise": "", "shortcut": "", "done": "lost rack {rack}",
         "params": [{"name": "rack", "title": "Rack", "default": 0, "minimum": 0, "maximum": 99, "unit": "", "integer": True, "choices": [], "pattern": ""}]}
 PART = {"kind": "partition", "title": "Partition the network", "role": "", "states": [], "otherwise": "", "shortcut": "p", "done": "",
         "params": [{"name": "groups", "title": "Groups", "default": "", "minimum": 0, "maximum": 0, "unit": "", "integer": False, "choices": [], "pattern": ".*"}]}
@@ -106,8 +106,8 @@ def test_a_cabinet_is_selected_and_its_menu_loses_the_rack(stage):
     expect(page.get_by_role("complementary", name="Inspector")).to_contain_text("data_node-5")
     page.mouse.click(*title, button="right")
     menu = page.get_by_role("menu")
-    expect(menu.get_by_role("menuitem", name="Cut them off from all others")).to_be_visible()
-    menu.get_by_role("menuitem", name="Lose a rack").click()
+    expect(menu.get_by_role("menuitem", name="Partition these nodes from the rest")).to_be_visible()
+    menu.get_by_role("menuitem", name="Fail a rack").click()
     expect(menu).to_have_count(0)
     acts = fake.acts()
     assert acts == [{"kind": "lose_rack", "target": "", "params": {"rack": 2}}]

@@ -36,19 +36,19 @@ def test_a_link_to_a_private_run_can_be_opened_to_others_where_it_is_copied(page
     page.context.grant_permissions(["clipboard-read", "clipboard-write"], origin=site)
     fake.open(page, site, t_ns=50_000_000)
     page.get_by_role("slider", name="Time").press("y")
-    expect(page.locator(".toast")).to_contain_text("So far only you can open it.")
+    expect(page.locator(".toast")).to_contain_text("Currently only you can open it.")
     with page.expect_request(lambda request: request.method == "PATCH") as asked:
-        page.get_by_role("button", name="Let anyone with the link see it").click()
+        page.get_by_role("button", name="Share with anyone who has the link").click()
     assert asked.value.post_data_json == {"visibility": "unlisted"}
     expect(page.locator(".toast")).to_contain_text("Anyone with the link")
     page.get_by_role("slider", name="Time").press("y")
-    expect(page.locator(".toast").last).to_have_text("The link to this moment is on the clipboard.")
+    expect(page.locator(".toast").last).to_have_text("A link to this moment has been copied.")
 
 
 @pytest.mark.proof
 def test_the_hunt_is_a_click_away(page, site):
     FakeCluster("paxos-duel").open(page, site, t_ns=50_000_000, scenario={"watch_for": [], "text": "", "hunt_url": "/hunts/new/?scenario=paxos-duel"})
-    expect(page.get_by_role("link", name="Hunt: break a promise with other seeds")).to_have_attribute("href", "/hunts/new/?scenario=paxos-duel")
+    expect(page.get_by_role("link", name="Hunt: search other seeds for violations")).to_have_attribute("href", "/hunts/new/?scenario=paxos-duel")
 
 
 @pytest.mark.proof
@@ -60,7 +60,7 @@ def test_a_diagram_that_fails_says_so_and_stops_nothing_else(page, site):
     expect(page.get_by_role("alert")).to_have_text("Space-time cannot be shown right now: nothing to draw on")
     page.troubles.clear()
     page.evaluate("() => void window.mend()")
-    page.get_by_role("button", name="One sample forward").click()
+    page.get_by_role("button", name="Next sample").click()
     expect(page.locator(".transport-now")).not_to_have_text("0.05 s")
     page.get_by_role("button", name="Try again").click()
     expect(page.get_by_role("application", name="Space-time diagram")).to_be_visible()

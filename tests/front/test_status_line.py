@@ -122,7 +122,7 @@ def test_the_worst_lane_leads_a_comparison(page, site):
 def test_the_stage_a_screen_reader_and_results_lead_with_an_outage_and_the_next_step_undoes_it(page, site):
     fake = FakeCluster(scenario("raft", 4, {"servers": 3}, *crash(1, "server-0", "server-1")))
     fake.open(page, site, t_ns=3 * S)
-    strip = page.get_by_role("group", name="Current state")
+    strip = page.get_by_role("group", name="Current status")
     expect(strip).to_have_class(re.compile("failed"))
     expect(page.locator(".lane [aria-live]")).to_have_text(re.compile("^Outage: no quorum"))
     page.get_by_role("tab", name="Results").click()
@@ -137,7 +137,7 @@ def test_there_is_no_verdict_until_the_past_has_arrived(page, site):
     send, late = fake.send, []
     fake.send = lambda socket, run, number: late.append((socket, run, number)) if number == 5 else send(socket, run, number)
     fake.open(page, site, t_ns=3 * S)
-    said = [page.get_by_role("group", name="Current state"), page.locator(".lane [aria-live]")]
+    said = [page.get_by_role("group", name="Current status"), page.locator(".lane [aria-live]")]
     for text in said:
         expect(text).to_have_text(re.compile("^Loading the run"))
     send(*late[0])

@@ -9,12 +9,12 @@ from tests.front.synthetic import S
 
 PLAIN = {"servers": 4, "rate": 60, "service_s": 0.06, "seconds": 4}
 CRASH = {"label": "Crash server-2", "action": {"kind": "crash", "target": "server-2", "params": {}}}
-LANES = [{"title": "Random", "config": {}}, {"title": "In turn", "config": {"strategy": {"name": "round_robin"}}}]
+LANES = [{"title": "Random", "config": {}}, {"title": "Round robin", "config": {"strategy": {"name": "round_robin"}}}]
 COMPARE = {"label": "Compare them", "compare": LANES}
 
 
 def beats(turn):
-    texts = [("In turn", "All servers are busy."), ("The line grows", "server-2 has a long line."), ("Your turn", "Does it help?")]
+    texts = [("Round robin", "All servers are busy."), ("The queue grows", "server-2 has a long line."), ("Your turn", "Does it help?")]
     return [{"at_ns": at_ns, "title": title, "text": text, "turn": None if at_ns < 2 * S else turn}
             for at_ns, (title, text) in zip((S // 2, S, 2 * S), texts, strict=True)]
 
@@ -40,7 +40,7 @@ def present(page):
 @pytest.mark.proof
 def test_a_story_is_played_beat_by_beat_until_the_viewer_has_done_the_last_one(page, stage):
     fake = stage()
-    panel = page.get_by_role("region", name="What is going on")
+    panel = page.get_by_role("region", name="What is happening")
     expect(panel.get_by_role("listitem")).to_have_count(3)
     expect(present(page)).to_have_count(0)
     told_at = [("0.500 s", "All servers are busy."), ("1.000 s", "server-2 has a long line."), ("2.000 s", "Does it help?")]
@@ -101,7 +101,7 @@ def test_the_last_beat_may_send_the_viewer_back_and_then_tells_no_more_than_is_t
     fake = stage(CRASH | {"action": CRASH["action"] | {"at_ns": S // 2 + S // 4}}, t_ns=2 * S)
     page.get_by_role("button", name="Crash server-2").click()
     assert fake.asked_for(do="act")[0]["at_ns"] == S // 2 + S // 4
-    panel = page.get_by_role("region", name="What is going on")
+    panel = page.get_by_role("region", name="What is happening")
     expect(panel.get_by_role("listitem")).to_have_text(["1In turn", "3Your turnDoes it help?"])
     panel.get_by_role("button", name="Undo").click()
     expect(panel.get_by_role("listitem")).to_have_count(3)
@@ -111,9 +111,9 @@ def test_the_last_beat_may_send_the_viewer_back_and_then_tells_no_more_than_is_t
 def test_who_does_something_else_begins_a_story_of_their_own(page, stage):
     crash = {"at_ns": S, "kind": "crash", "target": "server-1", "params": {}}
     stage(t_ns=2 * S, parent="1", branch_at_ns=S, journal=[crash])
-    panel = page.get_by_role("region", name="What is going on")
+    panel = page.get_by_role("region", name="What is happening")
     expect(panel.get_by_role("listitem")).to_have_count(2)
-    expect(panel).to_contain_text("From here on, the story is yours.")
+    expect(panel).to_contain_text("From here on, this branch no longer follows the story.")
     expect(panel.get_by_role("button", name="Back to the original story")).to_be_visible()
 
 

@@ -96,7 +96,7 @@ def test_the_diagram_is_saved_where_it_is_open(stage):
 def test_a_stretch_is_an_animation_of_the_asked_length_whose_pictures_differ(stage):
     page = stage(FakeStage([("", SERVERS)]))
     asked(page, "animation")
-    dialog = page.get_by_role("dialog", name="Save as an animation")
+    dialog = page.get_by_role("dialog", name="Export a clip")
     for label, value in (("From (s)", "1"), ("To (s)", "3")):
         dialog.get_by_label(label).fill(value)
     dialog.get_by_label("Speed").select_option("1")
@@ -117,7 +117,7 @@ def test_a_stretch_is_an_animation_of_the_asked_length_whose_pictures_differ(sta
 def test_what_cannot_be_drawn_is_said_in_the_dialog(stage):
     page = stage(FakeStage([("", SERVERS)]))
     asked(page, "animation")
-    dialog = page.get_by_role("dialog", name="Save as an animation")
+    dialog = page.get_by_role("dialog", name="Export a clip")
     dialog.get_by_label("Speed").select_option("0.02")
     dialog.get_by_label("From (s)").fill("0")
     dialog.get_by_label("To (s)").fill("4")

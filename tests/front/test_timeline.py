@@ -11,7 +11,7 @@ from tests.front.synthetic import S
 
 SLOW = {"servers": 6, "rate": 60, "service_s": 0.06, "seconds": 6, "slow": [(2, 0, 5, 5.0)]}
 BEATS = [{"at_ns": at_ns, "title": title, "text": title, "turn": None}
-         for at_ns, title in ((S, "In turn"), (5 * S // 2, "The line grows"), (5 * S, "Your turn"))]
+         for at_ns, title in ((S, "Round robin"), (5 * S // 2, "The queue grows"), (5 * S, "Your turn"))]
 ASK = """async ([name, ...given]) => (await import("/static/distviz/stage/timeline_span.js"))[name](...given)"""
 
 

@@ -10,7 +10,7 @@ from tests.front.site import told
 
 
 def strip(page):
-    return page.get_by_role("group", name="Current state")
+    return page.get_by_role("group", name="Current status")
 
 
 def seek(page, at_s):

@@ -9,8 +9,8 @@ from tests.front.test_stage_branches import PLAIN
 
 @pytest.mark.proof
 @pytest.mark.parametrize(("waits", "words", "value"), [
-    ({"compiled": 0.4}, "Compiling, once", "0.4"), ({}, "Waiting for a free worker", None),
-    ({"unattended": True}, "No worker answers", None)])
+    ({"compiled": 0.4}, "Compiling (one-off)", "0.4"), ({}, "Waiting for a free worker", None),
+    ({"unattended": True}, "No worker is responding", None)])
 def test_a_queued_run_says_what_it_waits_for(page, site, waits, words, value):
     FakeStage([("", PLAIN)], state="queued", **waits).open(page, site)
     bar = page.get_by_role("progressbar", name=words)

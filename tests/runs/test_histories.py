@@ -73,15 +73,15 @@ def test_a_folder_of_a_store_is_judged_from_the_command_line_and_links_are_passe
     assert [line.split(":")[0] for line in out.getvalue().splitlines() if "operation of" in line] == TESTS
 
 
-NONE = "There is no history in it: a folder of Jepsen's store has history.edn, history.txt or jepsen.log."
+NONE = "No history found. A Jepsen store directory should contain history.edn, history.txt or jepsen.log."
 
 
 @pytest.mark.parametrize(("content", "said"), [
     (zipped({"picture.png": "x"}), NONE),
     (tarred({"store/a/results.bin": "x"}), NONE),
-    (gzip.compress(TOLD.encode())[:-9], "This archive is damaged, or locked with a password."),
-    (zipped({"history.txt": TOLD})[:-30], "This archive is damaged, or locked with a password."),
-    (b"\x89PNG\r\n\x1a\n\x00\xff\xfe\x00", "This is not a text file: a history is a file like history.edn, history.txt or jepsen.log."),
+    (gzip.compress(TOLD.encode())[:-9], "This archive is corrupt or password-protected."),
+    (zipped({"history.txt": TOLD})[:-30], "This archive is corrupt or password-protected."),
+    (b"\x89PNG\r\n\x1a\n\x00\xff\xfe\x00", "This is not a text file. Use a history file such as history.edn, history.txt or jepsen.log."),
 ], ids=["no history", "no text in it", "cut off", "damaged", "a picture"])
 def test_what_holds_no_history_gets_its_cause_in_a_sentence(content, said):
     with pytest.raises(Mistake) as caught:

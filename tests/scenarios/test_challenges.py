@@ -121,7 +121,7 @@ def test_an_option_is_free_within_its_bounds_only():
         assert slip.value.field == f"options.{path}"
     sloppy = parse_scenario({**challenge.played.document(), "config": placed(challenge.played.config, "replication.sloppy", True)})
     free = Evidence(sloppy, (), PROTOCOL_SUMMARY | {"latency_ms": {"p99": 1.0}}, lambda _: [], lambda: of_rows((WRITE,)))
-    assert "An option was changed that must stay as it is." in [one.sentence for one in judge(challenge, free).findings]
+    assert "A locked option was changed." in [one.sentence for one in judge(challenge, free).findings]
 
 
 def test_there_are_challenges_for_every_system_and_every_level():

@@ -87,7 +87,7 @@ LANES = [{"title": "a", "config": {}}, {"title": "b", "config": {"strategy": {"n
 
 
 def asking(**wish):
-    return LATER | {"turn": {"label": "Do it", **wish}}
+    return LATER | {"turn": {"label": "Apply", **wish}}
 
 
 @pytest.mark.parametrize(("beats", "field", "right"), [

@@ -13,6 +13,7 @@ import polib
 import simulator.systems  # noqa: F401  (its import registers the systems)
 from simulator.runs.systems import systems
 from tests import builtin
+from tests.tools import former_texts
 from tests.tools.texts_js import js_texts
 from tests.tools.texts_python import python_texts
 from tests.tools.texts_templates import template_texts
@@ -137,6 +138,7 @@ def main(included: Iterable[str] = ()) -> int:
     borrow("djangojs", "django")
     wanting = [(name, text) for name, texts in (("django", server_texts()), ("djangojs", browser_texts()))
                for text in update(name, texts)]
+    former_texts.write(polib.pofile(str(CATALOGUES / "django.po")))
     for name, text in wanting:
         print(f"{name}.po lacks: {text}")
     return 1 if wanting else 0

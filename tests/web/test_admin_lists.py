@@ -93,6 +93,6 @@ def test_a_new_password_is_set_on_a_page_of_ours(boss):
     wrong = boss.post("/admin/password_change/", {"old_password": "wrong", "new_password1": "a", "new_password2": "b"})
     assert wrong.content.decode().count('role="alert"') >= 2 and "forms.css" not in wrong.content.decode()
     new = {"old_password": "secret", "new_password1": "correct horse", "new_password2": "correct horse"}
-    assert "Your password is changed." in boss.post("/admin/password_change/", new, follow=True).content.decode()
+    assert "Your password has been changed." in boss.post("/admin/password_change/", new, follow=True).content.decode()
     boss.user.refresh_from_db()
     assert boss.user.check_password("correct horse")

@@ -53,7 +53,8 @@ def test_every_page_opens_in_both_languages(visitor, language):
     visitor.cookies["django_language"] = language
     for path in ("challenges/", "challenges/?system=replicated_store", "challenges/store-quorums/", "challenges/new/", "assignments/new/"):
         assert visitor.get(f"/{path}").status_code == 200, path
-    assert ("法定人数" if language == "zh-hans" else "Quorums that meet") in visitor.get("/challenges/store-quorums/").content.decode()
+    assert ("法定人数" if language == "zh-hans"
+            else "Overlapping quorums: choose R and W") in visitor.get("/challenges/store-quorums/").content.decode()
 
 
 def test_a_challenge_is_begun_with_the_options_of_its_form(visitor):

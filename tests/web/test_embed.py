@@ -54,7 +54,7 @@ def test_what_is_private_or_gone_is_told_inside_the_frame_in_one_sentence(visito
     for id in (private.pk, NOBODY):
         answer = visitor.get(f"/embed/runs/{id}/")
         text = re.sub(r"<head>.*</head>|<[^>]+>", "", answer.content.decode(), flags=re.DOTALL).strip()
-        assert answer.status_code == 404 and frameable(answer) and text == "This run is private, or no longer there."
+        assert answer.status_code == 404 and frameable(answer) and text == "This run is private or no longer exists."
 
 
 def test_nothing_else_may_be_framed(visitor, shared):

@@ -128,7 +128,7 @@ def test_a_title_stays_text(visitor, run_of):
 
 def test_a_run_that_is_still_computed_gives_no_file(visitor, run_of):
     answer = visitor.get(f"/api/runs/{run_of(who_of(visitor), 3, State.RUNNING).pk}/file.html")
-    assert answer.status_code == 409 and answer.json() == {"error": "A file can be made once the run is done.", "field": "run"}
+    assert answer.status_code == 409 and answer.json() == {"error": "The file can be created after the run has finished.", "field": "run"}
 
 
 @pytest.mark.proof

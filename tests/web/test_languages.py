@@ -79,7 +79,7 @@ def test_rest_speaks_chinese_in_schemas_and_in_errors(client):
 def test_the_kinds_of_messages_keep_their_names(client):
     system = client.get("/api/systems/multi_paxos/", headers=CHINESE).json()
     kinds = {message["title"]: message["about"] for message in system["messages"]}
-    assert kinds["Heartbeat"] == "领导者仍在，且已执行直到 `applied` 的所有槽位。"
+    assert kinds["Heartbeat"] == "心跳：领导者存活，且已执行到槽位 `applied`。"
     assert {"State", "Accept"} <= set(kinds)
 
 

@@ -52,7 +52,7 @@ def test_a_cell_is_the_mean_of_the_runs_of_its_seeds(visitor, done):
     said = visitor.get(done).json()
     runs = [simulate(with_config(parse(DOCUMENT), {"slowness": 6}), seed) for seed in (1, 2, 3)]
     assert (said["state"], said["done"], said["total"], said["compared"]) == ("done", 12, 12, 0)
-    assert said["metrics"][0] == {"key": "job_s", "title": "Time of the job", "unit": "s", "better": -1}
+    assert said["metrics"][0] == {"key": "job_s", "title": "Job duration", "unit": "s", "better": -1}
     assert said["cells"][1]["metrics"]["job_s"]["mean"] == pytest.approx(fmean(run["metrics"][0]["value"] for run in runs))
     assert [cell["broken"] for cell in said["cells"]] == [0, 0, 3, 3] and said["answer"]["broken"] == 6
     assert said["answer"]["sentence"].endswith("broken in 6 of 12 replications, with Bug to find = output_is_not_renamed.")
@@ -106,10 +106,10 @@ def test_the_report_and_the_page_tell_of_metrics_and_of_no_load(visitor, begun):
     assert "Not finished yet" in visitor.get(f"{begun}report.html").content.decode()
     finish(Experiment.objects.get().pk)
     mean = visitor.get(begun).json()["cells"][0]["metrics"]["job_s"]["mean"]
-    report = visitor.get(f"{begun}report.html").content.decode().partition("<body>")[2].partition("What is modelled")[0]
+    report = visitor.get(f"{begun}report.html").content.decode().partition("<body>")[2].partition("Modelled")[0]
     page = visitor.get(begun.removeprefix("/api")).content.decode().partition("<noscript>\n")[2].partition("</noscript>")[0]
     assert f"{mean:.4g}" in report and "Time of the job (s): second minus first" in report and "<svg" in report
-    assert f"{mean:.1f} ±" in page and "Time of the job" in page
+    assert f"{mean:.1f} ±" in page and "Job duration" in page
     assert not OF_LOAD.search(re.sub("<[^>]*>", " ", report + page))
 
 

@@ -55,7 +55,7 @@ class Drawing:
         asked = {one for targets in (*self._asks.values(), *self._takers.values(), self._before.values()) for one in targets}
         self.entries = [name for name in mine if name not in asked]
         if not self.entries:
-            raise Mistake("file", N_("The file names no service that could answer requests."))
+            raise Mistake("file", N_("The file defines no service that can handle requests."))
         self.alone = [self.names[name] for name in self._parts if name not in asked and name not in self.entries]
         self.parts = [drawn for part in self._parts.values() for drawn in self._drawn(part)]
 

@@ -17,17 +17,18 @@ _PASTED = re.compile(r"^```.*$", re.M)
 
 def documents(file: BinaryIO, limits: Limits = LIMITS) -> list[dict[str, Any]]:
     """The mappings in `file`, one for each document of the YAML."""
-    text = "".join(decoded(file, limits, N_("The file is not text; a compose file is expected, plain or .gz.")))
+    text = "".join(decoded(file, limits, N_("This is not a text file. Upload a Compose file, as plain text or .gz.")))
     text = _PASTED.sub("", text).replace("\xa0", " ")
     try:
         found = list(yaml.load_all(text, Loader))
     except yaml.MarkedYAMLError as wrong:
         line = wrong.problem_mark.line + 1 if wrong.problem_mark else 1
         if "'\\t'" in str(wrong.problem):
-            raise Mistake("file", Phrase(N_("Line {line:,} is indented with a tab; YAML allows only blanks there."), line=line)) from None
-        raise Mistake("file", Phrase(N_("The YAML in the file is damaged at line {line:,}."), line=line)) from None
+            raise Mistake("file",
+                          Phrase(N_("Line {line:,} is indented with a tab. YAML allows only spaces for indentation."), line=line)) from None
+        raise Mistake("file", Phrase(N_("Invalid YAML at line {line:,}."), line=line)) from None
     except Mistake:
         raise
     except (yaml.YAMLError, ValueError, OverflowError):
-        raise Mistake("file", N_("The YAML in the file has a character or a value that YAML does not allow.")) from None
+        raise Mistake("file", N_("The file contains a character or value that is not valid in YAML.")) from None
     return [one for one in found if isinstance(one, dict)]

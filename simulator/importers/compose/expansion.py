@@ -19,7 +19,7 @@ class Budget:
         if self.values > MAX_VALUES:
             raise too_many_values(MAX_VALUES)
         if self.characters > MAX_CHARACTERS:
-            sentence = N_("With aliases, extends and variables expanded, the YAML in the file has more than {most:,} characters.")
+            sentence = N_("The YAML exceeds {most:,} characters after expanding aliases, extends and variables.")
             raise Mistake("file", Phrase(sentence, most=MAX_CHARACTERS), status=413)
 
     def take_all(self, value: object) -> None:
@@ -39,9 +39,9 @@ class Budget:
 
 def too_many_values(most: int) -> Mistake:
     """The error for a file that expands to more than `most` values."""
-    return Mistake("file", Phrase(N_("Written out, the YAML in the file has more than {most:,} values."), most=most), status=413)
+    return Mistake("file", Phrase(N_("The YAML exceeds {most:,} values after expansion."), most=most), status=413)
 
 
 def too_deep() -> Mistake:
     """The error for nesting beyond MAX_DEPTH, which includes an alias inside its own anchor."""
-    return Mistake("file", Phrase(N_("The YAML in the file is nested too deeply: the limit is {most} levels."), most=MAX_DEPTH))
+    return Mistake("file", Phrase(N_("The YAML is nested too deeply: the limit is {most} levels."), most=MAX_DEPTH))

@@ -31,11 +31,11 @@ def services(documents: list[dict[str, Any]], variables: Mapping[str, str], rema
             written[str(name)] = merged(written.get(str(name), {}), _mapping(service), values)
         if isinstance(others := document.get("include"), list):
             names = ", ".join(one if isinstance(one, str) else str(_mapping(one).get("path")) for one in others)
-            remarks.append(Phrase(N_("The file includes others that are not here: {names}."), names=shortened(names)))
+            remarks.append(Phrase(N_("The file includes other files that were not uploaded: {names}."), names=shortened(names)))
     if not written:
         raise _no_compose_file(documents)
     if len(written) > SERVICES_AT_MOST:
-        sentence = N_("The file names {count:,} services; a drawing has at most {most:,} parts.")
+        sentence = N_("The file defines {count:,} services, but a diagram is limited to {most:,} components.")
         raise Mistake("file", Phrase(sentence, count=len(written), most=SERVICES_AT_MOST), status=413)
     extending = _Extending(written, remarks, values)
     found = {name: extending.service(name) for name in written}
@@ -43,7 +43,7 @@ def services(documents: list[dict[str, Any]], variables: Mapping[str, str], rema
     found = {name: filling.service(service) for name, service in found.items()}
     if filling.unset:
         names = ", ".join(map(shortened, sorted(filling.unset)[:10])) + (", …" if len(filling.unset) > 10 else "")
-        remarks.append(Phrase(N_("Variables without a value: {names}."), names=names))
+        remarks.append(Phrase(N_("Undefined variables: {names}."), names=names))
     return found
 
 
@@ -86,8 +86,8 @@ def _written(document: dict[str, Any]) -> dict[str, Any]:
 
 def _no_compose_file(documents: list[dict[str, Any]]) -> Mistake:
     if any("apiVersion" in document and "kind" in document for document in documents):
-        return Mistake("file", N_("The file describes objects of Kubernetes; a compose file is expected."))
-    return Mistake("file", N_("The file is no compose file: it names no services."))
+        return Mistake("file", N_("This is a Kubernetes manifest. Upload a Compose file instead."))
+    return Mistake("file", N_("This is not a Compose file: it defines no services."))
 
 
 class _Extending:
@@ -114,11 +114,11 @@ class _Extending:
             return service
         file, base = (base.get("file"), str(base.get("service", ""))) if isinstance(base, dict) else (None, str(base))
         if file:
-            sentence = N_("{name} extends a service of {file}, which is not here.")
+            sentence = N_("{name} extends a service in {file}, which was not uploaded.")
             self.remarks.append(Phrase(sentence, name=shown, file=shortened(str(file))))
             return service
         if base not in self.written:
-            raise Mistake(field, Phrase(N_("{name} extends {base}, which is not in the file."), name=shown, base=shortened(base)))
+            raise Mistake(field, Phrase(N_("{name} extends {base}, which is not defined in the file."), name=shown, base=shortened(base)))
         own = {key: value for key, value in service.items() if key != "extends"}
         inherited: Service = merged(self.service(base, (*heirs, name)), own, self.values)
         return inherited

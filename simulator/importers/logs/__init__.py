@@ -48,7 +48,7 @@ def replay(recording: Recording, servers: int | None = None) -> dict:
 def today(servers: int | None) -> int | None:
     """`servers` if there can be so many."""
     if servers is not None and not 1 <= servers <= SERVERS_AT_MOST:
-        raise Mistake("servers", Phrase(N_("servers must be a whole number from 1 to {most:,}."), most=SERVERS_AT_MOST))
+        raise Mistake("servers", Phrase(N_("servers must be an integer between 1 and {most:,}."), most=SERVERS_AT_MOST))
     return servers
 
 

@@ -46,7 +46,7 @@ class DayOrder:
         if len(self._seen) > 1 or (self._unclear and not self._seen):
             example = self._unclear if not self._seen else " / ".join(self._seen.values())
             raise Mistake("mapping.time_unit", Phrase(
-                N_('The day or the month could come first in "{text}": which of them does?'), text=example[:80]))
+                N_('The date "{text}" is ambiguous: does the day or the month come first?'), text=example[:80]))
         if not self._unclear or "mdy" in self._seen:
             return times_ns
         days, of_day = np.unique(times_ns // _DAY_NS, return_inverse=True)

@@ -26,9 +26,9 @@ def _untrusted(work: Work) -> Phrase | None:
 def _long(span_ns: int) -> Phrase | None:
     if span_ns < MAX_NS:
         return None
-    return Phrase(N_("The recording is longer than 90 days: a run shows its beginning, or all of it sped up."))
+    return Phrase(N_("The recording is longer than 90 days. A run replays only the first 90 days, unless you speed it up."))
 
 
 def _no_work(demand_ns: NDArray[np.int64] | None) -> Phrase | None:
     count = 0 if demand_ns is None else int(np.count_nonzero(demand_ns == 0))
-    return Phrase(N_("Requests that take no time at all: {count:,}."), count=count) if count else None
+    return Phrase(N_("Requests with zero service time: {count:,}."), count=count) if count else None

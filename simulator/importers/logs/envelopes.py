@@ -63,7 +63,7 @@ def _json_values(pieces: Iterator[str]) -> Iterator[str]:
             at = end
         rest = text[at:]
         if len(rest) > _LONGEST:
-            raise Mistake("file", N_("The JSON in the file is damaged: an object does not end."))
+            raise Mistake("file", N_("Invalid JSON: unterminated object."))
         if lines:
             yield "\n".join(lines) + "\n"
     if rest.strip(" \n,[]"):
@@ -106,11 +106,11 @@ def _jmeter(pieces: Iterator[str]) -> Iterator[str]:
         try:
             parser.Parse(piece, False)  # never closed: a test that was stopped leaves no end
         except expat.ExpatError as wrong:
-            raise Mistake("file", Phrase(N_("The XML in the file is damaged at line {line}."), line=wrong.lineno)) from None
+            raise Mistake("file", Phrase(N_("Invalid XML at line {line}."), line=wrong.lineno)) from None
         if lines:
             yield "\n".join(lines) + "\n"
             lines.clear()
 
 
 def _no_entities(*_told: Any) -> None:
-    raise Mistake("file", N_("The XML in the file declares entities; JMeter writes none."))
+    raise Mistake("file", N_("The XML declares entities, which JMeter result files never do."))

@@ -91,7 +91,7 @@ class Combined:
     """Apache's and NGINX's common and combined log formats; what stands behind the agent is "extra 1", ..."""
 
     def __init__(self, head: list[str]):
-        self._lines = Lines(_CombinedPattern(), Manner(), N_("not a line of the combined log format"))
+        self._lines = Lines(_CombinedPattern(), Manner(), N_("does not match the combined log format"))
         rest = [text.split() for some in self._lines.cut(["\n".join([*head, ""])], [_REST]) for text in some.columns[0]] if head else []
         extras = max(map(len, rest), default=0)
         self.columns = self._lines.columns[:_REST] + [f"extra {number}" for number in range(1, extras + 1)]
@@ -131,7 +131,7 @@ class Table:
     def __init__(self, delimiter: str, names: list[str], first: int = 0):
         """first: the number of the line where the data begin, from 0."""
         if len(names) > MAX_COLUMNS:
-            raise Mistake("file", Phrase(N_("The file has {count:,} columns; at most {most} are read."), count=len(names), most=MAX_COLUMNS))
+            raise Mistake("file", Phrase(N_("The file has {count:,} columns; the limit is {most}."), count=len(names), most=MAX_COLUMNS))
         self.columns = distinct(names)
         self._delimiter, self._first = delimiter, first
 
@@ -145,7 +145,7 @@ class Table:
             odd: list[tuple[int, Phrase]] = []
             if set(map(len, rows)) != {width} or width == 1 or not all(map(any, rows)):
                 rows, lines, odd = self._fitting(rows, lines)
-            odd += [(line, Phrase(N_("a quoted value does not end"))) for line in damaged]
+            odd += [(line, Phrase(N_("unterminated quoted value"))) for line in damaged]
             yield Rows([[row[at] for row in rows] for at in wanted], [line + self._first for line in lines], odd)
 
     def _fitting(self, rows: list[list[str]], lines: list[int]) -> tuple[list[list[str]], list[int], list[tuple[int, Phrase]]]:
@@ -161,7 +161,7 @@ class Table:
                 fitting.append(row)
                 numbers.append(line)
             else:
-                refused.append((line + self._first, Phrase(N_("{count} columns instead of {wanted}"), count=len(row), wanted=width)))
+                refused.append((line + self._first, Phrase(N_("wrong number of columns: {count} instead of {wanted}"), count=len(row), wanted=width)))
         return fitting, numbers, refused
 
 
@@ -188,7 +188,7 @@ class Fields:
         numbers = [first + at for at, line in enumerate(lines) if line.strip() and line.lstrip('"')[:1] != "#"]
         rows = self._split([lines[number - first].rstrip() for number in numbers])
         fits = [len(row) == len(layout) for row in rows]
-        refused = [(number, Phrase(N_("{count} columns instead of {wanted}"), count=len(row), wanted=len(layout)))
+        refused = [(number, Phrase(N_("wrong number of columns: {count} instead of {wanted}"), count=len(row), wanted=len(layout)))
                    for number, row, fit in zip(numbers, rows, fits, strict=False) if not fit]
         numbers, rows = list(compress(numbers, fits)), list(compress(rows, fits))
         places = [layout.index(name) if name in layout else None for name in names]

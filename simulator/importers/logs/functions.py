@@ -15,11 +15,11 @@ AFTERWARDS_S = 1200
 """So long the run goes on after the last call has ended: then no environment is left that was kept for a fixed time."""
 
 POLICIES: dict[str, tuple[str, dict[str, Any]]] = {
-    "none": (N_("Not kept"), {"keep_alive_s": 0.0}),
-    "fixed_1": (N_("Kept for 1 minute"), {"keep_alive_s": 60.0}),
-    "fixed_10": (N_("Kept for 10 minutes"), {"keep_alive_s": 600.0}),
-    "fixed_20": (N_("Kept for 20 minutes"), {"keep_alive_s": 1200.0}),
-    "histogram": (N_("Kept by habit"), {"learns": True}),
+    "none": (N_("No keep-alive"), {"keep_alive_s": 0.0}),
+    "fixed_1": (N_("1-minute keep-alive"), {"keep_alive_s": 60.0}),
+    "fixed_10": (N_("10-minute keep-alive"), {"keep_alive_s": 600.0}),
+    "fixed_20": (N_("20-minute keep-alive"), {"keep_alive_s": 1200.0}),
+    "histogram": (N_("Adaptive keep-alive"), {"learns": True}),
 }
 """How long an idle environment is kept: by key, what people read and the options of the part."""
 

@@ -88,7 +88,7 @@ class _Records:
             passed, message = self._number("b"), self._known_text()
             return f"REQUEST\t{groups}\t{name}\t{start}\t{end}\t{'OK' if passed else 'KO'}\t{message}\n"
         else:
-            raise Mistake("file", N_("The file is a binary log of Gatling, but damaged, or of a version that is not known."))
+            raise Mistake("file", N_("This Gatling binary log is corrupt or comes from an unsupported version."))
         return ""
 
     def _groups(self) -> str:

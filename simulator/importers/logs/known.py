@@ -73,7 +73,7 @@ KNOWN: dict[str, Known] = {
     "aws_nlb": Known("AWS Network Load Balancer", "lines", {
         "time": "$time", "time_is": "end", "duration": "$connection_time", "duration_factor": MS}, patterns=(
         "$type $version $time $elb $listener $client $destination $connection_time $tls_handshake_time $received_bytes $sent_bytes",),
-        note=N_("A line of this log is a connection, which can carry many requests.")),
+        note=N_("Each line of this log is a connection, which may carry many requests.")),
     "gatling": Known("Gatling", "lines", {
         "time": "$start", "time_unit": "ms", "duration": "$end - $start", "path": "$name"}, patterns=(
         "REQUEST\t$groups\t$name\t$start\t$end\t$result", "REQUEST\t$user\t$groups\t$name\t$start\t$end\t$result",
@@ -119,7 +119,8 @@ KNOWN: dict[str, Known] = {
     "har": Known("HAR", "objects", {
         "time": "startedDateTime", "duration": "time", "upstream": "timings.wait", "duration_factor": MS, "status": "response.status",
         "method": "request.method", "path": "request.url"}, marks=("starteddatetime", "time", "request.url"),
-        note=N_("These are the requests of one browser; servers answer many. How long it waited for each answer counts as work.")),
+        note=N_("These requests come from a single browser, whereas servers handle many. The browser's wait for each response is used "
+                "as the service time.")),
     "ecs": Known("Elastic Common Schema", "objects", {
         "time": ("event.end", "@timestamp"), "time_is": "end", "duration": "event.duration", "duration_factor": NS,
         "status": "http.response.status_code", "method": "http.request.method", "path": ("url.original", "url.path", "url.full")},
@@ -147,8 +148,8 @@ KNOWN: dict[str, Known] = {
 """The first that fits counts."""
 
 SUMMARIES: dict[str, tuple[str, ...]] = {
-    N_("Locust's history"): ("user count", "requests/s", "total request count"),
-    N_("Locust's statistics"): ("request count", "failure count", "median response time"),
-    N_("JMeter's report"): ("label", "# samples", "average"),
+    N_("a Locust history file"): ("user count", "requests/s", "total request count"),
+    N_("a Locust statistics file"): ("request count", "failure count", "median response time"),
+    N_("a JMeter summary report"): ("label", "# samples", "average"),
 }
 """Files that hold no single requests, by the names of their columns."""

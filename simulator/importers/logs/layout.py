@@ -100,7 +100,7 @@ def fitted(text: str, head: tuple[str, ...], others: str = "") -> tuple[Lines, f
     lines = [line for line in head if line.strip() and not (others and re.match(others, line))]
     for before in BEFORE:
         for loose in (False, True):
-            found = Lines(pattern, Manner(loose, before), N_("not a line of this format"), others)
+            found = Lines(pattern, Manner(loose, before), N_("does not match this format"), others)
             share = len(first_rows(found, lines)) / max(len(lines), 1)
             if best is None or share > most + 0.01:
                 best, most = found, share

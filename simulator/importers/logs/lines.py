@@ -21,7 +21,7 @@ _OTHERS = {b"\xfd7zXZ\0": "xz", b"BZh": "bzip2", b"PK\3\4": "zip", b"(\xb5/\xfd"
 _MARKS = {b"\xef\xbb\xbf": "utf-8-sig", codecs.BOM_UTF32_LE: "utf-32", codecs.BOM_UTF32_BE: "utf-32",
           b"\xff\xfe": "utf-16", b"\xfe\xff": "utf-16"}
 _LOOKED_AT = 65536
-_NO_LOG = N_("The file is not text; a CSV, JSON-lines or access log file is expected, plain or .gz.")
+_NO_LOG = N_("This is not a text file. Upload a CSV, JSON Lines or access log file, as plain text or .gz.")
 
 
 @dataclass(frozen=True, slots=True)
@@ -77,7 +77,7 @@ def _check_lines(text: str, limits: Limits) -> None:
 
 def _check_line(length: int, limits: Limits) -> None:
     if length > limits.max_line_bytes:
-        sentence = N_("The file holds a line longer than {most:,} bytes; one request a line is expected.")
+        sentence = N_("The file has a line longer than {most:,} bytes. Expected one request per line.")
         raise Mistake("file", Phrase(sentence, most=limits.max_line_bytes))
 
 
@@ -124,15 +124,15 @@ def _text_chunks(file: BinaryIO, limits: Limits) -> Iterator[bytes]:
     for magic, name in _OTHERS.items():
         if first.startswith(magic):
             if b"[Content_Types].xml" in first[:1000]:
-                raise Mistake("file", N_("The file is a spreadsheet: save it as CSV, and send that."))
-            raise Mistake("file", Phrase(N_("The file is in the {name} format; send plain text or .gz."), name=name))
+                raise Mistake("file", N_("The file is a spreadsheet. Save it as CSV and upload that."))
+            raise Mistake("file", Phrase(N_("The file is in {name} format. Upload plain text or .gz."), name=name))
     raw = _raw_chunks(first, file, limits)
     chunks = _inflated(raw, limits) if first.startswith(b"\x1f\x8b") else raw
     total = 0
     for chunk in chunks:
         total += len(chunk)
         if total > limits.max_text_bytes:
-            raise _too_large(N_("The text in the file must be at most {most:,} bytes."), limits.max_text_bytes)
+            raise _too_large(N_("The file's uncompressed text must not exceed {most:,} bytes."), limits.max_text_bytes)
         yield chunk
     if total == 0:
         raise Mistake("file", N_("The file is empty."))
@@ -143,7 +143,7 @@ def _raw_chunks(first: bytes, file: BinaryIO, limits: Limits) -> Iterator[bytes]
     while chunk:
         total += len(chunk)
         if total > limits.max_bytes:
-            raise _too_large(N_("The file must be at most {most:,} bytes."), limits.max_bytes)
+            raise _too_large(N_("The file must not exceed {most:,} bytes."), limits.max_bytes)
         yield chunk
         chunk = file.read(CHUNK)
 
@@ -163,18 +163,18 @@ def _inflated(raw: Iterator[bytes], limits: Limits) -> Iterator[bytes]:
             chunk = member.unused_data if member.eof else member.unconsumed_tail
             made += len(text)
             if made > _RATIO_FROM and made > read * limits.max_ratio:
-                raise _too_large(N_("The .gz file expands more than {most:,}-fold: this is not a log of requests."), limits.max_ratio)
+                raise _too_large(N_("The .gz file expands more than {most:,}-fold, which is too much for a request log."), limits.max_ratio)
             if text:
                 yield text
     if not member.eof:
-        raise Mistake("file", N_("The .gz file ends in the middle: it was cut off."))
+        raise Mistake("file", N_("The .gz file is truncated."))
 
 
 def _inflate(member: Any, chunk: bytes) -> bytes:
     try:
         return member.decompress(chunk, CHUNK)
     except zlib.error:
-        raise Mistake("file", N_("The .gz file is damaged and cannot be decompressed.")) from None
+        raise Mistake("file", N_("The .gz file is corrupt and cannot be decompressed.")) from None
 
 
 def _too_large(template: str, most: int) -> Mistake:

@@ -46,7 +46,7 @@ def listed(pieces: Iterator[str]) -> Iterator[str]:
         if re.match(r"[\s,]*\]", rest):
             return
         if len(rest) > _LONGEST:
-            raise Mistake("file", N_("The JSON in the file is damaged: an object does not end."))
+            raise Mistake("file", N_("Invalid JSON: unterminated object."))
         enough = 2 * len(rest)  # an object that has not ended is read again when twice as much is there, not with each piece
     if rest.strip(" \n,"):
         yield re.sub(r"\s*\n\s*", " ", rest.strip(" \n,")[:_CUT]) + "\n"  # what is cut off is refused as a line, with its number

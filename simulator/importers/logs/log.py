@@ -57,7 +57,7 @@ class _Log:
             self._columns.add(columns)
         self._refused = (self._refused + sorted(refused, key=itemgetter(0)))[:REFUSED_SHOWN]
         if self._columns.count + self._refused_total > self._most:
-            raise Mistake("file", Phrase(N_("The file holds more than {most:,} rows."), most=self._most), status=413)
+            raise Mistake("file", Phrase(N_("The file has more than {most:,} rows."), most=self._most), status=413)
 
     def requests(self, mapping: Mapping, roles: Roles) -> Requests:
         """All of them in order of their start, the first at 0."""

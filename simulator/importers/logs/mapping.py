@@ -42,28 +42,28 @@ class Mapping(BaseModel):
     model_config = ConfigDict(extra="forbid", strict=True, frozen=True)
 
     format: Format = Field(title=N_("Format"))
-    header: bool = Field(default=True, title=N_("First line has the column names"))
+    header: bool = Field(default=True, title=N_("Header row"))
     delimiter: Literal[",", ";", "\t", "|", " "] = Field(default=",", title=N_("Delimiter"))
     time: str = Field(title=N_("Arrival time"), min_length=1, max_length=200)
-    time_unit: Literal["auto", "s", "ms", "us", "ns", "iso", "dmy", "mdy"] = Field(default="auto", title=N_("Unit of the time"))
+    time_unit: Literal["auto", "s", "ms", "us", "ns", "iso", "dmy", "mdy"] = Field(default="auto", title=N_("Timestamp unit"))
     demand: str | None = Field(default=None, title=N_("Service demand"), min_length=1, max_length=200)
     demand_factor: float = Field(
         default=FACTOR, title=N_("Demand factor"), gt=0, le=1e6, json_schema_extra={"unit": "s"},
-        description=N_("Seconds of service per unit in the column."))
+        description=N_("Seconds of service time per unit in the column."))
 
-    time_is: Literal["start", "end"] = Field(default="start", title=N_("The time is that of the"))
-    spread: bool = Field(default=False, title=N_("Spread the requests of one tick of the clock"))
-    pattern: str | None = Field(default=None, title=N_("Pattern of the lines"), min_length=1, max_length=4000)
+    time_is: Literal["start", "end"] = Field(default="start", title=N_("Timestamp position (start or end)"))
+    spread: bool = Field(default=False, title=N_("Spread out requests with the same timestamp"))
+    pattern: str | None = Field(default=None, title=N_("Log format string"), min_length=1, max_length=4000)
     duration: str | None = Field(default=None, title=N_("Duration"), min_length=1, max_length=200)
     duration_factor: float | None = Field(
         default=None, title=N_("Duration factor"), gt=0, le=1e6, json_schema_extra={"unit": "s"},
         description=N_("Seconds per unit in the duration columns."))
-    upstream: str | None = Field(default=None, title=N_("Time at the servers behind"), min_length=1, max_length=200)
+    upstream: str | None = Field(default=None, title=N_("Upstream time"), min_length=1, max_length=200)
     status: str | None = Field(default=None, title=N_("Status code"), min_length=1, max_length=200)
     method: str | None = Field(default=None, title=N_("Method"), min_length=1, max_length=200)
-    path: str | None = Field(default=None, title=N_("Path, or the whole request"), min_length=1, max_length=200)
+    path: str | None = Field(default=None, title=N_("Path or request line"), min_length=1, max_length=200)
     query: str | None = Field(default=None, title=N_("Query"), min_length=1, max_length=200)
-    key: str | None = Field(default=None, title=N_("Key for caches"), min_length=1, max_length=200)
+    key: str | None = Field(default=None, title=N_("Cache key"), min_length=1, max_length=200)
 
     @model_serializer(mode="wrap")
     def _as_json(self, whole):

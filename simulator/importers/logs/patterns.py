@@ -112,9 +112,9 @@ def parsed(text: str) -> Pattern:
             columns.append(column)
             texts.append("")
     if not columns:
-        raise Mistake("mapping.pattern", N_("mapping.pattern must hold variables, such as $time_local, %t or %START_TIME%."))
+        raise Mistake("mapping.pattern", N_("mapping.pattern must contain variables, such as $time_local, %t or %START_TIME%."))
     if len(columns) > 200:
-        raise Mistake("mapping.pattern", N_("mapping.pattern must hold at most 200 variables."))
+        raise Mistake("mapping.pattern", N_("mapping.pattern must contain at most 200 variables."))
     return Pattern(tuple(texts), tuple(columns))
 
 
@@ -132,7 +132,7 @@ def roles(text: str, timed: bool = False) -> dict[str, Any]:
                 found |= {role: name} | settled | {key: value for key, value in found.items() if key in settled}
                 break
     if "time" not in found and not timed:
-        raise Mistake("mapping.pattern", N_("mapping.pattern holds no time: $time_local, $time_iso8601, $msec, %t or %START_TIME%."))
+        raise Mistake("mapping.pattern", N_("mapping.pattern has no timestamp. Add $time_local, $time_iso8601, $msec, %t or %START_TIME%."))
     if "upstream" in found:
         found.setdefault("duration", found["upstream"])
     return found
@@ -148,7 +148,7 @@ def json_names(text: str) -> dict[str, str]:
     try:
         tree = json.loads(quoted)
     except ValueError as wrong:
-        sentence = N_("mapping.pattern begins like JSON, but is not: {reason}.")
+        sentence = N_("mapping.pattern looks like JSON but cannot be parsed: {reason}.")
         raise Mistake("mapping.pattern", Phrase(sentence, reason=str(wrong))) from None
     return dict(_leaves(tree))
 

@@ -143,7 +143,8 @@ def _named(generic: str, cutter: Cutter, head: list[str], kind: str, settled: di
     for title, marks in SUMMARIES.items():
         if set(map(alike, marks)) <= set(names):
             raise Mistake("file", Phrase(
-                N_("The file holds totals, not single requests: it is {title}. Bring a log with a line for each request."), title=Phrase(title)))
+                N_("The file is {title}, which contains aggregates rather than individual requests. Upload a log with one line per "
+                   "request."), title=Phrase(title)))
     for key, known in KNOWN.items():
         if known.kind == kind and known.marks and set(map(alike, known.marks)) <= set(names):
             return Mapping.model_validate({"format": key, **settled, **_present(known.mapping, names)})
@@ -172,8 +173,8 @@ def _present(mapping: Names[str, Any], names: dict[str, str]) -> dict[str, Any]:
 
 
 def _timeless() -> Mistake:
-    return Mistake("mapping.pattern", N_("No column of the file holds times or numbers; a CSV, JSON-lines or access log "
-                                         "file with the time of each request is expected."))
+    return Mistake("mapping.pattern", N_("No column contains timestamps or numbers. Upload a CSV, JSON Lines or access log file with a "
+                                         "timestamp for each request."))
 
 
 def _by_name(cells: dict[str, list[str]], logged: bool) -> dict[str, Any]:

@@ -14,7 +14,7 @@ from simulator.importers.logs.work import SOURCES
 from simulator.scenarios.mistake import Phrase
 from simulator.scenarios.recordings.recording import Recording
 
-TITLES = {"csv": N_("CSV"), "jsonl": N_("JSON lines"), "combined": N_("access log"), "pattern": N_("a pattern of one's own"),
+TITLES = {"csv": N_("CSV"), "jsonl": N_("JSON Lines"), "combined": N_("access log"), "pattern": N_("custom format"),
           "nginx": N_("NGINX"), "nginx_json": N_("NGINX, JSON"), "apache": N_("Apache")}
 """Of formats that known.py does not name."""
 

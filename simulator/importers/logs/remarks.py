@@ -23,9 +23,9 @@ _FEW = 20
 def nothing(refused: Sequence[tuple[int, Phrase]], count: int = 0) -> Mistake:
     """What is said where not one request could be read. refused: the first rows with their reasons, of `count`."""
     if not refused:
-        return Mistake("file", N_("The file holds no requests, only a first line or nothing."))
+        return Mistake("file", N_("The file contains no requests: it is empty or has only a header."))
     line, reason = refused[0]
-    sentence = N_("None of the {count:,} rows could be read; line {line}: {reason}.")
+    sentence = N_("No rows could be parsed (total: {count:,}). Line {line}: {reason}.")
     return Mistake("file", Phrase(sentence, count=count or len(refused), line=line, reason=reason))
 
 
@@ -35,7 +35,8 @@ def check(columns: Columns, mapping: Mapping, roles: "Roles") -> None:
         return
     duration, times = columns["duration"], columns["time"]
     if np.count_nonzero(duration > max(int(times.max() - times.min()), S)) * 2 > len(duration):
-        sentence = N_("Most requests would last longer than the whole log: is {column} their duration, and in which unit?")
+        sentence = N_("Most requests would last longer than the whole log. Check that {column} is the request duration and that its "
+                      "unit is correct.")
         raise Mistake("mapping.duration_factor", Phrase(sentence, column=mapping.duration))
 
 
@@ -51,9 +52,9 @@ def remarks(columns: Columns, refused: int, mapping: Mapping, roles: "Roles") ->
 
 def spread_remark(tick: int) -> Phrase:
     """That requests of one tick were spread over it."""
-    ticks = Phrase(_TICKS[tick]) if tick in _TICKS else Phrase(N_("steps of {tick}"), tick=length(tick))
+    ticks = Phrase(_TICKS[tick]) if tick in _TICKS else Phrase(N_("increments of {tick}"), tick=length(tick))
     return Phrase(
-        N_("The times are {grain}. Requests with the same time were spread until the next, always in the same way."), grain=ticks)
+        N_("Timestamps are in {grain}. Requests with the same timestamp were spread deterministically up to the next tick."), grain=ticks)
 
 
 def length(ns: float) -> Phrase:
@@ -70,7 +71,7 @@ def _time_guess(times: Column, mapping: Mapping, unit: str) -> Phrase | None:
         return None
     span, other = float(times.max() - times.min()), "s" if unit == "ms" else "ms"
     return Phrase(
-        N_("The unit of {column} is a guess: taken as {unit}, the log lasts {span}; as {other} it would be {other_span}."),
+        N_("The unit of {column} was guessed. In {unit}, the log spans {span}; in {other}, it would span {other_span}."),
         column=mapping.time, unit=Phrase(_UNITS[unit]), span=length(span), other=Phrase(_UNITS[other]),
         other_span=length(span * 1000 if other == "s" else span / 1000))
 
@@ -78,16 +79,16 @@ def _time_guess(times: Column, mapping: Mapping, unit: str) -> Phrase | None:
 def _length_guess(duration: Column | None, mapping: Mapping, unit: str) -> Phrase | None:
     if not unit or duration is None or not np.any(duration >= 0):
         return None
-    return Phrase(N_("The unit of {column} is a guess: taken as {unit}, a request takes {mean} on average."),
+    return Phrase(N_("The unit of {column} was guessed. In {unit}, the mean request duration is {mean}."),
                   column=mapping.duration, unit=Phrase(_UNITS[unit]), mean=length(float(duration[duration >= 0].mean())))
 
 
 def _disorder(times: Column) -> Phrase | None:
     count = int(np.count_nonzero(times[1:] < times[:-1]))
-    return Phrase(N_("{count:,} rows are earlier than the row before; all rows were put in order of time."), count=count) if count else None
+    return Phrase(N_("Rows out of order: {count:,}. All rows were sorted by timestamp."), count=count) if count else None
 
 
 def _refused(read: int, refused: int) -> Phrase | None:
     if refused <= read:
         return None
-    return Phrase(N_("More rows were refused ({refused:,}) than read ({read:,}): is the mapping right?"), refused=refused, read=read)
+    return Phrase(N_("More rows were rejected ({refused:,}) than parsed ({read:,}). Check the column mapping."), refused=refused, read=read)

@@ -40,7 +40,7 @@ def scenario(recording: Recording, servers: int | None = None) -> dict:
     that load. Each of the busiest endpoints is a class of requests.
     """
     if servers is not None and not 1 <= servers <= SERVERS_AT_MOST:
-        raise Mistake("servers", Phrase(N_("servers must be a whole number from 1 to {most:,}."), most=SERVERS_AT_MOST))
+        raise Mistake("servers", Phrase(N_("servers must be an integer between 1 and {most:,}."), most=SERVERS_AT_MOST))
     duration_s = min(recording.span_ns // S + 1, MAX_NS // S)
     seconds = max(recording.span_ns / S, 1e-3)
     work = recording.demand_ns.sum(dtype=float) / S / seconds if recording.demand_ns is not None else None

@@ -81,14 +81,15 @@ class Roles:
         row: Cells = [[column[at]] for column in cells]
         time = self._joined("time", row)[0]
         if self.times.column([time])[0] == BAD:
-            return Phrase(N_('{column} is "{text}": no time of the kind the other rows have'), column=self._mapping.time, text=time[:40])
+            return Phrase(N_('{column} is "{text}": not in the timestamp format of the other rows'), column=self._mapping.time,
+                          text=time[:40])
         if "duration" in self._at and self._length("duration", row)[0] == BAD:
             text = " - ".join(row[place][0] for place in self._at["duration"])
-            return Phrase(N_('{column} is "{text}": no duration from 0 to 90 days'), column=self._mapping.duration, text=text[:40])
+            return Phrase(N_('{column} is "{text}": not a duration between 0 and 90 days'), column=self._mapping.duration, text=text[:40])
         demand = row[self._at["demand"][0]][0]
         if not demand.strip():
-            return Phrase(N_("{column} is empty: the demand is missing"), column=self._mapping.demand)
-        return Phrase(N_('{column} is "{text}": no demand from 0 to 90 days'), column=self._mapping.demand, text=demand[:40])
+            return Phrase(N_("{column} is empty: the service demand is missing"), column=self._mapping.demand)
+        return Phrase(N_('{column} is "{text}": not a service demand between 0 and 90 days'), column=self._mapping.demand, text=demand[:40])
 
     def _length(self, role: str, cells: Cells) -> Column:
         """One column, the sum of several, or the time between two."""

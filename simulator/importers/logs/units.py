@@ -28,7 +28,8 @@ def time_unit(mapping: Mapping, texts: Sequence[str]) -> tuple[str, bool]:
     unit = guess_unit(there) or usual_unit(there)
     if unit is None or states(there):
         raise Mistake("mapping.time", Phrase(
-            N_('mapping.time must be a column of times; {column} holds "{text}".'), column=mapping.time, text=next(iter(texts), "")[:40]))
+            N_('mapping.time must be a timestamp column, but {column} contains "{text}".'), column=mapping.time,
+                                             text=next(iter(texts), "")[:40]))
     if unit in DATES:
         return unit, False
     plain_ones = [text for text in there if guess_unit([text]) not in (None, *DATES)]
@@ -48,7 +49,7 @@ def length_seconds(mapping: Mapping, texts: Sequence[str]) -> tuple[float, str]:
         return mapping.duration_factor, ""
     if states([text for text in texts if text.strip()]):
         raise Mistake("mapping.duration", Phrase(
-            N_('mapping.duration must be a column of durations; {column} holds "{text}".'), column=mapping.duration, text=texts[0][:40]))
+            N_('mapping.duration must be a duration column, but {column} contains "{text}".'), column=mapping.duration, text=texts[0][:40]))
     if named := unit_of(mapping.duration or mapping.upstream or ""):
         return UNIT_SECONDS[named], ""
     unit = likely_unit(texts, mapping.format == "apache")

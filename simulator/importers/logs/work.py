@@ -24,14 +24,15 @@ TOLD_APART = 200
 """Requests of an endpoint from which on its mean work is estimated on its own."""
 
 SOURCES = {
-    "column": N_("The work of each request is what the log says in a column of its own."),
-    "upstream": N_("The work of each request is its time at the servers behind the proxy. That can contain waiting there, too."),
-    "fitted": N_("A response time contains waiting. The work was estimated so that today's servers would answer as the log says."),
-    "quiet": N_("A response time contains waiting. The work was estimated from the log: how long requests took when few others were "
-                "under way, and how much longer when there were many. How many servers there are today would make it surer."),
-    "response": N_("Requests took no longer when many others were under way, so what they took is replayed as their work."),
-    "few": N_("These are too few requests to tell waiting from work: what they took is replayed as their work."),
-    "law": N_("The log does not say how long requests took: the work of each is drawn from a law."),
+    "column": N_("Service times are taken from a dedicated column of the log."),
+    "upstream": N_("Service times are taken from the upstream response time, which may include queueing on the upstream servers."),
+    "fitted": N_("Response times include queueing. Service times were estimated so that your current servers reproduce the logged "
+                 "latencies."),
+    "quiet": N_("Response times include queueing. Service times were estimated by comparing latencies at low and high concurrency. "
+                "Enter your current number of servers to improve the estimate."),
+    "response": N_("Latency did not rise with concurrency, so the logged durations are used as service times."),
+    "few": N_("There are too few requests to separate queueing from service time, so the logged durations are used as service times."),
+    "law": N_("The log has no request durations, so service times are sampled from a distribution."),
 }
 """Where the work is known from, and the sentence that says so."""
 

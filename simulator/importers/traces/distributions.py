@@ -18,7 +18,7 @@ _STAGES_AT_MOST, _SCV_AT_MOST = 50, 10_000.0
 def option_ms(time_ms: float) -> float:
     """A measured time as the option of a distribution. Mistake where it is too long for one."""
     if time_ms > _LONGEST_MS:
-        raise Mistake("file", N_("A step in the traces takes more than one hour on average, which is the limit: leave out such spans."))
+        raise Mistake("file", N_("A step in the traces averages more than the limit of one hour. Remove those spans."))
     return rounded(time_ms)
 
 

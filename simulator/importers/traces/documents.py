@@ -50,7 +50,7 @@ def documents(pieces: Iterator[str], remarks: list[Phrase]) -> Iterator[Any]:
 
 def too_deep() -> Mistake:
     """The error for JSON that exceeds the interpreter's limits on nesting or on digits."""
-    return Mistake("file", N_("The JSON in the file is nested too deeply, or has a number that is far too long."))
+    return Mistake("file", N_("The JSON is nested too deeply or contains a number with too many digits."))
 
 
 def _end(text: str, at: int) -> int:
@@ -62,14 +62,14 @@ def _end(text: str, at: int) -> int:
 def _refuse(wrong: json.JSONDecodeError, line: int, found: int, remarks: list[Phrase]) -> None:
     """Tell where the text is damaged; a last line that was still being written is only remarked upon."""
     if not found and wrong.doc[_end(wrong.doc, 0)] not in "{[":
-        raise Mistake("file", N_("The file is not JSON; traces exported from Jaeger, Zipkin or OpenTelemetry are expected.")) from None
+        raise Mistake("file", N_("The file is not JSON. Upload traces exported from Jaeger, Zipkin or OpenTelemetry.")) from None
     if not (wrong.pos >= len(wrong.doc.rstrip()) or wrong.msg.startswith("Unterminated string")):
         near = wrong.doc[max(0, wrong.pos - 15):wrong.pos + 15].replace("\n", " ").strip()
-        sentence = N_("The JSON in the file is damaged at line {line:,}, near: {near}")
+        sentence = N_("Invalid JSON at line {line:,}, near: {near}")
         raise Mistake("file", Phrase(sentence, line=line + wrong.lineno, near=near)) from None
     if not found:
-        raise Mistake("file", N_("The JSON ends in the middle: the file was cut off.")) from None
-    remarks.append(Phrase(N_("The last line is cut off and was left out.")))
+        raise Mistake("file", N_("Unexpected end of JSON: the file is truncated.")) from None
+    remarks.append(Phrase(N_("The last line is truncated and was skipped.")))
 
 
 def _lean(found: dict[str, Any]) -> dict[str, Any] | None:

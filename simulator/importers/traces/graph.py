@@ -69,7 +69,7 @@ def call_graph(spans: Iterable[Span], peers: bool = True) -> CallGraph:
     endpoints = {place: _endpoint(place, visits.of[place]) for place in sorted(visits.of)}
     services = sorted({service for service, _name in endpoints})
     lost = sum(bool(root.span.parent) for root in roots)
-    sentence = N_("Spans whose parent is not in the file, each taken as the beginning of a request: {count:,}.")
+    sentence = N_("Spans with a missing parent, treated as root spans: {count:,}.")
     return CallGraph(endpoints, {service: visits.kinds.get(service, "service") for service in services},
                      roots[-1].start_ns - roots[0].start_ns if roots else 0,
                      (Phrase(sentence, count=lost),) if lost else ())

@@ -23,26 +23,26 @@ def bounded_json(pieces: Iterator[str]) -> Iterator[str]:
     for piece in pieces:
         containers += piece.count("{") + piece.count("[")
         values += piece.count(",")
-        _check(containers, MAX_CONTAINERS, N_("The file has more than {most:,} JSON objects and arrays: export fewer traces."))
-        _check(values, MAX_VALUES, N_("The file has more than {most:,} JSON values: export fewer traces."))
+        _check(containers, MAX_CONTAINERS, N_("The file has more than {most:,} JSON objects and arrays. Export fewer traces."))
+        _check(values, MAX_VALUES, N_("The file has more than {most:,} JSON values. Export fewer traces."))
         yield piece
 
 
 def check_documents(count: int) -> None:
     """Mistake (413) if the file has too many top-level JSON values."""
-    _check(count, MAX_DOCUMENTS, N_("The file has more than {most:,} JSON documents: export fewer traces."))
+    _check(count, MAX_DOCUMENTS, N_("The file has more than {most:,} JSON documents. Export fewer traces."))
 
 
 def check_spans(count: int, most: int) -> None:
     """Mistake (413) if `count` spans are more than `most`."""
-    _check(count, most, N_("The file holds more than {most:,} spans: export a shorter time or fewer traces."))
+    _check(count, most, N_("The file has more than {most:,} spans. Export a shorter time range or fewer traces."))
 
 
 def check_graph(visits: Mapping[Place, Sequence[Visit]]) -> None:
     """Mistake (413) if the call graph of these visits, by endpoint, would be too large."""
     services = len({service for service, _name in visits})
     if services > MAX_SERVICES:
-        sentence = N_("The traces show {count:,} parts; a drawing has at most {most:,}: export fewer services.")
+        sentence = N_("The traces contain {count:,} components, but a diagram is limited to {most:,}. Export fewer services.")
         raise Mistake("file", Phrase(sentence, count=services, most=MAX_SERVICES), status=413)
     calls = samples = 0
     for requests in visits.values():
@@ -50,7 +50,8 @@ def check_graph(visits: Mapping[Place, Sequence[Visit]]) -> None:
         calls += called + len({place for visit in requests for place in visit.later})
         samples += called * len(requests)
     check_calls(calls)
-    _check(samples, MAX_SAMPLES, N_("Requests times the different calls of their endpoints exceed {most:,}: export fewer traces."))
+    _check(samples, MAX_SAMPLES, N_("The call graph is too large: requests multiplied by distinct calls per endpoint exceed {most:,}. "
+                                    "Export fewer traces."))
 
 
 def _check(count: int, most: int, sentence: str) -> None:

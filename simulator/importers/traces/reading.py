@@ -43,7 +43,7 @@ def read_traces(file: BinaryIO, limits: Limits = LIMITS, spans_at_most: int = SP
     found: dict[tuple[str, str, str, str], Span] = {}
     timeless: list[Span] = []
     wrote = ""
-    text = decoded(file, limits, N_("The file is not text; traces in JSON are expected, plain or .gz."))
+    text = decoded(file, limits, N_("This is not a text file. Upload traces as JSON, plain or .gz."))
     for tool, span in _limited(_spans(documents(_counted(text, spans_at_most), remarks)), spans_at_most):
         if span.start_ns == TIMELESS:
             timeless.append(span)
@@ -54,10 +54,10 @@ def read_traces(file: BinaryIO, limits: Limits = LIMITS, spans_at_most: int = SP
         if known is None or span.end_ns - span.start_ns > known.end_ns - known.start_ns:
             found[key] = span  # collectors send again what was not acknowledged, and finish what was cut short
     if not found:
-        raise Mistake("file", N_("The file holds no spans; traces exported as JSON from Jaeger, Zipkin or OpenTelemetry are expected."))
+        raise Mistake("file", N_("The file contains no spans. Upload traces exported as JSON from Jaeger, Zipkin or OpenTelemetry."))
     known_ids = {key[:3] for key in found}  # a record without a time is often a late addition to another one
     if lost := sum((span.trace, span.id, span.service) not in known_ids for span in timeless):
-        remarks.append(Phrase(N_("Spans without a time, left out: {count:,}."), count=lost))
+        remarks.append(Phrase(N_("Spans skipped because they have no timestamp: {count:,}."), count=lost))
     return Traces(tuple(found.values()), wrote, tuple(remarks))
 
 

@@ -70,7 +70,7 @@ def _entries(graph: CallGraph) -> list[Place]:
     """Where requests begin, most of them first."""
     services = [place for place in graph.endpoints if graph.kinds[place[0]] in ("service", "proxy") and graph.endpoints[place].began]
     if not services:
-        raise Mistake("file", N_("No request begins in the traces: each span follows another one."))
+        raise Mistake("file", N_("The traces have no root span: every span has a parent or follows from another span."))
     return sorted(services, key=lambda place: (-graph.endpoints[place].began, place))
 
 
@@ -80,7 +80,7 @@ def _rate(graph: CallGraph, entries: list[Place]) -> Rate:
     if began >= REQUESTS_FOR_A_RATE and graph.lasted_ns > 0:
         per_s = (began - 1) / graph.lasted_ns * S
         if per_s > MAX_RATE_PER_S:
-            sentence = N_("The traces show more than {most:,} requests a second: check the unit of their timestamps.")
+            sentence = N_("The traces imply more than {most:,} requests per second. Check the timestamp unit.")
             raise Mistake("file", Phrase(sentence, most=MAX_RATE_PER_S), status=413)
         return Rate(max(0.001, per_s), True)
     lasted_ns = sum(graph.endpoints[place].began * float(graph.endpoints[place].latency_ns.mean()) for place in entries)

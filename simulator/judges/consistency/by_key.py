@@ -11,7 +11,7 @@ from simulator.judges.consistency.verdict import NO, UNKNOWN, YES, Budget, Verdi
 from simulator.judges.consistency.zones import contradiction
 
 MODEL = "linearizable"
-ALONE = N_("Nothing that was written explains the answer of this operation.")
+ALONE = N_("No write explains the result of this operation.")
 SHRINKING_STEPS = 100_000
 """Steps for making a conflict smaller, beside those for finding it."""
 
@@ -35,9 +35,10 @@ def judge(history: History, steps: int) -> Verdict:
         else:
             undecided.append(key)
     if undecided:
-        template = N_("Undecided: after {steps:,} steps there was neither an order nor a proof that there is none.")
+        template = N_("Undecided: after {steps:,} steps, the checker had neither found a valid order nor ruled one out.")
         return Verdict(MODEL, UNKNOWN, template, {"steps": budget.taken}, key=undecided[0], steps=budget.taken)
-    template = N_("One order explains every answer and respects real time: an operation that had ended comes before any that began later.")
+    template = N_("A single order explains every result and respects real time: each operation comes before all those invoked after it "
+                  "completed.")
     return Verdict(MODEL, YES, template, witness=_together(orders), steps=budget.taken)
 
 
@@ -102,11 +103,11 @@ def _refused(key, register: Register, steps: list[Step], troubled: list[Step], b
 
 def _sentence(key, count: int, lists: bool) -> str:
     if count == 1 and lists and key is not None:
-        return N_("{key}: no order of the appends that respects real time explains the answer of this operation.")
+        return N_("{key}: no order of the appends that respects real time explains the result of this operation.")
     if count == 1:
-        return ALONE if key is None else N_("{key}: nothing that was written explains the answer of this operation.")
-    return N_("No order of these {count} operations explains their answers and respects real time, whatever the others did.") if key is None else N_(
-        "{key}: no order of these {count} operations explains their answers and respects real time, whatever the others did.")
+        return ALONE if key is None else N_("{key}: no write explains the result of this operation.")
+    return N_("These {count} operations cannot be linearized, regardless of the other operations.") if key is None else N_(
+        "{key}: these {count} operations cannot be linearized, regardless of the other operations.")
 
 
 def relaxed(register: Specification, part: list[Step], steps: list[Step]) -> tuple[list[Step], tuple[int, ...]]:

@@ -22,17 +22,17 @@ SHRINKING_STEPS = 60_000
 def judge(history: History, steps: int) -> Verdict:
     """Whether one order of all operations keeps each client's own."""
     if len(history.operations) > OPERATIONS_AT_MOST:
-        template = N_("Undecided: this model is checked for at most {most:,} operations.")
+        template = N_("Undecided: this model can be checked for at most {most:,} operations.")
         return Verdict(MODEL, UNKNOWN, template, {"most": OPERATIONS_AT_MOST})
     writers = Writers.in_(history)
     budget = Budget(min(steps, DEMANDS_STEPS))
     order, cycle, known = _ordered(history, history.operations, writers, budget)
     if order is not None:
-        template = N_("There is one order of all operations that explains every answer and keeps each client's own order.")
+        template = N_("A total order of all operations explains every result and preserves each client's program order.")
         return Verdict(MODEL, YES, template, witness=tuple(order), steps=budget.taken)
     if known:
         return _refused(history, writers, cycle or [one.id for one in history.operations], budget.taken)
-    template = N_("Undecided: after {steps:,} steps there was neither an order nor a proof that there is none.")
+    template = N_("Undecided: after {steps:,} steps, the checker had neither found a valid order nor ruled one out.")
     return Verdict(MODEL, UNKNOWN, template, {"steps": budget.taken}, steps=budget.taken)
 
 
@@ -55,7 +55,8 @@ def _refused(history: History, writers: Writers, ids: Sequence[int], steps: int)
     if not conflicts(start):
         start = list(history.operations)
     part, whole = smallest(start, conflicts)
-    template = ALONE if len(part) == 1 else N_("No order of these {count} operations explains their answers and keeps each client's own order.")
+    template = ALONE if len(part) == 1 else N_("No order of these {count} operations explains their results and preserves each client's "
+                                               "program order.")
     keys = list(dict.fromkeys(one.key for one in part))
     return Verdict(MODEL, NO, template, {"count": len(part)}, key=keys[0] if len(keys) == 1 else None,
                    conflict=tuple(one.id for one in part), steps=steps + room.taken, smallest=whole)

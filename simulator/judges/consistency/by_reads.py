@@ -18,22 +18,22 @@ SHRINKING_STEPS = 200_000
 UNJUDGED = ("append", "propose")
 
 SAID = {
-    "ThinAirRead": N_("A client read a value that nobody had written."),
-    "CyclicCO": N_("Causes form a cycle: a value was read before it was written."),
-    "WriteCOInitRead": N_("A client read the initial value, although it must have known of a write."),
-    "WriteCORead": N_("A client read an older value, although it must have known of a newer one."),
-    "CyclicHB": N_("No order of the writes explains the reads, neither one for all clients nor one for each client."),
-    "WriteHBInitRead": N_("No order of the writes explains the reads, neither one for all clients nor one for each client."),
+    "ThinAirRead": N_("A client read a value that was never written."),
+    "CyclicCO": N_("Causal dependencies form a cycle: a value was read before it was written."),
+    "WriteCOInitRead": N_("A client read the initial value, although a write causally precedes that read."),
+    "WriteCORead": N_("A client read an old value, although a newer write causally precedes that read."),
+    "CyclicHB": N_("No order of the writes explains the reads, whether it is global or per client."),
+    "WriteHBInitRead": N_("No order of the writes explains the reads, whether it is global or per client."),
     "read_your_writes": N_("{client} did not see its own write."),
-    "monotonic_reads": N_("{client} read something older than it had read before."),
-    "monotonic_writes": N_("{client} saw a write, but not an earlier one by the same writer."),
-    "writes_follow_reads": N_("{client} saw a write, but not what its writer had read before it."),
+    "monotonic_reads": N_("{client} read an older value after a newer one."),
+    "monotonic_writes": N_("{client} saw a write but missed an earlier write by the same client."),
+    "writes_follow_reads": N_("{client} saw a write but missed a value that the writer had read beforehand."),
 }
 HELD = {
     "read_your_writes": N_("Every client saw its own writes."),
-    "monotonic_reads": N_("No client read anything older than it had read before."),
-    "monotonic_writes": N_("Every client that saw a write also saw the earlier writes of the same writer."),
-    "writes_follow_reads": N_("Every client that saw a write also saw what its writer had read before it."),
+    "monotonic_reads": N_("No client read an older value after a newer one."),
+    "monotonic_writes": N_("Every client saw each writer's writes in the order they were issued."),
+    "writes_follow_reads": N_("Every client that saw a write also saw the values that the writer had read beforehand."),
 }
 
 
@@ -50,10 +50,10 @@ def causal(history: History) -> Verdict:
     if relations.ambiguous:
         return _ambiguous("causal", relations, budget.taken, more)
     if YES in (variants["ccv"], variants["cm"]):
-        template = N_("One causal order of all writes explains every read.") if variants["ccv"] == YES else N_(
-            "Each client has a causal order of the writes that explains its reads, but no single order explains the reads of all.")
+        template = N_("A single causal order of all writes explains every read.") if variants["ccv"] == YES else N_(
+            "Each client's reads are explained by some causal order of the writes, but no single order works for all clients.")
         return Verdict("causal", YES, template, witness=tuple(relations.ids(order)), steps=budget.taken, more=more)
-    template = N_("Undecided: after {steps:,} steps there was neither an order nor a proof that there is none.")
+    template = N_("Undecided: after {steps:,} steps, the checker had neither found a valid order nor ruled one out.")
     return Verdict("causal", UNKNOWN, template, {"steps": budget.taken}, steps=budget.taken, more=more)
 
 
@@ -97,13 +97,13 @@ def _doubt(history: History, model: str) -> Verdict | None:
         template = N_("Undecided: this model covers only reads, writes and compare-and-set, not {kinds}.")
         return Verdict(model, UNKNOWN, template, {"kinds": ", ".join(kinds)})
     if len(history.operations) > OPERATIONS_AT_MOST:
-        template = N_("Undecided: this model is checked for at most {most:,} operations.")
+        template = N_("Undecided: this model can be checked for at most {most:,} operations.")
         return Verdict(model, UNKNOWN, template, {"most": OPERATIONS_AT_MOST})
     return None
 
 
 def _ambiguous(model: str, relations: Relations, steps: int, more: dict) -> Verdict:
-    template = N_("Undecided: values repeat, so {count} reads cannot be matched with a write.")
+    template = N_("Undecided: written values are not unique, so some reads ({count}) cannot be matched to a write.")
     return Verdict(model, UNKNOWN, template, {"count": relations.ambiguous}, steps=steps, more=more)
 
 

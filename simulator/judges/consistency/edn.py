@@ -39,7 +39,7 @@ def values(text: str) -> Iterator[tuple[int, object]]:
         if value is not Nothing:
             yield line, value
     if listed:
-        raise Malformed(N_("Line {line}: {closing} is missing at the end."), line=reader.line(), closing=listed)
+        raise Malformed(N_("Line {line}: missing {closing} at the end of the input."), line=reader.line(), closing=listed)
 
 
 def first(text: str, line: int = 1):
@@ -66,9 +66,9 @@ class _Reader:
     def value(self, depth: int):
         """The next value; Nothing where it was discarded."""
         if depth > DEEP_AT_MOST:
-            raise Malformed(N_("Line {line}: this is nested too deeply."), line=self.line())
+            raise Malformed(N_("Line {line}: the value is nested too deeply."), line=self.line())
         if self.at_end():
-            raise Malformed(N_("Line {line}: the text ends in the middle of a value."), line=self.line())
+            raise Malformed(N_("Line {line}: unexpected end of input inside a value."), line=self.line())
         letter = self.text[self.at]
         if letter in CLOSING:
             self.at += 1
@@ -78,7 +78,7 @@ class _Reader:
             return self._dispatched(depth)
         token = TOKEN.match(self.text, self.at)
         if token is None:
-            raise Malformed(N_("Line {line}: {found} is not expected here."), line=self.line(), found=letter)
+            raise Malformed(N_("Line {line}: unexpected {found}."), line=self.line(), found=letter)
         self.at = token.end()
         return self._atom(token[0])
 
@@ -86,7 +86,7 @@ class _Reader:
         found = []
         while True:
             if self.at_end():
-                raise Malformed(N_("Line {line}: {closing} is missing at the end."), line=self.line(), closing=closing)
+                raise Malformed(N_("Line {line}: missing {closing} at the end of the input."), line=self.line(), closing=closing)
             if self.text[self.at] == closing:
                 self.at += 1
                 return found
@@ -104,7 +104,7 @@ class _Reader:
             self.at += 2
             return self._until("}", depth)
         if self.text.startswith("##", self.at):
-            raise Malformed(N_("Line {line}: {found} is not a number that JSON allows."), line=self.line(), found=self.text[self.at:self.at + 6].split("}")[0])
+            raise Malformed(N_("Line {line}: {found} is not a valid JSON number."), line=self.line(), found=self.text[self.at:self.at + 6].split("}")[0])
         if self.text.startswith("#_", self.at):
             self.at += 2
             self.value(depth + 1)
@@ -117,7 +117,7 @@ class _Reader:
     def _float(self, digits: str) -> float:
         value = float(digits)
         if not isfinite(value):
-            raise Malformed(N_("Line {line}: {found} is not a number that JSON allows."), line=self.line(), found=digits[:60])
+            raise Malformed(N_("Line {line}: {found} is not a valid JSON number."), line=self.line(), found=digits[:60])
         return value
 
     def _atom(self, token: str):
@@ -125,7 +125,7 @@ class _Reader:
             try:
                 return json.loads(token.replace("\n", "\\n").replace("\t", "\\t").replace("\r", "\\r"))
             except json.JSONDecodeError:
-                raise Malformed(N_("Line {line}: this string has an invalid escape."), line=self.line()) from None
+                raise Malformed(N_("Line {line}: invalid escape sequence in a string."), line=self.line()) from None
         if token in CONSTANTS:
             return CONSTANTS[token]
         number = NUMBER.match(token) if len(token) < DIGITS_AT_MOST else None

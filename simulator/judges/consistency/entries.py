@@ -30,18 +30,18 @@ def history(found: list[tuple[int, object]]) -> History:
             nemesis.append((at, str(entry.get("f"))))
         elif kind == "invoke":
             if process in running:
-                raise Malformed(N_("Line {line}: process {process} begins an operation before its last one has ended."), line=line, process=process)
+                raise Malformed(N_("Line {line}: process {process} invokes an operation before its previous one has completed."), line=line, process=process)
             running[process] = {"line": line, "client": str(entry.get("client", process)), "f": entry["f"], "value": entry.get("value"),
                                 "key": entry.get("key"), "group": entry.get("group"), "begins": place, "at": at, "end": None}
             rows.append(running[process])
         elif process not in running:
-            raise Malformed(N_("Line {line}: process {process} ends an operation that it has not begun."), line=line, process=process)
+            raise Malformed(N_("Line {line}: process {process} completes an operation that it never invoked."), line=line, process=process)
         else:
             row = running.pop(process)
             if row["f"] != entry["f"]:
-                raise Malformed(N_("Line {line}: process {process} began {begun} and ends {ended}."), line=line, process=process, begun=row["f"], ended=entry["f"])
+                raise Malformed(N_("Line {line}: process {process} invoked {begun} but completes {ended}."), line=line, process=process, begun=row["f"], ended=entry["f"])
             if at < row["at"]:
-                raise Malformed(N_("Line {line}: process {process} ends at {ended} what it began at {begun}."), line=line, process=process, begun=row["at"], ended=at)
+                raise Malformed(N_("Line {line}: process {process} completes an operation at {ended}, before its invocation at {begun}."), line=line, process=process, begun=row["at"], ended=at)
             row["end"] = (place, at, kind, entry.get("value"))
     apart = _independent(rows)
     if any(row["f"] == "txn" and not _is_single(row["value"]) for row in rows):  # one of several keeps all of them together

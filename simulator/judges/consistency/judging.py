@@ -29,7 +29,7 @@ def judge(history: History, models: Sequence[str] = MODELS, steps: int = STEPS) 
         return _of_object(history, kind, models, steps)
     strange = unknown_kinds(history.operations) or _mixed(history)
     if strange:
-        template = N_("Operations of these kinds cannot be judged: {kinds}.")
+        template = N_("These operation types cannot be checked: {kinds}.")
         return [Verdict(model, UNKNOWN, template, {"kinds": ", ".join(strange)}) for model in MODELS if model in models]
     found: dict[str, Verdict] = {}
     if "convergence" in models:
@@ -44,7 +44,7 @@ def _of_object(history: History, kind: str, models: Sequence[str], steps: int) -
     asked = [model for model in MODELS if model in models]
     strange = of_objects.strange(history, kind)
     if strange:
-        template = N_("Operations of these kinds cannot be judged: {kinds}.")
+        template = N_("These operation types cannot be checked: {kinds}.")
         return [Verdict(model, UNKNOWN, template, {"kinds": ", ".join(strange)}) for model in asked if model in fitting or len(asked) < len(MODELS)]
     judged = of_logs.as_queue if kind == LOG else partial(of_objects.judge, kind=kind, steps_at_most=steps)
     found = {"linearizable": judged(history)} if "linearizable" in asked else {}
@@ -52,7 +52,7 @@ def _of_object(history: History, kind: str, models: Sequence[str], steps: int) -
         found["convergence"] = _convergence(of_objects.comparable(history, kind))
     if len(asked) < len(MODELS):
         for model in asked:
-            found.setdefault(model, Verdict(model, UNKNOWN, N_("This model is checked for registers only.")))
+            found.setdefault(model, Verdict(model, UNKNOWN, N_("This model can only be checked for registers.")))
     return [found[model] for model in asked if model in found]
 
 
@@ -82,9 +82,9 @@ def _implied(stronger: Verdict, model: str) -> Verdict | None:
     """Yes, because the stronger model says so."""
     if stronger.verdict != YES:
         return None
-    because = {"linearizable": N_("It follows from linearizability: the same order explains it."),
-               "sequential": N_("It follows from sequential consistency: the same order explains it."),
-               "causal": N_("It follows from causal consistency.")}
+    because = {"linearizable": N_("Implied by linearizability: the same order applies."),
+               "sequential": N_("Implied by sequential consistency: the same order applies."),
+               "causal": N_("Implied by causal consistency.")}
     template = stronger.template if stronger.template in because.values() else because[stronger.model]
     return Verdict(model, YES, template, witness=stronger.witness)
 
@@ -114,14 +114,14 @@ def _convergence(history: History) -> Verdict:
             last = ends.reads[-1]
             other = next(one for one in reversed(ends.reads) if named(one.result) != named(last.result))
             values = {"key": key, "client": other.client, "value": named(other.result), "other": last.client, "last": named(last.result)}
-            template = N_("After all writes had ended, {client} read {value}, but {other} read {last}.") if key is None else N_(
-                "{key}: after all writes had ended, {client} read {value}, but {other} read {last}.")
+            template = N_("After all writes had completed, {client} read {value}, but {other} read {last}.") if key is None else N_(
+                "{key}: after all writes had completed, {client} read {value}, but {other} read {last}.")
             return Verdict("convergence", NO, template, values, key=key, conflict=(other.id, last.id), steps=len(history.operations))
     if open_:
-        template = N_("In the end clients read different values, but a write with an unknown outcome may have taken effect in between.")
+        template = N_("The final reads differ, but a write with an unknown outcome may have taken effect between them.")
         return Verdict("convergence", UNKNOWN, template, key=open_[0], steps=len(history.operations))
     if not compared:
-        template = N_("No key was read by two clients after its last write had ended.")
+        template = N_("No key was read by two clients after its last write had completed.")
         return Verdict("convergence", UNKNOWN, template, steps=len(history.operations))
     template = N_("After the last writes, all clients eventually read the same values.")
     return Verdict("convergence", YES, template, {"keys": compared}, witness=tuple(sorted(witness)), steps=len(history.operations))

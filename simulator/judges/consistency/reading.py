@@ -53,7 +53,7 @@ def read(text: str) -> list[Read]:
         text = COLOURS.sub("", text)
     found = list(islice(_values(text), 2 * OPERATIONS_AT_MOST + 1))
     if not found:
-        raise Malformed(N_("Line {line}: there is no operation in this text."), line=1)
+        raise Malformed(N_("Line {line}: the input contains no operations."), line=1)
     if HALVES.search(text):
         _check_halves(found)
     line, first = found[0]
@@ -67,7 +67,7 @@ def read(text: str) -> list[Read]:
     told = None if logged else transactional(found)
     made = _of_rows(found) if "invoked_ns" in first else entries.history(told or found)
     if not made.operations:
-        raise Malformed(N_("Line {line}: there is no operation in this text."), line=line)
+        raise Malformed(N_("Line {line}: the input contains no operations."), line=line)
     return [Read("", made, transactional=told is not None, begun="invoked_ns" in first or "client" in first)]
 
 
@@ -76,7 +76,7 @@ def _check_halves(found: list[tuple[int, object]]) -> None:
         try:
             json.dumps(value, ensure_ascii=False).encode()
         except UnicodeEncodeError:
-            raise Malformed(N_("Line {line}: this has half of a character: an escape from ud800 to udfff without its other half."), line=line) from None
+            raise Malformed(N_("Line {line}: unpaired Unicode surrogate (an escape from ud800 to udfff without its other half)."), line=line) from None
 
 
 def _values(text: str) -> Iterator[tuple[int, object]]:
@@ -109,13 +109,13 @@ def _json(text: str) -> Iterator[tuple[int, object]]:
         try:
             value, at = decoder.raw_decode(text, at)
         except json.JSONDecodeError as error:
-            raise Malformed(N_("Line {line}: this is neither JSON nor EDN (column {column})."), line=error.lineno, column=error.colno) from None
+            raise Malformed(N_("Line {line}: not valid JSON or EDN (column {column})."), line=error.lineno, column=error.colno) from None
         except (ValueError, RecursionError):
-            raise Malformed(N_("Line {line}: this has a number that JSON does not allow, or is nested too deeply."), line=line) from None
+            raise Malformed(N_("Line {line}: invalid JSON number, or a value nested too deeply."), line=line) from None
         yield line, value
         at = BLANK.match(text, at).end()
     if listed:
-        raise Malformed(N_("Line {line}: {closing} is missing at the end."), line=line, closing="]")
+        raise Malformed(N_("Line {line}: missing {closing} at the end of the input."), line=line, closing="]")
 
 
 def _refuse(name: str):
@@ -166,7 +166,7 @@ def _of_events(line: int, value) -> Read:
             number = running.pop(process)
             made[number] = _ended(made[number], kind, value_, place)
         else:
-            raise Malformed(N_("Line {line}: event {event} is not expected here: {what}."), line=line, event=place, what=json.dumps(events[place])[:80])
+            raise Malformed(N_("Line {line}: unexpected event {event}: {what}."), line=line, event=place, what=json.dumps(events[place])[:80])
     initial = None if value.get("init") in NIL else value["init"]
     expected = {True: "yes", False: "no"}.get(value.get("expect"))
     return Read(str(value.get("name", "")), History(tuple(made), initial=initial, timed=False), expected, begun="init" in value)

@@ -26,33 +26,34 @@ from simulator.judges.delivery.partition import Partition, Reading, Sending, par
 
 TITLES = {
     "exactly_once": N_("Exactly once"), "at_least_once": N_("At least once"), "at_most_once": N_("At most once"),
-    "in_order": N_("In order"), "one_log": N_("One log for all"),
+    "in_order": N_("In order"), "one_log": N_("Consistent log"),
 }
 PROMISES = tuple(TITLES)
 KEPT = {
     "exactly_once": N_("No acknowledged record was lost, and no record was read twice."),
-    "at_least_once": N_("No acknowledged record was passed over."),
+    "at_least_once": N_("No acknowledged record was skipped."),
     "at_most_once": N_("No record was read twice."),
-    "in_order": N_("Nobody read backwards or left a record out, and records stand in the order in which they were sent."),
-    "one_log": N_("Everybody saw the same record at each offset, and only records that had been sent and not refused."),
+    "in_order": N_("No consumer moved backwards or skipped a record, and records appear in the order they were sent."),
+    "one_log": N_("All clients saw the same record at each offset, and only records that were sent and not rejected."),
 }
 UNSEEN = {
-    "exactly_once": N_("No record was passed over or read twice. Unseen records (committed, but never read): {unseen:,}."),
-    "at_least_once": N_("No record was passed over. Unseen records (committed, but never read): {unseen:,}."),
+    "exactly_once": N_("No record was skipped or read twice. Unseen records (committed, but never read): {unseen:,}."),
+    "at_least_once": N_("No record was skipped. Unseen records (committed, but never read): {unseen:,}."),
 }
 BROKEN = {
     "lost-write": N_("{partition}: record {record} was acknowledged at offset {offset} and never read, but {client} read offset {last}."),
-    "duplicate": N_("{partition}: record {record} stands at offset {first} and again at {second}."),
+    "duplicate": N_("{partition}: record {record} appears at offset {first} and again at {second}."),
     "read-twice": N_("{partition}: record {record} was read by {first} and again by {second}."),
     "inconsistent-offsets": N_("{partition}: at offset {offset}, {first} saw record {one} and {second} saw {other}."),
-    "aborted-read": N_("{partition}: record {record} was refused, and {client} read it at offset {offset}."),
-    "thin-air-read": N_("{partition}: {client} read record {record} at offset {offset}, but nobody sent it to this partition."),
-    "future-read": N_("{partition}: {client} read record {record} at offset {offset} before anybody had begun to send it."),
+    "aborted-read": N_("{partition}: record {record} was rejected, but {client} read it at offset {offset}."),
+    "thin-air-read": N_("{partition}: {client} read record {record} at offset {offset}, but it was never sent to this partition."),
+    "future-read": N_("{partition}: {client} read record {record} at offset {offset} before it was sent."),
     "precommitted-read": N_("{partition}: {client} read record {record} at offset {offset} inside the transaction that sent it."),
-    "G1c": N_("{partition}: {client} read record {record} in a cycle of {count} transactions, each of which read a record of the next."),
+    "G1c": N_("{partition}: {client} read record {record} in a cycle of {count} transactions, each of which read a record written by "
+              "the next."),
     "nonmonotonic-poll": N_("{partition}: {client} read offset {first} and then {second}."),
-    "poll-skip": N_("{partition}: {client} read offset {first} and then {second}, and left out {between}."),
-    "nonmonotonic-send": N_("{partition}: record {one} was sent before {other}, but stands behind it, at offset {second} after {first}."),
+    "poll-skip": N_("{partition}: {client} read offset {first} and then {second}, skipping {between}."),
+    "nonmonotonic-send": N_("{partition}: record {one} was sent before {other} but appears after it (offset {second}, after {first})."),
 }
 OVERWRITTEN = N_("{partition}: record {record} was acknowledged at offset {offset} and never read: {client} read record {other} there.")
 TORN = N_("{partition}: torn transaction. Its record {other} was read, so it committed, but its record {record} was never read, "

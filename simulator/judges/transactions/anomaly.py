@@ -18,24 +18,24 @@ MODELS = (STRICT_SERIALIZABLE, SERIALIZABLE, SNAPSHOT_ISOLATION, REPEATABLE_READ
 
 ABOVE_UNCOMMITTED = (READ_COMMITTED, REPEATABLE_READ, SNAPSHOT_ISOLATION, SERIALIZABLE, STRICT_SERIALIZABLE)
 TITLES = {
-    "thin-air-read": N_("A value that nobody wrote"),
+    "thin-air-read": N_("Thin-air read"),
     "G0": N_("Dirty write"),
     "G1a": N_("Aborted read"),
     "G1b": N_("Intermediate read"),
     "G1c": N_("Circular information flow"),
-    "duplicate-elements": N_("Appended once, there twice"),
-    "incompatible-order": N_("Contradictory orders"),
-    "future-read": N_("Read before it was written"),
-    "internal": N_("Contradicts itself"),
+    "duplicate-elements": N_("Duplicate elements"),
+    "incompatible-order": N_("Incompatible order"),
+    "future-read": N_("Future read"),
+    "internal": N_("Internal inconsistency"),
     "lost-update": N_("Lost update"),
     "G-single-item": N_("Read skew"),
     "G-nonadjacent-item": N_("Long fork"),
     "G2-item": N_("Write skew"),
-    "G0-realtime": N_("Writes against real time"),
-    "G1c-realtime": N_("Information against real time"),
+    "G0-realtime": N_("Real-time write cycle"),
+    "G1c-realtime": N_("Real-time circular information flow"),
     "G-single-item-realtime": N_("Stale read"),
-    "G-nonadjacent-item-realtime": N_("Long fork against real time"),
-    "G2-item-realtime": N_("Write skew against real time"),
+    "G-nonadjacent-item-realtime": N_("Real-time long fork"),
+    "G2-item-realtime": N_("Real-time write skew"),
 }
 BROKEN: dict[str, tuple[str, ...]] = {
     "thin-air-read": MODELS, "G0": MODELS,

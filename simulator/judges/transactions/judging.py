@@ -34,11 +34,12 @@ STEPS = 200_000
 """What a search may cost before the answer is "unknown": some seconds."""
 
 EXPLAINED = {
-    STRICT_SERIALIZABLE: N_("One order of the transactions explains every read and respects real time."),
-    SERIALIZABLE: N_("One order of the transactions explains every read."),
-    SNAPSHOT_ISOLATION: N_("Each transaction could have read at one moment and written at another, and no two wrote the same key at once."),
-    REPEATABLE_READ: N_("One order of the transactions explains every read."),
-    READ_COMMITTED: N_("No transaction read an aborted or intermediate write of another one, and no information flows in a cycle."),
+    STRICT_SERIALIZABLE: N_("A serial order of the transactions explains every read and respects real time."),
+    SERIALIZABLE: N_("A serial order of the transactions explains every read."),
+    SNAPSHOT_ISOLATION: N_("Each transaction could have read from one snapshot and committed atomically, and no concurrent transactions "
+                           "wrote the same key."),
+    REPEATABLE_READ: N_("A serial order of the transactions explains every read."),
+    READ_COMMITTED: N_("No transaction read another's aborted or intermediate write, and there is no circular information flow."),
     READ_UNCOMMITTED: N_("The final writes of the transactions can be ordered without a cycle (no G0)."),
 }
 
@@ -56,10 +57,10 @@ def judge(history: History, models: Sequence[str] = MODELS, steps: int = STEPS) 
     """A Verdict of each of `models`, and the anomalies. Ids are those of the history's operations."""
     listed, strange = transactions(history)
     if strange:
-        return _unjudged(models, N_("Operations of these kinds cannot be judged: {kinds}."), {"kinds": ", ".join(strange[:5])})
+        return _unjudged(models, N_("These operation types cannot be checked: {kinds}."), {"kinds": ", ".join(strange[:5])})
     observed = observe(listed, history.initial)
     if observed.mixed:
-        return _unjudged(models, N_("{key} is written and appended to, which cannot be judged."), {"key": observed.mixed[0]})
+        return _unjudged(models, N_("{key} cannot be checked, because it has both writes and appends."), {"key": observed.mixed[0]})
     return _Judge(observed, steps, history.initial).judged(models)
 
 
@@ -156,12 +157,13 @@ class _Judge:
             witness = None if places is None else tuple(ids[place] for place in places)
             return self._hidden(model) or Verdict(model, YES, EXPLAINED[model], witness=witness, steps=self.taken)
         if answer == UNKNOWN:
-            template = N_("Undecided: after {steps:,} steps there was neither an order nor a proof that there is none.")
+            template = N_("Undecided: after {steps:,} steps, the checker had neither found a valid order nor ruled one out.")
             return Verdict(model, UNKNOWN, template, {"steps": self.taken}, steps=self.taken)
         broken = next((one for one in anomalies if model in BROKEN[one.name]), None)
         if broken is None:
-            template = (N_("No order of the transactions explains every read and respects real time.") if model == STRICT_SERIALIZABLE
-                        else N_("No order of the transactions explains every read."))
+            template = (N_("No serial order of the transactions explains every read and respects real time.")
+                        if model == STRICT_SERIALIZABLE
+                        else N_("No serial order of the transactions explains every read."))
             return Verdict(model, NO, template, steps=self.taken)
         return Verdict(model, NO, broken.template, broken.values, conflict=broken.concerned, steps=self.taken, smallest=broken.smallest,
                        more={"anomaly": broken.name})
@@ -170,11 +172,11 @@ class _Judge:
         """Unknown, where a read fits several writes, or where people differ on whether such a history keeps a model."""
         if self.observed.repeated is not None and model not in self.played:
             key, value = self.observed.repeated
-            template = N_("Undecided: {value} was written to {key} more than once, so a read of it cannot be matched with a write.")
+            template = N_("Undecided: {value} was written to {key} more than once, so a read of it cannot be matched to a write.")
             return Verdict(model, UNKNOWN, template, {"key": key, "value": str(value)}, steps=self.taken)
         if self.observed.unseen and model in (READ_COMMITTED, REPEATABLE_READ):
             place, key = self.observed.unseen[0]
-            template = N_("Definitions differ on this: {who} did not see its own write to {key}.")
+            template = N_("Definitions of this level differ on whether this is allowed: {who} did not see its own write to {key}.")
             return Verdict(model, UNKNOWN, template, {"who": self.observed.called(place), "key": key}, steps=self.taken)
         return None
 

@@ -116,14 +116,14 @@ class _Walk:
                                      "value": text if len(text) <= LONG else "[…" + text[-LONG:]}
         if own and told[-len(own):] != own:
             self.found.unseen.append((self.place, key.name))
-            template = N_("{who} read {value} from {key}, without what it had written there itself.")
+            template = N_("{who} read {value} from {key}, which does not reflect its own earlier write.")
             self.found.note("internal", template, values, (self.place,))
             return told
         if own and not key.lists:
             return None
         there = told[:len(told) - len(own or ())]
         if before is not None and there != before:
-            template = N_("{who} read {key} twice and got something else the second time: {value}.")
+            template = N_("{who} read {key} twice, and the second read returned a different value: {value}.")
             if own:
                 template = N_("{who} read {key} twice, and its own appends do not explain the second result: {value}.")
             self.found.note("internal", template, values, (self.place,))

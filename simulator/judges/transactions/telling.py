@@ -13,22 +13,22 @@ LONG = 40
 ELEMENTS = 6
 """So many of the last elements of a list are told."""
 MEANINGS = {
-    "G0": N_("The writes of these transactions are ordered in a cycle, so none of them can come first."),
-    "G1c": N_("Each of these transactions saw or overwrote what another one did, in a cycle, so none can have been committed first."),
+    "G0": N_("The write dependencies of these transactions form a cycle, so none of them can come first."),
+    "G1c": N_("Each of these transactions read or overwrote another's write, forming a cycle, so none can have committed first."),
     "lost-update": N_("These transactions read the same version of a key and then both updated it, so one update ignores the other."),
-    "G-single-item": N_("One of these transactions read what was there before another one, and yet comes after it."),
-    "G-nonadjacent-item": N_("At least two of these transactions each missed a write of another one, and their dependencies form a cycle."),
-    "G2-item": N_("At least two of these transactions in a row each missed a write of the next, and none of them can come first."),
-    "G0-realtime": N_("These writes took effect in a different order from the one in which they happened."),
-    "G1c-realtime": N_("What these transactions read and wrote contradicts the order in which they ran."),
+    "G-single-item": N_("One of these transactions missed another's write, although its dependencies place it after that transaction."),
+    "G-nonadjacent-item": N_("At least two of these transactions each missed another's write, and their dependencies form a cycle."),
+    "G2-item": N_("At least two consecutive transactions in this cycle each missed a write by the next, so no serial order exists."),
+    "G0-realtime": N_("These writes took effect in an order that contradicts their real-time order."),
+    "G1c-realtime": N_("The reads and writes of these transactions contradict their real-time order."),
     "G-single-item-realtime": N_("One of these transactions missed a write that had been committed before it began."),
     "G-nonadjacent-item-realtime": N_(
-        "At least two of these transactions each missed a write of another one, and real time leaves no order for them."),
+        "At least two of these transactions each missed another's write, and no serial order respects real time."),
     "G2-item-realtime": N_(
-        "At least two of these transactions in a row each missed a write of the next, and real time leaves no order for them."),
+        "At least two consecutive transactions in this cycle each missed a write by the next, and no serial order respects real time."),
 }
 REAL_TIME_SKEW = N_(
-    "One of these transactions missed a write of another one, although its dependencies and real time place it after that one.")
+    "One of these transactions missed another's write, although its dependencies and real-time order place it after that transaction.")
 """G-single-item-realtime where the write was not known to be committed when the reader began, so that the read is not stale."""
 
 
@@ -37,7 +37,7 @@ def anomaly(observed: Observed, cycle: Cycle, inferred: dict[tuple[int, int], bo
     links = tuple(link(observed, edge, _is_inferred(observed, edge, inferred)) for edge in cycle.edges)
     concerned = tuple(one.source for one in links)
     if cycle.name == "G-single-item-realtime" and not _stale(observed, cycle):
-        return Anomaly(cycle.name, REAL_TIME_SKEW, {}, concerned, links, cycle.smallest, N_("Read skew against real time"))
+        return Anomaly(cycle.name, REAL_TIME_SKEW, {}, concerned, links, cycle.smallest, N_("Real-time read skew"))
     return Anomaly(cycle.name, MEANINGS[cycle.name], {}, concerned, links, cycle.smallest)
 
 
@@ -62,11 +62,11 @@ def link(observed: Observed, edge: Edge, inferred: bool = False) -> Link:
     source, target, kind, key = edge
     values: dict[str, object] = {"one": observed.called(source), "other": observed.called(target)}
     if kind == RT or key is None:
-        return Link(source, target, RT, None, N_("{one} had ended before {other} began."), values)
+        return Link(source, target, RT, None, N_("{one} completed before {other} began."), values)
     values["key"] = key
     if kind == WR:
         values["value"] = _told(_seen(observed, source, target, key))
-        return Link(source, target, kind, key, N_("{other} read {value} from {key}, which {one} wrote."), values)
+        return Link(source, target, kind, key, N_("{other} read {value} from {key}, written by {one}."), values)
     if kind == RW:
         written = _written(observed, target, key)
         values |= {"old": _read(observed, source, key, written), "value": _told(written[-1])}
@@ -78,12 +78,14 @@ def link(observed: Observed, edge: Edge, inferred: bool = False) -> Link:
     before, after = _neighbours(observed, source, target, key)
     values |= {"old": _told(before), "value": _told(after)}
     if inferred:
-        template = N_("In {key}, {value} of {other} follows {old} of {one}: no read shows that, but the other order is impossible too.")
+        template = N_("In {key}, {value} (written by {other}) follows {old} (written by {one}). No read shows this, but the opposite "
+                      "order is impossible too.")
         return Link(source, target, kind, key, template, values, True)
     if before not in observed.versions[key].shown:
-        template = N_("{one} read {key} without seeing {value} of {other} and wrote {old}, which comes first unless an update was lost.")
+        template = N_("{one} read {key} without seeing {value} (written by {other}) and then wrote {old}, which must come first unless "
+                      "an update was lost.")
         return Link(source, target, kind, key, template, values)
-    return Link(source, target, kind, key, N_("In {key}, {value} of {other} follows {old} of {one}."), values)
+    return Link(source, target, kind, key, N_("In {key}, {value} (written by {other}) follows {old} (written by {one})."), values)
 
 
 def _overwrote(observed: Observed, place: int, key: str, old: str) -> bool:

@@ -50,13 +50,13 @@ def _chain(found: Observed, key: Key, witness: int, shown: list[Name]) -> list[i
         if writer is None or not found.committed[writer] or value in key.several:
             continue
         if key.previous.get(value, value) not in present:
-            template = N_("{reader} read {value} from {key} without {before}, which {writer} had appended before it.")
+            template = N_("{reader} read {value} from {key} but not {before}, which {writer} had appended earlier.")
             values = _values(found, key, witness, value, writer) | {"before": str(key.previous[value])}
             found.note("incompatible-order", template, values, (writer, witness))
         if chain[-1:] != [writer]:
             chain.append(writer)
         elif before is not None and turns[value] < turns[before]:
-            template = N_("{reader} read {value} after {before} from {key}, but {writer} appended them the other way round.")
+            template = N_("{reader} read {value} after {before} in {key}, but {writer} appended them in the opposite order.")
             values = _values(found, key, witness, value, writer) | {"before": str(before)}
             found.note("incompatible-order", template, values, (writer, witness))
         before = value
@@ -76,7 +76,7 @@ def _source(found: Observed, key: Key, reader: int, value: Name, read: list[Name
         found.repeated = found.repeated or (key.name, value)
         return None
     if writer is None:
-        template = N_("{reader} read {value} from {key}, which nobody wrote.")
+        template = N_("{reader} read {value} from {key}, but that value was never written.")
         found.note("thin-air-read", template, _values(found, key, reader, value), (reader,))
         return None
     if writer == INITIAL:
@@ -88,17 +88,17 @@ def _source(found: Observed, key: Key, reader: int, value: Name, read: list[Name
         return None
     values = _values(found, key, reader, value, writer)
     told = values | {"one": values["writer"], "other": values["reader"]}
-    link = Link(writer, reader, WR, key.name, N_("{other} read {value} from {key}, which {one} wrote."), told)
+    link = Link(writer, reader, WR, key.name, N_("{other} read {value} from {key}, written by {one}."), told)
     if found.transactions[writer].outcome == "fail":
-        template = N_("{reader} read {value} from {key}, which {writer} wrote before it was aborted.")
+        template = N_("{reader} read {value} from {key}, written by {writer}, which aborted.")
         found.note("G1a", template, values, (writer, reader), (link,))
         return None
     found.committed[writer] = True
     last = key.last[writer]
     if last != value:
-        template = N_("{reader} read {value} from {key} in the middle of {writer}, which went on to write {last}.")
+        template = N_("{reader} read the intermediate value {value} from {key}; {writer} went on to write {last}.")
         if last in read and last not in key.several:
-            template = N_("{reader} read a state of {key} that ends with {value}, but the last append of {writer} was {last}.")
+            template = N_("{reader} read a state of {key} that ends with {value}, but the last append by {writer} was {last}.")
         found.note("G1b", template, values | {"last": str(last)}, (writer, reader), (link,))
     return writer
 
@@ -115,7 +115,7 @@ def _before_read(found: Observed, place: int, name: str, value: Name) -> list[St
 
 
 def _note_future(found: Observed, key: Key, reader: int, value: Name) -> None:
-    template = N_("{reader} read {value} from {key} before writing it itself.")
+    template = N_("{reader} read {value} from {key}, a value that it only wrote later.")
     found.note("future-read", template, _values(found, key, reader, value), (reader,))
 
 
@@ -129,7 +129,7 @@ def _check_lists(found: Observed, key: Key, witness: int, shown: list[Name]) -> 
         if not fits:
             agreed = next((place for place, (one, other) in enumerate(zip(told, shown[:agreed], strict=False)) if one != other), agreed)
             values: dict[str, object] = {"one": found.called(reader), "other": found.called(witness), "key": key.name}
-            template = N_("{one} and {other} read lists from {key}, of which neither is the beginning of the other.")
+            template = N_("{one} and {other} read incompatible lists from {key}: neither is a prefix of the other.")
             found.note("incompatible-order", template, values, (reader, witness))
         if not fits or (len(told) > faulty and reader != witness):
             _check_elements(found, key, reader, told)

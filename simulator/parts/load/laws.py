@@ -174,12 +174,12 @@ def recorded_requests(config, inputs: dict) -> np.ndarray:
         return np.zeros((2, 0), np.int64)
     recording = inputs.get(config.arrivals.recording)
     if recording is None:
-        raise InputMissing("config.arrivals.recording", N_("There is no recording {key} here."), key=config.arrivals.recording)
+        raise InputMissing("config.arrivals.recording", N_("Recording {key} was not found."), key=config.arrivals.recording)
     arrival = np.asarray(recording.arrival_ns, np.int64)
     if config.arrivals.speed_up != 1.0:
         arrival = np.floor(arrival / config.arrivals.speed_up + 0.5).astype(np.int64)
     if config.service.law == "recorded" and recording.demand_ns is None:
-        raise InputMissing("config.service.law", N_("This recording has no service demands; choose a service law."))
+        raise InputMissing("config.service.law", N_("This recording has no service times. Choose a service time distribution."))
     demand = np.zeros_like(arrival) if config.service.law != "recorded" else np.asarray(recording.demand_ns, np.int64)
     return np.stack([arrival, demand, *_recorded_classes(getattr(config, "classes", ()), recording)])
 
@@ -189,17 +189,18 @@ def _recorded_classes(classes, recording) -> list[np.ndarray]:
     if not any(one.endpoint for one in classes):
         return []
     if getattr(recording, "endpoint", None) is None:
-        raise InputMissing("config.classes", N_("This recording does not say what was asked for: its requests have no endpoints."))
+        raise InputMissing("config.classes", N_("The requests in this recording have no endpoints."))
     class_of = np.full(len(recording.endpoints), -1)
     for index, one in enumerate(classes):
         if one.endpoint:
             place = recording.place_of(one.endpoint)
             if place < 0:
-                sentence = N_("No request in this recording is for {endpoint}.")
+                sentence = N_("This recording has no requests for {endpoint}.")
                 raise InputMissing(f"config.classes.{index}.endpoint", sentence, endpoint=one.endpoint)
             class_of[place] = index
     if all(one.endpoint for one in classes) and (class_of < 0).any():
-        raise InputMissing("config.classes", N_("Some endpoints have no class: add one without an endpoint for their requests."))
+        raise InputMissing("config.classes", N_("Some endpoints have no request class. Add a class without an endpoint to catch their "
+                                                "requests."))
     return [class_of[recording.endpoint]]
 
 

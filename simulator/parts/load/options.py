@@ -22,11 +22,11 @@ def _rate(default: float, title: str) -> Any:
 
 def _mean_service(default: float = 10.0) -> Any:
     return quantity(default, N_("Mean service time"), "ms", ge=0.000_1, le=86_400_000,
-                    about=N_("Mean time that a request occupies a slot of a server of speed 1."))
+                    about=N_("Mean time that a request occupies a slot on a server with speed 1."))
 
 
 class Poisson(Option, title=N_("Poisson")):
-    __doc__ = N_("Independent arrivals: exponential gaps, the usual model of many independent users.")
+    __doc__ = N_("Independent arrivals with exponential inter-arrival times: the standard model for many independent users.")
 
     law: Literal["poisson"] = "poisson"
     rate_per_s: float = _rate(800.0, N_("Rate"))
@@ -40,13 +40,13 @@ class Deterministic(Option, title=N_("Evenly spaced")):
 
 
 class Bursty(Option, title=N_("Bursty")):
-    __doc__ = N_("Poisson arrivals whose rate jumps between a low and a high one (Markov-modulated, two states).")
+    __doc__ = N_("Poisson arrivals that switch between a low and a high rate (a two-state Markov-modulated Poisson process).")
 
     law: Literal["bursty"] = "bursty"
     low_rate_per_s: float = quantity(400.0, N_("Low rate"), "1/s", ge=0, le=10_000_000)
     high_rate_per_s: float = _rate(1600.0, N_("High rate"))
-    low_mean_s: float = quantity(4.0, N_("Mean length of a quiet period"), "s", ge=0.000_1, le=86_400)
-    high_mean_s: float = quantity(1.0, N_("Mean length of a burst"), "s", ge=0.000_1, le=86_400)
+    low_mean_s: float = quantity(4.0, N_("Mean quiet period"), "s", ge=0.000_1, le=86_400)
+    high_mean_s: float = quantity(1.0, N_("Mean burst duration"), "s", ge=0.000_1, le=86_400)
 
     @field_validator("high_rate_per_s")
     @classmethod
@@ -57,37 +57,37 @@ class Bursty(Option, title=N_("Bursty")):
 
 
 class RecordedArrivals(Option, title=N_("Recorded")):
-    __doc__ = N_("Arrivals exactly as an imported recording has them, unless more of the same traffic is asked for.")
+    __doc__ = N_("Replays the arrival times of an imported recording exactly, unless you scale up its traffic.")
 
     law: Literal["recorded"] = "recorded"
     recording: str = Field(..., title=N_("Recording"), pattern="^[0-9a-f]{16}$",
                            description=N_("The key of an imported recording: 16 hexadecimal digits."),
                            json_schema_extra={"unit": "", "source": "", "input": "recording"})
     speed_up: float = quantity(1.0, N_("Speed-up"), ge=0.001, le=1000,
-                               about=N_("2 replays the recording in half the time; demands stay as they are."))
+                               about=N_("2 replays the recording in half the time; service times are unchanged."))
     part: Literal["all", "peak_hour"] = quantity(
-        "all", N_("Part"), about=N_("All of the recording, or only the hour with the most requests."),
-        labels={"all": N_("All of it"), "peak_hour": N_("The peak hour")})
+        "all", N_("Component"), about=N_("Replay the whole recording, or only its busiest hour."),
+        labels={"all": N_("Whole recording"), "peak_hour": N_("Peak hour")})
     growth: float = quantity(1.0, N_("Growth"), ge=0.01, le=100, about=N_(
-        "1.5 adds half as many requests again, taken from another day of the same kind."))
-    repeated: bool = quantity(False, N_("Repeated"), about=N_("When the recording is over it begins again, like a day that repeats."))
-    resampled: bool = quantity(False, N_("Another day of the same kind"), about=N_(
-        "Each seed makes another day out of pieces of the recording; an experiment does so whatever is chosen here."))
+        "1.5 adds 50 % more requests, taken from a similar, resampled day."))
+    repeated: bool = quantity(False, N_("Loop"), about=N_("Restarts the recording when it ends, like a repeating daily cycle."))
+    resampled: bool = quantity(False, N_("Resample the day"), about=N_(
+        "Each seed builds a different day from blocks of the recording. Experiments always do this, regardless of this setting."))
 
 
-class Curve(Option, title=N_("Drawn curve")):
-    __doc__ = N_("Poisson arrivals whose rate follows a curve that you draw: a day, a flash crowd, a ramp.")
+class Curve(Option, title=N_("Custom curve")):
+    __doc__ = N_("Poisson arrivals whose rate follows a curve that you draw, such as a daily cycle, a flash crowd or a ramp.")
 
     law: Literal["curve"] = "curve"
     points: list[Point] = Field(
         [[0, 200], [20, 200], [30, 900], [40, 200], [60, 200]], title=N_("Points"), min_length=1, max_length=POINTS_AT_MOST,
-        description=N_("[time in s, requests/s] each, in order of time. Before the first and after the last, the rate stays."),
+        description=N_("Pairs of [time in s, requests/s], sorted by time. The rate is constant before the first point and after the last."),
         json_schema_extra={"unit": "", "source": CHOSEN, "input": "curve"})
     shape: Literal["linear", "steps"] = quantity(
-        "linear", N_("Between points"), labels={"linear": N_("a straight line"), "steps": N_("the rate stays until the next point")})
+        "linear", N_("Interpolation"), labels={"linear": N_("linear"), "steps": N_("step (hold until the next point)")})
     repeat_s: float | None = quantity(
         None, N_("Repeat every"), "s", ge=0.001, le=LONGEST_S,
-        about=N_("The curve begins again after this time, as a day does. Empty: it does not repeat."))
+        about=N_("The curve restarts after this period, like a daily cycle. Empty: no repetition."))
 
     @field_validator("points")
     @classmethod
@@ -104,25 +104,25 @@ class Curve(Option, title=N_("Drawn curve")):
     @model_validator(mode="after")
     def _it_repeats_something(self) -> Self:
         if self.repeat_s is not None and self.points[-1][0] > self.repeat_s:
-            raise ValueError(N_("The last point must not be later than the time after which the curve repeats."))
+            raise ValueError(N_("The last point must lie within the repeat period."))
         if self.repeat_s is not None and cumulated(self)[2] <= 0.0:
-            raise ValueError(N_("A curve that repeats must have a rate above 0 somewhere."))
+            raise ValueError(N_("A repeating curve needs at least one rate above 0."))
         return self
 
 
-CLOSED_RATE = N_("Closed clients send after thinking: their number and their think time determine the load.")
+CLOSED_RATE = N_("With closed-loop clients, the load is determined by the number of clients and their think time.")
 
 
-class Closed(Option, title=N_("Closed clients")):
-    __doc__ = N_("A fixed number of clients: each thinks, sends one request, waits for its answer, and thinks again. Slow answers slow "
-                 "the clients down, so a queue never grows beyond their number.")
+class Closed(Option, title=N_("Closed-loop clients")):
+    __doc__ = N_("A fixed number of clients, each of which sends a request, waits for the response and pauses for a think time. Slow "
+                 "responses slow the clients down, so a queue never exceeds the number of clients.")
 
     law: Literal["closed"] = "closed"
     clients: int = quantity(100, N_("Clients"), ge=1, le=100_000, source=KLEINROCK)
     think: Literal["exponential", "constant"] = quantity(
         "exponential", N_("Think time"), labels={"exponential": N_("Exponential"), "constant": N_("Constant")})
     think_ms: float = quantity(1000.0, N_("Mean think time"), "ms", ge=0, le=86_400_000,
-                               about=N_("From an answer (or an error, or giving up) to the client's next request."))
+                               about=N_("Time from a response, error or timeout to the client's next request."))
 
 
 class Exponential(Option, title=N_("Exponential")):
@@ -133,14 +133,14 @@ class Exponential(Option, title=N_("Exponential")):
 
 
 class DeterministicService(Option, title=N_("Constant")):
-    __doc__ = N_("Every request takes equally long.")
+    __doc__ = N_("Every request has the same service time.")
 
     law: Literal["deterministic"] = "deterministic"
     mean_ms: float = _mean_service()
 
 
 class Erlang(Option, title=N_("Erlang")):
-    __doc__ = N_("The sum of equal exponential stages: less variable than one; variance / mean squared = 1 / stages.")
+    __doc__ = N_("A sum of identical exponential stages, less variable than a single exponential: variance / mean squared = 1 / stages.")
 
     law: Literal["erlang"] = "erlang"
     mean_ms: float = _mean_service()
@@ -148,7 +148,7 @@ class Erlang(Option, title=N_("Erlang")):
 
 
 class Hyperexponential(Option, title=N_("Hyperexponential")):
-    __doc__ = N_("Many short requests and a few long ones: two exponentials, half of the work each.")
+    __doc__ = N_("Many short requests and a few long ones: a mix of two exponential distributions, each contributing half of the work.")
 
     law: Literal["hyperexponential"] = "hyperexponential"
     mean_ms: float = _mean_service()
@@ -157,86 +157,86 @@ class Hyperexponential(Option, title=N_("Hyperexponential")):
 
 
 class BoundedPareto(Option, title=N_("Bounded Pareto")):
-    __doc__ = N_("Heavy tail between a shortest and a longest time.")
+    __doc__ = N_("A heavy-tailed distribution between a minimum and a maximum.")
 
     law: Literal["bounded_pareto"] = "bounded_pareto"
-    minimum_ms: float = quantity(2.0, N_("Shortest"), "ms", ge=0.000_1, le=86_400_000)
-    maximum_ms: float = quantity(2000.0, N_("Longest"), "ms", ge=0.000_1, le=86_400_000)
+    minimum_ms: float = quantity(2.0, N_("Minimum"), "ms", ge=0.000_1, le=86_400_000)
+    maximum_ms: float = quantity(2000.0, N_("Maximum"), "ms", ge=0.000_1, le=86_400_000)
     shape: float = quantity(1.2, N_("Shape"), ge=0.05, le=20,
-                            about=N_("The smaller, the heavier the tail."),
+                            about=N_("Smaller values give a heavier tail."),
                             source="M. Harchol-Balter, Performance Modeling and Design of Computer Systems, 2013")
 
     @field_validator("maximum_ms")
     @classmethod
     def _longest_is_longer(cls, longest: float, info: ValidationInfo) -> float:
         if longest <= info.data.get("minimum_ms", 0.0):
-            raise ValueError(N_("The longest time must be above the shortest."))
+            raise ValueError(N_("The maximum must be greater than the minimum."))
         return longest
 
 
 class RecordedService(Option, title=N_("Recorded")):
-    __doc__ = N_("Demands taken from the recording of the arrivals.")
+    __doc__ = N_("Service times come from the same recording as the arrivals.")
 
     law: Literal["recorded"] = "recorded"
 
 
 class NoDelay(Option, title=N_("None")):
-    __doc__ = N_("Messages arrive at once.")
+    __doc__ = N_("Messages arrive instantly.")
 
     law: Literal["none"] = "none"
 
 
 class ConstantDelay(Option, title=N_("Constant")):
-    __doc__ = N_("Every message takes equally long.")
+    __doc__ = N_("Every message has the same delay.")
 
     law: Literal["constant"] = "constant"
     delay_ms: float = quantity(1.0, N_("Delay"), "ms", ge=0, le=3_600_000)
 
 
 class UniformDelay(Option, title=N_("Uniform")):
-    __doc__ = N_("Any delay between two bounds is equally likely. Messages may overtake each other.")
+    __doc__ = N_("The delay is uniformly distributed between two bounds. Messages can be reordered.")
 
     law: Literal["uniform"] = "uniform"
-    minimum_ms: float = quantity(0.5, N_("Shortest"), "ms", ge=0, le=3_600_000)
-    maximum_ms: float = quantity(1.5, N_("Longest"), "ms", ge=0, le=3_600_000)
+    minimum_ms: float = quantity(0.5, N_("Minimum"), "ms", ge=0, le=3_600_000)
+    maximum_ms: float = quantity(1.5, N_("Maximum"), "ms", ge=0, le=3_600_000)
 
     @field_validator("maximum_ms")
     @classmethod
     def _longest_is_longer(cls, longest: float, info: ValidationInfo) -> float:
         if longest < info.data.get("minimum_ms", 0.0):
-            raise ValueError(N_("The longest delay must not be below the shortest."))
+            raise ValueError(N_("The maximum delay must not be below the minimum."))
         return longest
 
 
 class ExponentialDelay(Option, title=N_("Exponential")):
-    __doc__ = N_("A shortest delay plus an exponential random part. Messages may overtake each other.")
+    __doc__ = N_("A minimum delay plus exponentially distributed jitter. Messages can be reordered.")
 
     law: Literal["exponential"] = "exponential"
-    minimum_ms: float = quantity(0.5, N_("Shortest"), "ms", ge=0, le=3_600_000)
-    mean_ms: float = quantity(0.5, N_("Mean of the random part"), "ms", ge=0, le=3_600_000)
+    minimum_ms: float = quantity(0.5, N_("Minimum"), "ms", ge=0, le=3_600_000)
+    mean_ms: float = quantity(0.5, N_("Mean jitter"), "ms", ge=0, le=3_600_000)
 
 
 class Sources(Option, title=N_("Sources")):
-    __doc__ = N_("Who sends the requests. Strategies that hash an address depend on it, and so do sessions.")
+    __doc__ = N_("The client addresses that requests come from. Affects hash-based strategies and sessions.")
 
     population: int = quantity(0, N_("Number of sources"), ge=0, le=1_000_000,
                                about=N_("0: every request comes from a different source."))
     skew: float = quantity(0.0, N_("Skew"), ge=0.0, le=5.0,
-                           about=N_("0: all sources send equally often. 1: the second half as often as the first, the third "
-                                    "a third (Zipf)."))
+                           about=N_("Zipf exponent. 0: all sources send at the same rate. 1: the second source sends at half the rate "
+                                    "of the first, the third at a third, and so on."))
 
 
 class Attack(Option, title=N_("Attacks")):
-    __doc__ = N_("Requests on top of all others, from sources of their own.")
+    __doc__ = N_("Extra requests on top of the normal load, from separate sources.")
 
     name: str = Field("", title=N_("Name"), max_length=40, description=N_("Name"), json_schema_extra={"unit": "", "source": CHOSEN})
     start_s: float = quantity(20.0, N_("Start"), "s", ge=0, le=LONGEST_S)
-    length_s: float = quantity(10.0, N_("Length"), "s", ge=0.001, le=LONGEST_S)
+    length_s: float = quantity(10.0, N_("Duration"), "s", ge=0.001, le=LONGEST_S)
     rate_per_s: float = quantity(1000.0, N_("Rate"), "1/s", ge=0.001, le=10_000_000)
-    sources: int = quantity(1, N_("Sources"), ge=1, le=1_000_000, about=N_("1: one machine; many: a network of them."))
-    demand: float = quantity(1.0, N_("Times the work"), ge=0.000_1, le=10_000,
-                             about=N_("A request of the attack is this many times the work that the service law draws."))
-    priority: int = quantity(0, N_("Priority"), ge=0, le=9, about=N_("At servers that serve by priority, the highest goes first."))
+    sources: int = quantity(1, N_("Sources"), ge=1, le=1_000_000, about=N_("1: a single machine (DoS); many: a botnet (DDoS)."))
+    demand: float = quantity(1.0, N_("Work multiplier"), ge=0.000_1, le=10_000,
+                             about=N_("Multiplies the sampled service time of each attack request."))
+    priority: int = quantity(0, N_("Priority"), ge=0, le=9, about=N_("Servers with a priority queue serve higher values first."))
 
 
 Arrivals = Annotated[Poisson | Deterministic | Bursty | RecordedArrivals | Curve | Closed, Field(discriminator="law")]

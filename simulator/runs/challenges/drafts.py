@@ -77,7 +77,7 @@ def _read(goal: str) -> Any:
     try:
         return json.loads(goal)
     except ValueError:
-        raise Mistake("goals", N_("A goal must be one of those that are offered.")) from None
+        raise Mistake("goals", N_("Unknown goal. Choose one from the list.")) from None
 
 
 def _text(value: Any) -> str:

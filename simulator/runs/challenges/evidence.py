@@ -13,7 +13,7 @@ from simulator.scenarios.document import parse
 def evidence_of(run: Run, answer: str = "") -> Evidence:
     """A Run that is done, as evidence; Mistake (409) where it is not."""
     if run.state != State.DONE:
-        raise Mistake("run", N_("A run can be judged once it is done."), status=409)
+        raise Mistake("run", N_("A run can only be checked after it has finished."), status=409)
 
     def samples(gauge: str) -> list[Sample]:
         payloads = (segment_payload(run, number) for number in range(run.segment_count))

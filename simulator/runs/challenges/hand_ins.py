@@ -38,7 +38,7 @@ def give(title: str, challenges: Sequence[Challenge], who: Who, due: datetime | 
     needs_create(who)
     title = " ".join(title.split())
     if not 1 <= len(title) <= 200:
-        raise Mistake("title", N_("title must be a text of 1 to 200 characters."))
+        raise Mistake("title", N_("title must be a string of 1 to 200 characters."))
     if not 1 <= len(challenges) <= CHALLENGES_AT_MOST:
         raise Mistake("challenges", Phrase(N_("challenges must be a list of 1 to {most} challenges."), most=CHALLENGES_AT_MOST))
     with transaction.atomic():
@@ -61,22 +61,22 @@ def hand_in(assignment: Assignment, challenge: Challenge, run: Run, who: Who, na
     """
     needs_create(who)
     if not who.made(run):
-        raise Forbidden(N_("Only your own runs can be handed in: do something in this one, and the branch is yours."))
+        raise Forbidden(N_("You can only submit your own runs. Apply an action to this run to create a branch that you own."))
     if run.comparison_id is not None:
-        raise Mistake("run", N_("A lane of a comparison cannot be handed in."))
+        raise Mistake("run", N_("A comparison lane cannot be submitted."))
     if not assignment.challenges.filter(pk=challenge.pk).exists():
         raise Mistake("challenge", N_("This challenge is not part of the assignment."))
     name = name_of(who, name)
     earlier = assignment.hand_ins.filter(challenge=challenge, run=run).first()
     if earlier and earlier.name != name:
-        sentence = N_("{name} has handed in this run: solve the challenge with a run of your own.")
+        sentence = N_("{name} has already submitted this run. Solve the challenge with a run of your own.")
         raise Mistake("name", Phrase(sentence, name=earlier.name), status=409)
     needs_consent(of_sharing(run, str(Visibility.UNLISTED)), confirmed)  # the teacher gets to see the run
     judgement = verdict(challenge, run, answer)
     if earlier and (earlier.met or not judgement.met):
         return earlier
     if mine(who, assignment.hand_ins.all()).filter(challenge=challenge).count() >= HAND_INS_AT_MOST:
-        raise Mistake("run", Phrase(N_("At most {most} runs can be handed in for a challenge."), most=HAND_INS_AT_MOST), status=429)
+        raise Mistake("run", Phrase(N_("At most {most} runs can be submitted per challenge."), most=HAND_INS_AT_MOST), status=429)
     note(challenge, run, who, answer, assignment, judgement)
     facts = {"met": judgement.met, "faults": judgement.faults, "tries": max(1, count_of(challenge, who)), "late": is_late(assignment),
              "findings": [{"met": one.met, "sentence": kept(one.sentence)} for one in judgement.findings], "digest": run.digest,
@@ -92,7 +92,7 @@ def name_of(who: Who, given: str) -> str:
         return str(who.user.get_full_name() or who.user.get_username())[:LONGEST_NAME]
     name = " ".join(given.split())
     if not 1 <= len(name) <= LONGEST_NAME:
-        raise Mistake("name", Phrase(N_("Your name must be a text of 1 to {most} characters."), most=LONGEST_NAME))
+        raise Mistake("name", Phrase(N_("Your name must be 1 to {most} characters long."), most=LONGEST_NAME))
     return name
 
 

@@ -13,7 +13,7 @@ class Challenge(Owned):
 
     key = models.SlugField(_("key"), max_length=80, unique=True)
     document = models.JSONField(_("document"))
-    builtin = models.BooleanField(_("built in"), default=False, editable=False)
+    builtin = models.BooleanField(_("built-in"), default=False, editable=False)
 
     class Meta(Owned.Meta):
         ordering = ["key"]
@@ -56,8 +56,8 @@ class Try(Owned):
     count = models.PositiveIntegerField(default=0)
 
     class Meta(Owned.Meta):
-        verbose_name = _("try at a challenge")
-        verbose_name_plural = _("tries at challenges")
+        verbose_name = _("challenge attempt")
+        verbose_name_plural = _("challenge attempts")
 
     def __str__(self) -> str:
         return f"{self.run_id} at {self.challenge_id}"
@@ -83,8 +83,8 @@ class HandIn(Owned):
 
     class Meta(Owned.Meta):
         ordering = ["created", "pk"]
-        verbose_name = _("solution handed in")
-        verbose_name_plural = _("solutions handed in")
+        verbose_name = _("submission")
+        verbose_name_plural = _("submissions")
         constraints = [models.UniqueConstraint(fields=["assignment", "challenge", "run"], name="one_hand_in_each")]
 
     def __str__(self) -> str:

@@ -58,7 +58,7 @@ def save_challenge(document: dict[str, Any], who: Who, key: str | None = None, s
         with transaction.atomic():
             made.save(force_insert=True)
     except IntegrityError:
-        raise Mistake("key", Phrase(N_("key must be a new one: {key} is taken."), key=made.key), status=409) from None
+        raise Mistake("key", Phrase(N_("key must be unique: {key} is already in use."), key=made.key), status=409) from None
     return made
 
 
@@ -73,7 +73,7 @@ def change_challenge(challenge: Challenge, who: Who, document: dict[str, Any]) -
 def export_challenge(challenge: Challenge, who: Who) -> dict[str, Any]:
     """The document, for whoever made it and for staff: it holds the solution."""
     if not can_change(who, challenge):
-        raise Forbidden(N_("A challenge is exported with its solution: only its maker and staff may do that."))
+        raise Forbidden(N_("Only the author and staff can export a challenge, because the export includes its solution."))
     return dict(challenge.document)
 
 
@@ -81,14 +81,14 @@ def delete_challenge(challenge: Challenge, who: Who) -> None:
     """Forget a Challenge. Mistake (409) where students have handed in solutions to it: their list would lose a column."""
     _needs_own(challenge, who)
     if challenge.hand_ins.exists():
-        sentence = N_("Solutions were handed in for this challenge: delete the assignments that it is part of first.")
+        sentence = N_("This challenge has submissions. Delete the assignments that include it first.")
         raise Mistake("key", sentence, status=409)
     challenge.delete()
 
 
 def _needs_own(challenge: Challenge, who: Who) -> None:
     if challenge.builtin:
-        raise Mistake("key", N_("A built-in challenge stays as it is: export it, change the copy, and import that."), status=409)
+        raise Mistake("key", N_("Built-in challenges are read-only. Export this one, edit the file and import it."), status=409)
     needs_change(who, challenge)
 
 

@@ -42,7 +42,7 @@ def verdict(challenge: Challenge, run: Run, answer: str) -> Judgement:
     if secret and secret.attempt.challenge_id != challenge.pk:  # a student's own challenge would confirm guesses without counting them
         raise Mistake("run", N_("This run belongs to another challenge."), status=409)
     if answer and answer not in document.facts.twins:
-        raise Mistake("answer", N_("answer must be the key of one of the rules that are offered."))
+        raise Mistake("answer", N_("answer must be the key of one of the listed rules."))
     return web_jobs.call(_judge, document, run, answer)
 
 

@@ -32,7 +32,7 @@ class Slip(NamedTuple):
     def sentence(self) -> Phrase:
         """All of it, for a place that shows one sentence."""
         facts = {"file": self.file, "line": self.line, "said": self.said, "text": self.text}
-        return Phrase(N_("{file}, line {line}: {said} The line reads: {text}") if self.text else N_("{file}, line {line}: {said}"), **facts)
+        return Phrase(N_("{file}, line {line}: {said} Source line: {text}") if self.text else N_("{file}, line {line}: {said}"), **facts)
 
     def mistake(self) -> Mistake:
         """For whoever asks for what cannot be."""
@@ -66,7 +66,7 @@ def raised(error: BaseException) -> Phrase:
     if isinstance(error, NodeError):
         return Phrase(error.template, **error.values)
     if isinstance(error, Endless):
-        return Phrase(N_("This was stopped after {seconds} s: does it ever end?"), seconds=f"{error.seconds:g}")
+        return Phrase(N_("Stopped after {seconds} s. Check for an infinite loop."), seconds=f"{error.seconds:g}")
     text = " ".join(str(error).split())[:TEXT_AT_MOST]
     return Phrase("{error}.", error=f"{type(error).__name__}: {text}".rstrip(".: "))
 
@@ -98,7 +98,7 @@ def _in_handler(error: BaseException, frames: list[FrameType]) -> Phrase:
         first = frame.f_code.co_varnames[:1]
         node = frame.f_locals.get(first[0]) if first else None
         if isinstance(node, Node) and hasattr(node, "cluster"):
-            return Phrase(N_("{error} That was {handler} of {node} at {time}."), error=raised(error), handler=frame.f_code.co_name,
+            return Phrase(N_("{error} Raised in {handler} on {node} at {time}."), error=raised(error), handler=frame.f_code.co_name,
                           node=node.id, time=text_s(node.cluster.now_ns))
     return raised(error)
 

@@ -24,10 +24,10 @@ from simulator.scenarios.checked import checked
 
 NAME = r"[a-z][a-z0-9_]{0,39}"
 SAID = {
-    "name": N_("The name of a module must have lower-case letters, digits and _ only, a letter first, 40 at most."),
-    "taken": N_("Python has a module called {name} already, or a package that is installed here: give the file another name."),
-    "known": N_("distviz comes with something called {name}: give the file another name."),
-    "cast": N_("The decorated function must return the nodes: the class of each by its name, such as {example}."),
+    "name": N_("A module name must start with a letter and contain only lower-case letters, digits and _, up to 40 characters."),
+    "taken": N_("{name} is already the name of a Python module or an installed package. Rename the file."),
+    "known": N_("{name} conflicts with a built-in name in distviz. Rename the file."),
+    "cast": N_("The decorated function must return a mapping from node names to classes, such as {example}."),
 }
 
 

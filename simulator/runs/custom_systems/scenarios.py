@@ -23,7 +23,7 @@ def scenarios_of(folder: Path, systems: Mapping[str, System]) -> tuple[dict[str,
     for file in files.scenarios(folder):
         try:
             if file.stem in builtin():
-                raise Mistake("", Phrase(N_("distviz comes with something called {name}: give the file another name."), name=file.stem))
+                raise Mistake("", Phrase(N_("{name} conflicts with a built-in name in distviz. Rename the file."), name=file.stem))
             found[file.stem] = parse(file.read_bytes())
         except Mistake as slip:
             slips[file.name] = slip_at(folder, file, _line(file, slip), slip.sentence, module=file.name)

@@ -26,7 +26,7 @@ class Attempt:
         """Which of `things` an attempt before this one made, or None; Mistake where that one asked for something else."""
         made = things.filter(request_key=self.request_key).first()
         if made and made.request_body != self.request_body:
-            sentence = N_("This Idempotency-Key came with another request before: take a new key for each.")
+            sentence = N_("This Idempotency-Key was already used for a different request. Use a new key for each request.")
             raise Mistake("Idempotency-Key", sentence, status=422)
         return made
 

@@ -41,10 +41,10 @@ EVENTS_A_REQUEST = 20
 """A request that is expected may become so many events, retries and all, before the Experiment is stopped."""
 
 TOO_MUCH = {
-    "traffic": N_("The experiment needs about {count:,} requests; yours may use at most {most:,}: choose fewer seeds or values, or "
-                  "lower duration_s."),
-    "actors": N_("The experiment needs about {count:,} events; yours may use at most {most:,}: choose fewer seeds or values, or "
-                 "lower duration_s."),
+    "traffic": N_("The experiment needs about {count:,} requests, but your limit is {most:,}. Use fewer seeds or values, or lower "
+                  "duration_s."),
+    "actors": N_("The experiment needs about {count:,} events, but your limit is {most:,}. Use fewer seeds or values, or lower "
+                 "duration_s."),
 }
 """By kernel: what the one counts as requests, the other one counts as events."""
 
@@ -175,11 +175,11 @@ def _check_size(document: ScenarioDocument, plan: dict, who: Who) -> float:
     """How many requests are to be expected; Mistake (413) where that or something else is more than `who` may ask for."""
     budget = who.budget
     if document.duration_ns > budget.simulated_s * S:
-        raise Mistake("duration_s", Phrase(N_("duration_s must be at most {most:,} for you."), most=budget.simulated_s), status=413)
+        raise Mistake("duration_s", Phrase(N_("duration_s exceeds your limit of {most:,}."), most=budget.simulated_s), status=413)
     probes = experiments.probes_at_most(plan["sizing"]) if plan["kind"] == "sizing" else 1
     count = len(list(experiments.cells(plan["axes"]))) * probes * experiments.replications_a_cell(plan)
     if count > budget.experiment_replications:
-        sentence = N_("The experiment needs {count:,} replications; yours may have at most {most:,}: choose fewer seeds or fewer values.")
+        sentence = N_("The experiment needs {count:,} replications, but your limit is {most:,}. Use fewer seeds or values.")
         raise Mistake("seeds", Phrase(sentence, count=count, most=budget.experiment_replications), status=413)
     requests = experiments.expected_requests(document, plan, partial(_inputs_that_fit, who))
     if requests > budget.experiment_requests:
@@ -198,5 +198,5 @@ def _check_room(who: Who) -> None:
     most = who.budget.concurrent_experiments
     marks = {name: value or None for name, value in who.marks().items() if name == "owner"} or who.marks()
     if Experiment.objects.filter(state__in=UNFINISHED, **marks).count() + 1 > most:
-        sentence = N_("At most {most} of your experiments can run at a time: wait for one to finish, or cancel one.")
+        sentence = N_("You have reached your limit of concurrent experiments ({most}). Wait for one to finish, or cancel one.")
         raise Mistake("experiment", Phrase(sentence, most=most), status=429)

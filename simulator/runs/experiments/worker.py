@@ -76,7 +76,7 @@ def claim(experiment: Experiment) -> ExperimentChunk | None:
 
 
 def _given_up(experiment: Experiment, chunk: ExperimentChunk) -> Phrase:
-    sentence = N_("The worker died {count} times at cell {cell}; the experiment was given up.")
+    sentence = N_("The experiment was aborted because the worker crashed on cell {cell} (crashes: {count}).")
     return Phrase(sentence, count=ATTEMPTS_AT_MOST, cell=stages.slot(experiment, chunk.number)[0])
 
 
@@ -176,7 +176,7 @@ def add(experiment: Experiment, chunk: ExperimentChunk, played: Played, seconds:
         row.save()
     announce(row.pk, row.done, row.state)
     if row.events > row.budget_events and row.unfinished:
-        raise Limit(State.BUDGET, Phrase(N_("Budget reached: {most:,} events."), most=row.budget_events))
+        raise Limit(State.BUDGET, Phrase(N_("Limit reached: {most:,} events."), most=row.budget_events))
     return CHAINS if opened else int(row.unfinished)
 
 

@@ -56,5 +56,5 @@ def featured(chosen: Choice, there: Container[str]) -> list[Featured]:
 def _parsed(document: dict[str, Any]) -> Choice:
     chosen = cast(Choice, checked(Choice, loaded(document)))
     if len({one.scenario for one in chosen.featured}) < len(chosen.featured):
-        raise Mistake("featured", N_("Each scenario can stand on the home page once."))
+        raise Mistake("featured", N_("A scenario can appear on the home page only once."))
     return chosen

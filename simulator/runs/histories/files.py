@@ -23,7 +23,7 @@ THROUGH = 8
 
 HISTORIES = ("history.edn", "history.json", "history.jsonl", "history.ndjson", "history.txt", "jepsen.log")
 """What a folder of the store calls them, best first; they all tell the same."""
-NO_HISTORY = N_("There is no history in it: a folder of Jepsen's store has history.edn, history.txt or jepsen.log.")
+NO_HISTORY = N_("No history found. A Jepsen store directory should contain history.edn, history.txt or jepsen.log.")
 SUFFIXES = (".edn", ".json", ".jsonl", ".ndjson", ".txt", ".log")
 COMPRESSIONS: tuple[tuple[bytes, Callable[[BytesIO], Any]], ...] = (
     (b"\x1f\x8b", lambda file: gzip.GzipFile(fileobj=file)), (b"BZh", bz2.BZ2File), (b"\xfd7zXZ\x00", lzma.LZMAFile))
@@ -49,7 +49,7 @@ def texts(content: bytes, most: int = TEXT_BYTES) -> list[Text]:
     except Mistake:
         raise
     except BROKEN:
-        raise Mistake("file", N_("This archive is damaged, or locked with a password.")) from None
+        raise Mistake("file", N_("This archive is corrupt or password-protected.")) from None
     return [Text(name, decoded(inner)) for name, inner in found]
 
 
@@ -73,7 +73,8 @@ def decoded(content: bytes) -> str:
     except UnicodeDecodeError:
         text = content.decode("cp1252", errors="replace")
         if encoding != "utf-8-sig" or CONTROL.search(text):
-            raise Mistake("file", N_("This is not a text file: a history is a file like history.edn, history.txt or jepsen.log.")) from None
+            raise Mistake("file",
+                          N_("This is not a text file. Use a history file such as history.edn, history.txt or jepsen.log.")) from None
     return text
 
 

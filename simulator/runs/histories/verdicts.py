@@ -52,10 +52,10 @@ def _judge_file(content: bytes, models: Sequence[str], said: Said) -> list[dict]
 
 def _judge(found: list[Brought], models: Sequence[str]) -> list[dict]:
     if len(found) > HISTORIES_AT_MOST:
-        raise Mistake("history", Phrase(N_("{count:,} histories are too many to check at once: at most {most:,}."), count=len(found), most=HISTORIES_AT_MOST), status=413)
+        raise Mistake("history", Phrase(N_("Too many histories to check at once: {count:,} (the limit is {most:,})."), count=len(found), most=HISTORIES_AT_MOST), status=413)
     count = sum(len(one.history.operations) for one in found)
     if count > OPERATIONS_AT_MOST:
-        sentence = N_("{count:,} operations are too many to check here: at most {most:,}; manage.py judge takes more.")
+        sentence = N_("Too many operations to check here: {count:,} (the limit is {most:,}). Use manage.py judge for larger histories.")
         raise Mistake("history", Phrase(sentence, count=count, most=OPERATIONS_AT_MOST), status=413)
     return [shown(one) | judgement(one, models, len(found)) for one in found]
 
@@ -123,9 +123,9 @@ def verdicts(run: Run) -> dict:
     if facts.unjudged:
         raise Mistake("run", facts.unjudged, status=409)
     if facts.kernel != "actors":
-        raise Mistake("run", N_("This run has no client history: it has requests, not operations."), status=409)
+        raise Mistake("run", N_("This run has no client history: it records requests, not operations."), status=409)
     if run.state != State.DONE:
-        raise Mistake("run", N_("The history can be checked once the run is done."), status=409)
+        raise Mistake("run", N_("The history can be checked once the run has finished."), status=409)
     return web_jobs.shared(_kept, run.pk, _verdicts, run.pk)
 
 

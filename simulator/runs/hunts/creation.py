@@ -65,7 +65,7 @@ def proposed_hunt(document: dict, before: Hunt | None = None, faulty: str | None
 
 def wanted(model: str) -> str:
     """What must not be broken, in the language in force."""
-    return Phrase(N_("Every history passes: {model}."), model=Phrase(TITLES[model])).say(gettext) if model else gettext(N_("What the system promises."))
+    return Phrase(N_("Every history satisfies the model: {model}."), model=Phrase(TITLES[model])).say(gettext) if model else gettext(N_("The system's invariants."))
 
 
 def cancel_hunt(hunt: Hunt, who: Who) -> None:
@@ -128,12 +128,12 @@ def _shrunk(shrinking: dict | None) -> dict | None:
 def _check_size(document: ScenarioDocument, seeds: int, who: Who) -> None:
     budget = who.budget
     if document.duration_ns > budget.simulated_s * S:
-        sentence = N_("duration_s must be at most {most:,} for you.")
+        sentence = N_("duration_s exceeds your limit of {most:,}.")
         raise Mistake("duration_s", Phrase(sentence, most=budget.simulated_s), status=413)
     needs_to_fit(document, varied=True)
     each = hunting.expected_events(document)
     if each > budget.events or each * seeds > budget.hunt_events:
-        sentence = N_("The hunt needs about {count:,} events; yours may compute at most {most:,}: choose fewer seeds, or lower duration_s.")
+        sentence = N_("The hunt needs about {count:,} events, but your limit is {most:,}. Use fewer seeds or reduce duration_s.")
         raise Mistake("seeds", Phrase(sentence, count=round(each * seeds), most=budget.hunt_events), status=413)
 
 
@@ -142,5 +142,5 @@ def _check_room(who: Who) -> None:
     most = who.budget.concurrent_hunts
     marks = {name: value or None for name, value in who.marks().items() if name == "owner"} or who.marks()
     if Hunt.objects.filter(state__in=UNFINISHED, **marks).count() + 1 > most:
-        sentence = N_("At most {most} of your hunts can run at a time: wait for one to finish, or cancel one.")
+        sentence = N_("You have reached the limit on concurrent hunts ({most}). Wait for one to finish, or cancel one.")
         raise Mistake("hunt", Phrase(sentence, most=most), status=429)

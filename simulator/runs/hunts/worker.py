@@ -71,7 +71,7 @@ def claim(hunt: Hunt) -> HuntChunk | None:
 
 
 def _given_up(chunk: HuntChunk) -> Phrase:
-    sentence = N_("The worker died {count} times at the seeds {first} to {last}; the hunt was given up.")
+    sentence = N_("The worker crashed {count} times on seeds {first} to {last}, so the hunt was aborted.")
     return Phrase(sentence, count=ATTEMPTS_AT_MOST, first=chunk.seeds[0], last=chunk.seeds[-1])
 
 
@@ -102,7 +102,7 @@ def add(hunt: Hunt, chunk: HuntChunk, tally: dict, seconds: float = 0.0) -> bool
             seed_s=seconds / tally["done"])
     announce(hunt.pk, whole["done"], State.RUNNING)
     if whole["events"] > hunt.budget_events and whole["done"] < hunt.seeds:
-        raise Limit(State.BUDGET, Phrase(N_("Budget reached: {most:,} events."), most=hunt.budget_events))
+        raise Limit(State.BUDGET, Phrase(N_("Limit reached: {most:,} events."), most=hunt.budget_events))
     return True
 
 
@@ -158,7 +158,7 @@ def _take_turn(hunt: Hunt) -> bool:
         return False
     hunt.refresh_from_db()
     if hunt.attempts > ATTEMPTS_AT_MOST:
-        sentence = N_("The search is complete, but the worker died {count} times while the schedule of faults was made smaller.")
+        sentence = N_("The search is complete, but the worker crashed {count} times while shrinking the fault schedule.")
         raise Limit(State.DONE, Phrase(sentence, count=ATTEMPTS_AT_MOST))
     return True
 

@@ -87,9 +87,9 @@ def lead(said: Lead, who: Who) -> int:
     code = _led(said.lesson, said.key, who)
     before = look(code)
     if before and before.shown is None:
-        raise Mistake("lesson", N_("This lesson is over."), status=409)
+        raise Mistake("lesson", N_("This lesson has ended."), status=409)
     if before and before.window != said.window and not said.take:
-        raise Mistake("window", N_("You lead this lesson from another window now."), status=409)
+        raise Mistake("window", N_("You are now leading this lesson from another window."), status=409)
     connection().set(_name(code), _record(said), px=KEPT_MS)
     if before is None or before.number != said.number:
         announce(topic(code), said.number, "lesson")
@@ -118,7 +118,7 @@ def found(code: str) -> Lesson:
     """The lesson with this code, which may be over; Mistake where there is none."""
     lesson = look(code)
     if lesson is None:
-        raise Mistake("lesson", N_("No lesson has this code: it is over, or the code was mistyped."), status=404)
+        raise Mistake("lesson", N_("No lesson has this code. The lesson may have ended, or the code may be mistyped."), status=404)
     return lesson
 
 
@@ -138,7 +138,7 @@ def join(code: str, seat: str) -> None:
     """One more follower; Mistake where there is no room."""
     if sit(code, [seat]) > FOLLOWERS_AT_MOST:
         rise(code, seat)
-        raise Mistake("seat", Phrase(N_("At most {most} can follow a lesson at a time."), most=FOLLOWERS_AT_MOST), status=429)
+        raise Mistake("seat", Phrase(N_("This lesson is full: the limit is {most} participants."), most=FOLLOWERS_AT_MOST), status=429)
 
 
 @asks
@@ -164,7 +164,7 @@ def _led(code: str, key: str, who: Who) -> str:
     """The code, spelled as it is kept; Mistake where somebody else leads."""
     code = spelled(code)
     if not constant_time_compare(key, key_of(code, who)):
-        raise Mistake("key", N_("Somebody else leads this lesson."), status=403)
+        raise Mistake("key", N_("Another user is leading this lesson."), status=403)
     return code
 
 

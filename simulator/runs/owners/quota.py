@@ -26,5 +26,5 @@ def needs_quota(who: Who) -> None:
     """Mistake (413) where `who` has stored as much as one person may."""
     most = most_bytes(who)
     if most is not None and stored_bytes(who) >= most:
-        sentence = N_("Your runs and recordings take all of the {most:,} MB that one person may store here: delete some first.")
+        sentence = N_("Your runs and recordings have used up your storage quota of {most:,} MB. Delete some first.")
         raise Mistake("quota", Phrase(sentence, most=settings.DISTVIZ_QUOTA_MB), status=413)

@@ -22,18 +22,18 @@ WIDTH = [Visibility.PRIVATE, Visibility.UNLISTED, Visibility.PUBLIC]
 def of_deleting(thing: Owned, who: Who) -> Phrase | None:
     """What becomes of others when `thing` goes; None where nobody would notice."""
     if isinstance(thing, Run) and thing.hand_ins.exists():
-        return Phrase(N_("This run was handed in. The teacher keeps the verdict, but can no longer see the run."))
+        return Phrase(N_("This run has been submitted. The teacher will keep the result but will no longer be able to view the run."))
     if isinstance(thing, Run | Comparison):
         branches = thing.branches.count()
         if isinstance(thing, Comparison):
             branches += Run.objects.filter(parent__comparison=thing, comparison=None).count()
         if branches:
-            return Phrase(N_("Branches of this: {count}. They stay whole, but no longer lead back to it."), count=branches)
+            return Phrase(N_("Branches: {count}. They will be kept but will lose the link to their parent."), count=branches)
     if isinstance(thing, Recording):
         names = _named(_replaying(thing), who)
         if names:
-            return Phrase(N_("This recording is replayed by: {names}. They stay as they are, but without it they can no longer be "
-                             "branched, explained or exported in full."), names=names)
+            return Phrase(N_("This recording is used by: {names}. They will be kept, but can no longer be branched, explained or fully "
+                             "exported."), names=names)
     return None
 
 
@@ -46,9 +46,9 @@ def of_leaving(person: AbstractBaseUser, who: Who) -> list[Phrase]:
     names = _named([thing for one in recordings for thing in _replaying(one) if thing.owner_id != person.pk], who)
     return [
         *(Phrase(N_("{things}: {count}"), things=capfirst(things), count=count) for things, count in counts.items() if count),
-        *([Phrase(N_("Branches that others made: {count}. They stay whole."), count=branches)] if branches else []),
-        *([Phrase(N_("Others replay recordings of this account: {names}. They stay as they are, but can no longer be branched, explained "
-                     "or exported in full."), names=names)] if names else [])]
+        *([Phrase(N_("Branches created by other users: {count}. They will be kept."), count=branches)] if branches else []),
+        *([Phrase(N_("Other users' work uses this account's recordings: {names}. It will be kept, but can no longer be branched, "
+                     "explained or fully exported."), names=names)] if names else [])]
 
 
 def of_sharing(thing: Owned, visibility: str) -> Phrase | None:
@@ -64,7 +64,7 @@ def of_showing(thing: Owned, already: Iterable[str] = ()) -> Phrase | None:
     if not names:
         return None
     if isinstance(thing, Run | Comparison):  # a run can be exported with its requests
-        return Phrase(N_("Sharing this reveals the requests of a private recording and their arrival times: {names}."), names=names)
+        return Phrase(N_("Sharing this reveals the requests in a private recording and their arrival times: {names}."), names=names)
     if isinstance(thing, Scenario):
         return Phrase(N_("Sharing this scenario reveals its key, {key}, and statistics of a private recording: {names}."),
                       key=thing.key, names=names)
@@ -74,7 +74,7 @@ def of_showing(thing: Owned, already: Iterable[str] = ()) -> Phrase | None:
 def needs_consent(sentence: Phrase | None, confirmed: bool) -> None:
     """Mistake (409) where there is something to know, and nobody has said yes to it."""
     if sentence and not confirmed:
-        raise Mistake("confirm", Phrase(N_("{what} Confirm that you want this."), what=sentence), status=409)
+        raise Mistake("confirm", Phrase(N_("{what} Confirm to continue."), what=sentence), status=409)
 
 
 def _replaying(recording: Recording) -> list[Run | Experiment]:

@@ -65,7 +65,7 @@ def discreet_run(run: Run, who: Who) -> Run:
 def needs_known_bug(run: Run, who: Who) -> None:
     """Mistake (409) where the bug of `run` is kept from `who`."""
     if hides_bug(run, who):
-        raise Mistake("run", N_("This would reveal the bug that the challenge asks for. Solve the challenge first."), status=409)
+        raise Mistake("run", N_("This would reveal the challenge's planted bug. Solve the challenge first."), status=409)
 
 
 def known_scenario(thing: Owned, who: Who) -> Scenario | None:
@@ -112,12 +112,17 @@ def _replay_names(thing: Owned) -> list[str]:
     return [found[1]] if found else []
 
 
+def _is_scenario_summary(name: str, value: object) -> bool:
+    """Whether this is the one-line summary of a scenario. A run's summary has the same key, and holds results."""
+    return name == "summary" and (isinstance(value, str) or (isinstance(value, dict) and "en" in value))
+
+
 def _without(value: Any, hidden: Hidden, text: bool, key: str = "") -> Any:
     """text: whether `value` is, or is inside, a text that people wrote. key: the nearest key above it."""
     if isinstance(value, dict):
         if key in ("classes", "requests", "before", "after", "value", "values"):
             value = _anonymous_class(value, hidden)
-        return {name: _without(inner, hidden, text or name in TOLD, name) for name, inner in value.items()}
+        return {name: _without(inner, hidden, text or name in TOLD or _is_scenario_summary(name, inner), name) for name, inner in value.items()}
     if isinstance(value, list):
         return [_without(inner, hidden, text, key) for inner in value]
     if not isinstance(value, str):

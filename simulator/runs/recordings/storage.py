@@ -74,19 +74,19 @@ def recording_from(raw: dict, field: str) -> logs.Recording:
     Mistake below `field`.
     """
     if not isinstance(raw, dict) or not isinstance(raw.get("name", ""), str):
-        raise Mistake(field, Phrase(N_("{field} must be an object with: name, arrival_ns, demand_ns."), field=field))
+        raise Mistake(field, Phrase(N_("{field} must be an object with the keys name, arrival_ns and demand_ns."), field=field))
     arrivals = _whole_numbers(raw.get("arrival_ns"), f"{field}.arrival_ns")
     more = {name: _whole_numbers(raw[name], f"{field}.{name}") for name in ("demand_ns", "asked", "endpoint") if raw.get(name) is not None}
     if arrivals[0] != 0 or (np.diff(arrivals) < 0).any():
-        raise Mistake(f"{field}.arrival_ns", Phrase(N_("{field} must begin at 0 and never fall."), field=f"{field}.arrival_ns"))
+        raise Mistake(f"{field}.arrival_ns", Phrase(N_("{field} must start at 0 and never decrease."), field=f"{field}.arrival_ns"))
     for name, column in more.items():
         if len(column) != len(arrivals):
-            sentence = N_("{field} must have as many numbers as arrival_ns: {count:,}.")
+            sentence = N_("{field} must have the same length as arrival_ns ({count:,}).")
             raise Mistake(f"{field}.{name}", Phrase(sentence, field=f"{field}.{name}", count=len(arrivals)))
     endpoints = raw.get("endpoints", [])
     known = isinstance(endpoints, list) and all(isinstance(name, str) and 0 < len(name) <= LONGEST_NAME for name in endpoints)
     if not known or len(endpoints) > ENDPOINTS_AT_MOST or ("endpoint" in more and more["endpoint"].max() >= len(endpoints)):
-        sentence = N_("{field} must name each endpoint that a request has, {most:,} at most.")
+        sentence = N_("{field} must list every endpoint that the requests use (at most {most:,}).")
         raise Mistake(f"{field}.endpoints", Phrase(sentence, field=f"{field}.endpoints", most=ENDPOINTS_AT_MOST))
     return logs.Recording(raw.get("name", "")[:200], arrivals, **{"demand_ns": None} | more, endpoints=endpoints)
 
@@ -135,8 +135,8 @@ def inputs_for(document: ScenarioDocument, who: Who) -> dict[str, logs.Recording
     """The Recordings that `document` names, by key; Mistake where `who` may see none with that key."""
     for key in document.recordings():
         if not any(can_see(who, row) for row in Recording.objects.defer("arrays").filter(key=key)):
-            sentence = N_("config.arrivals.recording: there is no recording {key} that you may use. Ask its owner to share it, "
-                          "import the same log, or choose another.")
+            sentence = N_("config.arrivals.recording: recording {key} does not exist, or you do not have access to it. Ask its owner to "
+                          "share it, import the same log, or choose another recording.")
             raise Mistake("config.arrivals.recording", Phrase(sentence, key=key))
     return inputs_of(document)
 
@@ -167,7 +167,7 @@ def _whole_numbers(values, field: str) -> np.ndarray:
         good = isinstance(values, list) and 0 < len(values) <= MAX_ROWS and all(
             type(value) is int and 0 <= value <= MAX_NS for value in values)
     if not good:
-        sentence = N_("{field} must be a list of 1 to {rows:,} whole numbers from 0 to {most:,}.")
+        sentence = N_("{field} must be a list of 1 to {rows:,} integers between 0 and {most:,}.")
         raise Mistake(field, Phrase(sentence, field=field, rows=MAX_ROWS, most=MAX_NS))
     return np.asarray(values, np.int64)
 

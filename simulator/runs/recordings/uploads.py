@@ -23,8 +23,8 @@ ADDRESS = "/api/recordings/architecture/"
 """Takes traces and compose files."""
 
 _NO_LOG: dict[uploads.Kind, str] = {
-    "traces": N_("The file holds traces and no log: sent to /api/recordings/architecture/, it becomes a scenario."),
-    "compose": N_("The file is a compose file and no log: sent to /api/recordings/architecture/, it becomes a scenario."),
+    "traces": N_("The file contains traces, not a request log. Send it to /api/recordings/architecture/ to create a scenario from it."),
+    "compose": N_("This is a Compose file, not a request log. Send it to /api/recordings/architecture/ to create a scenario from it."),
 }
 
 TEXT_AT_MOST = 5000

@@ -51,7 +51,7 @@ def _carried(run: Run, bytes_at_most: int) -> Carried:
             found, last = block, middle
     found = found or _packed(run, STEPS[-1], LONGEST)
     if found is None:
-        sentence = N_("This run is too long for one file, even with a part of its requests or messages: shorten duration_s.")
+        sentence = N_("This run is too long for a single file, even with only some of its requests or messages. Reduce duration_s.")
         raise Mistake("run", sentence, status=413)
     return Carried(found, STEPS[first][0])
 
@@ -63,7 +63,7 @@ def _packed(run: Run, step: tuple[int, int], bytes_at_most: int) -> bytes | None
     for number in range(run.segment_count):
         payload = segment_payload(run, number)
         if payload is None:
-            raise Mistake("", N_("This run was deleted while it was read."), status=404)
+            raise Mistake("", N_("This run was deleted while it was being read."), status=404)
         content = codec.thinned(payload, every)
         block += compressor.compress(len(content).to_bytes(LENGTH, "little") + content)
         if len(block) > bytes_at_most:

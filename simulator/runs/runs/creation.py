@@ -32,9 +32,9 @@ from simulator.scenarios.size import expected_work
 LANES_AT_MOST = 4
 
 OVER_BUDGET = {
-    "traffic": N_("The scenario needs about {count:,} requests; your runs may compute at most {most:,} events: lower the rate or "
+    "traffic": N_("The scenario needs about {count:,} requests, but your runs are limited to {most:,} events. Reduce the rate or "
                   "duration_s."),
-    "actors": N_("The scenario needs about {count:,} events; your runs may compute at most {most:,}: lower the load or duration_s."),
+    "actors": N_("The scenario needs about {count:,} events, but your runs are limited to {most:,}. Reduce the load or duration_s."),
 }
 
 
@@ -172,7 +172,7 @@ def _new(document: ScenarioDocument, who: Who, seed: int | None, journal: Iterab
     journal = list(journal)
     seed = document.seed if seed is None else seed
     if isinstance(seed, bool) or not isinstance(seed, int) or not 0 <= seed <= MAX_SEED:
-        raise Mistake("seed", Phrase(N_("seed must be a whole number from 0 to {most:,}."), most=MAX_SEED))
+        raise Mistake("seed", Phrase(N_("seed must be an integer from 0 to {most:,}."), most=MAX_SEED))
     _check_size(document, journal, who)
     cut = plan(document.duration_ns)
     return Run(
@@ -184,14 +184,14 @@ def _new(document: ScenarioDocument, who: Who, seed: int | None, journal: Iterab
 
 def _check_journal_length(length: int, who: Who) -> None:
     if length > who.budget.journal:
-        sentence = N_("A run takes at most {most} actions besides the scenario's own.")
+        sentence = N_("A run can have at most {most} actions in addition to the scenario's own.")
         raise Mistake("journal", Phrase(sentence, most=who.budget.journal), status=413)
 
 
 def _check_size(document: ScenarioDocument, journal: list[Action], who: Who) -> None:
     budget = who.budget
     if document.duration_ns > budget.simulated_s * S:
-        sentence = N_("duration_s must be at most {most:,} for you.")
+        sentence = N_("duration_s exceeds your limit of {most:,}.")
         raise Mistake("duration_s", Phrase(sentence, most=budget.simulated_s), status=413)
     if has_large_inputs(document):
         web_jobs.call(_check_estimate, document, journal, who)
@@ -214,7 +214,7 @@ def _check_room(who: Who, wanted: int) -> None:
     most = who.budget.concurrent_runs
     marks = {name: value or None for name, value in who.marks().items() if name == "owner"} or who.marks()
     if Run.objects.filter(state__in=UNFINISHED, **marks).count() + wanted > most:
-        sentence = N_("At most {most} of your runs are computed at a time: wait for one to finish, or cancel one.")
+        sentence = N_("You have reached the limit on concurrent runs ({most}). Wait for one to finish, or cancel one.")
         raise Mistake("run", Phrase(sentence, most=most), status=429)
 
 

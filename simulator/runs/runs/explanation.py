@@ -85,7 +85,7 @@ def _explained(run: Run, causality: Causality, event: int) -> dict:
     story = causality.story
     number = event if story.knows(event) or not 0 <= event < len(story) else story.cause(event)
     if not story.knows(number):
-        raise Mistake("event", Phrase(N_("event must be the number of an event of this run; {event} is not."), event=event), status=404)
+        raise Mistake("event", Phrase(N_("event must be an event number in this run; there is no event {event}."), event=event), status=404)
     watched = {one.key: one.watch for one in facts.properties}
     breach = next((row for row in story.breaches if row["event"] == number), None)
     reasons = causality.why_broken(breach, watched[breach["property"]]) if breach else causality.why(number)
@@ -114,13 +114,13 @@ def _step(one: Reason) -> dict:
 
 def _needs_story(run: Run) -> None:
     if registered()[run.document["system"]].kernel != "actors":
-        raise Mistake("run", N_("Only what nodes do can be explained: this run has requests, not messages."), status=409)
+        raise Mistake("run", N_("Explanations are only available for message-passing systems. This run has requests, not messages."), status=409)
     if not run.unfinished and not run.segment_count:
-        raise Mistake("run", N_("This run ended before any of it was computed, so it has no events to explain."), status=409)
+        raise Mistake("run", N_("This run ended before anything was computed, so it has no events to explain."), status=409)
 
 
 def _too_far() -> Mistake:
-    sentence = N_("This is too far into a long run to be explained: at most {most:,} events in.")
+    sentence = N_("This event is too late in the run: only the first {most:,} events can be explained.")
     return Mistake("event", Phrase(sentence, most=STORY_EVENTS_AT_MOST), status=413)
 
 
@@ -150,7 +150,8 @@ def _told(run: Run, until: Callable[[Chronicle], bool] = lambda _story: False) -
     playing = prepare(run)
     story = playing.story(until)
     if run.engine_version != engine_of(run.document) and playing.digest_of(run.engine_version, run.document["config"]) != run.digest:
-        sentence = N_("Engine {older} computed this run, and engine {version} would compute it differently: export it, import it, and ask there.")
+        sentence = N_("This run was computed by engine {older}, and engine {version} gives a different result. Export and re-import it, "
+                      "then request the explanation on the new run.")
         raise Mistake("run", Phrase(sentence, older=run.engine_version, version=engine_of(run.document)), status=409)
     facts = registered()[run.document["system"]]
     return Causality(story, facts.times, facts.story)

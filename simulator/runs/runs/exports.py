@@ -80,12 +80,12 @@ def import_document(document: dict, who: Who) -> Run:
 def check_document(document: dict) -> dict:
     """`document` with the parts that make a Run; Mistake names the part that is wrong."""
     if not isinstance(document, dict) or document.get("format") != FORMAT:
-        raise Mistake("format", Phrase(N_('format must be "{format}": export a run as one document to get one.'), format=FORMAT))
+        raise Mistake("format", Phrase(N_('format must be "{format}". To get a valid file, export a run as a single document.'), format=FORMAT))
     unknown = sorted(set(document) - PARTS)
     if unknown:
-        raise Mistake(unknown[0], Phrase(N_("{field} is not a part of a run's document."), field=unknown[0]))
+        raise Mistake(unknown[0], Phrase(N_("{field} is not a valid field in a run document."), field=unknown[0]))
     if not _known_engine(document.get("engine_version")):
-        sentence = N_("engine_version must be at most {version}: a newer distviz made this.")
+        sentence = N_("engine_version must be at most {version}: this document was created by a newer version of distviz.")
         raise Mistake("engine_version", Phrase(sentence, version=ENGINE_VERSION), status=409)
     whole = {"scenario": None, "seed": None, "journal": [], "recordings": {}, "digest": None, "summary": None} | document
     if whole["digest"] is not None and not (isinstance(whole["digest"], str) and DIGEST.fullmatch(whole["digest"])):
@@ -123,7 +123,7 @@ def export_requests(run: Run) -> Iterator[dict]:
 
     In the order in which they ended, those that never did last. Mistake where the Run itself did not end.
     """
-    _needs(run, "traffic", N_("Single requests can be exported once the run is done."))
+    _needs(run, "traffic", N_("Individual requests can be exported after the run has finished."))
     yield from _each(prepare(run).columns("requests"))
 
 
@@ -132,24 +132,24 @@ def export_messages(run: Run) -> Iterator[dict]:
 
     `values` are the message's fields as JSON, in their order; `cause` is the event that sent it, -1 for none.
     """
-    _needs(run, "actors", N_("Single messages can be exported once the run is done."))
+    _needs(run, "actors", N_("Individual messages can be exported after the run has finished."))
     yield from _each(prepare(run).messages())
 
 
 def export_history(run: Run) -> Iterator[dict]:
     """What the clients saw, as a history the way Jepsen writes it, one dict an entry."""
-    _needs(run, "actors", N_("The history can be exported once the run is done."))
+    _needs(run, "actors", N_("The history can be exported after the run has finished."))
     yield from jepsen.entries(operations(run))
 
 
 def export_text(run: Run, form: str) -> Iterator[str]:
     """A Run of a protocol for another tool, piece by piece; `form`: "shiviz", "chrome-trace" or "edn"."""
-    _needs(run, "actors", N_("This can be exported once the run is done."))
+    _needs(run, "actors", N_("This export is available after the run has finished."))
     if form == "edn":
         return jepsen.edn_lines(operations(run))
     events = (run.summary or {}).get("events", 0)
     if events > STORY_EVENTS_AT_MOST:
-        sentence = N_("A run of {count:,} events is too long for this export: at most {most:,}; shorten duration_s.")
+        sentence = N_("This run has {count:,} events, but this export is limited to {most:,}. Reduce duration_s.")
         raise Mistake("run", Phrase(sentence, count=events, most=STORY_EVENTS_AT_MOST), status=413)
     return {"shiviz": shiviz.lines, "chrome-trace": chrome_trace.trace}[form](prepare(run).story())
 
@@ -157,13 +157,13 @@ def export_text(run: Run, form: str) -> Iterator[str]:
 def _needs(run: Run, kernel: str, sentence: str) -> None:
     """Mistake (409) where the Run is not done, or its system has nothing of the kind."""
     if registered()[run.document["system"]].kernel != kernel:
-        other = N_("This run has no single requests: its messages can be exported.") if kernel == "traffic" else N_(
-            "This run has no messages and no history: its requests can be exported.")
+        other = N_("This run has no individual requests. Export its messages instead.") if kernel == "traffic" else N_(
+            "This run has no messages or history. Export its requests instead.")
         raise Mistake("run", other, status=409)
     if run.unfinished:
         raise Mistake("run", sentence, status=409)
     if run.state != State.DONE:
-        sentence = N_("This run stopped before its end, so only its series, its document and its HTML file can be exported.")
+        sentence = N_("This run stopped early, so only its time series, document and HTML file can be exported.")
         raise Mistake("run", sentence, status=409)
 
 
@@ -179,7 +179,7 @@ def export_series(run: Run) -> Iterator[dict]:
     for number in range(run.segment_count):
         payload = segment_payload(run, number)
         if payload is None:
-            raise Mistake("", N_("This run was deleted while it was read."), status=404)
+            raise Mistake("", N_("This run was deleted while it was being read."), status=404)
         samples = codec.table(payload, "samples")
         columns = {"at_ns": samples["t_ns"].astype(np.int64)} | {
             name: column for name, column in samples.items() if name != "t_ns"}

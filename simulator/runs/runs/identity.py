@@ -13,7 +13,7 @@ from simulator.runs.models import Run
 
 PROGRAM = str(Path(__file__).resolve().parents[2])
 PAGES = f"{PROGRAM}/web"
-SAID = ("title", "text", "watch_for", "beats", "order", "compare", "seed")
+SAID = ("title", "summary", "concepts", "text", "watch_for", "beats", "order", "compare", "seed")
 """Parts of a Scenario that decide nothing: what people read, and the seed, which the Run has."""
 
 

@@ -80,7 +80,7 @@ def take(run_id: UUID, runner: str, alone: bool = True) -> Run | None:
         announce(run.pk, run.segment_count, run.state)
         return None
     if run.attempts > ATTEMPTS_AT_MOST:
-        sentence = N_("The worker died {count} times without getting further; the run was given up.")
+        sentence = N_("The worker crashed {count} times without making progress, so the run was aborted.")
         _finish(run, State.FAILED, error=kept(Phrase(sentence, count=run.attempts - 1)))
         return None
     return run
@@ -197,9 +197,9 @@ def _check_limits(run: Run, store: "Store", playing, until: float) -> None:
     if playing.now_ns >= run.duration_ns:
         return  # at the end a limit stops nothing
     if playing.events > run.budget_events:
-        raise Limit(State.BUDGET, Phrase(N_("Budget reached: {most:,} events."), most=run.budget_events))
+        raise Limit(State.BUDGET, Phrase(N_("Limit reached: {most:,} events."), most=run.budget_events))
     if store.bytes > run.budget_bytes:
-        raise Limit(State.BUDGET, Phrase(N_("Budget reached: {most:,} bytes of trace."), most=run.budget_bytes))
+        raise Limit(State.BUDGET, Phrase(N_("Trace size limit reached: {most:,} bytes."), most=run.budget_bytes))
     if time.monotonic() > until:
         raise Limit(State.BUDGET, _time_is_up())
 

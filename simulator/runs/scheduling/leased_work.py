@@ -110,7 +110,7 @@ def endings(row: Run | Search, finish: Callable[[Ending, Phrase], None], too_lon
         own = blamed(error)
         if own is None:
             log.exception("%s failed", name)
-        finish(State.FAILED, own or Phrase(N_("Something broke on our side while this was computed; it has been noted.")))
+        finish(State.FAILED, own or Phrase(N_("An internal error occurred during the computation. It has been logged.")))
 
 
 def take_step(kind: type[Search], key: UUID, generation: int, work: Callable[[Search], int],

@@ -131,9 +131,9 @@ def _scenario(document: ChallengeDocument) -> ScenarioDocument:
     try:
         scenario = parse_scenario(bare({"format": "distviz-scenario/1"} | raw) | told)
     except Mistake as mistake:
-        raise Mistake(f"scenario.{mistake.field}", Phrase(N_("The scenario: {said}"), said=mistake.sentence), mistake.status) from None
+        raise Mistake(f"scenario.{mistake.field}", Phrase(N_("Invalid scenario: {said}"), said=mistake.sentence), mistake.status) from None
     if scenario.recordings():
-        raise Mistake("scenario", N_("A challenge cannot replay a recording: whoever plays it may not have that."))
+        raise Mistake("scenario", N_("A challenge cannot use a recording, because players may not have access to it."))
     return scenario
 
 
@@ -149,7 +149,7 @@ def _check_rules(document: ChallengeDocument) -> None:
             sentence = N_("{field}: the scenario has no option {path}.")
             raise Mistake(f"{field}.path", Phrase(sentence, field=f"{field}.path", path=freedom.path)) from None
         if not freedom.allows(value):
-            raise Mistake(field, Phrase(N_("{field} must allow what the scenario begins with: {value}."), field=field, value=str(value)))
+            raise Mistake(field, Phrase(N_("{field} must allow the scenario's initial value: {value}."), field=field, value=str(value)))
 
 
 def _check_goal(goal: Goal, scenario: ScenarioDocument, field: str) -> None:
@@ -166,11 +166,11 @@ def _check_goal(goal: Goal, scenario: ScenarioDocument, field: str) -> None:
     elif isinstance(goal, MeasureGoal):
         _one_of(f"{field}.measure", goal.measure, [measure.at for measure in facts.measures])
     elif isinstance(goal, BugGoal) and scenario.config.get("faulty", "none") == "none":
-        raise Mistake(field, Phrase(N_("{field}: the scenario has no bug to find."), field=field))
+        raise Mistake(field, Phrase(N_("{field}: the scenario has no planted bug."), field=field))
     elif isinstance(goal, ObjectiveGoal) and scenario.objective is None:
-        raise Mistake(field, Phrase(N_("{field}: the scenario has no objective."), field=field))
+        raise Mistake(field, Phrase(N_("{field}: the scenario has no SLO."), field=field))
     elif (isinstance(goal, ServersGoal) and not traffic) or (isinstance(goal, ConsistencyGoal) and (traffic or facts.unjudged)):
-        raise Mistake(field, Phrase(N_("{field}: this system has nothing of the kind."), field=field))
+        raise Mistake(field, Phrase(N_("{field}: not available in this system."), field=field))
     if isinstance(goal, GaugeGoal | MeasureGoal) and goal.at_least is None and goal.at_most is None:
         raise Mistake(field, Phrase(N_("{field} must have at_least or at_most."), field=field))
 

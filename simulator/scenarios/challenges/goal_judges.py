@@ -54,8 +54,8 @@ def sentence_of(facts: System, key: str) -> Phrase:
 
 def _promise_wanted(goal: PromiseGoal, facts: System) -> Phrase:
     if not goal.property:
-        return Phrase(N_("Break a promise of the system.") if goal.broken else N_("Let no promise be broken."))
-    template = N_("Break this promise: {promise}") if goal.broken else N_("Keep this promise: {promise}")
+        return Phrase(N_("Violate one of the system's invariants.") if goal.broken else N_("Do not violate any invariant."))
+    template = N_("Violate this invariant: {promise}") if goal.broken else N_("Preserve this invariant: {promise}")
     return Phrase(template, promise=sentence_of(facts, goal.property))
 
 
@@ -64,10 +64,10 @@ def _promise_found(goal: PromiseGoal, evidence: Evidence) -> tuple[bool, Phrase]
     if breaches:
         first = min(breaches, key=lambda row: row["at_ns"])
         broken = sentence_of(evidence.document.facts, first["property"])
-        return goal.broken, Phrase(N_("Broken at {time}: {promise}"), time=at(first["at_ns"]), promise=broken)
+        return goal.broken, Phrase(N_("Violated at {time}: {promise}"), time=at(first["at_ns"]), promise=broken)
     if not goal.property:
-        return not goal.broken, Phrase(N_("No promise was broken."))
-    return not goal.broken, Phrase(N_("Kept: {promise}"), promise=sentence_of(evidence.document.facts, goal.property))
+        return not goal.broken, Phrase(N_("No invariant was violated."))
+    return not goal.broken, Phrase(N_("Holds: {promise}"), promise=sentence_of(evidence.document.facts, goal.property))
 
 
 def _event_wanted(goal: EventGoal, facts: System) -> Phrase:
@@ -78,8 +78,8 @@ def _event_wanted(goal: EventGoal, facts: System) -> Phrase:
 def _event_found(goal: EventGoal, evidence: Evidence) -> tuple[bool, Phrase]:
     event, reached_ns = sentence_of(evidence.document.facts, goal.property), evidence.summary.get("reached", {}).get(goal.property)
     if reached_ns is None:
-        return not goal.happens, Phrase(N_("It did not happen: {event}"), event=event)
-    return goal.happens, Phrase(N_("It happened at {time}: {event}"), time=at(reached_ns), event=event)
+        return not goal.happens, Phrase(N_("Did not happen: {event}"), event=event)
+    return goal.happens, Phrase(N_("Happened at {time}: {event}"), time=at(reached_ns), event=event)
 
 
 # Gauges and histories
@@ -96,16 +96,16 @@ def _gauge_found(goal: GaugeGoal, evidence: Evidence) -> tuple[bool, Phrase]:
     samples = [sample for sample in evidence.samples(goal.gauge) if not isnan(sample[1])]
     title = Phrase(evidence.document.facts.gauges[goal.gauge][0])
     if not samples:
-        return False, Phrase(N_("{title}: unknown throughout this run"), title=title)
+        return False, Phrase(N_("{title}: no data in this run"), title=title)
     at_ns, most = max(samples, key=lambda sample: (sample[1], -sample[0]))
     enough = goal.at_least is None or most >= goal.at_least
-    sentence = Phrase(N_("{title}: {value} at {time}, the most of this run"), title=title, value=figure(most), time=at(at_ns))
+    sentence = Phrase(N_("{title}: peaked at {value} at {time}"), title=title, value=figure(most), time=at(at_ns))
     return enough and (goal.at_most is None or most <= goal.at_most), sentence
 
 
 def _consistency_wanted(goal: ConsistencyGoal, _facts: System) -> Phrase:
-    template = N_("What the clients see must break this model: {model}") if goal.broken else N_(
-        "What the clients see must keep to this model: {model}")
+    template = N_("The client history must violate this consistency model: {model}") if goal.broken else N_(
+        "The client history must satisfy this consistency model: {model}")
     return Phrase(template, model=Phrase(TITLES[goal.model]))
 
 
@@ -113,9 +113,9 @@ def _consistency_found(goal: ConsistencyGoal, evidence: Evidence) -> tuple[bool,
     verdicts = judge_history(evidence.history(), [goal.model])
     verdict = verdicts[0].verdict if verdicts else UNKNOWN
     if verdict == UNKNOWN:
-        return False, Phrase(N_("{model}: the judge cannot tell."), model=Phrase(TITLES[goal.model]))
+        return False, Phrase(N_("{model}: the check was inconclusive."), model=Phrase(TITLES[goal.model]))
     broken = verdict == NO
-    template = N_("{model}: broken by what the clients saw.") if broken else N_("{model}: what the clients saw keeps to it.")
+    template = N_("{model}: violated by the client history.") if broken else N_("{model}: satisfied by the client history.")
     return broken == goal.broken, Phrase(template, model=Phrase(TITLES[goal.model]))
 
 
@@ -138,31 +138,31 @@ def _measure_wanted(goal: MeasureGoal, facts: System) -> Phrase:
 def _measure_found(goal: MeasureGoal, evidence: Evidence) -> tuple[bool, Phrase]:
     row = measured(evidence.document.facts, evidence.summary).get(goal.measure)
     if row is None or row["after"] is None:
-        return False, Phrase(N_("There is no such number for this run: a load that cannot be served has no latency."))
+        return False, Phrase(N_("This metric is not available for this run: latency is undefined when the system cannot serve the load."))
     value = row["after"]
     within = (goal.at_most is None or value <= goal.at_most) and (goal.at_least is None or value >= goal.at_least)
     return within, Phrase(N_("{title}: {value}"), title=Phrase(row["title"]), value=figure(value, row["unit"]))
 
 
 def _failures_wanted(goal: FailuresGoal, _facts: System) -> Phrase:
-    return Phrase(N_("Without a good answer: at most {most} of the requests"), most=figure(goal.at_most, "share"))
+    return Phrase(N_("Unsuccessful requests: at most {most}"), most=figure(goal.at_most, "share"))
 
 
 def _failures_found(goal: FailuresGoal, evidence: Evidence) -> tuple[bool, Phrase]:
     counts = evidence.summary.get("operations") or {"ok": evidence.summary["ok"], "failed": evidence.summary["failed"]}
     asked = sum(counts.values())
     share = (asked - counts["ok"]) / asked if asked else 1.0
-    return share <= goal.at_most, Phrase(N_("Without a good answer: {share} of the requests"), share=figure(share, "share"))
+    return share <= goal.at_most, Phrase(N_("Unsuccessful requests: {share}"), share=figure(share, "share"))
 
 
 def _objective_wanted(_goal: ObjectiveGoal, _facts: System) -> Phrase:
-    return Phrase(N_("Meet the objective."))
+    return Phrase(N_("Meet the SLO."))
 
 
 def _objective_found(_goal: ObjectiveGoal, evidence: Evidence) -> tuple[bool, Phrase]:
     held = evidence.summary.get("objective")
     if not held:
-        return False, Phrase(N_("This run has no objective."))
+        return False, Phrase(N_("This run has no SLO."))
     return held["met"], Phrase(held["template"], **held["values"])
 
 
@@ -179,14 +179,14 @@ def _servers_found(goal: ServersGoal, evidence: Evidence) -> tuple[bool, Phrase]
 
 
 def _bug_wanted(_goal: BugGoal, _facts: System) -> Phrase:
-    return Phrase(N_("Say which rule is missing."))
+    return Phrase(N_("Identify the missing rule."))
 
 
 def _bug_found(_goal: BugGoal, evidence: Evidence) -> tuple[bool, Phrase]:
     if not evidence.answer:
-        return False, Phrase(N_("You have not said yet which rule is missing."))
+        return False, Phrase(N_("You have not identified the missing rule yet."))
     if evidence.answer != evidence.document.config.get("faulty"):
-        return False, Phrase(N_("It is not this rule. Ask “Why?” where the promise breaks."))
+        return False, Phrase(N_("That is not the missing rule. Click “Why?” at the invariant violation."))
     return True, Phrase(N_("You found it: {rule}"), rule=Phrase(evidence.document.facts.twins[evidence.answer]))
 
 

@@ -51,13 +51,13 @@ def prove(challenge: ChallengeDocument, solution: bool = True) -> None:
         needs_short(challenge.with_options(challenge.solution.options), challenge.solution.deeds())
         needs_met(attempted(challenge, challenge.solution))
     if attempted(challenge, Attempt()).met:
-        raise Mistake("goals", N_("Nothing needs to be done for these goals: the scenario meets them as it is."))
+        raise Mistake("goals", N_("These goals are trivial: the scenario meets them without any changes."))
 
 
 def needs_short(document: ScenarioDocument, journal: Iterable[Action] = ()) -> None:
     """Mistake (413) where nobody would wait for a Run of `document` with these Actions."""
     if expected_work(document, [*document.deeds(), *journal], {}) > EVENTS_AT_MOST[document.facts.kernel]:
-        raise Mistake("scenario.duration_s", N_("This is too long to be checked here: shorten duration_s, or lower the load."), status=413)
+        raise Mistake("scenario.duration_s", N_("This run is too long to check here. Reduce duration_s or the load."), status=413)
 
 
 def needs_met(judgement: Judgement) -> None:

@@ -71,6 +71,6 @@ def check(freedom: Freedom, value: Any, field: str, language: str = "en") -> Non
         return
     title = in_language(freedom.title, language)
     if freedom.choices is not None:
-        raise Mistake(field, Phrase(N_("{title} must be one of those that are offered."), title=title))
+        raise Mistake(field, Phrase(N_("{title} must be one of the listed values."), title=title))
     raise Mistake(field, Phrase(N_("{title} must be a number from {least} to {most}."), title=title, least=figure(freedom.least or 0),
                                 most=figure(freedom.most or 0)))

@@ -50,7 +50,8 @@ def kept(rules: Rules, scenario: ScenarioDocument, evidence: Evidence) -> list[F
             found.append(_broken(Phrase(N_("Not allowed here: {action}"), action=Phrase(titles.get(kind, kind)))))
     late = [action for action in evidence.journal if rules.until_s is not None and action.at_ns >= rules.until_s * 1e9]
     if late:
-        found.append(_broken(Phrase(N_("You did something at {time}; you may only until {until}."), time=at(late[0].at_ns),
+        found.append(_broken(Phrase(N_("You applied an action at {time}, but actions are only allowed until {until}."),
+                                    time=at(late[0].at_ns),
                                     until=at(round((rules.until_s or 0) * 1e9)))))
     if count > rules.faults:
         found.append(_broken(Phrase(N_("Faults used: {count}; allowed: {most}."), count=count, most=rules.faults)))
@@ -62,7 +63,7 @@ def kept(rules: Rules, scenario: ScenarioDocument, evidence: Evidence) -> list[F
 def _of_setup(rules: Rules, scenario: ScenarioDocument, evidence: Evidence) -> list[Finding]:
     document, config = evidence.document, scenario.config
     if any(getattr(document, name) != getattr(scenario, name) for name in COMPARED):
-        return [_broken(Phrase(N_("This is a run of another set-up: begin from the challenge.")))]
+        return [_broken(Phrase(N_("This run uses a different setup. Start from the challenge page.")))]
     for freedom in rules.options:
         try:
             value = value_at(document.config, freedom.path)
@@ -70,13 +71,13 @@ def _of_setup(rules: Rules, scenario: ScenarioDocument, evidence: Evidence) -> l
             continue
         if value != value_at(scenario.config, freedom.path):
             if not freedom.allows(value):
-                return [_broken(Phrase(N_("An option is outside of its bounds: {path}"), path=freedom.path))]
+                return [_broken(Phrase(N_("An option is out of range: {path}"), path=freedom.path))]
             config = placed(config, freedom.path, value)
     try:
         same = configured(scenario, config).config == document.config
     except Mistake:
         same = False
-    return [] if same else [_broken(Phrase(N_("An option was changed that must stay as it is.")))]
+    return [] if same else [_broken(Phrase(N_("A locked option was changed.")))]
 
 
 def _broken(sentence: Phrase) -> Finding:

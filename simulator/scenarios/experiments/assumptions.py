@@ -9,41 +9,51 @@ from simulator.scenarios.experiments.sizing import LOOK, looks
 from simulator.scenarios.experiments.verdicts import objective_of
 from simulator.scenarios.mistake import Phrase
 
-SEEDS_ALIKE = N_("All cells get the same arrivals and the same demands, seed by seed (common random numbers).")
-INTERVALS = N_("Intervals are Student's t with 95 % confidence, over independent seeds.")
-ANOTHER_DAY = N_("Each seed is another day, put together from pieces of the recording that stay near their time of day. There are twice as many "
-                 "pieces as the cube root of its requests. Days differ: each has up to 10 % more or fewer requests.")
-TOMORROW = N_("Of 100 such days, 95 lie within the intervals (Student's t). More seeds hardly make them narrower, because only one day "
-              "was recorded. A weekday says nothing about a Sunday.")
-SAME_DAY = N_("Every seed replays the recording as it is: the intervals say nothing about another day.")
-PERCENTILES = N_("Percentiles are those of all seeds' requests together, right to 0.2 %; their intervals come from the seeds' own percentiles.")
-UNSTABLE = N_("A cell is unstable where on average more work arrives than all servers, or one that gets a fixed share of it, can do; else where the queues of two of its seeds grow, or of a fifth of them, whichever is more: then it has no latency. Fewer are left out of the latencies and counted.")
-LATENCY = N_("Latencies are of requests that were answered; the others are counted as failed.")
-PILOT = N_("What the beginning distorts is left out: MSER-5 (batches of 5) finds it in the requests in the system of a pilot run of each cell, "
-           "whose seed is not measured; at least {share} % of the run.")
-PILOT_TOGETHER = N_("Cells that are compared leave out the same span: the longest that any of their pilot runs calls for.")
+SEEDS_ALIKE = N_("For each seed, all cells get the same arrivals and service times (common random numbers).")
+INTERVALS = N_("Intervals are 95 % confidence intervals (Student's t) over independent seeds.")
+ANOTHER_DAY = N_("Each seed resamples a day from blocks of the recording, keeping each block near its time of day. The number of blocks "
+                 "is twice the cube root of the request count. Daily volume varies by up to 10 % in either direction.")
+TOMORROW = N_("The intervals cover 95 % of such days (Student's t). More seeds barely narrow them, because only one day was recorded. "
+              "Results for a weekday do not apply to a Sunday.")
+SAME_DAY = N_("Every seed replays the recording unchanged, so the intervals do not apply to other days.")
+PERCENTILES = N_("Percentiles are computed from the pooled requests of all seeds and are accurate to 0.2 %. Their intervals come from "
+                 "the per-seed percentiles.")
+UNSTABLE = N_("A cell is unstable if its mean load exceeds the capacity of all servers, or of a server that gets a fixed share. It is "
+              "also unstable if queues keep growing in at least two seeds and at least a fifth of all seeds. Unstable cells report no "
+              "latency. Below that threshold, unstable seeds are counted but excluded from the latencies.")
+LATENCY = N_("Latencies cover successful requests only; the rest count as failed.")
+PILOT = N_("The warm-up period is discarded. MSER-5 (batches of 5) estimates it from the number of requests in the system during a "
+           "pilot run of each cell, on a separate seed. At least {share} % of the run is discarded.")
+PILOT_TOGETHER = N_("Cells that are compared use the same warm-up period: the longest found in their pilot runs.")
 FROM_THE_START = N_("Each replication is measured from the start.")
-WARM_UP_TOLD = N_("The first {seconds} s of each replication are left out.")
-SETTLES_NEVER = N_("What happens at set times (actions, a drawn or recorded load, an attack) happens in every replication, so the system "
-                   "is not assumed to settle: averages cover all that follows.")
-PAIRED = N_("Differences are paired by seed; what is called significant is so at 5 % for all pairs of one point and one measure together (Holm).")
-LEADERS_ONLY = N_("There are too many values to compare every pair, so each is compared only with those that have the best means.")
-KNEE = N_("The knee is the load at which throughput / mean latency, Kleinrock's power, is largest among the loads that were tried.")
-SERVED = N_("A load is served where no queue keeps growing and at most {most} % of the requests go unanswered.")
-LARGEST = N_("The largest load that is served is the last one before the first that is not, among those that were tried.")
-MONOTONE = N_("More servers are assumed never to be worse, so bisection tries only some numbers.")
-MORE_LOAD = N_("More load is assumed never to be easier, so bisection tries only some loads.")
-SHARE = N_("A request counts as answered in time if its answer came within the limit; failed ones do not, nor does any of a seed that is unstable.")
-LOOKS = N_("A number of servers is looked at after every {look} seeds, at most {most} times, each time with {confidence} % confidence, "
-           "which makes 95 % together; undecided after all seeds counts as not enough.")
-LOADS_LOOKED = N_("A load is looked at after every {look} seeds, at most {most} times, each time with {confidence} % confidence, "
-                  "which makes 95 % together; undecided after all seeds counts as too much.")
-ONE_LOST = N_("One of these servers is down all the time: it crashes at the very beginning, and at least {share} % of each run is left out.")
-LOST = N_("{lost} of these servers are down all the time: they crash at the very beginning, and at least {share} % of each run is left out.")
-SEEDS_SAME = N_("All cells are run with the same seeds. Each replication is a whole run, and its numbers are those at its end.")
-NO_VALUE = N_("A mean is of the seeds that have a value. A choice that lacks one in some seed is not ranked in that metric.")
-PROMISES = N_("Every promise of the system is watched in every replication. Those that break one are counted, and stay in the means.")
-AMONG_BEST = N_("The best are the choices with the best means, down to the first one that is significantly worse than another.")
+WARM_UP_TOLD = N_("The first {seconds} s of each replication are discarded.")
+SETTLES_NEVER = N_("Scheduled events (actions, a custom or recorded load curve, attacks) occur in every replication, so no steady state "
+                   "is assumed: averages cover the whole measurement period.")
+PAIRED = N_("Differences are paired by seed. Significance is tested at the 5 % level, with Holm correction across all pairs for each "
+            "point and metric.")
+LEADERS_ONLY = N_("There are too many values to compare every pair, so each value is compared only with the values that have the best "
+                  "means.")
+KNEE = N_("The knee is the tested load that maximises throughput / mean latency (Kleinrock's power).")
+SERVED = N_("A load counts as served if all queues are stable and at most {most} % of requests fail.")
+LARGEST = N_("The highest load served is the last tested load before the first one that is not served.")
+MONOTONE = N_("Adding servers is assumed never to hurt, so a binary search tests only some server counts.")
+MORE_LOAD = N_("A higher load is assumed never to improve results, so a binary search tests only some loads.")
+SHARE = N_("A request is on time if it succeeds within the latency threshold. Failed requests and all requests of an unstable seed "
+           "count as late.")
+LOOKS = N_("Each server count is tested after every {look} seeds, up to {most} times, at {confidence} % confidence per test (95 % "
+           "overall). A count that is still undecided after all seeds is treated as insufficient.")
+LOADS_LOOKED = N_("Each load is tested after every {look} seeds, up to {most} times, at {confidence} % confidence per test (95 % "
+                  "overall). A load that is still undecided after all seeds is treated as too high.")
+ONE_LOST = N_("One of these servers is down throughout: it crashes at the start, and at least {share} % of each run is discarded as "
+              "warm-up.")
+LOST = N_("{lost} of these servers are down throughout: they crash at the start, and at least {share} % of each run is discarded as "
+          "warm-up.")
+SEEDS_SAME = N_("All cells use the same seeds. Each replication is a complete run, and its metrics are taken at the end.")
+NO_VALUE = N_("Means include only seeds that produced a value. A configuration with a missing value in any seed is not ranked on that "
+              "metric.")
+PROMISES = N_("All invariants are checked in every replication. Replications with a violation are counted and remain in the means.")
+AMONG_BEST = N_("Configurations are ranked by their means. The best group ends before the first configuration that is significantly "
+                "worse than another.")
 
 
 def assumptions(document: ScenarioDocument, plan: dict) -> list[Phrase]:

@@ -34,18 +34,18 @@ def check_axes(document: ScenarioDocument, axes: Sequence[dict]) -> list[Scenari
     paths = [axis["path"] for axis in axes]
     count = prod(len(axis["values"]) for axis in axes)
     if count > CELLS_AT_MOST:
-        sentence = N_("axes must make at most {most:,} cells together, not {count:,}.")
+        sentence = N_("axes must produce at most {most:,} cells in total, not {count:,}.")
         raise Mistake("axes", Phrase(sentence, most=CELLS_AT_MOST, count=count), status=413)
     for number, axis in enumerate(axes):
         field = f"axes.{number}"
         if axis["path"] in paths[:number]:
-            raise Mistake(f"{field}.path", Phrase(N_("{field} must be another option than those of the axes before."), field=f"{field}.path"))
+            raise Mistake(f"{field}.path", Phrase(N_("{field} repeats the option of an earlier axis. Choose a different option."), field=f"{field}.path"))
         if axis["path"].split(".")[0] not in document.config:
             raise _no_option(f"{field}.path", axis["path"].split("."))
         spelled = [json.dumps(value, sort_keys=True) for value in axis["values"]]
         twin = next((place for place, text in enumerate(spelled) if text in spelled[:place]), None)
         if twin is not None:
-            raise Mistake(f"{field}.values.{twin}", Phrase(N_("{field} is the same as a value before it."), field=f"{field}.values.{twin}"))
+            raise Mistake(f"{field}.values.{twin}", Phrase(N_("{field} duplicates an earlier value."), field=f"{field}.values.{twin}"))
         for place in range(len(axis["values"])):
             tried.append(with_cell(document, axes[: number + 1], (*[0] * number, place), f"{field}.values.{place}"))
     return tried
@@ -89,7 +89,7 @@ def _laid(config, path: list[str], value, field: str):
 
 
 def _no_option(field: str, path: list[str]) -> Mistake:
-    sentence = N_("{field} must be the path of an option of the config, such as servers.0.count; there is no {rest}.")
+    sentence = N_("{field} must be the path of a config option, such as servers.0.count; {rest} does not exist.")
     return Mistake(field, Phrase(sentence, field=field, rest=".".join(path)[:LABEL_AT_MOST]))
 
 
@@ -148,7 +148,7 @@ def amount(document: ScenarioDocument, path: str, value: float) -> Phrase:
     """A value of a load with what it counts: "160 requests/s", "the recorded load × 1.5"."""
     number, unit = f"{value:,.6g}", unit_of(document, path)
     if path == "arrivals.growth":
-        return Phrase(N_("the recorded load × {number}"), number=number)
+        return Phrase(N_("recorded load × {number}"), number=number)
     if unit == "1/s":
         return Phrase(N_("{number} requests/s"), number=number)
     if unit:

@@ -22,33 +22,33 @@ THEN, AND = N_("{this} {that}"), N_("{this}, {that}")
 
 LOADS = {
     False: {
-        "none": N_("Not even {lowest}, the lowest load tried, is served."),
-        "all": N_("All loads tried are served, up to {highest}."),
-        "same": N_("The largest load that is served is {load}."),
-        "differ": N_("The largest load that is served is {most} with {best}; with {worst} it is {least}."),
+        "none": N_("Even the lowest load tested, {lowest}, is not served."),
+        "all": N_("All tested loads are served, up to {highest}."),
+        "same": N_("The highest load served is {load}."),
+        "differ": N_("The highest load served is {most} with {best}; with {worst} it is {least}."),
     },
     True: {
-        "none": N_("Not even {lowest}, the lowest load tried, meets the objective."),
-        "all": N_("All loads tried meet the objective, up to {highest}."),
-        "same": N_("The largest load that meets the objective is {load}."),
-        "differ": N_("The largest load that meets the objective is {most} with {best}; with {worst} it is {least}."),
+        "none": N_("The SLO is missed even at the lowest load tested, {lowest}."),
+        "all": N_("The SLO is met at all tested loads, up to {highest}."),
+        "same": N_("The highest load that meets the SLO is {load}."),
+        "differ": N_("The highest load that meets the SLO is {most} with {best}; with {worst} it is {least}."),
     },
 }
 """By whether there is an objective."""
 
-BELOW = N_("below {lowest}, the lowest load tried")
+BELOW = N_("below {lowest}, the lowest load tested")
 OR_MORE = N_("{load} or more")
 
-NOBODY = N_("None of them serves this load.")
-FEWEST = N_("None of them serves this load. {name} leaves the fewest requests without an answer, {share} %.")
-ONLY = N_("Only {name} serves this load: {measure} {best}.")
-NOT_WITH = N_("This load is not served with {names}.")
-LEADS = N_("{name} has the lowest {measure}, {best}, and {last} the highest, {worst}; its lead over all others is significant.")
-TIED = N_("{names} share the lowest {measure}, {best} to {level}, without a significant difference; {last} has the highest, {worst}.")
-LEVEL = N_("No difference in the {measure} is significant: {best} with {name}, {worst} with {last}.")
-WINS = N_("At {count} of {points} points {name} has the lowest {measure}, significantly below all others.")
-SHARED_WINS = N_("At {count} of {points} points each, {names} have the lowest {measure}, significantly below all others.")
-NO_WINS = N_("At none of the {points} points is one {measure} significantly below all others.")
+NOBODY = N_("No configuration can serve this load.")
+FEWEST = N_("No configuration can serve this load. {name} has the lowest error rate, {share} %.")
+ONLY = N_("Only {name} can serve this load ({measure}: {best}).")
+NOT_WITH = N_("This load cannot be served with {names}.")
+LEADS = N_("{name} has the lowest {measure} ({best}), significantly below all others; {last} has the highest ({worst}).")
+TIED = N_("{names} tie for the lowest {measure} ({best} to {level}, no significant difference); {last} has the highest ({worst}).")
+LEVEL = N_("No significant difference in {measure}: {best} with {name}, {worst} with {last}.")
+WINS = N_("{name} has a significantly lower {measure} than all others at {count} of {points} points.")
+SHARED_WINS = N_("{names} each have a significantly lower {measure} than all others at {count} of {points} points.")
+NO_WINS = N_("No configuration has a significantly lower {measure} than all others at any of the {points} points.")
 
 
 def headline(document: ScenarioDocument, plan: Plan, found: Mapping[str, Any], cells: Cells, measure: str) -> Phrase:
@@ -61,7 +61,7 @@ def headline(document: ScenarioDocument, plan: Plan, found: Mapping[str, Any], c
         points = found["points"]
         said += _single(points[0], cells, measure, name) if len(points) == 1 else [_several(points, measure, name)]
     if not said:
-        said.append(Phrase(N_("Cells whose load is served: {served} of {count}."), served=found["served"], count=len(cells)))
+        said.append(Phrase(N_("The load is served in {served} of {count} cells."), served=found["served"], count=len(cells)))
     return joined(said)
 
 

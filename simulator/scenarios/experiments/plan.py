@@ -64,7 +64,7 @@ class Wanted(Part):
 def planned(document: ScenarioDocument, raw: dict) -> dict:
     """The plan of what `raw` asks for; Mistake names the first field that is wrong."""
     if not document.facts.has_experiments:
-        sentence = N_("system must be one that serves a load or names metrics to be studied: {system} does neither.")
+        sentence = N_("system must either serve a load or define experiment metrics; {system} does neither.")
         raise Mistake("system", Phrase(sentence, system=document.system))
     wanted = checked(Wanted, loaded(raw))
     if document.facts.experiment_metrics:
@@ -74,7 +74,7 @@ def planned(document: ScenarioDocument, raw: dict) -> dict:
         plan["sizing"] = _promised(document, wanted.sizing)
     last = MAX_SEED - plan["seeds"]
     if wanted.first_seed > last:
-        raise Mistake("first_seed", Phrase(N_("first_seed must be a whole number from 0 to {most:,}."), most=last))
+        raise Mistake("first_seed", Phrase(N_("first_seed must be an integer from 0 to {most:,}."), most=last))
     if wanted.warm_up_s is not None and wanted.warm_up_s >= document.duration_s:
         raise Mistake("warm_up_s", N_("warm_up_s must be shorter than duration_s."))
     variants = check_axes(document, plan["axes"])
@@ -189,10 +189,10 @@ def all_pairs(document: ScenarioDocument, plan: dict) -> bool:
 def _of_whole_runs(document: ScenarioDocument, wanted: Wanted) -> Wanted:
     """Metrics are those of whole runs: nothing is left out of them, and they say of no number of servers that it is enough."""
     if wanted.kind == "sizing":
-        sentence = N_('kind must be "grid": {system} serves no load for which a number of servers could be found.')
+        sentence = N_('kind must be "grid": {system} does not serve a load, so sizing does not apply.')
         raise Mistake("kind", Phrase(sentence, system=document.system))
     if wanted.warm_up_s:
-        sentence = N_("warm_up_s must be left out: the metrics of {system} are those of whole runs.")
+        sentence = N_("warm_up_s must be omitted: the metrics of {system} cover whole runs.")
         raise Mistake("warm_up_s", Phrase(sentence, system=document.system))
     return wanted.model_copy(update={"warm_up_s": 0.0})
 
@@ -208,32 +208,33 @@ def _promised(document: ScenarioDocument, sizing: SizingWanted | None) -> dict |
     for name in ("percentile", "below_ms", "failure_share"):
         asked[name] = getattr(objective, name) if asked[name] is None else asked[name]
     if asked["below_ms"] is None:
-        raise Mistake("sizing.below_ms", N_("sizing.below_ms is missing: it must be a number of ms, or the scenario must have an objective with one."))
+        raise Mistake("sizing.below_ms", N_("sizing.below_ms is missing. Give a latency threshold in ms, or set one in the scenario's "
+                                            "SLO."))
     return asked
 
 
 def _check_kind(document: ScenarioDocument, plan: dict) -> None:
     if plan["kind"] == "grid":
         if plan["sizing"] is not None:
-            raise Mistake("sizing", N_('sizing must be left out where kind is "grid".'))
+            raise Mistake("sizing", N_('sizing must be omitted when kind is "grid".'))
         if not plan["axes"]:
-            raise Mistake("axes", N_("axes must hold at least one axis: an option and its values."))
+            raise Mistake("axes", N_("axes must contain at least one axis: an option and its values."))
         return
     sizing = plan["sizing"]
     if sizing is None:
-        raise Mistake("sizing", N_("sizing is missing: it says how fast how many requests must be answered."))
+        raise Mistake("sizing", N_("sizing is missing. It specifies the latency percentile and threshold to meet."))
     if sizing["high"] < sizing["low"]:
         raise Mistake("sizing.high", N_("sizing.high must not be below sizing.low."))
     if sizing["lost"] >= sizing["low"]:
-        raise Mistake("sizing.lost", N_("sizing.lost must be below sizing.low: somebody must be left."))
+        raise Mistake("sizing.lost", N_("sizing.lost must be below sizing.low, so that at least one server remains."))
     if any(axis["path"] == sizing["servers"] for axis in plan["axes"]):
-        raise Mistake("sizing.servers", N_("sizing.servers must be another option than those of the axes."))
+        raise Mistake("sizing.servers", N_("sizing.servers must not be an option that is also used as an axis."))
     if len(list(cells(plan["axes"]))) > SIZED_AT_MOST:
-        sentence = N_("axes must make at most {most:,} cells together, not {count:,}.")
+        sentence = N_("axes must produce at most {most:,} cells in total, not {count:,}.")
         raise Mistake("axes", Phrase(sentence, most=SIZED_AT_MOST, count=len(list(cells(plan["axes"])))), status=413)
     if sizing.get("largest"):
         if sizing["lost"]:
-            raise Mistake("sizing.lost", N_("sizing.lost must be 0 where the largest load is looked for."))
+            raise Mistake("sizing.lost", N_("sizing.lost must be 0 when searching for the maximum load."))
     elif document.facts.lose_servers is None or document.facts.lose_servers(document.options, sizing["servers"], 0) is None:
-        raise Mistake("sizing.servers", N_("sizing.servers must be the path of a number of servers, such as servers.0.count."))
+        raise Mistake("sizing.servers", N_("sizing.servers must be the path of a server count, such as servers.0.count."))
     cell_document(document, plan, next(cells(plan["axes"])), sizing["high"])

@@ -26,19 +26,19 @@ Json = Mapping[str, Any]
 
 BEST = N_("{subject}: best with {best}; significantly worse with {behind}.")
 HIGHEST = N_("{subject}: highest with {best}; significantly lower with {behind}.")
-LEVEL = N_("{subject}: nothing tells the {count} choices apart; no difference is significant.")
+LEVEL = N_("{subject}: no significant difference between the {count} configurations.")
 ONLY = N_("{subject}: only {best} has a value in every seed.")
-NOBODY = N_("{subject}: every choice has seeds without a value.")
-UNRANKED = {"undecided": N_("Too uncertain to be ranked: {names}."),
-            "lacking": N_("Not ranked, because of seeds without a value: {names}.")}
+NOBODY = N_("{subject}: every configuration has seeds with no value.")
+UNRANKED = {"undecided": N_("Too uncertain to rank: {names}."),
+            "lacking": N_("Not ranked because some seeds have no value: {names}.")}
 MEAN = N_("{subject}: {mean} on average.")
 NO_VALUE = N_("{subject}: no seed has a value.")
 AT = N_("{metric} (with {places})")
 EVERYWHERE = N_("{metric} at all {count} points")
-ELSEWHERE = N_("Points with yet another ranking: {count}.")
-OTHERS = N_("Metrics that do tell them apart: {metrics}.")
-BROKEN = N_("A promise was broken in {broken} of {count} replications.")
-BROKEN_WITH = N_("A promise was broken in {broken} of {count} replications, with {names}.")
+ELSEWHERE = N_("Other points with a different ranking: {count}.")
+OTHERS = N_("Metrics with significant differences: {metrics}.")
+BROKEN = N_("An invariant was violated in {broken} of {count} replications.")
+BROKEN_WITH = N_("An invariant was violated in {broken} of {count} replications, with {names}.")
 
 
 class Name(NamedTuple):

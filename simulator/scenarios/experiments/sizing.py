@@ -21,8 +21,8 @@ LOOK = 5
 PILOT = -1
 """Stands for the pilot among the numbers of seeds."""
 
-ONE_LOST = N_("One of them is down all the time.")
-LOST = N_("{lost} of them are down all the time.")
+ONE_LOST = N_("One of them is down throughout.")
+LOST = N_("{lost} of them are down throughout.")
 
 
 def looks(seeds: int) -> list[int]:
@@ -144,27 +144,27 @@ def said(plan: dict, size: dict) -> Phrase:
     """What has been found out about one Cell."""
     sizing = plan["sizing"]
     if not size["over"]:
-        return Phrase(N_("Still looking."))
+        return Phrase(N_("Still searching."))
     if sizing.get("largest"):
         return _carried(sizing, size["servers"])
     if size["servers"] is None:
-        return Phrase(N_("Not enough: the largest number, {high}."), high=sizing["high"])
+        return Phrase(N_("Even the maximum of {high} is not enough."), high=sizing["high"])
     if size["servers"] == sizing["low"]:
-        return _priced(Phrase(N_("Enough: {servers}, the smallest number that was asked for."), servers=size["servers"]), size)
-    return _priced(Phrase(N_("Enough: {servers}; not enough: {fewer}."), servers=size["servers"], fewer=size["servers"] - 1), size)
+        return _priced(Phrase(N_("{servers} is enough (the bottom of the search range)."), servers=size["servers"]), size)
+    return _priced(Phrase(N_("{servers} is enough; {fewer} is not."), servers=size["servers"], fewer=size["servers"] - 1), size)
 
 
 def _carried(sizing: dict, load: int | None) -> Phrase:
     if load is None:
-        return Phrase(N_("Too much: the smallest load, {low}."), low=sizing["low"])
+        return Phrase(N_("Even the minimum load of {low} is too high."), low=sizing["low"])
     if load == sizing["high"]:
-        return Phrase(N_("Carried: {load}, the largest load that was asked for."), load=load)
-    return Phrase(N_("Carried: {load}; not for certain: {more}."), load=load, more=load + 1)
+        return Phrase(N_("A load of {load} meets the target (the top of the search range)."), load=load)
+    return Phrase(N_("A load of {load} meets the target; {more} may not."), load=load, more=load + 1)
 
 
 def _priced(said: Phrase, size: dict) -> Phrase:
     """`said` with what the whole costs, where that is known."""
-    return joined([said, Phrase(N_("The whole costs {cost} an hour."), cost=f"{size['cost_per_h']:,.4g}")]) if "cost_per_h" in size else said
+    return joined([said, Phrase(N_("The total cost is {cost} per hour."), cost=f"{size['cost_per_h']:,.4g}")]) if "cost_per_h" in size else said
 
 
 def sentence(document: ScenarioDocument, plan: dict, found: Sequence[dict]) -> Phrase:
@@ -182,16 +182,16 @@ def _answer(document: ScenarioDocument, plan: dict, found: Sequence[dict]) -> Ph
     if sizing.get("largest"):
         return _largest(document, plan, found, promise)
     if not all(size["over"] for size in found):
-        return Phrase(N_("Looking for the smallest number of {what} that answers {share} % of all requests within {below} ms."), **promise)
+        return Phrase(N_("Searching for the minimum number of {what} needed to serve {share} % of requests within {below} ms."), **promise)
     if not enough:
-        sentence = N_("{share} % of all requests are not answered within {below} ms with any number of {what} up to {high}.")
+        sentence = N_("No number of {what} up to {high} can serve {share} % of requests within {below} ms.")
         return Phrase(sentence, high=sizing["high"], **promise)
     fewest = min(size["servers"] for size in enough)
     if not plan["axes"]:
-        sentence = N_("The smallest number of {what} that answers {share} % of all requests within {below} ms is {servers}.")
+        sentence = N_("The minimum number of {what} needed to serve {share} % of requests within {below} ms is {servers}.")
         return _priced(Phrase(sentence, servers=fewest, **promise), enough[0])
     names = [_named(document, plan, size["at"]) for size in enough if size["servers"] == fewest]
-    sentence = N_("The smallest number of {what} that answers {share} % of all requests within {below} ms is {servers}, with {name}.")
+    sentence = N_("The minimum number of {what} needed to serve {share} % of requests within {below} ms is {servers}, with {name}.")
     told = Phrase(sentence, name=listed(names), servers=fewest, **promise)
     return _priced(told, enough[0]) if len(found) == 1 else told
 
@@ -200,19 +200,19 @@ def _largest(document: ScenarioDocument, plan: dict, found: Sequence[dict], prom
     """The same of a load."""
     path, carried = plan["sizing"]["servers"], [size for size in found if size["servers"] is not None]
     if not all(size["over"] for size in found):
-        return Phrase(N_("Looking for the largest load with which {share} % of all requests are answered within {below} ms."), **promise)
+        return Phrase(N_("Searching for the maximum load at which {share} % of requests are served within {below} ms."), **promise)
     if not carried:
-        sentence = N_("Not even with {load} are {share} % of all requests answered within {below} ms.")
+        sentence = N_("Even at {load}, the system cannot serve {share} % of requests within {below} ms.")
         return Phrase(sentence, load=amount(document, path, plan["sizing"]["low"]), **promise)
     most = max(carried, key=lambda size: size["servers"])
     load = amount(document, path, most["servers"])
     if most["servers"] == plan["sizing"]["high"]:
         load = Phrase(OR_MORE, load=load)
     if not plan["axes"]:
-        sentence = N_("The largest load with which {share} % of all requests are answered within {below} ms is {load}.")
+        sentence = N_("The maximum load at which {share} % of requests are served within {below} ms is {load}.")
         return Phrase(sentence, load=load, **promise)
     names = [_named(document, plan, size["at"]) for size in carried if size["servers"] == most["servers"]]
-    sentence = N_("The largest load with which {share} % of all requests are answered within {below} ms is {load}, with {name}.")
+    sentence = N_("The maximum load at which {share} % of requests are served within {below} ms is {load}, with {name}.")
     return Phrase(sentence, load=load, name=listed(names), **promise)
 
 

@@ -51,7 +51,7 @@ def search(document: ScenarioDocument, seeds: Iterable[int], beat: Callable[[], 
         playing = play.prepare(document, seed, keep=False)
         playing.rush(lambda playing=playing: playing.events > events_at_most or beat())
         if playing.events > events_at_most:
-            sentence = N_("Seed {seed} needs more than {most:,} events: shorten duration_s.")
+            sentence = N_("Seed {seed} needs more than {most:,} events: reduce duration_s.")
             raise Mistake("duration_s", Phrase(sentence, seed=seed, most=round(events_at_most)), status=413)
         tally = merged(tally, tally_of(seed, playing.summary() | _rejected(playing, model)))
     return tally
@@ -118,7 +118,7 @@ def hunted(document: ScenarioDocument, overrides: dict | None = None) -> Scenari
     a Run. Mistake where the system has no promises that could be broken.
     """
     if document.facts.kernel != "actors":
-        sentence = N_("system must be one that promises something: {system} has no properties to be broken.")
+        sentence = N_("system must have invariants to check: {system} has none.")
         raise Mistake("system", Phrase(sentence, system=document.system))
     made = with_config(document, overrides or {})
     if made.config["nemesis"]["rate_per_s"] or "rate_per_s" in (overrides or {}).get("nemesis", {}):
@@ -140,10 +140,10 @@ def quiet(document: ScenarioDocument) -> ScenarioDocument:
 def check_seeds(first_seed: int, seeds: int, most: int) -> None:
     """Mistake where this many seeds, from this one on, are none, too many, or beyond the last."""
     if isinstance(seeds, bool) or not isinstance(seeds, int) or not 1 <= seeds <= most:
-        raise Mistake("seeds", Phrase(N_("seeds must be a whole number from 1 to {most:,}."), most=most))
+        raise Mistake("seeds", Phrase(N_("seeds must be an integer from 1 to {most:,}."), most=most))
     last = MAX_SEED - seeds + 1
     if isinstance(first_seed, bool) or not isinstance(first_seed, int) or not 0 <= first_seed <= last:
-        raise Mistake("first_seed", Phrase(N_("first_seed must be a whole number from 0 to {most:,}."), most=last))
+        raise Mistake("first_seed", Phrase(N_("first_seed must be an integer from 0 to {most:,}."), most=last))
 
 
 def _sums(one: dict, other: dict) -> dict:

@@ -23,17 +23,17 @@ PARTS = 10
 """Parts of a log that are looked at one by one, to see how much is chance."""
 
 STRATEGIES = {
-    "power_of_two": N_("two choices"), "least_connections": N_("least connections"), "round_robin": N_("round robin"),
-    "random": N_("random choice")}
+    "power_of_two": N_("power of two choices"), "least_connections": N_("least connections"), "round_robin": N_("round robin"),
+    "random": N_("random selection")}
 
-_GIVEN = N_("On {servers} servers with {strategy}, a replay")
-_FOUND = N_("The log fits {servers} servers with {strategy} best. A replay there")
+_GIVEN = N_("A replay on {servers} servers with {strategy}")
+_FOUND = N_("The best fit for the log is {servers} servers with {strategy}. A replay on that setup")
 VERDICTS = {
-    "good": N_("{replay} takes as long as the log says, also in busy moments. The model can be trusted."),
-    "rough": N_("{replay} takes about as long as the log says. Trust the order of strategies more than single numbers."),
-    "poor": N_("{replay} does not behave like the log. Do not trust latencies from this model."),
-    "unhurried": N_("{replay} slows down in busy moments, and the log hardly does. Do not trust latencies from this model. "
-                    "Does each server answer several requests at once? Then count its workers."),
+    "good": N_("{replay} matches the logged latencies, including at peak load. The model is reliable."),
+    "rough": N_("{replay} roughly matches the logged latencies. The ranking of strategies is more reliable than individual numbers."),
+    "poor": N_("{replay} does not match the log. Latencies from this model are unreliable."),
+    "unhurried": N_("{replay} slows down at peak load, but the logged latencies barely change. Latencies from this model are "
+                    "unreliable. If each server handles several requests concurrently, enter the total number of workers instead."),
 }
 
 

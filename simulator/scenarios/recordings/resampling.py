@@ -56,7 +56,7 @@ def taken(recording: Recording, how: Mapping[str, Any], seed: int, until_ns: int
         return recording
     expected = expected_requests(recording, how, until_ns)
     if expected > REQUESTS_AT_MOST:
-        sentence = N_("The recorded traffic would be {count:,} requests; at most {most:,} can be replayed: lower growth or duration_s.")
+        sentence = N_("The replay would have {count:,} requests, but the limit is {most:,}. Lower growth or duration_s.")
         raise Mistake("config.arrivals.growth", Phrase(sentence, count=round(expected), most=REQUESTS_AT_MOST), status=413)
     day = _part(recording, how)
     times, picked = [], []

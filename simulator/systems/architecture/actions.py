@@ -16,16 +16,17 @@ _GONE = N_("{target} has been removed.")
 ZONE = Param("zone", N_("Zone"), 1, 1, 16, integer=True)
 
 OWN = (
-    ActionSpec("slower", N_("Slow down"), "node", PRESENT, _GONE, (Param("factor", N_("Times as slow"), 4.0, 0.01, 1000.0),), "s",
-               N_("{target} now takes {factor} times as long")),
-    ActionSpec("flush", N_("Empty the caches"), "", (), "", (), "f", N_("all caches are empty")),
-    ActionSpec("hand_over", N_("Change the leaders of stores"), "", (), "", (), "", N_("other instances lead the stores")),
-    ActionSpec("attack", N_("Change the attack"), "", (), "", (Param("factor", N_("Times the attack at first"), 2.0, 0.0, 1000.0),), "",
-               N_("attackers now send {factor} times as much as at first")),
-    ActionSpec("rate", N_("Change the load"), "", (), "", (Param("factor", N_("Times the load at first"), 2.0, 0.0, 1000.0),), "l",
-               N_("clients now send {factor} times as much as at first")),
-    ActionSpec("zone_fails", N_("Crash a zone"), "", (), "", (ZONE,), "", N_("all of zone {zone} has crashed")),
-    ActionSpec("zone_returns", N_("Restart a zone"), "", (), "", (ZONE,), "", N_("zone {zone} runs again")),
+    ActionSpec("slower", N_("Slow down"), "node", PRESENT, _GONE, (Param("factor", N_("Slowdown factor"), 4.0, 0.01, 1000.0),), "s",
+               N_("{target} now takes {factor}× as long")),
+    ActionSpec("flush", N_("Flush caches"), "", (), "", (), "f", N_("all caches flushed")),
+    ActionSpec("hand_over", N_("Fail over databases"), "", (), "", (), "", N_("databases failed over to new primaries")),
+    ActionSpec("attack", N_("Change the attack rate"), "", (), "",
+               (Param("factor", N_("Multiple of initial attack rate"), 2.0, 0.0, 1000.0),), "",
+               N_("attack traffic is now {factor}× the initial rate")),
+    ActionSpec("rate", N_("Change the load"), "", (), "", (Param("factor", N_("Multiple of initial load"), 2.0, 0.0, 1000.0),), "l",
+               N_("client traffic is now {factor}× the initial rate")),
+    ActionSpec("zone_fails", N_("Crash a zone"), "", (), "", (ZONE,), "", N_("zone {zone} is down")),
+    ActionSpec("zone_returns", N_("Restart a zone"), "", (), "", (ZONE,), "", N_("zone {zone} is back up")),
 )
 ACTIONS = (*OWN, *[spec for spec in FAULTS if spec.kind in USUAL])
 
@@ -53,7 +54,7 @@ def hand_over(world: Any) -> None:
             state.versions[heir] = state.versions[[leader, heir]].max(axis=0)
             state.parts["leader"][number], changed = heir, True
     if not changed:
-        raise ActionRefused("kind", N_("No store has another instance that could lead now."))
+        raise ActionRefused("kind", N_("No database has a replica that can be promoted right now."))
 
 
 def rate(world: Any, factor: float) -> None:
@@ -94,7 +95,7 @@ def _in_zone(world: Any, zone: int, *states: str) -> list[Any]:
     found = [node for node, part, place in zip(world.ordered, parts, zones(world.options, parts), strict=True)
              if place == zone and node.state in states and world.options.parts[part].kind != "clients"]
     if not found:
-        raise ActionRefused("params.zone", N_("There is nothing in zone {zone} to which this could be done."), zone=zone)
+        raise ActionRefused("params.zone", N_("This action does not apply to any instance in zone {zone}."), zone=zone)
     return found
 
 

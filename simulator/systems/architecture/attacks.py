@@ -157,8 +157,8 @@ def arrays(program: Any, seed: int, people: int) -> dict[str, at.Array]:
 
 
 COUNTED = {
-    at.FORGED: ("forged", N_("False answers believed")), at.CHANGED: ("changed", N_("Changed messages believed")),
-    at.LYING: ("lying", N_("False values read")), at.STOLEN: ("stolen", N_("Requests with a stolen token served")),
+    at.FORGED: ("forged", N_("Spoofed responses accepted")), at.CHANGED: ("changed", N_("Tampered messages accepted")),
+    at.LYING: ("lying", N_("Forged values read")), at.STOLEN: ("stolen", N_("Stolen-token requests served")),
 }
 
 
@@ -171,9 +171,10 @@ def metrics(run: Any, span_s: float) -> list[tuple[str, str, Any, str]]:
     answered = run.state.outcomes[np.array(honest)[run.state.asks["client"]], at.OK].sum()
     used = {"forged": threatened.forged.source, "changed": threatened.changed.source, "lying": threatened.lying.store,
             "stolen": threatened.stolen.thieves}
-    found: list[tuple[str, str, Any, str]] = [("goodput", N_("Honest requests answered"), int(answered) / span_s if span_s else 0.0, "1/s")]
+    found: list[tuple[str, str, Any, str]] = [("goodput", N_("Legitimate requests served"), int(answered) / span_s if span_s else 0.0,
+                                               "1/s")]
     found += [(name, title, int(threats["believed"][kind]), "") for kind, (name, title) in COUNTED.items() if used[name]]
     if threatened.replayed.source:
         twice = np.maximum(run.state.deeds["done"] - run.state.deeds["undone"] - 1, 0).sum()
-        found.append(("twice", N_("Done twice"), int(twice), ""))
-    return [*found, ("refused", N_("Refused as false"), int(threats["refused"].sum()), "")]
+        found.append(("twice", N_("Duplicate side effects"), int(twice), ""))
+    return [*found, ("refused", N_("Forgeries rejected"), int(threats["refused"].sum()), "")]

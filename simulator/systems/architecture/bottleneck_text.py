@@ -8,53 +8,53 @@ from simulator.systems.architecture.bottleneck import SATURATED as FULL
 from simulator.systems.architecture.drawing import Drawn
 
 UNSATURATED = {
-    "cores": N_("No component is saturated. {part} would be the first: {share} % of its cores are in use."),
-    "threads": N_("No component is saturated. {part} would be the first: {share} % of its threads are in use."),
-    "connections": N_("No component is saturated. {part} would be the first: {share} % of its connections are in use."),
-    "concurrency": N_("No component is saturated. {part} would be the first: {share} % of its concurrency limit is in use."),
-    "deliveries": N_("No component is saturated. {part} would be the first: {share} % of its concurrent deliveries are in use."),
-    "memory": N_("No component is saturated. {part} would be the first: {share} % of its memory is in use."),
-    "account": N_("No component is saturated. The account's concurrency limit would be the first: {share} % of it is in use, "
-                  "most by {part}."),
+    "cores": N_("No component is saturated. {part} would saturate first: {share} % of its cores are in use."),
+    "threads": N_("No component is saturated. {part} would saturate first: {share} % of its threads are in use."),
+    "connections": N_("No component is saturated. {part} would saturate first: {share} % of its connections are in use."),
+    "concurrency": N_("No component is saturated. {part} would saturate first: it is at {share} % of its concurrency limit."),
+    "deliveries": N_("No component is saturated. {part} would saturate first: it is at {share} % of its limit on concurrent deliveries."),
+    "memory": N_("No component is saturated. {part} would saturate first: {share} % of its memory is in use."),
+    "account": N_("No component is saturated. The account concurrency limit would be reached first: {share} % of it is in use, mostly "
+                  "by {part}."),
 }
-BUSIEST_INSTANCE = N_("No component is saturated. {part} would be the first: {share} % of the cores of its busiest instance are in use.")
-FULLY_USED = N_("{part} is the bottleneck: it is {share} % utilised, though hardly any request is queued for it.")
+BUSIEST_INSTANCE = N_("No component is saturated. {part} would saturate first: its busiest instance is at {share} % CPU utilisation.")
+FULLY_USED = N_("{part} is the bottleneck at {share} % utilisation, although almost no requests are queued for it.")
 SATURATED = N_("{part} is saturated.")
 QUEUED_THERE = N_("{part} is saturated; {count} requests are queued there.")
-QUEUED_FOR_THREADS = N_("{part} is saturated; {count} requests are queued at {where}, whose threads wait for it.")
-QUEUED_UPSTREAM = N_("{part} is saturated; {count} requests are queued at {where}, which waits for it.")
+QUEUED_FOR_THREADS = N_("{part} is saturated; {count} requests are queued at {where}, whose threads are blocked on it.")
+QUEUED_UPSTREAM = N_("{part} is saturated; {count} requests are queued at {where}, which is waiting on it.")
 MESSAGES_QUEUED = N_("{part} is saturated; {count} messages are queued in {where}.")
-REFUSED_THERE = N_("{part} is saturated and refuses {share} % of its calls.")
-REFUSED_UPSTREAM = N_("{part} is saturated; {where} waits for it, and refuses {share} % of its own calls.")
+REFUSED_THERE = N_("{part} is saturated and rejects {share} % of its calls.")
+REFUSED_UPSTREAM = N_("{part} is saturated; {where} is waiting on it and rejects {share} % of its own calls.")
 QUEUED_BY_RESOURCE = {
     "threads": N_("{part} is saturated: all its threads are in use, and {count} requests are queued there."),
     "concurrency": N_("{part} is at its concurrency limit; {count} requests are queued there."),
-    "deliveries": N_("{part} is at its limit of concurrent deliveries; {count} messages are queued there."),
+    "deliveries": N_("{part} is at its limit on concurrent deliveries; {count} messages are queued there."),
     "memory": N_("{part} is out of memory; {count} requests are queued there."),
-    "rate_limit": N_("{part} is at a rate limit; {count} requests are delayed there."),
-    "single_flight": N_("{count} requests are queued at {part} for single-flight fetches that do not succeed."),
+    "rate_limit": N_("{part} has hit a rate limit; {count} requests are delayed there."),
+    "single_flight": N_("{count} requests are queued at {part} behind single-flight fetches that keep failing."),
     "scaling": N_("{part} cannot start environments fast enough; {count} requests are queued there."),
 }
 REFUSED_BY_RESOURCE = {
-    "threads": N_("{part} has too few threads and refuses {share} % of its calls."),
-    "connections": N_("{part} has too few free connections and refuses {share} % of its calls."),
+    "threads": N_("{part} is out of threads and rejects {share} % of its calls."),
+    "connections": N_("{part} is out of connections and rejects {share} % of its calls."),
     "concurrency": N_("{part} is at its concurrency limit and throttles {share} % of its calls."),
     "scaling": N_("{part} cannot start environments fast enough and throttles {share} % of its calls."),
-    "memory": N_("{part} is out of memory and refuses {share} % of its calls."),
-    "streams": N_("{part} is at its limit of streams per connection and refuses {share} % of its calls."),
-    "rate_limit": N_("{part} is at a rate limit and throttles {share} % of its calls."),
+    "memory": N_("{part} is out of memory and rejects {share} % of its calls."),
+    "streams": N_("{part} is at its limit on streams per connection and rejects {share} % of its calls."),
+    "rate_limit": N_("{part} has hit a rate limit and throttles {share} % of its calls."),
 }
-ACCOUNT_FULL = N_("The account's concurrency limit is reached, and {part} holds most of it; {where} throttles {share} % of its calls.")
+ACCOUNT_FULL = N_("The account concurrency limit is exhausted, mostly by {part}; {where} throttles {share} % of its calls.")
 FAULTY = {
-    "paused": (N_("{part} does not respond."), N_("{part} does not respond; {count} requests wait for it."),
-               N_("{part} does not respond; {count} messages are queued in {where}.")),
-    "unreachable": (N_("{part} is unreachable."), N_("{part} is unreachable; {count} requests wait for it."),
+    "paused": (N_("{part} is not responding."), N_("{part} is not responding; {count} requests are waiting for it."),
+               N_("{part} is not responding; {count} messages are queued in {where}.")),
+    "unreachable": (N_("{part} is unreachable."), N_("{part} is unreachable; {count} requests are waiting for it."),
                     N_("{part} is unreachable; {count} messages are queued in {where}.")),
-    "down": (N_("{part} is down."), N_("{part} is down; {count} requests wait for it."),
+    "down": (N_("{part} is down."), N_("{part} is down; {count} requests are waiting for it."),
              N_("{part} is down; {count} messages are queued in {where}.")),
 }
 """(without a queue, with requests, with messages)."""
-CUT_OFF = N_("{where} cannot reach {part}; {count} requests wait for it.")
+CUT_OFF = N_("{where} cannot reach {part}; {count} requests are waiting for it.")
 FAILING = {
     "slow": N_("{part} is too slow: {share} % of the calls to {failing} time out."),
     "errors": N_("{part} returns errors for {share} % of its calls."),
@@ -70,7 +70,7 @@ FAILING_WITH_QUEUE = {
         N_("Network delay to {part} makes {share} % of the calls to {failing} time out, and {count} messages are queued in {where}.")),
 }
 """(with requests, with messages)."""
-STORED = N_("Unstable: {part} is given more work than it can do, so its queues grow for as long as it lasts.")
+STORED = N_("Unstable: the load on {part} exceeds its capacity, so its queues grow without bound.")
 """The summaries of earlier engines hold this."""
 
 

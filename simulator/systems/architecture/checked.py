@@ -50,12 +50,12 @@ def check_names(parts: list[Any]) -> None:
     """ValueError where two parts or endpoints have the same name, or nobody can be asked."""
     names = [part.name for part in parts]
     if len(set(names)) < len(names):
-        raise ValueError(N_("Two parts have the same name."))
+        raise ValueError(N_("Two components have the same name."))
     for part in parts:
         if part.kind == "service" and len({one.name for one in part.endpoints}) < len(part.endpoints):
             raise ValueError(N_("Two endpoints of a service have the same name."))
     if all(part.kind == "clients" for part in parts):
-        raise ValueError(N_("There is nobody who could answer: draw a service, or a store."))
+        raise ValueError(N_("The diagram has only clients. Add a service or a database."))
 
 
 def check_calls(parts: list[Any]) -> None:
@@ -68,16 +68,16 @@ def check_calls(parts: list[Any]) -> None:
         for target, wanted in dict.fromkeys(_asked(part)):
             _lead(named, target, wanted)
     if any((named[one.step.part].kind, named[one.step.queue].kind) != ("store", "queue") for one in publications(parts)):
-        raise ValueError(N_("What is written and published needs a store and a queue, with nothing before them."))
+        raise ValueError(N_("A write-and-publish step must target a database and a queue directly, with no component in front of them."))
     _no_circle(parts)
 
 
 def _follow(part: Any, named: dict[str, Any], seen: tuple[str, ...]) -> None:
     target = named.get(part.target)
     if target is None or target.kind == "clients":
-        raise ValueError(N_("A balancer, a cache or a queue stands before a part that is not there."))
+        raise ValueError(N_("The target of a load balancer, cache or queue does not exist."))
     if part.name in seen:
-        raise ValueError(N_("Parts stand before each other in a circle."))
+        raise ValueError(N_("Components forward to each other in a loop."))
     if target.kind in BEFORE:
         _follow(target, named, (*seen, part.name))
 
@@ -101,9 +101,9 @@ def _asked(part: Any) -> Iterator[tuple[str, str]]:
 
 def _lead(named: dict[str, Any], target: str, wanted: str) -> None:
     if target not in named or named[target].kind == "clients":
-        raise ValueError(N_("A call leads to a part that is not there."))
+        raise ValueError(N_("A call targets a component that does not exist."))
     if wanted and wanted not in offered(named[target], named):
-        raise ValueError(N_("A call asks for an endpoint that its part does not have."))
+        raise ValueError(N_("A call targets an endpoint that the component does not have."))
 
 
 def _no_circle(parts: list[Any]) -> None:
@@ -115,4 +115,4 @@ def _no_circle(parts: list[Any]) -> None:
     try:
         TopologicalSorter(waits).prepare()
     except CycleError:
-        raise ValueError(N_("Parts ask each other in a circle, and would wait for ever.")) from None
+        raise ValueError(N_("Circular dependency: components call each other and would wait forever.")) from None

@@ -26,36 +26,38 @@ from simulator.systems.architecture.steps import Call, Work
 from simulator.systems.architecture.threats import Threats, check, idle
 
 TWINS = {
-    "fresh_timeouts": N_("Each hop has a time-out of its own, whatever is left of the client's patience."),
-    "undoes_once": N_("What a saga has to undo is tried once, and not until it is done."),
-    "forgets_what_it_did": N_("A service does not remember the requests that it has seen, so what is asked for twice happens twice."),
-    "saves_up_growth": N_("Functions save up the starts that they do not use, without end."),
-    "marks_before_it_sends": N_("The relay of an outbox marks a message as sent before it sends it."),
-    "believes_all": N_("Codes, the answers of others and the age of a token are looked at, and nobody draws a conclusion."),
-    "takes_any_cookie": N_("A gateway lets in who shows a cookie, and does not check whether that is its own."),
-    "one_limit_for_all": N_("A gateway takes the address of the proxy before it for that of everybody."),
-    "refuses_after_work": N_("A gateway looks at its limit only once the work is done."),
-    "crowds_environments": N_("An environment takes one call more than it has room for."),
-    "lends_what_is_reserved": N_("What is reserved for a function is lent to others."),
-    "overlooks_slow_starts": N_("The time-out of a function does not count a start that has begun anew."),
-    "mixes_tenants": N_("An idle environment is given to any function, with the globals that the last one has left in it."),
-    "forgets_events": N_("A queue that crashes has forgotten what it had taken."),
-    "keeps_what_was_written": N_("A cache goes on giving the old answer after a write has gone through it."),
+    "fresh_timeouts": N_("Deadlines are not propagated: each hop uses its own timeout, regardless of how much of the client timeout is "
+                         "left."),
+    "undoes_once": N_("A saga attempts each compensation only once instead of retrying until it succeeds."),
+    "forgets_what_it_did": N_("A service does not deduplicate requests, so a repeated request is executed twice."),
+    "saves_up_growth": N_("Functions accumulate unused scaling allowance without limit."),
+    "marks_before_it_sends": N_("The outbox relay marks a message as sent before sending it."),
+    "believes_all": N_("Signatures, replica responses and token expiry are checked, but the results are ignored."),
+    "takes_any_cookie": N_("A gateway accepts any SYN cookie without verifying that it issued it."),
+    "one_limit_for_all": N_("A gateway treats the proxy's IP address as the address of every client."),
+    "refuses_after_work": N_("A gateway checks its rate limit only after processing the request."),
+    "crowds_environments": N_("An execution environment accepts one call more than its concurrency limit."),
+    "lends_what_is_reserved": N_("A function's reserved concurrency is lent to other functions."),
+    "overlooks_slow_starts": N_("A function's timeout does not include the time of a retried cold start."),
+    "mixes_tenants": N_("An idle environment is reused by any function, with the previous function's global state still in it."),
+    "forgets_events": N_("A queue loses the messages it has accepted when it crashes."),
+    "keeps_what_was_written": N_("A cache keeps serving the stale value after a write passes through it."),
 }
 
 
 class Zones(Option, title=N_("Zones")):
-    __doc__ = N_("Data centres, or parts of one.")
+    __doc__ = N_("Availability zones: data centres, or isolated sections of a data centre.")
 
-    count: int = quantity(1, N_("Number"), ge=1, le=16)
-    cross_ms: float = quantity(0.0, N_("Further delay between zones"), "ms", ge=0, le=3_600_000, about=N_("Each way."))
+    count: int = quantity(1, N_("Count"), ge=1, le=16)
+    cross_ms: float = quantity(0.0, N_("Extra cross-zone delay"), "ms", ge=0, le=3_600_000, about=N_("In each direction."))
 
 
-class Agreement(Option, title=N_("What belongs together")):
-    __doc__ = N_("Deeds of which all must have happened for a request in the end, or none.")
+class Agreement(Option, title=N_("Atomic groups (sagas)")):
+    __doc__ = N_("Side effects that are all-or-nothing: for each request, eventually all of them apply or none does.")
 
-    deeds: list[str] = quantity([], N_("Deeds"), min_length=2, max_length=10)
-    within_s: float = quantity(10.0, N_("Within"), "s", ge=0.001, le=86_400, about=N_("Once everything has been well for so long."))
+    deeds: list[str] = quantity([], N_("Side effects"), min_length=2, max_length=10)
+    within_s: float = quantity(10.0, N_("Grace period"), "s", ge=0.001, le=86_400, about=N_(
+        "Consistency is checked once the system has been healthy for this long."))
 
 
 def _shop() -> list[ServicePart | Clients | StorePart]:
@@ -64,28 +66,28 @@ def _shop() -> list[ServicePart | Clients | StorePart]:
 
 
 class Config(Option, title=N_("Architecture")):
-    __doc__ = N_("Services, caches, queues and stores that ask each other.")
+    __doc__ = N_("Services, caches, queues and databases that call each other.")
 
     parts: list[Drawn] = Field(
-        _shop(), title=N_("Parts"), description=N_("Parts"), min_length=1, max_length=PARTS_AT_MOST, validate_default=True,
+        _shop(), title=N_("Components"), description=N_("Components"), min_length=1, max_length=PARTS_AT_MOST, validate_default=True,
         json_schema_extra={"unit": "", "source": CHOSEN, "input": "drawing", "draws": ["links"]})
-    links: list[Link] = quantity([], N_("Links"), max_length=1000, about=N_("Those that differ from the usual."))
+    links: list[Link] = quantity([], N_("Links"), max_length=1000, about=N_("Links with non-default settings."))
     zones: Zones = quantity(Zones(), N_("Zones"))
     detection_ms: float = quantity(500.0, N_("Detection time"), "ms", ge=0, le=3_600_000, about=N_(
-        "How long after a crash an instance is no longer called, and how long after its restart it is called again."))
+        "Time until callers stop routing to a crashed instance, and until they resume after it restarts."))
     finishes_late_work: bool = quantity(False, N_("Finish work past the deadline"), only_set=True, about=N_(
         "Work that is running at the client's deadline continues, as in code that never checks for cancellation. Off: it is cancelled."))
-    agreements: list[Agreement] = quantity([], N_("What belongs together"), max_length=10)
+    agreements: list[Agreement] = quantity([], N_("Atomic groups (sagas)"), max_length=10)
     threats: Threats = quantity(Threats(), N_("Threats"), exclude_if=idle)
     functions_at_work: int | None = quantity(
-        None, N_("Environments of all functions"), ge=1, le=1_000_000, only_set=True, source=f"{LAMBDA}, quotas: 1,000", about=N_(
-            "So many may be at work at once: the limit of an account, which its functions share. Empty: each has its own limit alone."))
+        None, N_("Account concurrency limit"), ge=1, le=1_000_000, only_set=True, source=f"{LAMBDA}, quotas: 1,000", about=N_(
+            "Maximum number of busy execution environments across all functions. Empty: only the per-function limits apply."))
     nemesis: NemesisOptions = Field(NemesisOptions(), title=N_("Nemesis"),  # type: ignore[call-arg]
-                                    description=N_("Breaks things at random while the system runs, and repairs them after a while."))
+                                    description=N_("Injects random faults while the system runs and repairs each one after a while."))
     faulty: Literal["none", "fresh_timeouts", "undoes_once", "forgets_what_it_did", "saves_up_growth", "crowds_environments",
                     "lends_what_is_reserved", "overlooks_slow_starts", "mixes_tenants", "forgets_events", "keeps_what_was_written",
                     "marks_before_it_sends", "believes_all", "takes_any_cookie", "one_limit_for_all", "refuses_after_work"] = quantity(
-        "none", N_("Bug to find"), about=N_("One rule is missing: find out which promise breaks."))
+        "none", N_("Planted bug"), about=N_("Removes one rule. Find out which invariant is violated."))
 
     @field_validator("parts")
     @classmethod
@@ -93,9 +95,9 @@ class Config(Option, title=N_("Architecture")):
         check_names(parts)
         check_calls(parts)
         if sum(getattr(part, "instances", 1) for part in parts) > INSTANCES_AT_MOST:
-            raise ValueError(N_("There may be at most 1,000 instances in all."))
+            raise ValueError(N_("The total number of instances must not exceed 1,000."))
         if sum(getattr(part, "people", 0) for part in parts) > PEOPLE_AT_MOST:
-            raise ValueError(N_("There may be at most 2,000,000 people in all."))
+            raise ValueError(N_("The total number of users must not exceed 2,000,000."))
         return parts
 
     @field_validator("functions_at_work")
@@ -103,7 +105,7 @@ class Config(Option, title=N_("Architecture")):
     def _holds_what_is_reserved(cls, most: int | None, info) -> int | None:  # type: ignore[no-untyped-def]
         reserved = sum(getattr(part, "reserved", None) or 0 for part in info.data.get("parts", []))
         if most is not None and reserved > most:
-            raise ValueError(N_("Functions have reserved more environments than there may be."))
+            raise ValueError(N_("Total reserved concurrency exceeds the account concurrency limit."))
         return most
 
     @field_validator("links")
@@ -112,7 +114,7 @@ class Config(Option, title=N_("Architecture")):
         names = {part.name for part in info.data.get("parts", [])}
         for link in links:
             if names and not {link.source, link.target} <= names:
-                raise ValueError(N_("A link names a part that is not there."))
+                raise ValueError(N_("A link refers to a component that does not exist."))
         return links
 
     @field_validator("threats")

@@ -24,8 +24,8 @@ EVENTS_PER_CALL, CALL_S = 3, 5e-7
 HISTOGRAM_MINUTES = 240
 """Bins that a function keeps of its idle times where it learns them: `MINUTES` of kernel/habits.py, which would import Numba."""
 
-FEWER_PARALLEL_CALLS = N_("one request of {field} fans out into too many parallel calls, so use fewer branches or fewer layers")
-FEWER_CALLS = N_("one request of {field} causes too many calls, so use fewer repeats, retries or layers")
+FEWER_PARALLEL_CALLS = N_("a single request from {field} fans out into too many parallel calls, so use fewer branches or fewer layers")
+FEWER_CALLS = N_("a single request from {field} causes too many calls, so use fewer repeats, retries or layers")
 FEWER_KEYS = N_("lower {field}, or use fewer instances of caches and databases, or fewer functions")
 FEWER_USERS = N_("lower {field}, or use fewer links and rate limits")
 FEWER_SIDE_EFFECTS = N_("use fewer side effects and write-and-publish steps in {field}")

@@ -19,7 +19,7 @@ PARTS_AT_MOST, INSTANCES_AT_MOST, PEOPLE_AT_MOST = 100, 1000, 2_000_000
 
 def _name(default: str) -> str:
     return quantity(default, N_("Name"), pattern=NAME,
-                    about=N_("Small letters, digits and _; the first instance is called <name>-0."))
+                    about=N_("Lowercase letters, digits and _. The first instance is named <name>-0."))
 
 
 def _instances(default: int = 1) -> int:
@@ -28,74 +28,77 @@ def _instances(default: int = 1) -> int:
 
 def _cores(default: int = 1) -> int:
     return quantity(default, N_("Cores"), ge=1, le=1000,
-                    about=N_("Of each instance: so many pieces of work at the same time."))
+                    about=N_("CPU cores per instance. Each core processes one call at a time."))
 
 
 def _price() -> float:
     return quantity(0.0, N_("Price"), "1/h", ge=0, le=1_000_000,
-                    about=N_("Of each instance, in the currency of your choice."))
+                    about=N_("Per instance, in any currency."))
 
 
 class Ask(Option, title=N_("Request")):
-    __doc__ = N_("One of the things that clients want.")
+    __doc__ = N_("A type of request that the clients send.")
 
-    part: str = quantity("", N_("Part"), max_length=40)
-    endpoint: str = quantity("", N_("Endpoint"), max_length=80, about=N_("Empty: the first one."))
-    share: float = quantity(1.0, N_("Share"), ge=0, le=1_000_000, about=N_("Of all requests, in proportion to the others."))
+    part: str = quantity("", N_("Component"), max_length=40)
+    endpoint: str = quantity("", N_("Endpoint"), max_length=80, about=N_("Empty: the first endpoint."))
+    share: float = quantity(1.0, N_("Share"), ge=0, le=1_000_000, about=N_("Weight of this request type relative to the others."))
 
 
 class Clients(Option, title=N_("Clients")):
-    __doc__ = N_("People or programs that send requests.")
+    __doc__ = N_("Users or programs that send requests.")
 
     kind: Literal["clients"] = "clients"
     name: str = _name("clients")
     arrivals: Arrivals = quantity(Poisson(rate_per_s=100.0), N_("Arrivals"))
-    asks: list[Ask] = quantity([], N_("Requests"), max_length=20, about=N_("None: the first endpoint of the first part that is no client."))
-    patience_ms: float | None = quantity(None, N_("Patience"), "ms", ge=0.001, le=86_400_000, about=N_(
-        "A request that takes longer has failed. Every call that is made for it knows how much of this is left. Empty: without end."))
-    stalls: bool = quantity(False, N_("Never finish"),
-                            about=N_("They open connections and never send a whole request: an attack with slow headers."))
-    resets: bool = quantity(False, N_("Cancel at once"), only_set=True, source="CVE-2023-44487", about=N_(
-        "They cancel each request as soon as it is sent, while the work for it goes on: a rapid reset attack."))
-    anonymous: bool = quantity(False, N_("Have no credentials"), only_set=True, about=N_("A gateway that authenticates refuses them."))
-    hostile: bool = quantity(False, N_("Hostile"), about=N_("What becomes of their requests does not count."))
-    people: int = quantity(0, N_("People"), ge=0, le=1_000_000, about=N_("0: each request comes from somebody else."))
-    things: int = quantity(1000, N_("Things"), ge=1, le=100_000, about=N_("Articles, say: each request is about one of them."))
+    asks: list[Ask] = quantity([], N_("Requests"), max_length=20, about=N_(
+        "If empty, clients call the first endpoint of the first non-client component."))
+    patience_ms: float | None = quantity(None, N_("Client timeout"), "ms", ge=0.001, le=86_400_000, about=N_(
+        "Requests that take longer fail. The deadline is propagated to all downstream calls. Empty: no timeout."))
+    stalls: bool = quantity(False, N_("Stall connections"),
+                            about=N_("The clients open connections but never complete a request, as in a Slowloris attack."))
+    resets: bool = quantity(False, N_("Cancel immediately"), only_set=True, source="CVE-2023-44487", about=N_(
+        "The clients cancel each request right after sending it, but the server keeps processing it, as in an HTTP/2 Rapid Reset attack."))
+    anonymous: bool = quantity(False, N_("Unauthenticated"), only_set=True, about=N_(
+        "The clients send no credentials, so a gateway with authentication rejects them."))
+    hostile: bool = quantity(False, N_("Malicious"), about=N_("Their requests are ignored when checking whether the load is served."))
+    people: int = quantity(0, N_("Users"), ge=0, le=1_000_000, about=N_("0: every request comes from a different user."))
+    things: int = quantity(1000, N_("Distinct keys"), ge=1, le=100_000, about=N_("Each request accesses one key, such as a product ID."))
     skew: float = quantity(0.8, N_("Skew"), ge=0, le=5,
-                           about=N_("0: all are asked for alike; 1: the second half as often as the first, and so on."))
+                           about=N_("Zipf exponent of key popularity. 0: uniform; 1: the second key is requested half as often as the "
+                                    "first, and so on."))
 
 
 class Endpoint(Option, title=N_("Endpoint")):
-    __doc__ = N_("Something that a service can be asked for.")
+    __doc__ = N_("An operation that a service exposes.")
 
     name: str = quantity("get", N_("Name"), min_length=1, max_length=80)
-    steps: Steps = quantity([], N_("Steps"), max_length=STEPS_AT_MOST, about=N_("None: it answers at once."))
-    errors: float = quantity(0.0, N_("Errors"), ge=0, le=1, about=N_("Share of the calls that fail after their steps."))
-    deed: str = quantity("", N_("Deed"), max_length=40, about=N_(
-        "What it does to the world, such as a payment: that must happen once for a request at most. Empty: nothing of that kind."))
-    undoes: str = quantity("", N_("Undoes"), max_length=40, about=N_("The deed that it takes back."))
+    steps: Steps = quantity([], N_("Steps"), max_length=STEPS_AT_MOST, about=N_("With no steps, it responds immediately."))
+    errors: float = quantity(0.0, N_("Error rate"), ge=0, le=1, about=N_("Fraction of calls that fail after running their steps."))
+    deed: str = quantity("", N_("Side effect"), max_length=40, about=N_(
+        "An external effect, such as a payment, that must happen at most once per request. Empty: none."))
+    undoes: str = quantity("", N_("Compensates"), max_length=40, about=N_("The side effect that this endpoint reverses."))
 
 
 class ServicePart(Option, title=N_("Service")):
-    __doc__ = N_("A program that answers requests, and asks others for that.")
+    __doc__ = N_("Handles requests and may call other components.")
 
     kind: Literal["service"] = "service"
     name: str = _name("service")
     instances: int = _instances()
     cores: int = _cores()
     threads: int | None = quantity(None, N_("Threads"), ge=1, le=100_000, about=N_(
-        "Calls that an instance takes at once; each holds one until it is answered. Empty: any number."))
+        "Thread pool size per instance. Each call holds a thread until it completes. Empty: unlimited."))
     backlog: int | None = quantity(None, N_("Backlog"), ge=0, le=1_000_000,
-                                   about=N_("Calls that may wait for a thread; others are refused. Empty: any number."))
+                                   about=N_("Maximum number of calls queued for a thread; further calls are rejected. Empty: unlimited."))
     memory_mb: float | None = quantity(None, N_("Memory"), "MB", ge=1, le=10_000_000, only_set=True, about=N_(
-        "Of each instance, for the calls that it serves or keeps waiting; others are refused. Empty: there is always enough."))
-    call_mb: float | None = quantity(None, N_("Memory for a call"), "MB", ge=0.001, le=1_000_000, only_set=True, about=N_("Empty: 1 MB."))
+        "Memory per instance for running and queued calls. Calls that do not fit are rejected. Empty: unlimited."))
+    call_mb: float | None = quantity(None, N_("Memory per call"), "MB", ge=0.001, le=1_000_000, only_set=True, about=N_("Empty: 1 MB."))
     speed: float = quantity(1.0, N_("Speed"), ge=0.001, le=1000)
-    zone: int = quantity(0, N_("Zone"), ge=0, le=16, about=N_("0: its instances are spread over all zones."))
-    remembers: bool = quantity(True, N_("Remembers what it has done"),
-                               about=N_("It knows the requests that it has seen, so a deed that is asked for twice happens once."))
-    memory_s: float | None = quantity(None, N_("For so long"), "s", ge=0.001, le=86_400 * 90, only_set=True, about=N_(
-        "What it has done longer ago it would do again. Empty: without end."))
+    zone: int = quantity(0, N_("Zone"), ge=0, le=16, about=N_("0: instances are spread across all zones."))
+    remembers: bool = quantity(True, N_("Idempotency keys"),
+                               about=N_("Deduplicates requests, so a retried request applies its side effect only once."))
+    memory_s: float | None = quantity(None, N_("Idempotency key TTL"), "s", ge=0.001, le=86_400 * 90, only_set=True, about=N_(
+        "A duplicate that arrives after the key expires is executed again. Empty: keys never expire."))
     endpoints: list[Endpoint] = quantity([Endpoint()], N_("Endpoints"), min_length=1, max_length=50)
     price: float = _price()
 
@@ -106,184 +109,191 @@ class ServicePart(Option, title=N_("Service")):
 
 
 class BalancerPart(Option, title=N_("Load balancer")):
-    __doc__ = N_("Spreads calls over the instances of another part.")
+    __doc__ = N_("Distributes calls across the instances of another component.")
 
     kind: Literal["balancer"] = "balancer"
     name: str = _name("balancer")
-    target: str = quantity("", N_("Balances"), max_length=40)
+    target: str = quantity("", N_("Backend"), max_length=40)
     strategy: Balancing = quantity(strategies()["round_robin"].config(), N_("Strategy"))
-    connection_s: float | None = quantity(None, N_("Layer 4: a connection lasts"), "s", ge=0.001, le=86_400, only_set=True, about=N_(
-        "For so long all calls of a person go to the same instance. Empty: layer 7, which chooses for each call."))
+    connection_s: float | None = quantity(None, N_("Layer 4 connection lifetime"), "s", ge=0.001, le=86_400, only_set=True, about=N_(
+        "All of a user's calls go to the same instance for this long. Empty: layer 7, which balances each call separately."))
     instances: int = _instances()
     cores: int = _cores(4)
-    work: Service = quantity(DeterministicService(mean_ms=0.05), N_("Work for a call"))
-    zone: int = quantity(0, N_("Zone"), ge=0, le=16, about=N_("0: its instances are spread over all zones."))
+    work: Service = quantity(DeterministicService(mean_ms=0.05), N_("CPU time per call"))
+    zone: int = quantity(0, N_("Zone"), ge=0, le=16, about=N_("0: instances are spread across all zones."))
     price: float = _price()
 
 
 class CachePart(Option, title=N_("Cache")):
-    __doc__ = N_("Keeps answers, and asks behind it for those that it does not have.")
+    __doc__ = N_("A read-through cache: serves hits and fetches misses from its backend.")
 
     kind: Literal["cache"] = "cache"
     name: str = _name("cache")
-    target: str = quantity("", N_("Stands before"), max_length=40)
+    target: str = quantity("", N_("Backend"), max_length=40)
     instances: int = _instances()
     cores: int = _cores(4)
-    work: Service = quantity(DeterministicService(mean_ms=0.1), N_("Work for a look"))
-    hit_share: float | None = quantity(None, N_("Hits"), ge=0, le=1,
-                                       about=N_("Share of the requests that find their answer. Empty: those that were asked for before."))
+    work: Service = quantity(DeterministicService(mean_ms=0.1), N_("CPU time per lookup"))
+    hit_share: float | None = quantity(None, N_("Hit rate"), ge=0, le=1,
+                                       about=N_("Fixed fraction of lookups that hit. Empty: a lookup hits if its key is cached."))
     capacity: int | None = quantity(None, N_("Capacity"), ge=1, le=100_000,
-                                    about=N_("Answers that it keeps; the one that was used longest ago goes first. Empty: all."))
-    ttl_s: float | None = quantity(60.0, N_("Time to live"), "s", ge=0.001, le=86_400, about=N_("Empty: without end."))
-    shared: bool = quantity(False, N_("One fetches for all"), about=N_("Who wants what is being fetched already waits for that."))
-    forgets: bool = quantity(True, N_("Forgets what is written"), about=N_("A write through it takes the old answer out."))
-    passed_over: bool = quantity(True, N_("Passed over when it is down"),
-                                 about=N_("Services and functions then ask what stands behind it."))
-    zone: int = quantity(0, N_("Zone"), ge=0, le=16, about=N_("0: its instances are spread over all zones."))
+                                    about=N_("Maximum number of entries, with least recently used (LRU) eviction. Empty: unlimited."))
+    ttl_s: float | None = quantity(60.0, N_("Time to live"), "s", ge=0.001, le=86_400, about=N_("Empty: entries never expire."))
+    shared: bool = quantity(False, N_("Request coalescing (single-flight)"),
+                            about=N_("Concurrent misses for the same key share one fetch."))
+    forgets: bool = quantity(True, N_("Invalidate on write"), about=N_(
+        "A write that passes through the cache removes the cached entry."))
+    passed_over: bool = quantity(True, N_("Bypass on failure"),
+                                 about=N_("While the cache is down, services and functions call its backend directly."))
+    zone: int = quantity(0, N_("Zone"), ge=0, le=16, about=N_("0: instances are spread across all zones."))
     price: float = _price()
 
 
-class StorePart(Option, title=N_("Store")):
-    __doc__ = N_("A database: one instance leads and takes the writes, the others get copies after a while. "
-                 "Its endpoints are read and write.")
+class StorePart(Option, title=N_("Database")):
+    __doc__ = N_("A database whose primary takes all writes and replicates them asynchronously. Its endpoints are read and write.")
 
     kind: Literal["store"] = "store"
     name: str = _name("store")
     instances: int = _instances()
     cores: int = _cores(4)
-    read: Service = quantity(Exponential(mean_ms=1.0), N_("Work for a read"))
-    write: Service = quantity(Exponential(mean_ms=2.0), N_("Work for a write"))
-    flush_ms: float | None = quantity(None, N_("Flush of the disk"), "ms", ge=0.001, le=60_000, only_set=True, about=N_(
-        "Each write waits for one. Writes that come during a flush share the next. Empty: the disk takes no time."))
-    lag: Service = quantity(Exponential(mean_ms=20.0), N_("Lag of a copy"))
-    reads: Literal["leader", "any"] = quantity("leader", N_("Reads go to"), labels={"leader": N_("The leader"), "any": N_("Any instance")})
+    read: Service = quantity(Exponential(mean_ms=1.0), N_("CPU time per read"))
+    write: Service = quantity(Exponential(mean_ms=2.0), N_("CPU time per write"))
+    flush_ms: float | None = quantity(None, N_("Disk flush time"), "ms", ge=0.001, le=60_000, only_set=True, about=N_(
+        "Every write waits for a flush. Writes that arrive during a flush share the next one (group commit). Empty: no disk latency."))
+    lag: Service = quantity(Exponential(mean_ms=20.0), N_("Replication lag"))
+    reads: Literal["leader", "any"] = quantity("leader", N_("Read from"), labels={"leader": N_("Primary only"), "any": N_("Any instance")})
     connections: int | None = quantity(None, N_("Connections"), ge=1, le=100_000,
-                                       about=N_("To each instance; further calls are refused. Empty: any number."))
-    failover_s: float = quantity(10.0, N_("Time until another one leads"), "s", ge=0, le=86_400)
-    zone: int = quantity(0, N_("Zone"), ge=0, le=16, about=N_("0: its instances are spread over all zones."))
+                                       about=N_("Connection limit per instance; further calls are rejected. Empty: unlimited."))
+    failover_s: float = quantity(10.0, N_("Failover time"), "s", ge=0, le=86_400)
+    zone: int = quantity(0, N_("Zone"), ge=0, le=16, about=N_("0: instances are spread across all zones."))
     price: float = _price()
 
 
 class QueuePart(Option, title=N_("Queue")):
-    __doc__ = N_("Takes messages at once, and hands them on one by one until each was dealt with. Its endpoint is put.")
+    __doc__ = N_("A message queue: acknowledges messages immediately and delivers them to a consumer, with retries. Its endpoint is put.")
 
     kind: Literal["queue"] = "queue"
     name: str = _name("queue")
-    target: str = quantity("", N_("Hands on to"), max_length=40)
-    endpoint: str = quantity("", N_("Endpoint"), max_length=80, about=N_("Empty: the first one."))
-    work: Service = quantity(DeterministicService(mean_ms=0.1), N_("Work for a message"))
-    at_once: int = quantity(10, N_("Handed on at once"), ge=1, le=100_000)
-    tries: int = quantity(5, N_("Tries"), ge=1, le=1_000_000, about=N_("After so many a message is put aside."))
-    events: bool = quantity(False, N_("Hands on as AWS Lambda does"), only_set=True, source=ASYNCHRONOUS, about=N_(
-        "Each message at once. After an error again after one minute, then two; where the target takes no more, after 1 s, then ever later "
-        "up to 5 minutes. Tries and time-outs of queue and link do not count."))
-    error_tries: int | None = quantity(None, N_("Tries that may end in errors"), ge=1, le=100, only_set=True, source=ASYNCHRONOUS, about=N_(
-        "Of a queue that hands on as AWS Lambda does. Empty: 3."))
-    error_pause_s: float | None = quantity(None, N_("Pause after an error"), "s", ge=0.001, le=86_400, only_set=True, source=ASYNCHRONOUS,
-                                           about=N_("Of such a queue; after the second error twice as long. Empty: 60 s."))
-    age_s: float | None = quantity(None, N_("Kept for"), "s", ge=0.001, le=7_776_000, only_set=True, source=ASYNCHRONOUS, about=N_(
-        "By such a queue; then a message is put aside. Empty: 6 hours."))
-    twice_share: float | None = quantity(None, N_("Handed on twice"), ge=0, le=1, only_set=True, about=N_(
-        "Share of the messages that come again although they were dealt with. Empty: none."))
+    target: str = quantity("", N_("Consumer"), max_length=40)
+    endpoint: str = quantity("", N_("Endpoint"), max_length=80, about=N_("Empty: the first endpoint."))
+    work: Service = quantity(DeterministicService(mean_ms=0.1), N_("CPU time per message"))
+    at_once: int = quantity(10, N_("Concurrent deliveries"), ge=1, le=100_000)
+    tries: int = quantity(5, N_("Max attempts"), ge=1, le=1_000_000, about=N_("After this many attempts, a message is dead-lettered."))
+    events: bool = quantity(False, N_("AWS Lambda async invocation"), only_set=True, source=ASYNCHRONOUS, about=N_(
+        "Delivers every message immediately. Errors are retried after one minute, then two. Throttled deliveries are retried after 1 s, "
+        "backing off to at most 5 minutes. The attempt limits and timeouts of the queue and its link are ignored."))
+    error_tries: int | None = quantity(None, N_("Max attempts on error"), ge=1, le=100, only_set=True, source=ASYNCHRONOUS, about=N_(
+        "AWS Lambda async invocation only. Empty: 3."))
+    error_pause_s: float | None = quantity(None, N_("Retry delay on error"), "s", ge=0.001, le=86_400, only_set=True, source=ASYNCHRONOUS,
+                                           about=N_("AWS Lambda async invocation only. Doubles after the second error. Empty: 60 s."))
+    age_s: float | None = quantity(None, N_("Maximum event age"), "s", ge=0.001, le=7_776_000, only_set=True, source=ASYNCHRONOUS, about=N_(
+        "AWS Lambda async invocation only. Older messages are dead-lettered. Empty: 6 hours."))
+    twice_share: float | None = quantity(None, N_("Duplicate delivery rate"), ge=0, le=1, only_set=True, about=N_(
+        "Fraction of messages that are delivered again after being processed. Empty: none."))
     zone: int = quantity(1, N_("Zone"), ge=1, le=16)
     price: float = _price()
 
 
 class FunctionPart(Option, title=N_("Function")):
-    __doc__ = N_("Code that runs only when it is asked for: each call takes an idle environment, or waits until one has started.")
+    __doc__ = N_("A serverless function: each call uses an idle execution environment or waits for a cold start.")
 
     kind: Literal["function"] = "function"
     name: str = _name("function")
-    steps: Steps = quantity([], N_("Steps"), max_length=STEPS_AT_MOST, about=N_("None: it answers at once."))
-    start: Service = quantity(DeterministicService(mean_ms=250.0), N_("Time of a start"))
-    keep_alive_s: float = quantity(600.0, N_("Idle for at most"), "s", ge=0, le=86_400, about=N_("Then an environment goes."))
-    each_thing: bool = quantity(False, N_("One for each thing"), only_set=True, about=N_(
-        "It stands for as many functions as there are things to ask for. Each has environments of its own; limits hold for all together."))
-    learns: bool = quantity(False, N_("Learns when it is wanted"), only_set=True, source="M. Shahrad et al., USENIX ATC 2020", about=N_(
-        "An environment goes and comes back by how long its function was idle before, not after a fixed time."))
-    concurrency: int | None = quantity(None, N_("Calls an environment"), ge=1, le=1000, only_set=True, about=N_(
-        "So many at the same time. Those that come while one starts wait for it. Empty: one."))
-    first: Literal["latest", "youngest"] = quantity("latest", N_("Taken first"), labels={
-        "latest": N_("The one that was used last"), "youngest": N_("The one that was started last")})
-    limit: int = quantity(1000, N_("Environments at work"), ge=1, le=100_000, source=f"{LAMBDA}, scaling behavior", about=N_(
-        "At once. Where each serves one call, so many calls."))
-    reserved: int | None = quantity(None, N_("Reserved"), ge=1, le=100_000, only_set=True, source=f"{LAMBDA}, concurrency", about=N_(
-        "So many of what the account allows are kept for this function, and it gets no more. Empty: it shares with the others."))
-    wait_s: float | None = quantity(None, N_("Waits for an environment"), "s", ge=0.001, le=86_400, only_set=True, about=N_(
-        "For at most so long; then a call is refused. Empty: it is refused at once."))
-    rate_per_s: float | None = quantity(None, N_("Calls a second"), "1/s", ge=0.001, le=10_000_000, only_set=True, about=N_(
-        "Others are refused. Empty: any number."))
-    timeout_s: float | None = quantity(None, N_("Time-out"), "s", ge=0.001, le=86_400, only_set=True, about=N_(
-        "A call that takes longer is cut off, and its environment goes, unless that serves others as well. Empty: none."))
-    start_timeout_s: float | None = quantity(None, N_("Time-out of a start"), "s", ge=0.001, le=86_400, only_set=True, about=N_(
-        "A start that takes longer begins anew, and now counts as a part of the call. Empty: none."))
-    burst: int = quantity(1000, N_("Started at once"), ge=1, le=100_000, source=f"{LAMBDA}, scaling behavior")
+    steps: Steps = quantity([], N_("Steps"), max_length=STEPS_AT_MOST, about=N_("With no steps, it responds immediately."))
+    start: Service = quantity(DeterministicService(mean_ms=250.0), N_("Cold start time"))
+    keep_alive_s: float = quantity(600.0, N_("Keep-alive time"), "s", ge=0, le=86_400, about=N_(
+        "An environment is shut down after being idle for this long."))
+    each_thing: bool = quantity(False, N_("One function per key"), only_set=True, about=N_(
+        "Models a separate function for each key. Each has its own environments, and all share the same limits."))
+    learns: bool = quantity(False, N_("Adaptive keep-alive"), only_set=True, source="M. Shahrad et al., USENIX ATC 2020", about=N_(
+        "Shuts down and pre-warms environments based on a histogram of the function's idle times, instead of a fixed keep-alive."))
+    concurrency: int | None = quantity(None, N_("Concurrency per environment"), ge=1, le=1000, only_set=True, about=N_(
+        "Calls that one environment handles concurrently. Calls that arrive during its cold start wait for it. Empty: 1."))
+    first: Literal["latest", "youngest"] = quantity("latest", N_("Environment reuse order"), labels={
+        "latest": N_("Most recently used"), "youngest": N_("Most recently started")})
+    limit: int = quantity(1000, N_("Concurrency limit"), ge=1, le=100_000, source=f"{LAMBDA}, scaling behavior", about=N_(
+        "Maximum number of busy environments. With one call per environment, this is also the limit on concurrent calls."))
+    reserved: int | None = quantity(None, N_("Reserved concurrency"), ge=1, le=100_000, only_set=True, source=f"{LAMBDA}, concurrency",
+                                    about=N_(
+        "Concurrency set aside for this function from the account limit. It is also the function's maximum. Empty: the function uses "
+        "the shared pool."))
+    wait_s: float | None = quantity(None, N_("Queue timeout"), "s", ge=0.001, le=86_400, only_set=True, about=N_(
+        "How long a call may wait for an environment before it is throttled. Empty: it is throttled immediately."))
+    rate_per_s: float | None = quantity(None, N_("Rate limit"), "1/s", ge=0.001, le=10_000_000, only_set=True, about=N_(
+        "Calls over the limit are rejected. Empty: unlimited."))
+    timeout_s: float | None = quantity(None, N_("Timeout"), "s", ge=0.001, le=86_400, only_set=True, about=N_(
+        "Longer calls are aborted, and their environment is shut down unless it is serving other calls. Empty: no timeout."))
+    start_timeout_s: float | None = quantity(None, N_("Init timeout"), "s", ge=0.001, le=86_400, only_set=True, about=N_(
+        "A cold start that takes longer is retried, and the retry counts towards the call's duration. Empty: no timeout."))
+    burst: int = quantity(1000, N_("Scaling burst"), ge=1, le=100_000, source=f"{LAMBDA}, scaling behavior")
     growth_per_s: float = quantity(100.0, N_("Growth"), "1/s", ge=0, le=100_000, source=f"{LAMBDA}, scaling behavior", about=N_(
-        "Once so many were started at once, so many more may be started each second."))
-    provisioned: int = quantity(0, N_("Kept ready"), ge=0, le=100_000,
-                                about=N_("Environments that are started from the beginning, and never go."))
+        "New environments allowed per second once the scaling burst is used up."))
+    provisioned: int = quantity(0, N_("Provisioned concurrency"), ge=0, le=100_000,
+                                about=N_("Environments that are warm from the start and are never shut down."))
     aim_share: float | None = quantity(None, N_("Target utilisation"), ge=0.01, le=1, only_set=True, about=N_(
-        "Environments are started ahead, so that the calls of the last minute fill this share of them. Empty: only for a call."))
+        "Pre-warms environments so that the last minute's load would keep them at this utilisation. Empty: environments start only on "
+        "demand."))
     memory_gb: float = quantity(0.5, N_("Memory"), "GB", ge=0.001, le=1000)
-    price_per_million: float = quantity(0.2, N_("Price of a million calls"), ge=0, le=1_000_000, source=f"{LAMBDA}, pricing, US East")
-    price_gb_s: float = quantity(0.0000166667, N_("Price of a gigabyte for a second"), ge=0, le=1000, source=f"{LAMBDA}, pricing, US East")
-    price_ready_gb_s: float = quantity(0.0000041667, N_("The same for what is kept ready"), ge=0, le=1000,
-                                       source=f"{LAMBDA}, pricing, US East", about=N_("Busy or not."))
-    price_ready_busy_gb_s: float = quantity(0.0000097222, N_("And while that is busy"), ge=0, le=1000,
-                                            source=f"{LAMBDA}, pricing, US East", about=N_("In addition."))
+    price_per_million: float = quantity(0.2, N_("Price per million calls"), ge=0, le=1_000_000, source=f"{LAMBDA}, pricing, US East")
+    price_gb_s: float = quantity(0.0000166667, N_("Price per GB-second"), ge=0, le=1000, source=f"{LAMBDA}, pricing, US East")
+    price_ready_gb_s: float = quantity(0.0000041667, N_("Provisioned price per GB-second"), ge=0, le=1000,
+                                       source=f"{LAMBDA}, pricing, US East", about=N_("Charged whether the environment is busy or idle."))
+    price_ready_busy_gb_s: float = quantity(0.0000097222, N_("Provisioned execution price per GB-second"), ge=0, le=1000,
+                                            source=f"{LAMBDA}, pricing, US East", about=N_(
+                                                "Charged in addition while a provisioned environment is busy."))
 
     @field_validator("aim_share")
     @classmethod
     def _is_the_only_policy(cls, share: float | None, info: ValidationInfo) -> float | None:
         if share and (info.data.get("each_thing") or info.data.get("learns")):
-            raise ValueError(N_("A target utilisation needs a single function that does not learn when it is wanted."))
+            raise ValueError(N_("Target utilisation cannot be combined with “One function per key” or “Adaptive keep-alive”."))
         return share
 
 
 class GatewayPart(Option, title=N_("Gateway")):
-    __doc__ = N_("Stands before a part and lets in who may come: connections, headers that must arrive in time, a limit for each address.")
+    __doc__ = N_("A reverse proxy that protects a component with a connection limit, a header timeout and per-IP rate limits.")
 
     kind: Literal["gateway"] = "gateway"
     name: str = _name("gateway")
-    target: str = quantity("", N_("Stands before"), max_length=40)
+    target: str = quantity("", N_("Backend"), max_length=40)
     instances: int = _instances()
     cores: int = _cores(4)
-    work: Service = quantity(DeterministicService(mean_ms=0.05), N_("Work for a call"))
-    connections: int | None = quantity(512, N_("Connections"), ge=1, le=100_000, about=N_("Others are refused. Empty: any number."))
-    header_s: float = quantity(60.0, N_("Time for the header"), "s", ge=0.001, le=86_400, source="NGINX, client_header_timeout", about=N_(
-        "So long a connection is held by who never finishes a request."))
-    cookies: bool = quantity(False, N_("Remembers nothing of who has not finished"), source="Linux, tcp_syncookies", about=N_(
-        "When all connections are taken, those who do finish get in all the same."))
-    rate_per_s: float | None = quantity(None, N_("Rate for each address"), "1/s", ge=0.001, le=1_000_000, source="NGINX, limit_req",
+    work: Service = quantity(DeterministicService(mean_ms=0.05), N_("CPU time per call"))
+    connections: int | None = quantity(512, N_("Connections"), ge=1, le=100_000, about=N_(
+        "Calls over the limit are rejected. Empty: unlimited."))
+    header_s: float = quantity(60.0, N_("Header timeout"), "s", ge=0.001, le=86_400, source="NGINX, client_header_timeout", about=N_(
+        "How long a client can hold a connection without completing its request."))
+    cookies: bool = quantity(False, N_("SYN cookies"), source="Linux, tcp_syncookies", about=N_(
+        "Keeps no state for half-open connections, so clients that complete the handshake can connect even when the backlog is full."))
+    rate_per_s: float | None = quantity(None, N_("Rate limit per IP address"), "1/s", ge=0.001, le=1_000_000, source="NGINX, limit_req",
                                         about=N_("Empty: no limit."))
     burst: int = quantity(0, N_("Burst"), ge=0, le=1_000_000, source="NGINX, limit_req",
-                          about=N_("So many more than the rate allows may wait."))
-    delay: int | None = quantity(0, N_("Let in at once"), ge=0, le=1_000_000, source="NGINX, limit_req",
-                                 about=N_("So many of the burst. Empty: all."))
-    by_address: bool = quantity(True, N_("Each address by itself"),
-                                about=N_("Otherwise all share one limit, as behind a proxy that hides them."))
-    account_rate_per_s: float | None = quantity(None, N_("Rate for each account"), "1/s", ge=0.001, le=1_000_000, only_set=True, about=N_(
-        "The account is the thing that a request is about. The burst is the same as for addresses. Empty: no limit."))
+                          about=N_("Number of requests above the rate limit that may be queued."))
+    delay: int | None = quantity(0, N_("Burst without delay"), ge=0, le=1_000_000, source="NGINX, limit_req",
+                                 about=N_("Number of burst requests that are forwarded immediately. Empty: all (nodelay)."))
+    by_address: bool = quantity(True, N_("Limit each IP address separately"),
+                                about=N_("Off: all clients share one limit, as they do behind a proxy that hides their addresses."))
+    account_rate_per_s: float | None = quantity(None, N_("Rate limit per account"), "1/s", ge=0.001, le=1_000_000, only_set=True, about=N_(
+        "The request's key identifies the account. Uses the same burst as the per-IP limit. Empty: no limit."))
     streams: int | None = quantity(
-        None, N_("Streams of a connection"), ge=1, le=100_000, only_set=True, source="NGINX, http2_max_concurrent_streams: 128", about=N_(
-            "So many requests of one person at once; others are refused. Empty: any number."))
-    counts_cancelled: bool = quantity(False, N_("Cancelled streams count"), only_set=True, about=N_(
-        "Until the work for them is over: the defence against rapid reset."))
+        None, N_("Streams per connection"), ge=1, le=100_000, only_set=True, source="NGINX, http2_max_concurrent_streams: 128", about=N_(
+            "Maximum concurrent requests per user; further requests are rejected. Empty: unlimited."))
+    counts_cancelled: bool = quantity(False, N_("Count cancelled streams"), only_set=True, about=N_(
+        "A cancelled stream counts towards the limit until its processing ends. This mitigates Rapid Reset attacks."))
     sheds_from: float | None = quantity(
-        None, N_("Sheds load from"), ge=0.01, le=1, only_set=True, source="Envoy, overload manager", about=N_(
-            "Once this share of the connections is taken, a growing share of the requests is refused. Empty: never."))
-    handshake_ms: float | None = quantity(None, N_("Work for a TLS handshake"), "ms", ge=0.001, le=60_000, only_set=True, about=N_(
-        "A new connection costs this and one more round trip. It is closed after 75 s without a request. Empty: no TLS."))
-    authentication_ms: float | None = quantity(None, N_("Work for authentication"), "ms", ge=0.001, le=60_000, only_set=True, about=N_(
-        "For each request; one without credentials is refused. Empty: everybody is let in."))
-    zone: int = quantity(0, N_("Zone"), ge=0, le=16, about=N_("0: its instances are spread over all zones."))
+        None, N_("Load shedding threshold"), ge=0.01, le=1, only_set=True, source="Envoy, overload manager", about=N_(
+            "Once this fraction of connections is in use, a growing fraction of requests is rejected. Empty: no load shedding."))
+    handshake_ms: float | None = quantity(None, N_("CPU time per TLS handshake"), "ms", ge=0.001, le=60_000, only_set=True, about=N_(
+        "A new connection costs this CPU time plus one extra round trip. Connections close after 75 s of inactivity. Empty: no TLS."))
+    authentication_ms: float | None = quantity(None, N_("CPU time for authentication"), "ms", ge=0.001, le=60_000, only_set=True, about=N_(
+        "Per request. Requests without credentials are rejected. Empty: no authentication."))
+    zone: int = quantity(0, N_("Zone"), ge=0, le=16, about=N_("0: instances are spread across all zones."))
     price: float = _price()
 
     @field_validator("sheds_from")
     @classmethod
     def _is_a_share_of_something(cls, share: float | None, info: ValidationInfo) -> float | None:
         if share and not info.data.get("connections"):
-            raise ValueError(N_("A gateway that sheds load needs a number of connections."))
+            raise ValueError(N_("Load shedding requires a connection limit on the gateway."))
         return share
 
 
@@ -292,20 +302,20 @@ Drawn = Annotated[Clients | ServicePart | BalancerPart | GatewayPart | CachePart
 
 
 class Link(Option, title=N_("Link")):
-    __doc__ = N_("How one part calls another. Where none is drawn between two parts that talk, all of this is as it stands here.")
+    __doc__ = N_("Settings for calls from one component to another. Calls without an explicit link use the defaults.")
 
     source: str = quantity("", N_("From"), max_length=40)
     target: str = quantity("", N_("To"), max_length=40)
-    delay: Delay = quantity(NoDelay(), N_("Delay"), about=N_("Each way."))
-    timeout_ms: float | None = quantity(1000.0, N_("Time-out"), "ms", ge=0.001, le=86_400_000, about=N_("Of an attempt. Empty: none."))
-    tries: int = quantity(1, N_("Tries"), ge=1, le=100, about=N_("Attempts at most; gRPC allows 5."))
-    backoff_ms: float = quantity(100.0, N_("Back-off"), "ms", ge=0, le=3_600_000, source=f"{GRPC}, initialBackoff", about=N_(
-        "The pause before the first retry is uniform between 0 and this (full jitter)."))
-    grpc_jitter: bool = quantity(False, N_("Jitter as in gRPC"), only_set=True, source=GRPC, about=N_(
-        "Each pause is 0.8 to 1.2 times the back-off. Off: full jitter, between 0 and the back-off."))
-    backoff_most_ms: float = quantity(1000.0, N_("Longest back-off"), "ms", ge=0, le=3_600_000, source=GRPC)
+    delay: Delay = quantity(NoDelay(), N_("Delay"), about=N_("In each direction."))
+    timeout_ms: float | None = quantity(1000.0, N_("Timeout"), "ms", ge=0.001, le=86_400_000, about=N_("Per attempt. Empty: no timeout."))
+    tries: int = quantity(1, N_("Max attempts"), ge=1, le=100, about=N_("Includes the first attempt. gRPC allows at most 5."))
+    backoff_ms: float = quantity(100.0, N_("Backoff"), "ms", ge=0, le=3_600_000, source=f"{GRPC}, initialBackoff", about=N_(
+        "The delay before the first retry is uniformly distributed between 0 and this value (full jitter)."))
+    grpc_jitter: bool = quantity(False, N_("gRPC-style jitter"), only_set=True, source=GRPC, about=N_(
+        "Each delay is 0.8 to 1.2 times the backoff. Off: full jitter, between 0 and the backoff."))
+    backoff_most_ms: float = quantity(1000.0, N_("Max backoff"), "ms", ge=0, le=3_600_000, source=GRPC)
     multiplier: float = quantity(2.0, N_("Multiplier"), ge=1, le=100, source=GRPC,
-                                 about=N_("By how much the longest pause grows from one retry to the next."))
-    budget: int = quantity(0, N_("Retry tokens"), ge=0, le=1000, source=f"{GRPC}, maxTokens", about=N_(
-        "A failure takes one. While half of them or fewer are left there is no retry. 0: there is no budget."))
-    ratio: float = quantity(0.1, N_("Tokens for a success"), ge=0, le=1000, source=f"{GRPC}, tokenRatio")
+                                 about=N_("Factor by which the backoff grows with each retry."))
+    budget: int = quantity(0, N_("Retry budget (tokens)"), ge=0, le=1000, source=f"{GRPC}, maxTokens", about=N_(
+        "Each failure costs one token. Retries stop while half of the tokens or fewer remain. 0: no retry budget."))
+    ratio: float = quantity(0.1, N_("Tokens per success"), ge=0, le=1000, source=f"{GRPC}, tokenRatio")

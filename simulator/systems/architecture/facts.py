@@ -62,7 +62,7 @@ ARCHITECTURE = System(
     key="architecture", build=build, replicate=replicate, losing=losing, settles=settles,
     loads=tuple(f"parts.*.arrivals.{name}" for name in ("rate_per_s", "low_rate_per_s", "high_rate_per_s", "clients")),
     title=N_("Architecture"),
-    summary=N_("Services, caches, queues and stores that ask each other, as you draw them."),
+    summary=N_("Your own diagram of services, caches, queues and databases that call each other."),
     usual={"strategy": ("round_robin", "power_of_two", "least_connections")},
     config=Config, actions=ACTIONS, performs=PERFORMS, kernel="actors", compiled=True, cast=cast,
     estimate=expected_events, parse_estimate=measures.calls_added_up, costs=costs,
@@ -72,31 +72,34 @@ ARCHITECTURE = System(
               Measure("metrics.unpublished", better=-1), Measure("metrics.unwritten", better=-1),
               Measure("metrics.goodput", better=1), *[Measure(f"metrics.{name}", better=-1) for name, _title in COUNTED.values()],
               Measure("metrics.twice", better=-1),
-              Measure("metrics.cost_per_h", better=-1), Measure("stable", N_("No queue keeps growing"), "yes", 1)),
-    unjudged=N_("Its clients ask for pages and orders, not for single values that a judge of consistency could follow. "
-               "What was broken, the promises say."),
+              Measure("metrics.cost_per_h", better=-1), Measure("stable", N_("No queue grows without bound"), "yes", 1)),
+    unjudged=N_("Clients request pages and place orders instead of reading and writing single values, so there is no history for a "
+                "consistency checker. See the invariants for violations."),
     sources=("gRPC, proposals A6 and A9", "H. Garcia-Molina, K. Salem, Sagas, SIGMOD 1987",
              "L. Kleinrock, Queueing Systems, volume 1, 1975"),
     modelled=(
-        N_("Work on cores, threads and backlogs, delays of links; calls in sequence, together, and only sometimes."),
-        N_("Timeouts of attempts. A client's deadline is propagated, and work is cancelled when it expires, unless that is switched off."),
-        N_("Retries with exponential back-off and gRPC's retry budget. Jitter is full, or gRPC's 20 % as an option."),
-        N_("Caches with keys, size and time to live; one fetches for all; stores with a leader, copies that lag, and a change of leader."),
-        N_("Queues that hand on until it is done; sagas that undo, also after a crash of who leads them; deeds that must happen once."),
-        N_("A row and a message about it, with an outbox or without; false answers, changed and replayed messages, lying replicas, "
-           "stolen tokens, and what defends against them."),
-        N_("Functions with cold starts, limits, timeouts and list prices, with presets of three providers; redelivery of events."),
-        N_("Balancers of layers 4 and 7. Gateways with TLS, authentication, load shedding, and limits by address, account and connection."),
-        N_("Memory that bounds the calls of an instance, and disks that flush writes together."),
-        N_("Crashes, pauses, slow instances, cut and lossy links, zones, a changing load."),
+        N_("CPU cores, thread pools, backlogs and network delay; sequential, parallel and probabilistic calls."),
+        N_("Per-attempt timeouts. The client's deadline is propagated, and work is cancelled when it expires (this can be turned off)."),
+        N_("Retries with exponential backoff and gRPC's retry budget. Full jitter by default, or gRPC's 20 % jitter."),
+        N_("Caches with keys, capacity, TTL and single-flight; databases with a primary, replication lag and failover."),
+        N_("Queues with redelivery; sagas that compensate even after the orchestrator crashes; side effects that must happen at most "
+           "once."),
+        N_("Dual writes to a database and a queue, with or without a transactional outbox; spoofed responses, tampered and replayed "
+           "messages, Byzantine replicas, stolen tokens, and their mitigations."),
+        N_("Serverless functions with cold starts, limits, timeouts and list prices, with presets for three providers; event redelivery."),
+        N_("Layer 4 and layer 7 load balancers. Gateways with TLS, authentication, load shedding, and limits per IP address, account "
+           "and connection."),
+        N_("Memory limits on concurrent calls per instance, and group commit of disk writes."),
+        N_("Crashes, pauses, slow instances, link failures, message loss, availability zones and changing load."),
     ),
     left_out=(
-        N_("Status codes: every failure is retried and takes a token, whereas gRPC retries chosen codes and has no per-attempt timeout."),
-        N_("Cancellation at the timeout of an attempt: the server continues with the abandoned call."),
+        N_("Status codes: every failure is retried and costs a token, whereas gRPC retries only selected codes and has no per-attempt "
+           "timeout."),
+        N_("Cancellation when an attempt times out: the server keeps processing the abandoned call."),
         N_("Free tiers, and the rounding of billed time and memory."),
-        N_("Bandwidth, and the cost of packing and unpacking messages."),
-        N_("The cores of an environment: a provider with a target utilisation counts calls, not CPU time."),
-        N_("Processes that are killed for lack of memory, priorities among requests, and connections that are closed for abuse."),
-        N_("Data itself: a store knows the version of each thing, not what it says."),
+        N_("Bandwidth and serialization cost."),
+        N_("CPU cores of an execution environment: target utilisation is based on concurrent calls, not CPU time."),
+        N_("Out-of-memory kills, request priorities, and closing abusive connections."),
+        N_("The data itself: a database tracks the version of each key, not its value."),
     ),
 )

@@ -8,10 +8,10 @@ from simulator.systems.architecture.kernel import layout as at
 from simulator.systems.architecture.run import Run
 
 REASONS = {
-    "errors": ((at.FAILED,), N_("{share} % of the failures are errors that {part} returned.")),
-    "down": ((at.CRASHED, at.REFUSED, at.NO_INSTANCE), N_("{share} % of the failures arose while instances of {part} were down.")),
+    "errors": ((at.FAILED,), N_("{share} % of the failures are errors returned by {part}.")),
+    "down": ((at.CRASHED, at.REFUSED, at.NO_INSTANCE), N_("{share} % of the failures occurred while instances of {part} were down.")),
     "timeouts": ((at.TIMED_OUT, at.LATE), N_("{share} % of the failures are timeouts while waiting for {part}.")),
-    "refusals": ((at.REJECTED, at.LIMITED), N_("{share} % of the failures are calls that {part} refused or throttled.")),
+    "refusals": ((at.REJECTED, at.LIMITED), N_("{share} % of the failures are calls that {part} rejected or throttled.")),
 }
 
 

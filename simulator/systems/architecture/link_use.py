@@ -4,8 +4,8 @@ from simulator.engine.words import N_
 from simulator.systems.architecture.kernel import layout as at
 from simulator.systems.architecture.program import Program
 
-UNUSED = N_("The link from {source} to {target} has no effect: clients call the components that their requests (asks) name, "
-            "or else the first component.")
+UNUSED = N_("The link from {source} to {target} has no effect: clients call the components listed in their requests (the asks field), "
+            "or the first component by default.")
 
 
 def unused_link(program: Program) -> dict[str, object]:

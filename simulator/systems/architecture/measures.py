@@ -42,7 +42,7 @@ GAUGES = {
     "waiting": (N_("Queued requests"), "", waiting),
     "busiest": (N_("Highest utilisation, last 2 s"), "%", busiest),
     "dead_letters": (N_("Dead letters"), "", dead_letters),
-    "pending_messages": (N_("Messages pending"), "", pending_messages),
+    "pending_messages": (N_("Pending messages"), "", pending_messages),
 }
 
 

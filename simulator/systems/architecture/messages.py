@@ -4,7 +4,7 @@ from typing import NamedTuple
 
 
 class Call(NamedTuple):
-    """One part asks another one. attempt: the how many-th for the same."""
+    """A call from one component to another. attempt: the attempt number of this call."""
 
     request: int
     endpoint: str
@@ -12,7 +12,7 @@ class Call(NamedTuple):
 
 
 class Answer(NamedTuple):
-    """What has become of a call."""
+    """The response to a call, with its outcome."""
 
     request: int
     outcome: str

@@ -73,11 +73,11 @@ def _preset(key: str, title: str, about: str, values: Values) -> Preset:
 
 
 PRESETS = (
-    _preset("aws_lambda", "AWS Lambda", N_("One call an environment, 1,000 environments at once; what is too much is refused."),
+    _preset("aws_lambda", "AWS Lambda", N_("One call per environment and up to 1,000 concurrent environments. Excess calls are throttled."),
             LAMBDA_VALUES),
-    _preset("google_functions", "Google Cloud Run functions", N_("What is too much waits for 10 s before it is refused."), GOOGLE_VALUES),
+    _preset("google_functions", "Google Cloud Run functions", N_("Excess calls are queued for up to 10 s, then throttled."), GOOGLE_VALUES),
     _preset("azure_functions", N_("Azure Functions, Consumption plan, HTTP"),
-            N_("One more instance a second, each for many calls; the others wait."), AZURE_VALUES),
+            N_("Adds one instance per second. Each handles many calls concurrently, and excess calls are queued."), AZURE_VALUES),
     _preset("azure_functions_queue", N_("Azure Functions, Consumption plan, queues"),
-            N_("One more instance in 30 s, each for many messages."), AZURE_QUEUE_VALUES),
+            N_("Adds one instance every 30 s. Each handles many messages concurrently."), AZURE_QUEUE_VALUES),
 )

@@ -22,7 +22,8 @@ def recorded(config: Any, inputs: Mapping[str, Any]) -> NDArray[np.int64]:
     if not replayed:
         return np.zeros((3, 0), np.int64)
     if any(one != replayed[0] for one in replayed):
-        raise laws.InputMissing("config.parts", N_("All clients that replay a recording replay the same one in the same way."))
+        raise laws.InputMissing("config.parts", N_("All clients that replay a recording must use the same recording and the same replay "
+                                                   "settings."))
     recording = inputs.get(replayed[0].recording)
     work = "recorded" if getattr(recording, "demand_ns", None) is not None else "none"
     found = laws.recorded_requests(SimpleNamespace(arrivals=replayed[0], service=SimpleNamespace(law=work)), dict(inputs))

@@ -20,7 +20,7 @@ from simulator.systems.architecture.usage import billed, busy_ns, function_share
 
 PERCENTILES = {"p50": 0.5, "p90": 0.9, "p99": 0.99}
 MESSAGES = (("processed", "processed", N_("Messages processed")), ("dead", "dead_letters", N_("Dead letters")),
-            ("lost", "lost", N_("Messages lost")), ("pending", "pending", N_("Messages pending")))
+            ("lost", "lost", N_("Messages lost")), ("pending", "pending", N_("Pending messages")))
 """The metrics of a queue: (the end of its key, the name in `queues`, title)."""
 
 
@@ -108,20 +108,20 @@ def _environments(pool: Any, part: Any, now_ns: int) -> list[tuple[str, str, Any
     """Who started environments, who waited for one, and how many there were on average."""
     calls, span_ns = int(pool["cold"] + pool["waited"] + pool["warm"]), now_ns or 1
     found: list[tuple[str, str, Any, str]] = [
-        (f"{part.name}_cold", N_("Calls that started an environment"), int(pool["cold"]) / calls if calls else None, "share")]
+        (f"{part.name}_cold", N_("Cold starts"), int(pool["cold"]) / calls if calls else None, "share")]
     if part.concurrency or part.wait_s:
-        found.append((f"{part.name}_waited", N_("Calls that waited for one without starting it"),
+        found.append((f"{part.name}_waited", N_("Calls queued for an environment"),
                       int(pool["waited"]) / calls if calls else None, "share"))
     found += [
         (f"{part.name}_busy", N_("Busy environments"), float(pool["busy_area"] + pool["busy"] * now_ns) / span_ns, ""),
         (f"{part.name}_idle", N_("Idle environments"), float(pool["rested_area"] + pool["resting"] * now_ns) / span_ns, ""),
-        (f"{part.name}_refused", N_("Calls refused"), int(pool["refused"]), ""),
+        (f"{part.name}_refused", N_("Calls throttled"), int(pool["refused"]), ""),
     ]
     if part.each_thing or part.learns:
-        found.append((f"{part.name}_idle_memory", N_("Idle memory over time"),
+        found.append((f"{part.name}_idle_memory", N_("Cumulative idle memory"),
                       part.memory_gb * float(pool["rested_area"] + pool["resting"] * now_ns) / S, "GB s"))
     if part.timeout_s:
-        found.append((f"{part.name}_cut_off", N_("Calls cut off"), int(pool["overrun"]), ""))
+        found.append((f"{part.name}_cut_off", N_("Function timeouts"), int(pool["overrun"]), ""))
     return found
 
 
@@ -130,7 +130,7 @@ def _metrics(run: Run, parts: list[dict[str, Any]], span_s: float) -> list[tuple
     looked = int(shelves["hits"].sum() + shelves["misses"].sum())
     found: list[tuple[str, str, Any, str]] = [("retries", N_("Retries"), int(state.links["retries"].sum()), "")]
     if looked:
-        found.append(("hits", N_("Found in a cache"), int(shelves["hits"].sum()) / looked, "share"))
+        found.append(("hits", N_("Cache hit rate"), int(shelves["hits"].sum()) / looked, "share"))
     for pool, part in zip(state.pools, [part for part in run.config.parts if part.kind == "function"], strict=True):
         found += _environments(pool, part, run.now_ns)
     for queue in queues.outcomes(run):
@@ -141,5 +141,5 @@ def _metrics(run: Run, parts: list[dict[str, Any]], span_s: float) -> list[tuple
     found += metrics(run, span_s)
     cost = sum(part["cost"] for part in parts)
     if cost:
-        found.append(("cost_per_h", N_("Cost an hour"), cost / span_s * 3600 if span_s else 0.0, ""))
+        found.append(("cost_per_h", N_("Cost per hour"), cost / span_s * 3600 if span_s else 0.0, ""))
     return found

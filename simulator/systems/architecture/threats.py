@@ -11,69 +11,71 @@ def _part(title: str) -> str:
 
 
 def _share() -> float:
-    return quantity(0.0, N_("Share"), ge=0, le=1, about=N_("Of the calls on this link. 0: none."))
+    return quantity(0.0, N_("Share"), ge=0, le=1, about=N_("Fraction of the calls on this link that are attacked. 0: none."))
 
 
-class Forgery(Option, title=N_("False answers")):
-    __doc__ = N_("Somebody answers in the place of the part that is asked, which never hears of the call.")
-
-    source: str = _part(N_("From"))
-    target: str = _part(N_("To"))
-    share: float = _share()
-    authenticated: bool = quantity(False, N_("Answers are authenticated"), about=N_(
-        "Who asks refuses a false answer, and gets the true one."))
-    check_ms: float = quantity(0.05, N_("Time to check one"), "ms", ge=0, le=60_000, about=N_("For each call."))
-
-
-class Alteration(Option, title=N_("Changed messages")):
-    __doc__ = N_("A call gets there with another content: a payment with another amount, say.")
+class Forgery(Option, title=N_("Spoofed responses")):
+    __doc__ = N_("An attacker impersonates the called component and responds in its place. The real component never receives the call.")
 
     source: str = _part(N_("From"))
     target: str = _part(N_("To"))
     share: float = _share()
-    coded: bool = quantity(False, N_("Messages carry a code"), about=N_(
-        "It does not fit a changed message. The part that is asked refuses that one, and it is sent again."))
-    check_ms: float = quantity(0.05, N_("Work to check one"), "ms", ge=0, le=60_000, about=N_("Of the part that is asked, for each call."))
+    authenticated: bool = quantity(False, N_("Authenticate responses"), about=N_(
+        "The caller rejects a spoofed response and gets the genuine response instead."))
+    check_ms: float = quantity(0.05, N_("Verification time"), "ms", ge=0, le=60_000, about=N_("Per call."))
 
 
-class Replay(Option, title=N_("Replayed messages")):
-    __doc__ = N_("Somebody records a call and sends it once more. A service that remembers what it has done does it once.")
+class Alteration(Option, title=N_("Message tampering")):
+    __doc__ = N_("An attacker modifies a call in transit, for example the amount of a payment.")
 
     source: str = _part(N_("From"))
     target: str = _part(N_("To"))
     share: float = _share()
-    after_s: float = quantity(1.0, N_("After"), "s", ge=0, le=86_400)
+    coded: bool = quantity(False, N_("Sign messages (HMAC)"), about=N_(
+        "A tampered message fails verification. The receiver rejects it, and it is resent."))
+    check_ms: float = quantity(0.05, N_("CPU time per verification"), "ms", ge=0, le=60_000,
+                               about=N_("Spent by the receiver on every call."))
 
 
-class Liars(Option, title=N_("Lying replicas")):
-    __doc__ = N_("Some instances of a store answer each read with the same false value.")
+class Replay(Option, title=N_("Replay attack")):
+    __doc__ = N_("An attacker captures a call and sends it again. A service with idempotency keys executes it only once.")
 
-    store: str = quantity("", N_("Store"), max_length=40)
-    count: int = quantity(0, N_("Number"), ge=0, le=1000, about=N_("The last ones of its instances. 0: none."))
-    asked: int = quantity(1, N_("Instances that a reader asks"), ge=1, le=16, about=N_(
-        "All at the same time. With f liars, 2f + 1 are enough."))
-    equal: int = quantity(1, N_("Equal answers that it believes"), ge=1, le=16, about=N_("With f liars, f + 1 are needed."))
+    source: str = _part(N_("From"))
+    target: str = _part(N_("To"))
+    share: float = _share()
+    after_s: float = quantity(1.0, N_("Replay delay"), "s", ge=0, le=86_400)
+
+
+class Liars(Option, title=N_("Byzantine replicas")):
+    __doc__ = N_("Some database replicas return the same forged value for every read.")
+
+    store: str = quantity("", N_("Database"), max_length=40)
+    count: int = quantity(0, N_("Count"), ge=0, le=1000, about=N_("The highest-numbered instances are Byzantine. 0: none."))
+    asked: int = quantity(1, N_("Replicas queried per read"), ge=1, le=16, about=N_(
+        "Queried in parallel. 2f + 1 are enough to tolerate f Byzantine replicas."))
+    equal: int = quantity(1, N_("Matching replies required"), ge=1, le=16, about=N_("Tolerating f Byzantine replicas requires f + 1."))
 
 
 class Theft(Option, title=N_("Stolen tokens")):
-    __doc__ = N_("Somebody has copied the tokens by which people are known, and acts as those people until the tokens expire.")
+    __doc__ = N_("An attacker steals users' access tokens and impersonates them until the tokens expire.")
 
-    thieves: str = quantity("", N_("Clients who use them"), max_length=40, about=N_("Empty: nobody."))
+    thieves: str = quantity("", N_("Attacking clients"), max_length=40, about=N_("Empty: no attack."))
     at_s: float = quantity(10.0, N_("Stolen at"), "s", ge=0, le=86_400 * 90)
-    life_s: float = quantity(3600.0, N_("Life of a token"), "s", ge=0.001, le=86_400 * 90, about=N_("Then its owner gets another one."))
-    refresh_ms: float = quantity(5.0, N_("Work for another one"), "ms", ge=0, le=60_000)
+    life_s: float = quantity(3600.0, N_("Token lifetime"), "s", ge=0.001, le=86_400 * 90,
+                             about=N_("When a token expires, its owner gets a new token."))
+    refresh_ms: float = quantity(5.0, N_("Cost of a token refresh"), "ms", ge=0, le=60_000)
     revoked_s: float | None = quantity(None, N_("Revoked after"), "s", ge=0, le=86_400 * 90, about=N_(
-        "From then on the stolen tokens stand in a list, and each request is looked up there. Empty: there is no list."))
-    look_ms: float = quantity(0.1, N_("Work for a look into the list"), "ms", ge=0, le=60_000)
+        "After this delay, the stolen tokens are on a revocation list that every request is checked against. Empty: no revocation list."))
+    look_ms: float = quantity(0.1, N_("Cost of a revocation check"), "ms", ge=0, le=60_000)
 
 
 class Threats(Option, title=N_("Threats")):
-    __doc__ = N_("What somebody does to messages and answers, and what defends against it. Each defence costs honest people something.")
+    __doc__ = N_("Attacks on requests and responses, and their mitigations. Every mitigation adds overhead for legitimate users.")
 
-    forged: Forgery = quantity(Forgery(), N_("False answers"))
-    changed: Alteration = quantity(Alteration(), N_("Changed messages"))
-    replayed: Replay = quantity(Replay(), N_("Replayed messages"))
-    lying: Liars = quantity(Liars(), N_("Lying replicas"))
+    forged: Forgery = quantity(Forgery(), N_("Spoofed responses"))
+    changed: Alteration = quantity(Alteration(), N_("Message tampering"))
+    replayed: Replay = quantity(Replay(), N_("Replay attack"))
+    lying: Liars = quantity(Liars(), N_("Byzantine replicas"))
     stolen: Theft = quantity(Theft(), N_("Stolen tokens"))
 
 
@@ -93,16 +95,16 @@ def check(threats: Threats, parts: list[Any]) -> None:
     kinds = {part.name: part.kind for part in parts}
     named = {one for each in (threats.forged, threats.changed, threats.replayed) for one in (each.source, each.target) if one}
     if not named <= set(kinds):
-        raise ValueError(N_("A threat names a part that is not there."))
+        raise ValueError(N_("A threat refers to a component that does not exist."))
     if kinds.get(threats.replayed.source) == "function":
-        raise ValueError(N_("Calls of a function cannot be replayed: choose another link."))
+        raise ValueError(N_("Calls from a function cannot be replayed. Choose another link."))
     if threats.stolen.thieves and kinds.get(threats.stolen.thieves) != "clients":
-        raise ValueError(N_("Stolen tokens are used by clients."))
+        raise ValueError(N_("Only a clients component can use stolen tokens."))
     lying = threats.lying
     if not lying.store:
         return
     if kinds.get(lying.store) != "store":
-        raise ValueError(N_("Only the instances of a store can be lying replicas."))
+        raise ValueError(N_("Only database instances can be Byzantine replicas."))
     instances = next(part.instances for part in parts if part.name == lying.store)
     if not max(lying.count, lying.asked) <= instances or lying.equal > lying.asked:
-        raise ValueError(N_("A reader cannot ask more instances than there are, nor believe more answers than it gets."))
+        raise ValueError(N_("A read cannot query more replicas than exist, or require more matching replies than the replicas it queries."))

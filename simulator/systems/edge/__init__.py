@@ -28,8 +28,8 @@ from simulator.systems.edge.story import STORY
 
 @actors(
     title=N_("Edge and IoT"),
-    summary=N_("Devices publish over MQTT to sites near them. See how old their data gets when an uplink fails, what is dropped, and what "
-               "goes on working."),
+    summary=N_("Devices publish over MQTT to nearby edge sites. See how stale their data gets when an uplink fails, what is dropped and "
+               "what keeps working."),
     config=Config,
     actions=ACTIONS,
     performs=PERFORMS,
@@ -43,28 +43,32 @@ from simulator.systems.edge.story import STORY
         "D. S. Parker et al., Detection of mutual inconsistency in distributed systems, IEEE TSE 9(3), 1983",
     ),
     modelled=(
-        N_("Four tiers, and links with delay, bandwidth, loss and outages. A message takes as long as its bytes need."),
-        N_("MQTT on every hop: sessions and their expiry, QoS 0 to 2, subscriptions, retained messages, keep-alive and wills."),
-        N_("Queues at devices and brokers, and a spool at each site with a choice of what to drop and what to send first."),
-        N_("Brokers that accept connections at a limited rate, and clients that give up and try again."),
-        N_("Raw readings or means, and alarms that a site answers by itself."),
-        N_("Tasks on the device, at the site or in the cloud: always, by a rule, or by what was measured."),
-        N_("Devices that move between sites, and leave their session and their will behind."),
-        N_("One value that sites and the cloud change while they are apart: the later time wins, or the cloud, or both versions are kept."),
-        N_("Updates in waves, which wait for reports and are taken back if too many devices break."),
+        N_("Four tiers, connected by links with delay, bandwidth, packet loss and outages. Transmission time depends on message size."),
+        N_("MQTT on every hop: sessions and session expiry, QoS 0 to 2, subscriptions, retained messages, keep-alive and will messages."),
+        N_("Queues on devices and brokers, and a spool (store-and-forward buffer) at each site with a configurable drop policy and send "
+           "order."),
+        N_("Brokers that accept connections at a limited rate, and clients that time out and retry."),
+        N_("Raw or averaged readings, and alarms that a site handles locally."),
+        N_("Task offloading: tasks run on the device, at the site or in the cloud. Placement is fixed, rule-based or based on measured "
+           "latency."),
+        N_("Devices that roam between sites; their session and will message stay at the old site."),
+        N_("A shared value that the sites and the cloud can write while partitioned. Conflict resolution: last write wins, cloud wins, "
+           "or keep both versions."),
+        N_("Staged firmware rollouts: each wave waits for health reports, and the update is rolled back if too many devices fail."),
     ),
     left_out=(
-        N_("TCP's own repeats: a lost packet breaks its connection, unless MQTT 3.1.1 sends it again by a timer. There is no TLS."),
-        N_("A crash closes no connection: the other side finds out by its next packet, or by the keep-alive."),
-        N_("A packet id is never used again. A client keeps its unanswered messages even if the broker has lost the session."),
-        N_("Topics have two levels, and # is the only wildcard. Shared subscriptions, topic aliases and message expiry are left out."),
-        N_("The devices of a batch share one link, and fail and move together. Their pings are computed while nothing is wrong."),
-        N_("Computed pings use no bandwidth and draw no random delays."),
-        N_("There is one region, and its store of readings never fails. The download of an update does not load any link."),
-        N_("A site that loses its disk keeps its name, so its next change of the shared value replaces its earlier ones."),
-        N_("Sessions on a disk are written with every change, and no write is lost. Mosquitto writes them only now and then."),
-        N_("By default a full spool drops its oldest message, QoS 0 waits for the in-flight window, and a session takeover publishes the "
-           "will. Greengrass and Mosquitto differ; each of the three has an option."),
+        N_("TCP retransmission: a lost packet breaks the connection, unless MQTT 3.1.1 resends it on a timer. There is no TLS."),
+        N_("A crash does not close connections: the peer finds out when it next sends a packet, or through the keep-alive."),
+        N_("Packet IDs are never reused. A client keeps its unacknowledged messages even if the broker has lost the session."),
+        N_("Topics have two levels, and # is the only wildcard. Shared subscriptions, topic aliases and message expiry are not modelled."),
+        N_("Devices in a batch share one link, and fail and move together. While they are healthy, their pings are computed instead of "
+           "sent."),
+        N_("Computed pings use no bandwidth and have no random delay."),
+        N_("There is a single region, and its storage for readings never fails. Firmware downloads use no link bandwidth."),
+        N_("A site that loses its disk keeps its ID, so its next write to the shared value supersedes its earlier writes."),
+        N_("Persisted sessions are written to disk on every change, and no write is lost. Mosquitto saves them only periodically."),
+        N_("By default a full spool drops its oldest message, QoS 0 waits for the in-flight window, and a session takeover publishes "
+           "the will message. Greengrass and Mosquitto differ; all three behaviours are configurable."),
     ),
     messages=MESSAGES,
     story=STORY,
@@ -85,7 +89,7 @@ from simulator.systems.edge.story import STORY
     default_axes={"readings.qos": (0, 1, 2), "network.local.loss": (0.0, 0.01, 0.05)},
     disturbed=disturbed,
     sample=2000,
-    unjudged=N_("Devices publish readings and ask for tasks, not for values of keys: consistency models do not apply."),
+    unjudged=N_("Devices publish readings and submit tasks; they do not read or write keys, so consistency models do not apply."),
     check_nodes=False,
 )
 def cast(config: Config) -> dict[str, type[Node]]:

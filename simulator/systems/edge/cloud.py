@@ -123,7 +123,7 @@ class Cloud(Station):
         now, options = self.rollout, self.options
         assert now is not None, "a wave belongs to an update"
         if rollout.has_failed(options, now):
-            self.note(N_("Firmware {version} has broken {broken} devices: it is taken back."), version=now.version, broken=now.broken)
+            self.note(N_("Firmware {version} is being rolled back (broken devices: {broken})."), version=now.version, broken=now.broken)
             self._go_on(now._replace(phase="halted"))
         elif not rollout.is_heard(options, now) and not self.lacks("silence_is_health"):
             self._go_on(now)  # the offer or the reports may have been lost

@@ -16,16 +16,16 @@ MOSQUITTO = "mosquitto.conf, "
 GREENGRASS = "AWS IoT Greengrass, nucleus, mqtt.spooler."
 
 TWINS = {
-    "forgets_packet_ids": N_("The receiver of a message with QoS 2 does not remember its packet id, and hands it on as often as it comes."),
-    "forgets_when_sent": N_("A queue forgets a message when it is sent, and not when it is answered."),
+    "forgets_packet_ids": N_("The receiver of a QoS 2 message does not store its packet ID, so it forwards every duplicate."),
+    "forgets_when_sent": N_("A queue discards a message when it is sent instead of when it is acknowledged."),
     "drops_silently": N_("A full queue drops messages without counting them."),
-    "control_needs_uplink": N_("A site answers an alarm only while it is connected to the region."),
-    "vectors_are_summed": N_("Version vectors are compared by their sums, so that one of two concurrent changes seems to be the later."),
-    "silence_is_health": N_("An update goes on to the next wave if nobody complains, even if nobody has been heard at all."),
+    "control_needs_uplink": N_("A site handles alarms only while it is connected to the region."),
+    "vectors_are_summed": N_("Version vectors are compared by their sums, so one of two concurrent writes appears to be newer."),
+    "silence_is_health": N_("A rollout advances to the next wave if no failures are reported, even if no device has reported at all."),
 }
 
-DROPS = {"oldest": N_("the oldest message"), "newest": N_("the newest message"), "lowest_priority": N_("the oldest that is not urgent"),
-         "qos_0_then_newest": N_("the oldest with QoS 0, else the newest (Greengrass)")}
+DROPS = {"oldest": N_("the oldest message"), "newest": N_("the newest message"), "lowest_priority": N_("the oldest non-urgent message"),
+         "qos_0_then_newest": N_("the oldest QoS 0 message, else the newest (Greengrass)")}
 
 
 def group(default: Option, title: str) -> Any:
@@ -34,140 +34,146 @@ def group(default: Option, title: str) -> Any:
 
 
 class Devices(Option, title=N_("Devices")):
-    __doc__ = N_("Each is an MQTT client of the broker at its site.")
+    __doc__ = N_("Each device is an MQTT client of its site's broker.")
 
     count: int = quantity(12, N_("Devices"), ge=1, le=100_000, advertised=20_000)
-    nodes: int = quantity(60, N_("Nodes that stand for them"), ge=1, le=200, about=N_(
-        "If there are more devices than this, a node is a batch of them: they share one link, and fail and move together."))
-    join_within_s: float = quantity(0.0, N_("They first connect within"), "s", ge=0, le=DAY_S,
-                                    about=N_("When the run begins, each at a random time."))
-    queue: int = quantity(100, N_("Messages that a device holds back"), ge=0, le=1_000_000, about=N_("Beyond that it drops the oldest."))
-    on_disk: bool = quantity(False, N_("Its session survives a crash"))
-    move_every_s: float | None = quantity(None, N_("A node moves to another site every"), "s", ge=0.01, le=90 * DAY_S,
-                                          about=N_("On average. Empty: none moves by itself."))
-    says_goodbye: bool = quantity(False, N_("It disconnects before it moves"),
-                                  about=N_("Otherwise its old site takes it for dead, and publishes its will."))
+    nodes: int = quantity(60, N_("Simulated device nodes"), ge=1, le=200, about=N_(
+        "If there are more devices than nodes, each node represents a batch of devices that share one link, and fail and move together."))
+    join_within_s: float = quantity(0.0, N_("Initial connection window"), "s", ge=0, le=DAY_S,
+                                    about=N_("Each device connects at a random time within this window at the start of the run."))
+    queue: int = quantity(100, N_("Device queue limit"), ge=0, le=1_000_000, about=N_(
+        "When the queue is full, the oldest message is dropped."))
+    on_disk: bool = quantity(False, N_("Persist device sessions to disk"))
+    move_every_s: float | None = quantity(None, N_("Roaming interval"), "s", ge=0.01, le=90 * DAY_S,
+                                          about=N_("Mean time between a node's moves to another site. Empty: no automatic roaming."))
+    says_goodbye: bool = quantity(False, N_("Disconnect before roaming"),
+                                  about=N_("Otherwise the old site presumes the device dead and publishes its will message."))
 
 
 class Readings(Option, title=N_("Readings")):
-    __doc__ = N_("What devices measure and publish.")
+    __doc__ = N_("The telemetry that devices publish.")
 
-    every_s: float = quantity(10.0, N_("A device takes a reading every"), "s", ge=0.001, le=90 * DAY_S)
-    size_bytes: int = quantity(200, N_("Size of a reading"), "B", ge=1, le=100_000_000, about=N_("With all headers."))
+    every_s: float = quantity(10.0, N_("Sampling interval"), "s", ge=0.001, le=90 * DAY_S)
+    size_bytes: int = quantity(200, N_("Reading size"), "B", ge=1, le=100_000_000, about=N_("Including all headers."))
     qos: int = quantity(1, N_("QoS of readings"), ge=0, le=2, about=N_("0: at most once. 1: at least once. 2: exactly once."))
-    alarm_share: float = quantity(0.0, N_("Share of alarms"), ge=0, le=1,
-                                  about=N_("An alarm is an urgent reading. The site answers it with a command to the device."))
-    at_most: int | None = quantity(None, N_("Readings of a device"), ge=0, le=1_000_000_000, about=N_("Empty: unlimited."))
+    alarm_share: float = quantity(0.0, N_("Fraction of readings that are alarms"), ge=0, le=1,
+                                  about=N_("An alarm is an urgent reading. The site responds by sending a command to the device."))
+    at_most: int | None = quantity(None, N_("Max readings per device"), ge=0, le=1_000_000_000, about=N_("Leave empty for no limit."))
 
 
 class Mqtt(Option, title=N_("MQTT")):
-    __doc__ = N_("How all clients and brokers keep connections and sessions.")
+    __doc__ = N_("Connection and session settings for all clients and brokers.")
 
     version: Literal["v3_1_1", "v5"] = quantity("v5", N_("Version"), labels={"v3_1_1": N_("version 3.1.1"), "v5": N_("version 5")})
-    kept_sessions: bool = quantity(True, N_("Sessions outlive their connection"),
-                                   about=N_("Otherwise subscriptions and unfinished messages end with it."))
-    session_expiry_s: float = quantity(float(DAY_S), N_("A session expires after"), "s", ge=0.001, le=90 * DAY_S,
-                                       about=N_("From the end of its connection on. In version 3.1.1 it never does."))
+    kept_sessions: bool = quantity(True, N_("Persistent sessions"),
+                                   about=N_("Otherwise subscriptions and undelivered messages are discarded when the connection closes."))
+    session_expiry_s: float = quantity(float(DAY_S), N_("Session expiry interval"), "s", ge=0.001, le=90 * DAY_S,
+                                       about=N_("Counted from when the connection closes. In version 3.1.1 sessions never expire."))
     keep_alive_s: float = quantity(60.0, N_("Keep-alive"), "s", ge=0, le=65_535, source="Eclipse Paho, keepalive: 60", about=N_(
-        "A client pings after so long a silence, and the broker closes it after one and a half times as long. 0: never."))
-    wills: bool = quantity(True, N_("Devices leave a will"),
-                           about=N_("They say that they are online when they connect; the will says that they are not."))
-    will_delay_s: float = quantity(0.0, N_("A will is published after"), "s", ge=0, le=DAY_S, source="MQTT 5.0, Will Delay Interval: 0",
-                                   about=N_("Unless the client is back by then. Version 5 only."))
-    takeover_cancels_will: bool = quantity(False, N_("Session takeover cancels the will"), only_set=True, about=N_(
-        "When a client reconnects to a kept session whose old connection is still open. On: as in Mosquitto. Off: the will is published."))
-    resend_s: float | None = quantity(None, N_("An unanswered packet is sent again after"), "s", ge=0.001, le=DAY_S, about=N_(
-        "Version 3.1.1 only. Empty: a lost packet breaks the connection, and is sent again on the next one."))
-    in_flight: int = quantity(20, N_("Unanswered messages of a session"), ge=1, le=65_535, source=MOSQUITTO + "max_inflight_messages: 20")
+        "A client sends a ping after being idle for this interval; the broker disconnects it after 1.5 times the interval. 0: disabled."))
+    wills: bool = quantity(True, N_("Last Will and Testament (LWT)"),
+                           about=N_("Devices publish an online status when they connect; the will message marks them offline."))
+    will_delay_s: float = quantity(0.0, N_("Will delay interval"), "s", ge=0, le=DAY_S, source="MQTT 5.0, Will Delay Interval: 0",
+                                   about=N_("The will message is not published if the client reconnects within this time. Version 5 only."))
+    takeover_cancels_will: bool = quantity(False, N_("Session takeover cancels the will message"), only_set=True, about=N_(
+        "Applies when a client reconnects to a persistent session whose old connection is still open. On: as in Mosquitto. Off: the "
+        "will message is published."))
+    resend_s: float | None = quantity(None, N_("Retransmission timeout"), "s", ge=0.001, le=DAY_S, about=N_(
+        "Version 3.1.1 only. Empty: a lost packet breaks the connection and is resent after reconnecting."))
+    in_flight: int = quantity(20, N_("Max in-flight messages per session"), ge=1, le=65_535, source=MOSQUITTO + "max_inflight_messages: 20")
     qos_0_skips_window: bool = quantity(False, N_("QoS 0 bypasses the in-flight window"), only_set=True, about=N_(
-        "On: as in Mosquitto. Off: a message with QoS 0 waits while the limit of unacknowledged messages is reached."))
-    queue: int | None = quantity(1000, N_("Messages that a broker holds for a client"), ge=0, le=10_000_000,
+        "On: as in Mosquitto. Off: QoS 0 messages wait while the in-flight window is full."))
+    queue: int | None = quantity(1000, N_("Max queued messages per client"), ge=0, le=10_000_000,
                                  source=MOSQUITTO + "max_queued_messages: 1000", about=N_(
-        "Beyond that it drops the new ones. 0: it queues nothing. Empty: unlimited, which Mosquitto writes as 0."))
-    queue_qos_0: bool = quantity(False, N_("Messages with QoS 0 wait for a connection"), source=MOSQUITTO + "queue_qos0_messages: false")
-    persistence: bool = quantity(False, N_("Sessions and retained messages survive a broker's crash"),
+        "When the broker's queue is full, new messages are dropped. 0: no queueing. Empty: unlimited (0 in Mosquitto)."))
+    queue_qos_0: bool = quantity(False, N_("Queue QoS 0 messages while disconnected"), source=MOSQUITTO + "queue_qos0_messages: false")
+    persistence: bool = quantity(False, N_("Broker persistence (sessions and retained messages)"),
                                  source=MOSQUITTO + "persistence: false")
-    connects_per_s: float | None = quantity(None, N_("Connections that a broker accepts"), "1/s", ge=0.001, le=1_000_000,
-                                            about=N_("In order, also those that were given up meanwhile. Empty: unlimited."))
+    connects_per_s: float | None = quantity(None, N_("Broker accept rate"), "1/s", ge=0.001, le=1_000_000,
+                                            about=N_("Connection requests are processed in order, including those that have already "
+                                                     "timed out. Empty: unlimited."))
 
     @model_validator(mode="after")
     def _as_its_version_allows(self) -> "Mqtt":
         if self.version == "v5" and self.resend_s is not None:
-            raise ValueError(N_("MQTT 5 sends a packet again only on a new connection: leave resend_s empty, or choose version 3.1.1."))
+            raise ValueError(N_("MQTT 5 resends packets only after reconnecting. Leave resend_s empty, or choose version 3.1.1."))
         if self.version == "v3_1_1" and self.will_delay_s:
-            raise ValueError(N_("MQTT 3.1.1 cannot delay a will: set will_delay_s to 0, or choose version 5."))
+            raise ValueError(N_("MQTT 3.1.1 does not support a will delay. Set will_delay_s to 0, or choose version 5."))
         return self
 
 
-class Reconnect(Option, title=N_("Reconnecting")):
-    __doc__ = N_("What a client does while it has no connection.")
+class Reconnect(Option, title=N_("Reconnection")):
+    __doc__ = N_("How a disconnected client retries.")
 
-    first_within_s: float = quantity(1.0, N_("First try within"), "s", ge=0, le=DAY_S, about=N_("At a random time. 0: at once."))
-    give_up_s: float = quantity(10.0, N_("A try is given up after"), "s", ge=0.01, le=DAY_S)
-    pause_s: float = quantity(1.0, N_("Pause before the second try"), "s", ge=0, le=DAY_S,
-                              about=N_("It doubles with each try. The client waits a random part of it."))
-    longest_pause_s: float = quantity(30.0, N_("Longest pause"), "s", ge=0, le=DAY_S)
+    first_within_s: float = quantity(1.0, N_("Initial jitter"), "s", ge=0, le=DAY_S, about=N_(
+        "The first attempt starts at a random time within this window. 0: immediately."))
+    give_up_s: float = quantity(10.0, N_("Connect timeout"), "s", ge=0.01, le=DAY_S)
+    pause_s: float = quantity(1.0, N_("Initial backoff"), "s", ge=0, le=DAY_S,
+                              about=N_("Doubles after each attempt. The client waits a random fraction of it (full jitter)."))
+    longest_pause_s: float = quantity(30.0, N_("Max backoff"), "s", ge=0, le=DAY_S)
 
 
 class SpoolOptions(Option, title=N_("Spool")):
-    __doc__ = N_("Where a site keeps messages until the region has them.")
+    __doc__ = N_("The store-and-forward buffer in which a site keeps messages until the region has received them.")
 
-    size_bytes: int = quantity(2_621_440, N_("Size of the spool"), "B", ge=1, le=10**12, source=GREENGRASS + "maxSizeInBytes: 2621440")
+    size_bytes: int = quantity(2_621_440, N_("Spool size"), "B", ge=1, le=10**12, source=GREENGRASS + "maxSizeInBytes: 2621440")
     drop: Literal["oldest", "newest", "lowest_priority", "qos_0_then_newest"] = quantity(
-        "oldest", N_("A full spool drops"), labels=DROPS, about=N_("Alarms, the state of devices and the shared value are urgent."))
-    newest_first: bool = quantity(False, N_("The newest message is sent first"), about=N_("But urgent ones go before it, in their order."))
-    on_disk: bool = quantity(False, N_("The spool survives a crash"), source=GREENGRASS + "storageType: Memory")
+        "oldest", N_("When the spool is full, drop"), labels=DROPS, about=N_("Alarms, device status and the shared value count as urgent."))
+    newest_first: bool = quantity(False, N_("Send newest first (LIFO)"), about=N_(
+        "Urgent messages still go first, in their original order."))
+    on_disk: bool = quantity(False, N_("Persist the spool to disk"), source=GREENGRASS + "storageType: Memory")
 
 
 class Sites(Option, title=N_("Edge sites")):
-    __doc__ = N_("Each has a broker for its devices, and a bridge to the broker of the region.")
+    __doc__ = N_("Each site runs a broker for its devices and a bridge to the regional broker.")
 
     count: int = quantity(3, N_("Edge sites"), ge=1, le=50)
-    qos: int = quantity(2, N_("Highest QoS on the uplink"), ge=0, le=2)
-    summary_s: float | None = quantity(None, N_("Readings are summarised over"), "s", ge=0.001, le=DAY_S, about=N_(
-        "The site sends one mean for each device instead of its readings, and alarms at once. Empty: raw data."))
+    qos: int = quantity(2, N_("Max QoS on the uplink"), ge=0, le=2)
+    summary_s: float | None = quantity(None, N_("Aggregation window"), "s", ge=0.001, le=DAY_S, about=N_(
+        "The site sends one average per device instead of the raw readings; alarms are sent immediately. Empty: raw data."))
     spool: SpoolOptions = group(SpoolOptions(), N_("Spool"))
 
 
 class CloudOptions(Option, title=N_("Cloud")):
-    __doc__ = N_("It subscribes at the region to the state of devices and to the shared value.")
+    __doc__ = N_("The cloud subscribes to device status and the shared value on the regional broker.")
 
-    readings: bool = quantity(False, N_("It subscribes to readings, too"))
-    qos: int = quantity(2, N_("QoS of its subscriptions"), ge=0, le=2)
+    readings: bool = quantity(False, N_("Also subscribe to readings"))
+    qos: int = quantity(2, N_("Subscription QoS"), ge=0, le=2)
 
 
-class LocalLink(Option, title=N_("From a device to its site")):
-    __doc__ = N_("Both directions are alike.")
+class LocalLink(Option, title=N_("Device to site")):
+    __doc__ = N_("Applies to both directions.")
 
     delay_ms: float = quantity(5.0, N_("Delay"), "ms", ge=0, le=3_600_000)
-    rate_kb_s: float | None = quantity(2500.0, N_("Bandwidth of a link"), "kB/s", ge=0.001, le=1e9, about=N_("Empty: unlimited."))
-    loss: float = quantity(0.0, N_("Lost"), ge=0, le=1, about=N_("Share of messages that are lost on the way."))
+    rate_kb_s: float | None = quantity(2500.0, N_("Link bandwidth"), "kB/s", ge=0.001, le=1e9, about=N_("Leave empty for no limit."))
+    loss: float = quantity(0.0, N_("Message loss"), ge=0, le=1, about=N_("Fraction of messages lost in transit."))
 
 
-class Uplink(LocalLink, title=N_("From a site to the region")):
-    __doc__ = N_("Both directions are alike.")
+class Uplink(LocalLink, title=N_("Site to region (uplink)")):
+    __doc__ = N_("Applies to both directions.")
 
     delay_ms: float = quantity(20.0, N_("Delay"), "ms", ge=0, le=3_600_000)
-    rate_kb_s: float | None = quantity(1250.0, N_("Bandwidth of a link"), "kB/s", ge=0.001, le=1e9, about=N_("Empty: unlimited."))
+    rate_kb_s: float | None = quantity(1250.0, N_("Link bandwidth"), "kB/s", ge=0.001, le=1e9, about=N_("Leave empty for no limit."))
 
 
-class Backbone(LocalLink, title=N_("From the region to the cloud")):
-    __doc__ = N_("Both directions are alike.")
+class Backbone(LocalLink, title=N_("Region to cloud")):
+    __doc__ = N_("Applies to both directions.")
 
     delay_ms: float = quantity(10.0, N_("Delay"), "ms", ge=0, le=3_600_000)
-    rate_kb_s: float | None = quantity(None, N_("Bandwidth of a link"), "kB/s", ge=0.001, le=1e9, about=N_("Empty: unlimited."))
+    rate_kb_s: float | None = quantity(None, N_("Link bandwidth"), "kB/s", ge=0.001, le=1e9, about=N_("Leave empty for no limit."))
 
 
 class Tiers(NetworkOptions, title=N_("Network")):
-    __doc__ = N_("The links between the tiers, and what happens on all of them besides.")
+    __doc__ = N_("The links between the tiers, and settings that apply to all of them.")
 
-    delay: Delay = Field(default=ConstantDelay(delay_ms=0.0), title=N_("Delay of a message"),
-                         description=N_("On top of the delay of its link."), json_schema_extra={"unit": "", "source": CHOSEN})
-    fifo: bool = quantity(True, N_("In order"), about=N_("Whether messages between two nodes keep their order, as with TCP."))
-    message_bytes: int = quantity(100, N_("Size of a message"), "B", ge=1, le=1_000_000_000, about=N_("Of one that is no reading."))
-    local: LocalLink = group(LocalLink(), N_("From a device to its site"))
-    uplink: Uplink = group(Uplink(), N_("From a site to the region"))
-    backbone: Backbone = group(Backbone(), N_("From the region to the cloud"))
+    delay: Delay = Field(default=ConstantDelay(delay_ms=0.0), title=N_("Network delay"),
+                         description=N_("Added to each link's own delay."), json_schema_extra={"unit": "", "source": CHOSEN})
+    fifo: bool = quantity(True, N_("In order"), about=N_("Whether messages between two nodes are delivered in order, as with TCP."))
+    message_bytes: int = quantity(100, N_("Message size"), "B", ge=1, le=1_000_000_000,
+                                  about=N_("Applies to messages other than readings."))
+    local: LocalLink = group(LocalLink(), N_("Device to site"))
+    uplink: Uplink = group(Uplink(), N_("Site to region (uplink)"))
+    backbone: Backbone = group(Backbone(), N_("Region to cloud"))
 
     def law(self) -> Network:
         """The same as the engine takes it."""
@@ -183,47 +189,48 @@ class Tiers(NetworkOptions, title=N_("Network")):
 
 
 class Tasks(Option, title=N_("Tasks")):
-    __doc__ = N_("Work that a device does itself or sends away, such as recognising what is in a picture.")
+    __doc__ = N_("Work that a device runs locally or offloads, such as image recognition.")
 
-    every_s: float | None = quantity(None, N_("A device has a task every"), "s", ge=0.001, le=90 * DAY_S,
-                                     about=N_("Empty: there are none."))
-    mcycles: float = quantity(500.0, N_("Work of a task"), "Mcycles", ge=0, le=1e9)
-    data_kb: float = quantity(100.0, N_("Data of a task"), "kB", ge=0, le=1e7)
-    place: Literal["device", "edge", "cloud", "rule", "measured"] = quantity("rule", N_("A task runs"), labels={
-        "device": N_("on the device"), "edge": N_("at its edge site"), "cloud": N_("in the cloud"),
-        "rule": N_("where the options say that it is done first"), "measured": N_("where it was done first lately")})
-    device_mcycles_s: float = quantity(1000.0, N_("Speed of a device"), "Mcycles/s", ge=0.001, le=1e9)
-    edge_mcycles_s: float = quantity(8000.0, N_("Speed of an edge site"), "Mcycles/s", ge=0.001, le=1e9,
-                                     about=N_("It does one task after the other."))
-    cloud_mcycles_s: float = quantity(40_000.0, N_("Speed of the cloud"), "Mcycles/s", ge=0.001, le=1e9,
-                                      about=N_("It does any number of tasks at a time."))
-    give_up_s: float = quantity(10.0, N_("A task that was sent away is given up after"), "s", ge=0.001, le=DAY_S)
-    probe_every: int = quantity(10, N_("Tasks between two tries of another place"), ge=2, le=1_000_000,
-                                about=N_("Where the place is chosen by measuring."))
+    every_s: float | None = quantity(None, N_("Task interval per device"), "s", ge=0.001, le=90 * DAY_S,
+                                     about=N_("Empty: no tasks."))
+    mcycles: float = quantity(500.0, N_("CPU work per task"), "Mcycles", ge=0, le=1e9)
+    data_kb: float = quantity(100.0, N_("Input size per task"), "kB", ge=0, le=1e7)
+    place: Literal["device", "edge", "cloud", "rule", "measured"] = quantity("rule", N_("Run tasks"), labels={
+        "device": N_("on the device"), "edge": N_("at the edge site"), "cloud": N_("in the cloud"),
+        "rule": N_("where estimated latency is lowest"), "measured": N_("where measured latency is lowest")})
+    device_mcycles_s: float = quantity(1000.0, N_("Device CPU speed"), "Mcycles/s", ge=0.001, le=1e9)
+    edge_mcycles_s: float = quantity(8000.0, N_("Edge site CPU speed"), "Mcycles/s", ge=0.001, le=1e9,
+                                     about=N_("A site runs one task at a time."))
+    cloud_mcycles_s: float = quantity(40_000.0, N_("Cloud CPU speed"), "Mcycles/s", ge=0.001, le=1e9,
+                                      about=N_("The cloud runs any number of tasks in parallel."))
+    give_up_s: float = quantity(10.0, N_("Timeout for offloaded tasks"), "s", ge=0.001, le=DAY_S)
+    probe_every: int = quantity(10, N_("Probe interval, in tasks"), ge=2, le=1_000_000,
+                                about=N_("How often another location is probed when placement is based on measured latency."))
 
 
 class Value(Option, title=N_("Shared value")):
-    __doc__ = N_("One value, such as a target temperature, that every site and the cloud can change, also while they are apart.")
+    __doc__ = N_("A single value, such as a target temperature, that every site and the cloud can write, even while partitioned.")
 
-    winner: Literal["later_time", "version_vector", "cloud"] = quantity("later_time", N_("Of two concurrent changes wins"), labels={
-        "later_time": N_("the later one, by the writers' clocks"), "version_vector": N_("neither: version vectors keep both"),
-        "cloud": N_("that of the cloud; of two sites, the first by number")})
-    change_every_s: float | None = quantity(None, N_("Each of them changes it every"), "s", ge=0.01, le=90 * DAY_S,
-                                            about=N_("On average. Empty: only by an action."))
+    winner: Literal["later_time", "version_vector", "cloud"] = quantity("later_time", N_("Conflict resolution"), labels={
+        "later_time": N_("last write wins, by the writers' clocks"), "version_vector": N_("version vectors: keep both"),
+        "cloud": N_("cloud wins, then the lowest-numbered site")})
+    change_every_s: float | None = quantity(None, N_("Write interval per node"), "s", ge=0.01, le=90 * DAY_S,
+                                            about=N_("On average. Empty: the value changes only through actions."))
 
 
 class Updates(Option, title=N_("Updates")):
     __doc__ = N_("How the cloud rolls out new firmware.")
 
-    first_share: float = quantity(0.05, N_("Share of the devices in the first wave"), ge=0.0001, le=1)
-    growth: float = quantity(4.0, N_("Each wave reaches so many times as many"), ge=1.1, le=10_000)
-    install_s: float = quantity(20.0, N_("Time to download and install"), "s", ge=0, le=DAY_S,
-                                about=N_("On average; from half to one and a half times as long. The device is disconnected meanwhile."))
-    watch_s: float = quantity(60.0, N_("A wave is watched for"), "s", ge=0.01, le=90 * DAY_S)
-    heard_share: float = quantity(0.9, N_("Share of a wave that must have reported"), ge=0, le=1,
-                                  about=N_("Until then the next one waits."))
-    broken_share: float = quantity(0.1, N_("Share of broken devices that is tolerated"), ge=0, le=1,
-                                   about=N_("Beyond that the update is halted and taken back."))
+    first_share: float = quantity(0.05, N_("Fraction of devices in the first wave"), ge=0.0001, le=1)
+    growth: float = quantity(4.0, N_("Growth factor per wave"), ge=1.1, le=10_000)
+    install_s: float = quantity(20.0, N_("Download and install time"), "s", ge=0, le=DAY_S,
+                                about=N_("The mean; actual times range from 0.5 to 1.5 times this. The device is offline during the "
+                                         "install."))
+    watch_s: float = quantity(60.0, N_("Bake time per wave"), "s", ge=0.01, le=90 * DAY_S)
+    heard_share: float = quantity(0.9, N_("Fraction of a wave that must report"), ge=0, le=1,
+                                  about=N_("The next wave does not start until this fraction has reported."))
+    broken_share: float = quantity(0.1, N_("Max fraction of broken devices"), ge=0, le=1,
+                                   about=N_("Above this threshold the rollout is halted and rolled back."))
 
 
 class Config(ActorConfig, title=N_("Edge and IoT")):
@@ -233,14 +240,14 @@ class Config(ActorConfig, title=N_("Edge and IoT")):
     readings: Readings = group(Readings(), N_("Readings"))
     sites: Sites = group(Sites(), N_("Edge sites"))
     mqtt: Mqtt = group(Mqtt(), N_("MQTT"))
-    reconnect: Reconnect = group(Reconnect(), N_("Reconnecting"))
+    reconnect: Reconnect = group(Reconnect(), N_("Reconnection"))
     cloud: CloudOptions = group(CloudOptions(), N_("Cloud"))
     tasks: Tasks = group(Tasks(), N_("Tasks"))
     value: Value = group(Value(), N_("Shared value"))
     updates: Updates = group(Updates(), N_("Updates"))
     network: Tiers = group(Tiers(), N_("Network"))
     faulty: Literal["none", "forgets_packet_ids", "forgets_when_sent", "drops_silently", "control_needs_uplink", "vectors_are_summed",
-                    "silence_is_health"] = quantity("none", N_("Bug to find"), about=N_("One rule that is left out."))
+                    "silence_is_health"] = quantity("none", N_("Planted bug"), about=N_("Removes one rule from the implementation."))
 
     @property
     def batches(self) -> int:

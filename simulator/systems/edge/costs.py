@@ -13,7 +13,7 @@ IDLE_DEVICE_BYTES, CONNECTED_DEVICE_BYTES = 2_500, 6_500
 EVENT_BYTES, TABLE_ROW_BYTES = 200, 250
 """For an event that is held, and in addition while the tables of its segment are built."""
 
-FEWER_EVENTS = N_("lower {field} or duration_s, or let the devices do less")
+FEWER_EVENTS = N_("lower {field} or duration_s, or reduce device activity")
 
 
 def estimate(config: Config, duration_ns: int, _inputs: object) -> float:

@@ -148,10 +148,10 @@ class Device(Station):
         """It goes to the site of this number; to the next one where that is -1."""
         sites = self.roster["site"]
         if site >= len(sites):
-            raise ActionRefused("params.site", N_("There is no such node here: {target}."), target=f"site-{site}")
+            raise ActionRefused("params.site", N_("Unknown node: {target}."), target=f"site-{site}")
         wanted = sites[(sites.index(self.site) + 1) % len(sites) if site < 0 else site]
         if wanted == self.site:
-            raise ActionRefused("params.site", N_("{target} is at {site} already."), target=self.id, site=wanted)
+            raise ActionRefused("params.site", N_("{target} is already at {site}."), target=self.id, site=wanted)
         self._move(wanted)
         return {"site": wanted}
 

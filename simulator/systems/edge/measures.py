@@ -18,8 +18,8 @@ Row = tuple[str, str, Any, str]
 LOSSES = {
     FULL["device"]: N_("Readings dropped by a full device queue"), FULL["site"]: N_("Readings dropped by a full spool"),
     FULL["region"]: N_("Readings dropped by the region's full queue"), CRASH: N_("Readings dropped in a crash"),
-    SESSION: N_("Readings dropped with an ended session"), OFFLINE: N_("QoS 0 readings dropped while disconnected"),
-    UNSUBSCRIBED: N_("Readings dropped without a subscription"), LOST: N_("Readings lost in transit"),
+    SESSION: N_("Readings dropped when a session ended"), OFFLINE: N_("QoS 0 readings dropped while disconnected"),
+    UNSUBSCRIBED: N_("Readings dropped with no subscriber"), LOST: N_("Readings lost in transit"),
 }
 """The title of each way to lose a reading. All but the last add up to the dropped readings."""
 
@@ -88,28 +88,28 @@ def _of_readings(world: Any) -> list[Row]:
     delivered = counts["at_cloud" if options.cloud.readings else "arrived"]
     full_ns, drained_ns = books.times_ns.get("full"), books.times_ns.get("drained")
     return [
-        ("age_s", N_("Mean age of data"), books.ages.lasting_mean_ns(now_ns) / S if counts["arrived"] else None, "s"),
+        ("age_s", N_("Mean data age"), books.ages.lasting_mean_ns(now_ns) / S if counts["arrived"] else None, "s"),
         ("made", N_("Readings taken"), counts["made"], ""),
-        ("delivered_share", N_("Share of readings at their destination"), _ratio(delivered, counts["made"]), "share"),
-        ("arrived", N_("Readings at the region"), counts["arrived"], ""),
-        ("arrived_share", N_("Share of readings at the region"), _ratio(counts["arrived"], counts["made"]), "share"),
-        ("twice", N_("Readings that came again"), counts["twice"], ""),
+        ("delivered_share", N_("Fraction of readings delivered"), _ratio(delivered, counts["made"]), "share"),
+        ("arrived", N_("Readings received by the region"), counts["arrived"], ""),
+        ("arrived_share", N_("Fraction of readings received by the region"), _ratio(counts["arrived"], counts["made"]), "share"),
+        ("twice", N_("Duplicate readings"), counts["twice"], ""),
         ("dropped", N_("Dropped readings"), outcomes.readings(*DROP_CAUSES), ""),
         *((loss, title, outcomes.readings(loss), "") for loss, title in LOSSES.items() if _can_happen(options, loss)),
         *([("alarms_dropped", N_("Dropped alarms"), outcomes.alarms(*DROP_CAUSES), ""),
            *[("alarms_lost", N_("Alarms lost in transit"), outcomes.alarms(LOST), "")] * _can_happen(options, LOST),
-           ("commands", N_("Commands that reached their device"), len(books.commanded), "")] if options.readings.alarm_share else ()),
-        *([("at_cloud", N_("Readings in the cloud"), counts["at_cloud"], "")] if options.cloud.readings else ()),
-        ("queued", N_("Readings still in a queue"), outcomes.readings(QUEUED), ""),
-        ("on_link", N_("Readings in transit and in no queue"), outcomes.readings(ON_LINK), ""),
-        ("delay_ms", N_("Mean time from device to region"), delays["mean"], "ms"),
-        ("delay_p99_ms", N_("Time from device to region, p99"), delays["p99"], "ms"),
-        ("deliveries", N_("Deliveries of a reading at its site"), _ratio(counts["delivered"], counts["published"]), ""),
-        ("packets", N_("Packets for a reading between device and site"), _ratio(books.packets, counts["published"]), ""),
-        ("uplink_b_s", N_("Readings on all uplinks"), _ratio(counts["uplink_bytes"] * S, now_ns), "B/s"),
-        ("spool_most", N_("Most messages in a spool"), counts["spool_most"], ""),
-        ("full_s", N_("Time until a spool was full"), None if full_ns is None else full_ns / S, "s"),
-        ("drained_s", N_("Longest time to send a backlog"), None if drained_ns is None else drained_ns / S, "s"),
+           ("commands", N_("Commands delivered to devices"), len(books.commanded), "")] if options.readings.alarm_share else ()),
+        *([("at_cloud", N_("Readings received by the cloud"), counts["at_cloud"], "")] if options.cloud.readings else ()),
+        ("queued", N_("Readings still queued"), outcomes.readings(QUEUED), ""),
+        ("on_link", N_("Readings in flight, not held in any queue"), outcomes.readings(ON_LINK), ""),
+        ("delay_ms", N_("Mean device-to-region latency"), delays["mean"], "ms"),
+        ("delay_p99_ms", N_("p99 device-to-region latency"), delays["p99"], "ms"),
+        ("deliveries", N_("Deliveries to the site per reading"), _ratio(counts["delivered"], counts["published"]), ""),
+        ("packets", N_("Packets per reading between device and site"), _ratio(books.packets, counts["published"]), ""),
+        ("uplink_b_s", N_("Uplink traffic from readings"), _ratio(counts["uplink_bytes"] * S, now_ns), "B/s"),
+        ("spool_most", N_("Peak messages in a spool"), counts["spool_most"], ""),
+        ("full_s", N_("Time until a spool filled up"), None if full_ns is None else full_ns / S, "s"),
+        ("drained_s", N_("Longest backlog drain time"), None if drained_ns is None else drained_ns / S, "s"),
     ]
 
 
@@ -117,43 +117,43 @@ def _of_connections(world: Any) -> list[Row]:
     counts = books_of(world).counts
     return [
         ("connected", N_("Connected devices"), summed("device", "connected")(world), ""),
-        ("connects", N_("Tries to connect"), counts["connects"], ""),
-        ("wills", N_("Published wills"), counts["wills"], ""),
-        ("false_wills", N_("Wills of living devices"), counts["false_wills"], ""),
+        ("connects", N_("Connection attempts"), counts["connects"], ""),
+        ("wills", N_("Will messages published"), counts["wills"], ""),
+        ("false_wills", N_("Will messages for live devices"), counts["false_wills"], ""),
     ]
 
 
 def _of_tasks(world: Any) -> list[Row]:
     counts = books_of(world).counts
     return [
-        ("task_ms", N_("Mean time of a task"), latency_ms(world.telling.latencies_ns)["mean"], "ms"),
-        ("tasks_device", N_("Tasks on devices"), counts["tasks_device"], ""),
-        ("tasks_edge", N_("Tasks at edge sites"), counts["tasks_edge"], ""),
-        ("tasks_cloud", N_("Tasks in the cloud"), counts["tasks_cloud"], ""),
+        ("task_ms", N_("Mean task latency"), latency_ms(world.telling.latencies_ns)["mean"], "ms"),
+        ("tasks_device", N_("Tasks run on devices"), counts["tasks_device"], ""),
+        ("tasks_edge", N_("Tasks run at edge sites"), counts["tasks_edge"], ""),
+        ("tasks_cloud", N_("Tasks run in the cloud"), counts["tasks_cloud"], ""),
     ]
 
 
 def _of_value(world: Any) -> list[Row]:
     kept = [node.versions for node in (*world.of("site"), *world.of("cloud")) if node.state != "removed"]
     return [
-        ("changes_lost", N_("Lost changes of the shared value"), len(books_of(world).lost_changes), ""),
-        *([("views", N_("Different views of the shared value"), len(dict.fromkeys(kept)), ""),
-           ("versions", N_("Most versions of it at one node"), max(map(len, kept)), "")] if any(kept) else ()),
+        ("changes_lost", N_("Lost writes to the shared value"), len(books_of(world).lost_changes), ""),
+        *([("views", N_("Distinct replica states of the shared value"), len(dict.fromkeys(kept)), ""),
+           ("versions", N_("Most concurrent versions on one node"), max(map(len, kept)), "")] if any(kept) else ()),
     ]
 
 
 def _of_updates(world: Any) -> list[Row]:
     """Each device runs the newest firmware, is installing one, or runs an older one."""
     books = books_of(world)
-    rows: list[Row] = [("ever_broken", N_("Devices that an update broke"), len(books.broken), "")]
+    rows: list[Row] = [("ever_broken", N_("Devices ever broken by an update"), len(books.broken), "")]
     if not books.counts["firmwares"]:
         return rows
     settled = [unit.firmware for node in world.playing["device"] for unit in node.line if unit.coming is None or has_crashed(node)]
     updated = settled.count(FIRST_FIRMWARE + books.counts["firmwares"])
     return [*rows, ("updated", N_("Updated devices"), updated, ""),
-            ("installing", N_("Devices that are installing firmware"), world.options.devices.count - len(settled), ""),
+            ("installing", N_("Devices installing firmware"), world.options.devices.count - len(settled), ""),
             ("not_updated", N_("Devices on older firmware"), len(settled) - updated, ""),
-            ("broken", N_("Devices broken by an update"), _broken(world), "")]
+            ("broken", N_("Devices currently broken by an update"), _broken(world), "")]
 
 
 def _ratio(part: int, whole: int) -> float | None:
@@ -175,14 +175,14 @@ STUDIED = ("age_s", "arrived_share", "twice", "dropped", "delay_ms", "packets", 
            "changes_lost", "ever_broken", "delivered_share")
 
 GAUGES = {
-    "age": (N_("Age of data"), "s", _age_s),
-    "oldest": (N_("Age of the oldest data"), "s", oldest_s),
+    "age": (N_("Data age"), "s", _age_s),
+    "oldest": (N_("Max data age"), "s", oldest_s),
     "connected": (N_("Connected devices"), "", summed("device", "connected")),
-    "queued": (N_("Messages that wait"), "", _waiting),
+    "queued": (N_("Queued messages"), "", _waiting),
     "dropped": (N_("Dropped readings"), "", lambda world: outcomes_of(world).readings(*DROP_CAUSES)),
-    "twice": (N_("Readings that came again"), "", counted("twice")),
-    "broken": (N_("Devices broken by an update"), "", _broken),
-    "down": (N_("Devices that are down"), "", _down),
-    "readings_queued": (N_("Readings still in a queue"), "", lambda world: outcomes_of(world).readings(QUEUED)),
+    "twice": (N_("Duplicate readings"), "", counted("twice")),
+    "broken": (N_("Devices currently broken by an update"), "", _broken),
+    "down": (N_("Devices down"), "", _down),
+    "readings_queued": (N_("Readings still queued"), "", lambda world: outcomes_of(world).readings(QUEUED)),
     **{loss: (title, "", _loss_gauge(loss)) for loss, title in LOSSES.items()},
 }

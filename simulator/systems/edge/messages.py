@@ -12,7 +12,7 @@ SHORT_BYTES = 4
 
 
 class Connect(NamedTuple):
-    """A client asks for a connection, and leaves its will."""
+    """A client requests a connection and registers its will message."""
 
     client: str
     connection: int
@@ -20,7 +20,7 @@ class Connect(NamedTuple):
 
 
 class Connack(NamedTuple):
-    """The broker accepts the connection, and says whether it still had a session of this client."""
+    """The broker accepts the connection and reports whether it still has a session for this client."""
 
     client: str
     connection: int
@@ -28,7 +28,7 @@ class Connack(NamedTuple):
 
 
 class Subscribe(NamedTuple):
-    """A client wants the messages of these topics, with this QoS at most."""
+    """A client subscribes to these topics, with this maximum QoS."""
 
     client: str
     connection: int
@@ -38,7 +38,7 @@ class Subscribe(NamedTuple):
 
 
 class Suback(NamedTuple):
-    """The broker has noted the subscriptions; retained messages follow."""
+    """The broker acknowledges the subscriptions; retained messages follow."""
 
     client: str
     connection: int
@@ -46,7 +46,7 @@ class Suback(NamedTuple):
 
 
 class Publish(NamedTuple):
-    """A message on its way to a broker, or from a broker to a subscriber."""
+    """A message sent to a broker, or from a broker to a subscriber."""
 
     client: str
     connection: int
@@ -58,7 +58,7 @@ class Publish(NamedTuple):
 
 
 class Puback(NamedTuple):
-    """The receiver has a message with QoS 1: the sender may forget it."""
+    """Acknowledges a QoS 1 message: the sender can discard it."""
 
     client: str
     connection: int
@@ -67,7 +67,7 @@ class Puback(NamedTuple):
 
 
 class Pubrec(NamedTuple):
-    """The receiver has a message with QoS 2, and remembers its packet id."""
+    """The receiver acknowledges a QoS 2 message and stores its packet ID."""
 
     client: str
     connection: int
@@ -76,7 +76,7 @@ class Pubrec(NamedTuple):
 
 
 class Pubrel(NamedTuple):
-    """The sender will never send this message again: the receiver may forget the packet id."""
+    """The sender will not resend this message: the receiver can release the packet ID."""
 
     client: str
     connection: int
@@ -85,7 +85,7 @@ class Pubrel(NamedTuple):
 
 
 class Pubcomp(NamedTuple):
-    """The receiver has forgotten the packet id: the exchange is over."""
+    """The receiver has released the packet ID: the QoS 2 exchange is complete."""
 
     client: str
     connection: int
@@ -94,7 +94,7 @@ class Pubcomp(NamedTuple):
 
 
 class Pingreq(NamedTuple):
-    """A client that has been silent says that it is still there."""
+    """Keep-alive ping from an idle client."""
 
     client: str
     connection: int
@@ -102,7 +102,7 @@ class Pingreq(NamedTuple):
 
 
 class Pingresp(NamedTuple):
-    """The broker is still there, too."""
+    """The broker's response to a keep-alive ping."""
 
     client: str
     connection: int
@@ -110,21 +110,21 @@ class Pingresp(NamedTuple):
 
 
 class Disconnect(NamedTuple):
-    """A client leaves on purpose: its will is not published."""
+    """A client disconnects gracefully, so its will message is not published."""
 
     client: str
     connection: int
 
 
 class Reset(NamedTuple):
-    """TCP says that the other side has no such connection any more."""
+    """TCP reset: the connection no longer exists on the peer."""
 
     client: str
     connection: int
 
 
 class Task(NamedTuple):
-    """A device sends a task with its data to its site, or through it to the cloud."""
+    """A device offloads a task and its input to its edge site, or via the site to the cloud."""
 
     operation: int
     device: str
@@ -134,7 +134,7 @@ class Task(NamedTuple):
 
 
 class Result(NamedTuple):
-    """The result of a task goes back the way that the task came."""
+    """The result of a task, returned along the same path."""
 
     operation: int
     device: str

@@ -8,53 +8,55 @@ from simulator.systems.edge import rollout
 from simulator.systems.edge.books import books_of
 
 
-@always(N_("While a session is kept, it hands a message with QoS 2 on once only."), watch=("twice",))
+@always(N_("Exactly-once delivery: within a session, a QoS 2 message is forwarded only once."), watch=("twice",))
 def exactly_once(world: Any) -> Breach | None:
     if world.node.twice is None:
         return None
     topic, packet = world.node.twice
-    return Breach(N_("{node} takes packet {packet} on {topic} a second time, although it has QoS 2."), node=world.node.id, packet=packet,
+    return Breach(N_("{node} accepts QoS 2 packet {packet} on {topic} a second time."), node=world.node.id, packet=packet,
                   topic=topic)
 
 
-@always(N_("A message with QoS 1 or 2 stays in its queue until the other side has it, or it is counted as dropped."), watch=("_missing",))
+@always(N_("No silent loss: a QoS 1 or 2 message stays queued until the peer has received it or it is counted as dropped."),
+        watch=("_missing",))
 def at_least_once(world: Any) -> Breach | None:
     if world.node._missing is None:
         return None
     peer, count = world.node._missing
-    return Breach(N_("{node} no longer has messages that never got to {peer}: {count} of them."), node=world.node.id, peer=peer,
+    return Breach(N_("{node} has discarded messages that never reached {peer} ({count} in total)."), node=world.node.id, peer=peer,
                   count=count)
 
 
-@always(N_("Of each queue: messages in = out + queued + dropped."), watch=("_audited",))
+@always(N_("Message conservation: for every queue, messages in = out + queued + dropped."), watch=("_audited",))
 def queues_balance(world: Any) -> Breach | None:
     sessions = world.node.sessions
     for session in (sessions[client] for client in world.node._audited[1] if client in sessions):
         account, queued = session.account, len(session.spool.usual) + len(session.spool.urgent) + len(session.flying)
         if account.taken != account.passed + queued + account.dropped:
-            return Breach(N_("A queue of {node} took {taken} messages, but {passed} are out, {queued} queued and {dropped} dropped."),
+            return Breach(N_("The counts of a queue on {node} do not add up: {taken} in, but {passed} out, {queued} queued and "
+                             "{dropped} dropped."),
                           node=world.node.id, taken=account.taken, passed=account.passed, queued=queued, dropped=account.dropped)
     return None
 
 
-@always(N_("A site answers every alarm, with or without its uplink."), watch=("alarms",))
+@always(N_("Edge autonomy: a site handles every alarm, even when its uplink is down."), watch=("alarms",))
 def control_is_local(world: Any) -> Breach | None:
     site = world.node
     if site.commands == site.alarms:
         return None
-    return Breach(N_("{site} leaves an alarm unanswered."), site=site.id)
+    return Breach(N_("{site} fails to handle an alarm."), site=site.id)
 
 
-@always(N_("With version vectors, a change is replaced only by one whose writer knew of it."), watch=("_lost",),
+@always(N_("No lost updates: with version vectors, a write is superseded only by a write that has seen it."), watch=("_lost",),
         when=("value.winner", ("version_vector",)))
 def no_change_is_lost(world: Any) -> Breach | None:
     for lost in world.node._lost:
-        return Breach(N_("{node} forgets that {writer} set the value to {value}, although nobody has overwritten that."),
+        return Breach(N_("{node} discards the value {value} written by {writer}, although no later write supersedes it."),
                       node=world.node.id, writer=lost.writer, value=lost.value)
     return None
 
 
-@always(N_("An update reaches the next wave only after enough devices of the one before have installed it."), watch=("rollout",))
+@always(N_("Rollout gating: a wave starts only after enough devices in the previous wave have installed the update."), watch=("rollout",))
 def waves_wait(world: Any) -> Breach | None:
     now = world.node.rollout
     if now is None or now.wave == 1 or world.ghost.get("wave", ()) >= (now.version, now.wave):
@@ -64,11 +66,11 @@ def waves_wait(world: Any) -> Breach | None:
     installed = len(books_of(world).installed.get(now.version, ()))
     if installed >= round(world.options.updates.heard_share * before, 6):
         return None
-    return Breach(N_("Wave {wave} begins, although only {installed} of {count} devices have installed the update."), wave=now.wave,
+    return Breach(N_("Wave {wave} starts although only {installed} of {count} devices have installed the update."), wave=now.wave,
                   installed=installed, count=before)
 
 
-@sometimes(N_("A reading arrives at the region twice."), watch=("again",))
+@sometimes(N_("The region receives a duplicate reading."), watch=("again",))
 def a_reading_comes_twice(world: Any) -> bool:
     return world.node.again > 0
 
@@ -78,7 +80,7 @@ def a_message_is_dropped(world: Any) -> bool:
     return world.node.dropped > 0
 
 
-@sometimes(N_("A site has sent all that piled up without its uplink."), watch=("queued",))
+@sometimes(N_("A site drains its backlog after an uplink outage."), watch=("queued",))
 def a_backlog_drains(world: Any) -> bool:
     return "drained" in books_of(world).times_ns
 
@@ -88,27 +90,27 @@ def all_are_connected(world: Any) -> bool:
     return world.node.connected == world.node.devices and all(one.connected == one.devices for one in world.of("device"))
 
 
-@sometimes(N_("A will is published."), watch=("wills",))
+@sometimes(N_("A will message is published."), watch=("wills",))
 def a_will_is_published(world: Any) -> bool:
     return world.node.wills > 0
 
 
-@sometimes(N_("The will of a living device is published."), watch=("wills",))
+@sometimes(N_("A will message is published for a live device."), watch=("wills",))
 def a_will_is_false(world: Any) -> bool:
     return books_of(world).counts["false_wills"] > 0
 
 
-@sometimes(N_("A change of the shared value is lost."), watch=("_lost",))
+@sometimes(N_("A write to the shared value is lost."), watch=("_lost",))
 def a_change_is_lost(world: Any) -> bool:
     return bool(books_of(world).lost_changes)
 
 
-@sometimes(N_("An update has reached all devices."), watch=("rollout",))
+@sometimes(N_("A rollout reaches all devices."), watch=("rollout",))
 def an_update_is_done(world: Any) -> bool:
     return world.node.rollout is not None and world.node.rollout.phase == "done"
 
 
-@sometimes(N_("An update is halted."), watch=("rollout",))
+@sometimes(N_("A rollout is halted."), watch=("rollout",))
 def an_update_is_halted(world: Any) -> bool:
     return world.node.rollout is not None and world.node.rollout.phase == "halted"
 

@@ -79,7 +79,7 @@ class Site(Station):
         self.books.counts["wills"] += 1
         self.books.counts["false_wills"] += device.state in ("up", "paused")
         if device.devices == 1:
-            self.note(N_("{site} publishes the will of {device}."), site=self.id, device=device.id)
+            self.note(N_("{site} publishes the will message of {device}."), site=self.id, device=device.id)
         self._forward(will)
 
     # Readings

@@ -22,25 +22,25 @@ from simulator.systems.federated_learning.server import Server
 from simulator.systems.federated_learning.story import STORY
 
 _UP = ("up",)
-_NOT_UP = N_("{target} is {state}: it can do nothing.")
+_NOT_UP = N_("{target} is {state} and cannot perform this action.")
 
 ACTIONS = (
-    ActionSpec("attack", N_("Have it lie"), "client", _UP, _NOT_UP,
-               (Param("how", N_("How it lies"), "reverse", choices=("reverse", "noise", "labels", "none")),
-                Param("scale", N_("Times as long as the true update"), 10.0, 0.0, 100.0)), "l",
-               N_("from now on, lies of {target}: {how}")),
-    ActionSpec("pace", N_("Change its speed"), "client", _UP, _NOT_UP, (Param("factor", N_("Times as long as usual"), 5.0, 0.01, 1000.0),),
-               "", N_("{target} now needs {factor} times as long")),
+    ActionSpec("attack", N_("Poison its updates"), "client", _UP, _NOT_UP,
+               (Param("how", N_("Attack type"), "reverse", choices=("reverse", "noise", "labels", "none")),
+                Param("scale", N_("Scale factor of the poisoned update"), 10.0, 0.0, 100.0)), "l",
+               N_("set the attack by {target} to: {how}")),
+    ActionSpec("pace", N_("Change speed"), "client", _UP, _NOT_UP, (Param("factor", N_("Slowdown factor"), 5.0, 0.01, 1000.0),),
+               "", N_("set the slowdown factor of {target} to {factor}")),
     ActionSpec("train", N_("Train for more rounds"), "server", _UP, _NOT_UP,
-               (Param("rounds", N_("Rounds of training"), 5, 1, ROUNDS_AT_MOST, integer=True),), "",
-               N_("{target} trains for more rounds: {rounds}")),
+               (Param("rounds", N_("Training rounds"), 5, 1, ROUNDS_AT_MOST, integer=True),), "",
+               N_("added training rounds on {target}: {rounds}")),
 )
 
 
 @actors(
     title=N_("Federated learning"),
-    summary=N_("Clients train one model on handwritten digits that never leave them. See what uneven data, stragglers, liars and "
-               "privacy cost."),
+    summary=N_("Clients jointly train a model on handwritten digits without sharing their data. See the cost of non-IID data, "
+               "stragglers, poisoning and privacy."),
     config=Config,
     actions=ACTIONS,
     estimate=estimate,
@@ -61,33 +61,37 @@ ACTIONS = (
     ),
     modelled=(
         N_("Real training: softmax regression with 650 weights on 1,347 handwritten digits, tested on 450 others after every round."),
-        N_("Clients whose digits are alike, sorted into shards, uneven by a Dirichlet law, or with one digit that only stragglers have."),
+        N_("Data partitioning: IID, label-sorted shards, Dirichlet, or one digit held only by stragglers."),
         N_("FedSGD, FedAvg, FedProx and SCAFFOLD; the weighted mean, the median, the trimmed mean and Krum."),
-        N_("Stragglers, drop-outs and a deadline. An answer to an earlier round is dropped; a round with too few answers is repeated."),
-        N_("A server that stores the model after every round, and repeats the round in which it crashed."),
-        N_("Liars that reverse their update, send noise, or train on false labels."),
-        N_("Secure aggregation with drop-outs: key agreement, pairwise and own masks, and Shamir's shares with a threshold."),
-        N_("Differential privacy for each client: clipping, Gaussian noise, Rényi accounting, and a budget that stops the training."),
-        N_("The bytes of models, keys and shares, and the energy that clients use to train, send and receive."),
-        N_("The same bits on every machine: matrices are multiplied in whole numbers, and sums have a fixed order."),
+        N_("Stragglers, dropouts and a round deadline. Stale updates from earlier rounds are dropped; a round with too few updates is "
+           "repeated."),
+        N_("A server that checkpoints the model after every round and repeats a round interrupted by a crash."),
+        N_("Poisoning clients that flip the sign of their update, send noise or train on flipped labels."),
+        N_("Secure aggregation with dropouts: key agreement, pairwise masks and self-masks, and Shamir threshold secret sharing."),
+        N_("Client-level differential privacy: clipping, Gaussian noise, Rényi accounting, and a privacy budget that stops training."),
+        N_("Traffic for models, keys and shares, and the energy that clients use to train, send and receive."),
+        N_("Bit-identical results on every machine: matrix multiplication uses integers, and sums are computed in a fixed order."),
     ),
     left_out=(
-        N_("Deep networks: this model is linear and its loss convex, so uneven data harms it less. Updates are not compressed."),
-        N_("The server tests the model on digits of its own; in practice it has none, and asks the clients."),
-        N_("The server picks among all clients, also those that are down. No client joins later, and rounds do not overlap."),
-        N_("Liars do not collude or adapt to the aggregator, and tell the truth about their examples and control variates."),
-        N_("In secure aggregation the server is curious but follows the protocol: there are no signatures. Keys have only 61 bits."),
-        N_("The server is trusted to add the noise. The epsilon holds against those who see only the models, and not who was picked."),
-        N_("Where clients are sampled, the accounting uses whole Rényi orders, so a large epsilon is somewhat overstated. With masks it "
-           "takes no credit for sampling."),
-        N_("A node that loses its disk forgets its control variate; the server also forgets the model and the privacy it has spent."),
-        N_("Speeds and powers of devices are chosen, not measured. Keys and shares take no time to compute or to send, headers have no "
-           "bytes, and the server's bandwidth is unlimited."),
+        N_("Deep networks: this model is linear with a convex loss, so non-IID data hurts it less. Updates are not compressed."),
+        N_("The server evaluates the model on its own test set; in practice it has no data, and evaluation runs on the clients."),
+        N_("The server samples from all clients, including those that are down. No client joins later, and rounds do not overlap."),
+        N_("Poisoning clients do not collude or adapt to the aggregator, and they report their example counts and control variates "
+           "truthfully."),
+        N_("Secure aggregation assumes an honest-but-curious server, so there are no signatures. Keys are only 61 bits long."),
+        N_("The server is trusted to add the noise. The epsilon guarantee holds against observers who see the models but not which "
+           "clients were sampled."),
+        N_("With client sampling, the accountant uses integer Rényi orders, so a large epsilon is somewhat overestimated. With secure "
+           "aggregation it ignores amplification by sampling."),
+        N_("A node that loses its disk loses its control variate; the server also loses the model and its record of the privacy budget "
+           "spent."),
+        N_("Device speeds and power draw are assumed, not measured. Keys and shares take no time to compute or send, headers have zero "
+           "size, and the server's bandwidth is unlimited."),
     ),
     messages=MESSAGES,
     story=STORY,
     timers=("deadline", "rest", "trained", "sent"),
-    points={"collecting": N_("after an answer has come"), "aggregated": N_("before the new model is stored")},
+    points={"collecting": N_("after receiving an update"), "aggregated": N_("before the new model is saved")},
     properties=PROPERTIES,
     twins=TWINS,
     status=("phase", "doing"),
@@ -99,7 +103,7 @@ ACTIONS = (
     experiment_metrics=STUDIED,
     default_axes={"aggregator": ("mean", "median", "trimmed_mean", "krum"), "attack.attackers": (0, 2, 4),
            "algorithm": ("fedavg", "fedprox", "scaffold")},
-    unjudged=N_("The operations here are rounds of training, not reads and writes of keys. Consistency models do not apply."),
+    unjudged=N_("Operations here are training rounds, not reads and writes of keys, so consistency models do not apply."),
     check_nodes=False,
 )
 def cast(config: Config) -> dict[str, type[Node]]:

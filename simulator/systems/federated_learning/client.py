@@ -140,7 +140,7 @@ class Client(Node):
         if self.attack != "none" and not self.lied_from:
             self.lied_from, self.before_attack = m.round, snapshot(m.round - 1, start)
             self.persist("lied_from", "before_attack")
-            self.note(N_("{client} lies from round {round} on."), client=self.id, round=m.round)
+            self.note(N_("{client} starts sending poisoned updates in round {round}."), client=self.id, round=m.round)
         change = None
         if made.control is not None:
             self._proposed, change = (m.began_ns, vector(made.control)), vector(made.control - self._control.content)

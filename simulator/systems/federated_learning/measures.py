@@ -33,10 +33,10 @@ def _selections(server: Any) -> list[tuple[str, str, Any, str]]:
     pending = tally.pending if _runs(server) else 0
     discarded = tally.discarded + tally.pending - pending + max(0, tally.aggregated - counted)
     return [
-        ("selected", N_("Clients selected, in all rounds"), tally.selected, ""),
-        ("counted", N_("Answers that counted"), counted, ""),
+        ("selected", N_("Clients selected across all rounds"), tally.selected, ""),
+        ("counted", N_("Updates aggregated"), counted, ""),
         ("missed", N_("Missed deadlines"), tally.missed, ""),
-        ("discarded", N_("Clients selected for an aborted round"), discarded, ""),
+        ("discarded", N_("Clients selected for aborted rounds"), discarded, ""),
         ("pending", N_("Clients in the unfinished round"), pending, ""),
     ]
 
@@ -54,21 +54,21 @@ def metrics(world: Any) -> list[tuple[str, str, Any, str]]:
     spent_ns = sum(operation.completed_ns - operation.invoked_ns for operation in finished)
     return [
         ("accuracy", N_("Accuracy"), last.accuracy, "share"),
-        ("worst_label", N_("Accuracy on the worst digit"), min(last.by_label), "share"),
-        ("digit", N_("Accuracy on the digit to follow"), last.by_label[options.data.digit], "share"),
-        ("loss", N_("Cross-entropy in the test"), last.loss, ""),
+        ("worst_label", N_("Worst per-digit accuracy"), min(last.by_label), "share"),
+        ("digit", N_("Accuracy on the tracked digit"), last.by_label[options.data.digit], "share"),
+        ("loss", N_("Test loss (cross-entropy)"), last.loss, ""),
         *((f"accuracy_{number}", title, curve[number].accuracy, "share") for number, title in MILESTONES.items() if number < len(curve)),
-        ("rounds", N_("Finished rounds"), server.round, ""),
-        ("target_round", N_("Rounds to the wanted accuracy"), reached.value if reached else None, ""),
-        ("target_s", N_("Time to the wanted accuracy"), reached.completed_ns / S if reached else None, "s"),
-        ("round_s", N_("Mean time of a round"), spent_ns / len(finished) / S if finished else None, "s"),
+        ("rounds", N_("Rounds completed"), server.round, ""),
+        ("target_round", N_("Rounds to target accuracy"), reached.value if reached else None, ""),
+        ("target_s", N_("Time to target accuracy"), reached.completed_ns / S if reached else None, "s"),
+        ("round_s", N_("Mean round duration"), spent_ns / len(finished) / S if finished else None, "s"),
         *_selections(server),
-        ("stale", N_("Late answers that were dropped"), server.tally.stale, ""),
+        ("stale", N_("Stale updates dropped"), server.tally.stale, ""),
         ("repeats", N_("Repeated rounds"), server.tally.repeats, ""),
-        ("model_bytes", N_("Size of the model"), MODEL_BYTES, "B"),
-        ("bytes", N_("Sent in both directions"), traffic(world), "B"),
-        ("energy_j", N_("Energy of all clients"), round(energy_j(world), 3), "J"),
-        ("epsilon", N_("Privacy spent, epsilon"), server.epsilon, ""),
+        ("model_bytes", N_("Model size"), MODEL_BYTES, "B"),
+        ("bytes", N_("Traffic in both directions"), traffic(world), "B"),
+        ("energy_j", N_("Total client energy"), round(energy_j(world), 3), "J"),
+        ("epsilon", N_("Privacy budget spent (epsilon)"), server.epsilon, ""),
     ]
 
 
@@ -86,11 +86,11 @@ MEASURES = (
 
 GAUGES = {
     "accuracy": (N_("Accuracy"), "share", lambda world: server_of(world).accuracy),
-    "worst_label": (N_("Accuracy on the worst digit"), "share", lambda world: min(server_of(world).curve[-1].by_label)),
-    "loss": (N_("Cross-entropy in the test"), "", lambda world: server_of(world).curve[-1].loss),
-    "round": (N_("Finished rounds"), "", lambda world: server_of(world).round),
-    "answers": (N_("Answers in this round"), "", lambda world: len(server_of(world).answered) if _runs(server_of(world)) else nan),
-    "epsilon": (N_("Privacy spent, epsilon"), "", lambda world: server_of(world).epsilon if world.options.noisy else nan),
-    "traffic": (N_("Sent in both directions"), "kB", lambda world: traffic(world) / 1000),
-    "energy": (N_("Energy of all clients"), "J", energy_j),
+    "worst_label": (N_("Worst per-digit accuracy"), "share", lambda world: min(server_of(world).curve[-1].by_label)),
+    "loss": (N_("Test loss (cross-entropy)"), "", lambda world: server_of(world).curve[-1].loss),
+    "round": (N_("Rounds completed"), "", lambda world: server_of(world).round),
+    "answers": (N_("Updates received this round"), "", lambda world: len(server_of(world).answered) if _runs(server_of(world)) else nan),
+    "epsilon": (N_("Privacy budget spent (epsilon)"), "", lambda world: server_of(world).epsilon if world.options.noisy else nan),
+    "traffic": (N_("Traffic in both directions"), "kB", lambda world: traffic(world) / 1000),
+    "energy": (N_("Total client energy"), "J", energy_j),
 }

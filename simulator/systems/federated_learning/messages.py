@@ -45,7 +45,8 @@ def _parcel(content: Any, length: int, spelled: bytes) -> Parcel:
 
 
 class Train(NamedTuple):
-    """Train from these weights. With SCAFFOLD: the server's control variate, and the last attempt in which this client was counted."""
+    """The global weights to train from. With SCAFFOLD, also the server's control variate and the last attempt that included this
+    client's update."""
 
     round: int
     began_ns: int
@@ -55,7 +56,7 @@ class Train(NamedTuple):
 
 
 class Update(NamedTuple):
-    """The weights after training on so many examples. With SCAFFOLD: by how much the client's control variate changes."""
+    """The locally trained weights and the number of examples. With SCAFFOLD, also the change in the client's control variate."""
 
     round: int
     began_ns: int
@@ -73,7 +74,7 @@ class PublicKeys(NamedTuple):
 
 
 class KeyList(NamedTuple):
-    """The public keys of all who take part."""
+    """The public keys of all participants."""
 
     round: int
     began_ns: int
@@ -81,7 +82,7 @@ class KeyList(NamedTuple):
 
 
 class Shares(NamedTuple):
-    """Shares of a client's secrets, encrypted for each of the others."""
+    """Shares of a client's secrets, encrypted for each of the other clients."""
 
     round: int
     began_ns: int
@@ -89,7 +90,7 @@ class Shares(NamedTuple):
 
 
 class SharesOfOthers(NamedTuple):
-    """The shares that the others have encrypted for this client."""
+    """The shares that the other clients have encrypted for this client."""
 
     round: int
     began_ns: int
@@ -97,7 +98,7 @@ class SharesOfOthers(NamedTuple):
 
 
 class MaskedUpdate(NamedTuple):
-    """A client's update times its weight, and that weight, under masks: it looks like noise."""
+    """A client's weighted update and its aggregation weight, both masked so that they look like noise."""
 
     round: int
     began_ns: int
@@ -105,7 +106,7 @@ class MaskedUpdate(NamedTuple):
 
 
 class Survivors(NamedTuple):
-    """The clients whose masked updates have come."""
+    """The clients whose masked updates have arrived."""
 
     round: int
     began_ns: int
@@ -113,7 +114,7 @@ class Survivors(NamedTuple):
 
 
 class Reveal(NamedTuple):
-    """One share for each client: of its own mask if it has survived, else of the key of its pairwise masks."""
+    """One share per client: of its self-mask if it survived, or of its pairwise mask key if it dropped out."""
 
     round: int
     began_ns: int

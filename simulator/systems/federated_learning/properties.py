@@ -24,26 +24,27 @@ def _closed(world: Any) -> Any:
     return world.node._closed if world.node.role == "server" else None
 
 
-@always(N_("An answer counts only in the round that asked for it."), watch=("answered",))
+@always(N_("No stale updates: an update is aggregated only in the round it was computed for."), watch=("answered",))
 def no_stale_answer(world: Any) -> Breach | None:
     server = world.node
     answers = server._answers if server._open else server._closed.answers if server._closed else ()
     asking = server.round + server._open
     for client, update in answers:
         if update.round != asking:
-            return Breach(N_("The answer of {client} to round {old} counts in round {round}."), client=client, old=update.round,
+            return Breach(N_("The update from {client} for round {old} is aggregated in round {round}."), client=client, old=update.round,
                           round=asking)
     return None
 
 
-@always(N_("No client counts twice in a round."), watch=CLOSING)
+@always(N_("No double counting: a client contributes at most one update per round."), watch=CLOSING)
 def nobody_counts_twice(world: Any) -> Breach | None:
     closed = _closed(world)
     twice = [client for client, count in Counter(answer.client for answer in closed.answers).items() if count > 1] if closed else []
-    return Breach(N_("{client} counts twice in round {round}."), client=twice[0], round=world.node.round) if twice else None
+    return Breach(N_("{client} is counted twice in round {round}."), client=twice[0], round=world.node.round) if twice else None
 
 
-@always(N_("Without noise, the new model is the mean of the clients' weights, each counted by its examples."), watch=(*CLOSING, "_update"),
+@always(N_("Correct aggregation: without noise, the new model is the mean of the client models, weighted by example count."),
+        watch=(*CLOSING, "_update"),
         when=("aggregator", ("mean",)))
 def average_is_weighted(world: Any) -> Breach | None:
     node, closed, options = world.node, _closed(world), world.options
@@ -61,20 +62,21 @@ def average_is_weighted(world: Any) -> Breach | None:
     off = float(np.abs(node.weights.content - wanted).max())
     if off <= TOLERANCE * max(1.0, float(np.abs(wanted).max())):
         return None
-    return Breach(N_("After round {round}, a weight is {off} away from the weighted mean."), round=node.round, off=f"{off:.2g}")
+    return Breach(N_("After round {round}, a model weight differs from the weighted mean by {off}."), round=node.round, off=f"{off:.2g}")
 
 
-@always(N_("No client trains on a digit of the test."), watch=("examples", "round"))
+@always(N_("No data leakage: no client trains on test examples."), watch=("examples", "round"))
 def held_out_data_is_unseen(world: Any) -> Breach | None:
     node = world.node
     if node.role != "client" or world.ghost.get((node.id, "rows")) is node._rows:
         return None
     world.ghost[node.id, "rows"] = node._rows
     count = int(np.isin(node._rows, held_out_rows(world.seed)).sum())
-    return Breach(N_("{client} trains on digits of the test: {count}."), client=node.id, count=count) if count else None
+    return Breach(N_("{client} trains on examples from the test set ({count} in total)."), client=node.id, count=count) if count else None
 
 
-@always(N_("A round without masks moves one model to each client that is picked, and one back for each answer; SCAFFOLD moves two."),
+@always(N_("Communication cost: a round without masking sends one model to each selected client and one back per update; SCAFFOLD "
+           "doubles this."),
         watch=CLOSING)
 def bytes_add_up(world: Any) -> Breach | None:
     closed, options = _closed(world), world.options
@@ -83,11 +85,11 @@ def bytes_add_up(world: Any) -> Breach | None:
     wanted = MODEL_BYTES * (2 if options.algorithm == "scaffold" else 1) * (len(world.node.picked) + len(world.node.answered))
     if closed.bytes == wanted:
         return None
-    return Breach(N_("Round {round} has moved {bytes} bytes instead of {wanted}."), round=world.node.round, bytes=closed.bytes,
+    return Breach(N_("Round {round} transferred {bytes} bytes instead of {wanted}."), round=world.node.round, bytes=closed.bytes,
                   wanted=wanted)
 
 
-@always(N_("The privacy that is counted covers every model that was published, and stays within the budget."),
+@always(N_("Privacy accounting: the recorded epsilon covers every published model and stays within the budget."),
         watch=("epsilon", "_closed", "_asked"), when=("privacy.protection", ("noise",)))
 def privacy_is_counted(world: Any) -> Breach | None:
     node, published = world.node, world.ghost.setdefault("published", set())
@@ -97,19 +99,19 @@ def privacy_is_counted(world: Any) -> Breach | None:
         return None
     truly, budget = spent(world.options, len(published | {node.weights})), world.options.privacy.budget
     if round(truly, 4) > node.epsilon:
-        return Breach(N_("The server counts an epsilon of {counted}, but has spent {spent}."), counted=f"{node.epsilon:.2f}",
+        return Breach(N_("The server has recorded an epsilon of {counted} but has spent {spent}."), counted=f"{node.epsilon:.2f}",
                       spent=f"{truly:.2f}")
     if budget is not None and truly > budget:
-        return Breach(N_("An epsilon of {spent} is spent, and the budget is {budget}."), spent=f"{truly:.2f}", budget=budget)
+        return Breach(N_("The epsilon spent, {spent}, exceeds the budget of {budget}."), spent=f"{truly:.2f}", budget=budget)
     return None
 
 
-@sometimes(N_("The model reaches the accuracy that is wanted."), watch=("accuracy",))
+@sometimes(N_("The model reaches the target accuracy."), watch=("accuracy",))
 def target_is_reached(world: Any) -> bool:
     return world.node.accuracy >= world.options.target
 
 
-@sometimes(N_("An answer comes too late and is dropped."), watch=("stale",))
+@sometimes(N_("An update arrives too late and is dropped."), watch=("stale",))
 def answer_is_dropped(world: Any) -> bool:
     return world.node.stale > 0
 
@@ -119,7 +121,7 @@ def round_is_repeated(world: Any) -> bool:
     return world.node.repeats > 0
 
 
-@sometimes(N_("The masks of a client that dropped out are taken off."), watch=CLOSING)
+@sometimes(N_("The masks of a client that dropped out are removed."), watch=CLOSING)
 def dropout_is_unmasked(world: Any) -> bool:
     return _closed(world) is not None and len(world.node._letters) > len(world.node.answered)
 

@@ -115,7 +115,7 @@ class Server(Node):
             self._releases = 0
         if self._open:
             self._count_repeat()
-            self.note(N_("Round {round} was lost in the crash, and begins again."), round=self.round + 1)
+            self.note(N_("Round {round} was lost in the crash and is restarted."), round=self.round + 1)
         self._next(self._answers if self._answers and self.lacks("answers_outlive_a_crash") else ())
 
     def on_rest_timeout(self) -> None:
@@ -152,7 +152,7 @@ class Server(Node):
             self.phase = "done"
         elif budget is not None and rounds.spent(self.options, self._releases + 1) > budget:
             self.phase = "spent"
-            self.note(N_("Training stops: round {round} would spend more privacy than the budget allows."), round=self.round + 1)
+            self.note(N_("Training stops: round {round} would exceed the privacy budget."), round=self.round + 1)
         else:
             return False
         return True
@@ -214,7 +214,7 @@ class Server(Node):
         if self._expected and self.phase != "unmasking":
             self.tally.missed += len(self._expected)
             self.tally.pending -= len(self._expected)
-            self.note(N_("Round {round} is at its deadline. Clients that have not answered: {count}."), round=self.round + 1,
+            self.note(N_("Round {round} has reached its deadline. Clients that have not responded: {count}."), round=self.round + 1,
                       count=len(self._expected))
         self._go_on()
 
@@ -298,7 +298,7 @@ class Server(Node):
         self._tries += 1
         self._discard_pending()
         self._count_repeat()
-        self.note(N_("Too few clients are left in round {round}: it is repeated."), round=self.round + 1)
+        self.note(N_("Too few clients remain in round {round}, so it is repeated."), round=self.round + 1)
         self._rest("fail", None)
         self.persist("_open", "_answers")
 

@@ -51,7 +51,7 @@ def settles(config: Config) -> bool:
 
 @system(
     title=N_("Load balancer"),
-    summary=N_("Requests arrive at a balancer, which spreads them over servers with queues."),
+    summary=N_("A load balancer distributes incoming requests across servers, each with its own queue."),
     config=Config,
     actions=ACTIONS,
     presets=PRESETS,
@@ -72,28 +72,30 @@ def settles(config: Config) -> bool:
         "Twitter Finagle, com.twitter.finagle.loadbalancer.PeakEwma",
     ),
     modelled=(
-        N_("Network delay on each of the four legs, drawn for every message."),
-        N_("Queues with slots and limits, first in first out or by priority; processor sharing; individual speeds."),
-        N_("Servers that stop now and then (garbage collection), that are slow together, that are cold after a start."),
-        N_("A rate that follows a curve (exact, by inversion of the cumulated rate); closed clients with think times; attacks."),
-        N_("Classes of requests with their own work, priority and group of servers (path and host routing); requests in parts, "
-           "over when all have answered."),
-        N_("Timeouts at the client; the server finishes the work anyway."),
-        N_("Crash, restart, slowdown, pause, drain; servers added and removed; a changing load."),
-        N_("A balancer that learns of a crash or a restart only after the detection time, or by health checks that travel and fail."),
-        N_("Retries with back-off and budgets, hedged and tied requests, time limits of attempts."),
-        N_("Ejection of outliers by errors in a row and by success rate, panic, slow start, circuit breakers, rate limits, load shedding."),
-        N_("Several balancers, each with its own counts and its own opinion of the servers; zones, and routing by zone."),
-        N_("Balancers of layer 7 (cores as a queue, TLS handshakes, keep-alive, compression), layer 4 (pinned connections) and "
-           "hardware (ceilings, a table of connections, a standby); a cache of answers in front."),
-        N_("Connections from a balancer to its servers, and requests that wait for one; clients that find a balancer by DNS or anycast."),
-        N_("A balancer that crashes loses everything it knew; requests under way are lost when they next reach it."),
+        N_("Network delay on each of a request's four hops, sampled per message."),
+        N_("Servers with concurrency slots, queue limits and individual speeds; FIFO, priority or processor-sharing scheduling."),
+        N_("Garbage collection pauses, correlated slowdowns and warm-up after a cold start."),
+        N_("Time-varying arrival rates (exact, by inverting the cumulative rate); closed-loop clients with think times; attack traffic."),
+        N_("Request classes with their own service time, priority and server group (path and host routing); fan-out requests that "
+           "complete when all sub-requests have returned."),
+        N_("Client timeouts; the server still completes the request."),
+        N_("Crashes, restarts, slowdowns, pauses and draining; adding and removing servers; load changes."),
+        N_("Failure detection: the balancer sees a crash or restart only after the detection time, or through health checks that cross "
+           "the network and can fail."),
+        N_("Retries with backoff and retry budgets, hedged and tied requests, per-attempt timeouts."),
+        N_("Outlier ejection by consecutive errors and by success rate, panic mode, slow start, circuit breakers, rate limits, load "
+           "shedding."),
+        N_("Multiple balancers, each with its own counters and its own view of server health; zones and zone-aware routing."),
+        N_("Layer 7 balancers (CPU queueing, TLS handshakes, keep-alive, compression), layer 4 balancers (pinned connections) and "
+           "hardware appliances (throughput limits, a connection table, a standby); a response cache."),
+        N_("Upstream connection pools and requests queued for a connection; balancer discovery by DNS or anycast."),
+        N_("A crashed balancer loses its state; in-flight requests are lost when they next reach it."),
     ),
     left_out=(
-        N_("Packets: a request is one message each way; a connection carries any number of requests at once."),
+        N_("Packets: a request is one message each way, and a connection carries any number of concurrent requests."),
         N_("Bandwidth and message loss: a message always arrives, after its delay."),
-        N_("How long a connection from a balancer to a server takes to open; a balancer's opinion of the servers survives its own crash."),
-        N_("The cost of switching between requests on a server that shares its processor."),
+        N_("Setup time of upstream connections; loss of a balancer's view of server health when it crashes."),
+        N_("Context-switching overhead under processor sharing."),
     ),
 )
 def build(config: Config, seed: int, cut, inputs: dict, header: dict, keep: bool = True):

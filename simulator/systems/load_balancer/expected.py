@@ -27,5 +27,5 @@ def recorded_keys(config: Any, inputs: dict[str, Any]) -> NDArray[np.int64]:
         return np.zeros(0, np.int64)
     recording = inputs.get(config.arrivals.recording) if config.arrivals.law == "recorded" else None
     if recording is None or getattr(recording, "asked", None) is None:
-        raise InputMissing("config.balancers.cache.keys.law", N_("There is no recording with keys here; choose another law."))
+        raise InputMissing("config.balancers.cache.keys.law", N_("No recording with keys is available. Choose another distribution."))
     return np.unique(recording.asked, return_inverse=True)[1].astype(np.int64)

@@ -31,16 +31,16 @@ from simulator.systems.map_reduce.together import PIECES
 from simulator.systems.map_reduce.worker import Worker
 
 _UP = ("up",)
-_NOT_UP = N_("{target} is {state}: it can do nothing.")
+_NOT_UP = N_("{target} is {state} and cannot perform this action.")
 
 ACTIONS = (
-    ActionSpec("pace", N_("Change its speed"), "worker", _UP, _NOT_UP, (Param("factor", N_("Times as long as usual"), 5.0, 0.01, 1000.0),),
+    ActionSpec("pace", N_("Change speed"), "worker", _UP, _NOT_UP, (Param("factor", N_("Slowdown factor"), 5.0, 0.01, 1000.0),),
                "v",
-               N_("{target} now needs {factor} times as long")),
-    ActionSpec("ail", N_("Have its tasks fail or hang"), "worker", _UP, _NOT_UP,
-               (Param("how", N_("They"), "fail", choices=("fail", "hang", "work")),), "f",
-               N_("from now on, tasks on {target}: {how}")),
-    ActionSpec("submit", N_("Run the job again"), "client", _UP, _NOT_UP, (), "j", N_("{target} wants job {job} run")),
+               N_("set the slowdown factor of {target} to {factor}")),
+    ActionSpec("ail", N_("Make its tasks fail or hang"), "worker", _UP, _NOT_UP,
+               (Param("how", N_("Task behaviour"), "fail", choices=("fail", "hang", "work")),), "f",
+               N_("set the task behaviour on {target} to: {how}")),
+    ActionSpec("submit", N_("Run the job again"), "client", _UP, _NOT_UP, (), "j", N_("{target} submitted job {job}")),
 )
 
 
@@ -53,8 +53,8 @@ def estimate(config: Any, duration_ns: int, _inputs: dict[str, Any]) -> float:
 
 @actors(
     title=N_("MapReduce"),
-    summary=N_("A job is cut into many small tasks. See what one slow disk, a lost worker or an uneven key costs, and why the result "
-               "stays right."),
+    summary=N_("A job is split into many small tasks. See the cost of a slow disk, a lost worker or a skewed key, and why the result "
+               "stays correct."),
     config=Config,
     actions=ACTIONS,
     estimate=estimate,
@@ -66,28 +66,30 @@ def estimate(config: Any, duration_ns: int, _inputs: dict[str, Any]) -> float:
         "A. Lincoln, Gettysburg Address, 19 November 1863, Bliss copy (public domain)",
     ),
     modelled=(
-        N_("Real jobs over real records: map, combiner, partition by Hadoop's hash, sort and reduce; the output is compared with that of "
-           "a sequential run."),
-        N_("Splits on the workers as HDFS places blocks; a map goes to a worker that holds its split, else to one in the same rack, else "
-           "to any."),
-        N_("Spills of the sort buffer, reducers that copy from several workers at a time while maps still run."),
-        N_("Output under a name of its own, which the first attempt that is done may rename."),
-        N_("Lost workers, whose finished maps run again; reducers that cannot fetch; tasks that fail, hang or crash at a record; workers "
-           "that are avoided."),
-        N_("Backup copies of tasks that would end late, as Hadoop's speculator starts them."),
-        N_("A master that dies: the job is given up, or another master goes on with what is finished."),
-        N_("A slow disk delays whoever reads from it: its own maps, those of others, and reducers."),
+        N_("Real jobs on real records: map, combine, partition with Hadoop's hash function, sort and reduce. The output is checked "
+           "against a sequential run."),
+        N_("Data locality: splits are placed on workers like HDFS blocks. A map task is scheduled node-local if possible, then "
+           "rack-local, then anywhere."),
+        N_("Sort buffer spills, and reducers that fetch from several workers in parallel while map tasks are still running."),
+        N_("Output commit: each attempt writes a temporary file, and the first attempt to finish renames it."),
+        N_("Lost workers, whose completed map tasks are re-executed; fetch failures; tasks that fail, hang or crash on a bad record; "
+           "worker blacklisting."),
+        N_("Speculative execution of stragglers, as in Hadoop's speculator."),
+        N_("Master failure: either the job is aborted, or a new master resumes it from the completed tasks."),
+        N_("A slow disk delays every task that reads from it: local map tasks, remote map tasks and reducers."),
     ),
     left_out=(
-        N_("Transfers do not compete for a network or a disk, and each task has its share of its worker to itself."),
-        N_("The shared file system is one node that stands for many. Input on a crashed worker is read from another replica, and never "
-           "lost."),
-        N_("Hadoop's resource manager: here the masters watch each other, and they know all workers."),
-        N_("Maps and reducers have slots of their own, as in the first Hadoop; containers and queues of several jobs are left out."),
-        N_("Heartbeats that bring no news are computed, and in jobs with more than 20,000 pieces so are the copies of reducers."),
-        N_("Heartbeats on a healthy link have no jitter: their delay is drawn once for each link."),
-        N_("Clock skew and drift move a node's timers, but not its timestamps: progress reports and silences are measured in true time."),
-        N_("Delay scheduling, compression, and records that are cut in two by the end of a split."),
+        N_("Transfers do not contend for network or disk bandwidth, and each task has a dedicated share of its worker."),
+        N_("The shared file system is a single node that represents a whole cluster. Input stored on a crashed worker is read from "
+           "another replica and is never lost."),
+        N_("Hadoop's ResourceManager: here the masters monitor each other and know all workers."),
+        N_("Map and reduce tasks have separate slots, as in Hadoop 1. Containers and multi-job queues are not modelled."),
+        N_("Heartbeats with no new information are computed instead of sent, as are shuffle fetches in jobs with more than 20,000 map "
+           "output partitions."),
+        N_("Heartbeats on a healthy link have no jitter: their delay is sampled once per link."),
+        N_("Clock skew and drift affect a node's timers but not its timestamps: progress reports and inactivity are measured in true "
+           "time."),
+        N_("Delay scheduling, compression, and records that span a split boundary."),
     ),
     messages=MESSAGES,
     story=STORY,
@@ -106,8 +108,8 @@ def estimate(config: Any, duration_ns: int, _inputs: dict[str, Any]) -> float:
     default_axes={"backups.on": (False, True), "slow_workers": (0, 1, 2)},
     joins={"worker": Worker},
     disturbed=wake_all,
-    unjudged=N_("Clients ask for jobs, not for values of keys. The output is compared with that of a sequential run; consistency models "
-                "do not apply."),
+    unjudged=N_("Clients submit jobs; they do not read or write keys, so consistency models do not apply. The output is checked against "
+                "a sequential run."),
     check_nodes=False,
 )
 def cast(config: Config) -> dict[str, type[Node]]:

@@ -123,13 +123,13 @@ def failed(master: Master, attempt: Attempt, record: int) -> None:
     host.avoided = rules.is_avoided(job, host)
     end(master, attempt, "failed")
     if task.failures >= master.options.failures.attempts:
-        master.note(N_("gives the job up: {task} has failed too often"), task=f"{task.kind[0]}{task.number}")
+        master.note(N_("aborts the job: {task} has failed too many times"), task=f"{task.kind[0]}{task.number}")
         master.over("failed")
 
 
 def lose(master: Master, host: Host) -> None:
     """Rule 2: what ran on a lost worker runs again, and so does what has its output there."""
-    master.note(N_("counts {worker} as lost"), worker=host.id)
+    master.note(N_("marks {worker} as lost"), worker=host.id)
     quiet.wake_host(master, host.id)
     host.lost, master.lost = True, (*master.lost, host.id)
     master.job.see_room(host)

@@ -128,7 +128,7 @@ def weigh(worker: Worker, errand: Errand, mb: float) -> None:
 
 def report(worker: Worker, errand: Errand, maps: tuple[int, ...]) -> None:
     """Rule 6 begins with this: their output cannot be had."""
-    worker.note(N_("cannot fetch what {attempt} needs from {worker}"), attempt=errand.id, worker=errand.copying.places[maps[0]].worker)
+    worker.note(N_("cannot fetch the input of {attempt} from {worker}"), attempt=errand.id, worker=errand.copying.places[maps[0]].worker)
     worker.send(worker.master, FetchFailed(errand.id, tuple(errand.copying.places[number].attempt for number in maps)))
 
 

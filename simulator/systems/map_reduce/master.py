@@ -174,7 +174,7 @@ class Master(Node):
 
     def on_succession_timeout(self) -> None:
         """The master in charge has been silent for too long: another one follows."""
-        self.note(N_("hears nothing from the master in charge"))
+        self.note(N_("times out waiting for the active master"))
         self._take_charge(self.number)
 
     def over(self, outcome: str) -> None:

@@ -89,11 +89,11 @@ def outcomes(world: Any) -> list[tuple[str, str, int, str]]:
             orphaned += count
     return [
         ("attempts", N_("Attempts started"), tallied(world, "attempts"), ""),
-        ("succeeded", N_("Attempts that succeeded"), tallied(world, "done"), ""),
+        ("succeeded", N_("Successful attempts"), tallied(world, "done"), ""),
         ("killed", N_("Attempts killed as no longer needed"), tallied(world, "killed"), ""),
         ("lost", N_("Attempts lost with a worker or a message"), tallied(world, "lost"), ""),
         ("abandoned", N_("Attempts whose master crashed or was replaced"), tallied(world, "abandoned") + orphaned, ""),
-        ("unfinished", N_("Attempts that a master still waits for"), in_charge, ""),
+        ("unfinished", N_("Attempts still outstanding"), in_charge, ""),
     ]
 
 
@@ -108,9 +108,9 @@ def followed(world: Any) -> list[tuple[str, str, Any, str]]:
     part = known.partition.of(key)
     value = next((value for one, value in world.of("file_system")[0].kept.output.get(part, ()) if one == key), None)
     return [
-        ("hash", N_("Hash of the key to follow"), hadoop_hash(key.encode()), ""),
-        ("reducer", N_("Its reducer"), part, ""),
-        ("value", N_("Its value in the output"), " ".join(map(str, value)) if isinstance(value, tuple) else value, ""),
+        ("hash", N_("Hash of the tracked key"), hadoop_hash(key.encode()), ""),
+        ("reducer", N_("Reducer of the tracked key"), part, ""),
+        ("value", N_("Output value of the tracked key"), " ".join(map(str, value)) if isinstance(value, tuple) else value, ""),
     ]
 
 
@@ -127,24 +127,24 @@ def metrics(world: Any) -> list[tuple[str, str, Any, str]]:
     local = starts["local"] / starts["all"] if starts else None
     weights = known.weights.values()
     return [
-        ("job_s", N_("Time of the job"), ended[-1] / S if ended else None, "s"),
-        ("map_s", N_("Time until all maps were done"), map_s, "s"),
-        ("maps", N_("Finished maps"), finished(world, MAP), ""),
-        ("reduces", N_("Finished reducers"), finished(world, REDUCE), ""),
-        ("copies", N_("Backup copies"), tallied(world, "copies"), ""),
-        ("won", N_("Backup copies that were first"), tallied(world, "won"), ""),
-        ("again", N_("Finished maps that ran again"), starts["again"], ""),
+        ("job_s", N_("Job duration"), ended[-1] / S if ended else None, "s"),
+        ("map_s", N_("Time to complete all map tasks"), map_s, "s"),
+        ("maps", N_("Completed map tasks"), finished(world, MAP), ""),
+        ("reduces", N_("Completed reduce tasks"), finished(world, REDUCE), ""),
+        ("copies", N_("Speculative attempts"), tallied(world, "copies"), ""),
+        ("won", N_("Speculative attempts that finished first"), tallied(world, "won"), ""),
+        ("again", N_("Completed map tasks re-executed"), starts["again"], ""),
         ("failed", N_("Failed attempts"), tallied(world, "failed"), ""),
         *outcomes(world),
         ("skipped", N_("Skipped records"), sum(each.skipped for each in made), ""),
-        ("unfetched", N_("Failed fetches"), tallied(world, "unfetched"), ""),
-        ("local", N_("Maps that read from their own disk, share"), local, ""),
-        ("pairs", N_("Records that maps made"), sum(output.pairs for output in outputs), ""),
+        ("unfetched", N_("Fetch failures"), tallied(world, "unfetched"), ""),
+        ("local", N_("Fraction of data-local map tasks"), local, ""),
+        ("pairs", N_("Map output records"), sum(output.pairs for output in outputs), ""),
         ("records", N_("Records after the combiner"), sum(output.records for output in outputs), ""),
-        ("copied_mb", N_("Copied by reducers"), round(copied_mb(world), 3), "MB"),
-        ("largest", N_("Largest share of a reducer"), max(records) / sum(records) if any(records) else None, ""),
-        ("expected", N_("Largest share of a reducer without a combiner, expected"), max(known.shares), ""),
-        ("top_key", N_("Share of the most frequent key, expected"), max(weights) / sum(weights) if weights else None, ""),
+        ("copied_mb", N_("Data shuffled"), round(copied_mb(world), 3), "MB"),
+        ("largest", N_("Largest reducer's share of records"), max(records) / sum(records) if any(records) else None, ""),
+        ("expected", N_("Largest reducer's expected share without a combiner"), max(known.shares), ""),
+        ("top_key", N_("Expected share of the most frequent key"), max(weights) / sum(weights) if weights else None, ""),
         *(followed(world) if known.has_records else ()),
     ]
 
@@ -159,10 +159,10 @@ MEASURES = (
 )
 
 GAUGES = {
-    "running": (N_("Attempts that run"), "", running),
-    "maps_done": (N_("Finished maps"), "", lambda world: finished(world, MAP)),
-    "reduces_done": (N_("Finished reducers"), "", lambda world: finished(world, REDUCE)),
-    "twice": (N_("Tasks that run twice"), "", twice),
-    "copied": (N_("Copied by reducers so far"), "MB", copied_mb),
-    "copies": (N_("Backup copies"), "", lambda world: tallied(world, "copies")),
+    "running": (N_("Running attempts"), "", running),
+    "maps_done": (N_("Completed map tasks"), "", lambda world: finished(world, MAP)),
+    "reduces_done": (N_("Completed reduce tasks"), "", lambda world: finished(world, REDUCE)),
+    "twice": (N_("Tasks with duplicate attempts"), "", twice),
+    "copied": (N_("Data shuffled so far"), "MB", copied_mb),
+    "copies": (N_("Speculative attempts"), "", lambda world: tallied(world, "copies")),
 }

@@ -26,13 +26,13 @@ class Progress(NamedTuple):
 
 
 class Submit(NamedTuple):
-    """A client wants its job run."""
+    """A client submits a job."""
 
     job: int
 
 
 class Alive(NamedTuple):
-    """The master in charge is there, and says how the job is: "running", "done" or "failed"."""
+    """Heartbeat from the active master, with the job status: "running", "done" or "failed"."""
 
     epoch: int
     job: int
@@ -40,7 +40,7 @@ class Alive(NamedTuple):
 
 
 class TakeCharge(NamedTuple):
-    """A master that runs since `born_ns` wants to be in charge of a job, in place of the master of epoch `after`."""
+    """A master that started at `born_ns` requests to take over a job from the master of epoch `after`."""
 
     job: int
     after: int
@@ -48,7 +48,8 @@ class TakeCharge(NamedTuple):
 
 
 class InCharge(NamedTuple):
-    """The answer. ok: the master is in charge from now on, with what was finished before; else somebody else is, or the job is over."""
+    """The response. If ok, the master becomes active and inherits the completed work; otherwise another master is active or the job has
+    ended."""
 
     epoch: int
     job: int
@@ -59,21 +60,21 @@ class InCharge(NamedTuple):
 
 
 class NoteMap(NamedTuple):
-    """A map is finished: the next master will want to know."""
+    """Records a completed map task so that the next master can recover it."""
 
     epoch: int
     output: MapOutput
 
 
 class Hello(NamedTuple):
-    """A master is in charge. What ran for another one stops."""
+    """Announces the active master. Attempts started by another master are stopped."""
 
     epoch: int
     job: int
 
 
 class Heartbeat(NamedTuple):
-    """A worker is there, since `born_ns`, and says what it is doing and what it has done."""
+    """Heartbeat from a worker that started at `born_ns`, listing its running and completed attempts."""
 
     epoch: int
     born_ns: int
@@ -83,7 +84,7 @@ class Heartbeat(NamedTuple):
 
 
 class RunMap(NamedTuple):
-    """A worker gets a map task. turn: from which replica of the split it reads; skip: records to leave out."""
+    """Assigns a map task to a worker. turn: which replica of the split to read; skip: records to skip."""
 
     attempt: str
     split: int
@@ -92,40 +93,40 @@ class RunMap(NamedTuple):
 
 
 class RunReduce(NamedTuple):
-    """A worker gets a reduce task."""
+    """Assigns a reduce task to a worker."""
 
     attempt: str
     part: int
 
 
 class Kill(NamedTuple):
-    """An attempt is not needed any more, nor what it made."""
+    """Kills an attempt that is no longer needed and discards its output."""
 
     attempt: str
 
 
 class MapDone(NamedTuple):
-    """A map is finished."""
+    """A map task has completed."""
 
     output: MapOutput
 
 
 class TaskFailed(NamedTuple):
-    """An attempt has crashed, at a record if that is known, else 0."""
+    """An attempt has crashed. Includes the offending record if known, otherwise 0."""
 
     attempt: str
     record: int
 
 
 class GetMapOutputs(NamedTuple):
-    """A reducer wants to know which maps are finished, from the outputs number `first` on."""
+    """A reducer polls for completed map tasks, starting at output number `first`."""
 
     attempt: str
     first: int
 
 
 class MapOutputs(NamedTuple):
-    """Those from number `first` to before `until`. Where there are very many, they are not named one by one."""
+    """The map outputs from number `first` up to but excluding `until`. Very large ranges are not listed individually."""
 
     attempt: str
     first: int
@@ -134,27 +135,27 @@ class MapOutputs(NamedTuple):
 
 
 class ReadSplit(NamedTuple):
-    """A worker reads a split that it does not hold itself."""
+    """A worker reads a split that it does not store locally."""
 
     attempt: str
     split: int
 
 
 class SplitComes(NamedTuple):
-    """The data is on its way, and will be there at this time."""
+    """The data is in transit and will have arrived by this time."""
 
     attempt: str
     until_ns: int
 
 
 class SplitData(NamedTuple):
-    """All of the split."""
+    """The complete split."""
 
     attempt: str
 
 
 class Fetch(NamedTuple):
-    """A reducer wants its pieces of these maps."""
+    """A reducer fetches its partition of the output of these map tasks."""
 
     attempt: str
     part: int
@@ -162,7 +163,7 @@ class Fetch(NamedTuple):
 
 
 class Pieces(NamedTuple):
-    """The pieces, as (map, attempt, pairs), and their size; missing: maps whose output is not there."""
+    """The partitions, as (map, attempt, pairs), and their size. missing: map tasks whose output was not found."""
 
     attempt: str
     pieces: tuple[tuple[int, str, Any], ...]
@@ -171,27 +172,27 @@ class Pieces(NamedTuple):
 
 
 class PiecesComing(NamedTuple):
-    """The pieces are on their way, and will take until this time: the reducer's read timeout does not run while data flows."""
+    """The partitions are in transit until this time. The reducer's read timeout does not run while data is flowing."""
 
     attempt: str
     until_ns: int
 
 
 class FetchFailed(NamedTuple):
-    """A reducer cannot get the output of these attempts."""
+    """Fetch failure: a reducer cannot fetch the output of these attempts."""
 
     attempt: str
     outputs: tuple[str, ...]
 
 
 class Copied(NamedTuple):
-    """A reducer has all of its pieces."""
+    """A reducer has fetched all of its input."""
 
     attempt: str
 
 
 class WriteOutput(NamedTuple):
-    """A reducer writes its part into a file of its own."""
+    """A reducer writes its output to a temporary file."""
 
     attempt: str
     part: int
@@ -199,39 +200,39 @@ class WriteOutput(NamedTuple):
 
 
 class Written(NamedTuple):
-    """The file is written."""
+    """The file has been written."""
 
     attempt: str
 
 
 class MayICommit(NamedTuple):
-    """A reducer is done and wants to rename its file."""
+    """A reducer has finished and requests permission to commit by renaming its file."""
 
     attempt: str
 
 
 class Commit(NamedTuple):
-    """It may: no other attempt at the task will."""
+    """Permission to commit: no other attempt of this task will commit."""
 
     attempt: str
 
 
 class Rename(NamedTuple):
-    """The file of an attempt becomes a part of the output."""
+    """Renames an attempt's temporary file to a final output file."""
 
     attempt: str
     part: int
 
 
 class Renamed(NamedTuple):
-    """The part is there; not ok: there is no such file."""
+    """The output file is in place. If not ok, the file to rename does not exist."""
 
     attempt: str
     ok: bool
 
 
 class ReduceDone(NamedTuple):
-    """A part of the output is there."""
+    """A reduce task has committed its output file."""
 
     attempt: str
 

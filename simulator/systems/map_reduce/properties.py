@@ -8,7 +8,7 @@ from simulator.systems.map_reduce.plan import plan
 from simulator.systems.map_reduce.rules import lacks_pieces
 
 
-@always(N_("Each part of the output is what the job gives without a cluster, one record after the other."), watch=("changed",))
+@always(N_("Correct output: every output file matches the result of a sequential run."), watch=("changed",))
 def output_as_in_sequence(world: Any) -> Breach | None:
     if world.node.changed is None:
         return None
@@ -18,7 +18,7 @@ def output_as_in_sequence(world: Any) -> Breach | None:
         return None
     for one, other in zip((*found, None), (*wanted, None), strict=False):
         if one != other:
-            return Breach(N_("Part {part}, written by {attempt}, holds {found} where it should hold {wanted}."), part=part, attempt=attempt,
+            return Breach(N_("Output file {part}, written by {attempt}, contains {found} instead of {wanted}."), part=part, attempt=attempt,
                           found=_told(one), wanted=_told(other))
     return None
 
@@ -28,7 +28,7 @@ def _told(pair: tuple[Any, Any] | None) -> str:
     return "-" if pair is None else f"{pair[0]}: {', '.join(map(str, pair[1])) if isinstance(pair[1], tuple) else pair[1]}"
 
 
-@always(N_("Each part of the output is written once."), watch=("changed",))
+@always(N_("Single commit: each output file is written only once."), watch=("changed",))
 def each_part_once(world: Any) -> Breach | None:
     if world.node.changed is None:
         return None
@@ -36,56 +36,58 @@ def each_part_once(world: Any) -> Breach | None:
     first = world.ghost.setdefault("written", {}).setdefault((world.node.kept.job, part), attempt)
     if first == attempt:
         return None
-    return Breach(N_("{second} writes part {part}, which {first} has written already."), first=first, second=attempt, part=part)
+    return Breach(N_("{second} writes output file {part}, which {first} has already written."), first=first, second=attempt, part=part)
 
 
-@always(N_("While a reducer needs it, no output of a map is counted as finished that lies on a lost worker."), watch=("lost", "maps_done"))
+@always(N_("Re-execution: a map task whose output is on a lost worker does not count as complete while a reducer still needs it."),
+        watch=("lost", "maps_done"))
 def lost_output_is_made_again(world: Any) -> Breach | None:
     master = world.node
     if not master.active or not master.lost:
         return None
     gone = [task for id in master.lost for task in master.job.hosts[id].maps.values()]
     if gone and any(lacks_pieces(task) for task in master.job.reduces):
-        return Breach(N_("{master} waits for the output of map {map}, which was lost with {worker}."), master=master.id, map=gone[0].number,
+        return Breach(N_("{master} is waiting for the output of map task {map}, which was lost with {worker}."), master=master.id,
+                      map=gone[0].number,
                       worker=gone[0].output.worker)
     return None
 
 
-@always(N_("A reducer merges one piece of each map."), watch=("_merged",))
+@always(N_("No duplicate input: a reducer merges one partition from each map task."), watch=("_merged",))
 def one_piece_of_each_map(world: Any) -> Breach | None:
     if world.node._merged is None:
         return None
     attempt, pieces = world.node._merged
     twice = next((piece for piece in pieces if isinstance(piece, tuple)), None)
-    return None if twice is None else Breach(N_("{attempt} merges two pieces of map {map}."), attempt=attempt, map=twice[0])
+    return None if twice is None else Breach(N_("{attempt} merges two partitions from map task {map}."), attempt=attempt, map=twice[0])
 
 
-@sometimes(N_("The job is done."), watch=("phase",))
+@sometimes(N_("The job completes."), watch=("phase",))
 def job_is_done(world: Any) -> bool:
     return world.node.role == "master" and world.node.phase == "done"
 
 
-@sometimes(N_("A backup copy is faster than the original."), watch=("_tally",))
+@sometimes(N_("A speculative attempt finishes before the original."), watch=("_tally",))
 def a_copy_wins(world: Any) -> bool:
     return "won" in world.node._tally
 
 
-@sometimes(N_("A finished map is scheduled again."), watch=("_tally",))
+@sometimes(N_("A completed map task is rescheduled."), watch=("_tally",))
 def a_map_runs_again(world: Any) -> bool:
     return "again" in world.node._tally
 
 
-@sometimes(N_("A reducer copies while maps still run."), watch=("copied_mb",))
+@sometimes(N_("A reducer fetches input while map tasks are still running."), watch=("copied_mb",))
 def copies_while_maps_run(world: Any) -> bool:
     return any(master.active and master.phase == "map" for master in world.of("master"))
 
 
-@sometimes(N_("A map reads its split from another worker."), watch=("_tally",))
+@sometimes(N_("A map task reads its split from another worker."), watch=("_tally",))
 def a_split_travels(world: Any) -> bool:
     return "rack" in world.node._tally or "remote" in world.node._tally
 
 
-@sometimes(N_("A second master goes on with the job."), watch=("epoch",))
+@sometimes(N_("A second master takes over the job."), watch=("epoch",))
 def a_second_master(world: Any) -> bool:
     return world.node.role == "master" and world.node.active and world.node.epoch > world.node.number
 

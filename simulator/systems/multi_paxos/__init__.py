@@ -24,9 +24,9 @@ from simulator.systems.multi_paxos.server import Server
 from simulator.systems.multi_paxos.story import STORY
 
 REQUEST = ActionSpec(
-    "request", N_("Ask for something"), "client", states=("up",), otherwise=N_("{target} is {state}: it cannot ask for anything."),
-    params=(Param("f", N_("What"), "write", choices=("write", "read")), Param("key", N_("Key"), "a", pattern="[a-z]")),
-    done=N_("{target} asks: {f} {key}"))
+    "request", N_("Send a request"), "client", states=("up",), otherwise=N_("{target} is {state} and cannot send requests."),
+    params=(Param("f", N_("Operation type"), "write", choices=("write", "read")), Param("key", N_("Key"), "a", pattern="[a-z]")),
+    done=N_("{target} requests: {f} {key}"))
 
 
 def metrics(world) -> list[tuple]:
@@ -34,10 +34,10 @@ def metrics(world) -> list[tuple]:
     totals = run_totals(world)
     commits = totals["commits"]
     return [
-        ("commit_ms", N_("From proposal to decision, at the leader, mean"), totals["commit_ns"] / commits / 1e6 if commits else None, "ms"),
+        ("commit_ms", N_("Mean decision latency at the leader"), totals["commit_ns"] / commits / 1e6 if commits else None, "ms"),
         ("slots", N_("Slots decided"), totals["applied"], ""),
         ("executed", N_("Commands executed"), totals["executed"], ""),
-        ("repeats", N_("Retries by clients"), totals["retries"], ""),
+        ("repeats", N_("Client retries"), totals["retries"], ""),
     ]
 
 
@@ -58,7 +58,7 @@ def estimate(config: Config, duration_ns: int, _inputs: dict) -> float:
 
 @actors(
     title=N_("Multi-Paxos"),
-    summary=N_("A leader puts the clients' commands into a log, which every server executes in the same order."),
+    summary=N_("A leader orders client commands in a replicated log, and every server executes them in that order."),
     config=Config,
     estimate=estimate,
     parse_estimate=costs.unknown,
@@ -70,18 +70,18 @@ def estimate(config: Config, duration_ns: int, _inputs: dict) -> float:
         "D. Ongaro, J. Ousterhout, In search of an understandable consensus algorithm, USENIX ATC 2014 (timeouts)",
     ),
     modelled=(
-        N_("Phase 1 once for all slots, phase 2 for each; promises and votes are on the disk before anybody hears of them."),
-        N_("Elections by timeouts, several candidates at once, and leaders that have been cut off."),
+        N_("Phase 1 runs once for all slots, phase 2 once per slot; promises and votes are persisted before they are sent."),
+        N_("Timeout-based elections, competing candidates and partitioned leaders."),
         N_("Gaps in the log, which a new leader fills with no-ops."),
-        N_("Clients that repeat their requests, and replicas that execute each command once."),
-        N_("Replicas that lag behind: they ask for slots, or take over a copy of the state."),
+        N_("Client retries, and deduplication so that replicas execute each command once."),
+        N_("Lagging replicas, which catch up by fetching slots or installing a snapshot."),
         N_("Registers that clients read and write; reads go through the log."),
     ),
     left_out=(
-        N_("Acceptors, replicas and leaders on nodes of their own: each server plays all roles."),
-        N_("Leases and other short cuts for reads."),
-        N_("Servers that are added or replaced."),
-        N_("Batches of commands, and a limit to how many slots are open at once."),
+        N_("Separate nodes for acceptors, replicas and leaders: here each server has all three roles."),
+        N_("Leases and other read optimisations."),
+        N_("Reconfiguration: adding or replacing servers."),
+        N_("Command batching and a limit on the number of slots in flight."),
     ),
     messages=(Request, Response, Redirect, Prepare, Promise, Accept, Accepted, Preempted, Decided, Heartbeat, Ask, State),
     story=STORY,
@@ -94,12 +94,12 @@ def estimate(config: Config, duration_ns: int, _inputs: dict) -> float:
     cards={"server": ("promised", "applied", "log"), "client": ("pending", "server", "repeats")},
     logs={"server": LogFields("log", compacted="floor", accepted="accepted")},
     points={
-        "elected": N_("has a quorum of promises, and has not proposed anything"),
-        "chosen": N_("knows that a command is chosen, and has told nobody"),
+        "elected": N_("has a quorum of promises but has not proposed yet"),
+        "chosen": N_("knows that a command is chosen but has not announced it"),
     },
     gauges={
-        "behind": (N_("Slots that the slowest server lacks"), "", _behind),
-        "leaders": (N_("Servers that believe they lead"), "", _leaders),
+        "behind": (N_("Lag of the slowest server (slots)"), "", _behind),
+        "leaders": (N_("Servers acting as leader"), "", _leaders),
     },
     metrics=metrics,
     measures=(Measure("metrics.slots", better=1, grows=True), Measure("metrics.executed", better=1, grows=True),

@@ -37,7 +37,7 @@ class Client(Node):
     def do_request(self, f: str, key: str) -> None:
         """It asks for this now."""
         if self.pending is not None:
-            raise ActionRefused("target", N_("{node} is already waiting for an answer."), node=self.id)
+            raise ActionRefused("target", N_("{node} is already waiting for a response."), node=self.id)
         self.cancel_timer("think")
         self.request(f, key)
 

@@ -33,34 +33,34 @@ class Reply(NamedTuple):
 
 
 class Request(NamedTuple):
-    """A client asks for something."""
+    """A client request."""
 
     command: Command
 
 
 class Response(NamedTuple):
-    """The answer to the client's command `number`."""
+    """The response to the client's command `number`."""
 
     number: int
     result: str | None
 
 
 class Redirect(NamedTuple):
-    """This server is not the leader; `leader` is, as far as it knows."""
+    """This server is not the leader; `leader` is the last leader it knows of."""
 
     number: int
     leader: str | None
 
 
 class Prepare(NamedTuple):
-    """Phase 1a, once for every slot from `first` on."""
+    """Phase 1a, sent once for all slots from `first` onwards."""
 
     ballot: Ballot
     first: int
 
 
 class Promise(NamedTuple):
-    """Phase 1b: what was accepted, as (slot, vote); slots up to `applied` are decided and need no votes."""
+    """Phase 1b: the accepted proposals, as (slot, vote). Slots up to `applied` are decided and need no votes."""
 
     ballot: Ballot
     applied: int
@@ -83,34 +83,34 @@ class Accepted(NamedTuple):
 
 
 class Preempted(NamedTuple):
-    """Refuses `ballot`: a higher one was promised."""
+    """Rejects `ballot`: a higher ballot has been promised."""
 
     ballot: Ballot
     promised: Ballot
 
 
 class Decided(NamedTuple):
-    """The command of a slot was chosen."""
+    """Announces the command chosen for a slot."""
 
     slot: int
     command: Command
 
 
 class Heartbeat(NamedTuple):
-    """The leader is there, and has executed all slots up to `applied`."""
+    """Heartbeat: the leader is alive and has executed all slots up to `applied`."""
 
     ballot: Ballot
     applied: int
 
 
 class Ask(NamedTuple):
-    """A replica has executed the slots up to `applied`, and knows that there are more."""
+    """Catch-up request from a lagging replica that has executed the slots up to `applied`."""
 
     applied: int
 
 
 class State(NamedTuple):
-    """A copy of a replica's state after slot `applied`."""
+    """A snapshot of a replica's state after slot `applied`."""
 
     applied: int
     store: dict[str, str]

@@ -93,17 +93,17 @@ def history(world) -> History:
     return found
 
 
-@always(N_("At most one command is chosen for a slot."), watch=("accepted", "log"))
+@always(N_("Agreement: at most one command is chosen per slot."), watch=("accepted", "log"))
 def one_command_a_slot(world):
     """Consensus, once for each slot."""
     found = history(world)
     if found.clash is None:
         return None
     slot, one, other = found.clash
-    return Breach(N_("Slot {slot} holds {a}, and also {b}."), slot=slot, a=_said(one), b=_said(other))
+    return Breach(N_("Slot {slot} holds both {a} and {b}."), slot=slot, a=_said(one), b=_said(other))
 
 
-@always(N_("A server never votes for a number below one that it has promised."), watch=("promises", "accepted"))
+@always(N_("No broken promises: a server never votes in a ballot lower than one it has promised."), watch=("promises", "accepted"))
 def promise_kept(world):
     """P1a of Lamport 2001. A promise counts from when the one that asked for it has it."""
     node, kept, known = world.node, world.ghost.setdefault("promised", {}), world.ghost.setdefault("known", set())
@@ -115,12 +115,12 @@ def promise_kept(world):
     known.update(fresh)
     for _id, slot, vote in fresh:
         if lower(vote.ballot, kept.get(node.id)):
-            return Breach(N_("{node} voted in slot {slot} under number {ballot} after it had promised to vote for nothing below {promised}."),
+            return Breach(N_("{node} voted in slot {slot} with ballot {ballot} after promising ballot {promised}."),
                           node=node.id, slot=slot, ballot=str(vote.ballot), promised=str(kept[node.id]))
     return None
 
 
-@always(N_("A command is executed only when all slots before it are decided."), watch=("applied",))
+@always(N_("In-order execution: a command is executed only after all earlier slots are decided."), watch=("applied",))
 def no_gaps(world):
     """So that logs are prefixes of each other."""
     node = world.node
@@ -129,28 +129,29 @@ def no_gaps(world):
     return None
 
 
-@always(N_("No command is executed twice."), watch=("executed", "applied"))
+@always(N_("At-most-once execution: no command is executed twice."), watch=("executed", "applied"))
 def once_only(world):
     """Repeated requests are recognised."""
     node = world.node
     after = history(world).state(node.applied) if isinstance(node, Server) else None
     if after is not None and node.executed != after.executed:
-        return Breach(N_("{node} has executed {count} commands up to slot {slot}, where there are {right}."),
+        return Breach(N_("Commands executed by {node} up to slot {slot}: {count}, expected {right}."),
                       node=node.id, count=node.executed, slot=node.applied, right=after.executed)
     return None
 
 
-@always(N_("Replicas that have executed the same number of slots hold the same data."), watch=("store", "applied"))
+@always(N_("Replica consistency: replicas that have executed the same slots have the same state."), watch=("store", "applied"))
 def same_state(world):
     """State machine replication (Schneider 1990)."""
     node = world.node
     after = history(world).state(node.applied) if isinstance(node, Server) else None
     if after is not None and node.store != after.store:
-        return Breach(N_("{node} does not hold after slot {slot} what the log says."), node=node.id, slot=node.applied)
+        return Breach(N_("The state of {node} after slot {slot} does not match the log."), node=node.id, slot=node.applied)
     return None
 
 
-@always(N_("A read returns a value that was current between its call and its answer, and time never runs backwards."), watch=("operations",))
+@always(N_("Linearizability: a read returns a value that was current between its call and its response, and real-time order is "
+           "preserved."), watch=("operations",))
 def fresh_answers(world):
     """Each operation takes effect after all that were answered before it was called."""
     operation, found = world.operation, history(world)
@@ -164,12 +165,13 @@ def fresh_answers(world):
     slot = found.slots.get((operation.client, operation.id))
     world.ghost["answered"] = max(world.ghost.get("answered", 0), slot or 0)
     if slot is not None and slot <= floor:
-        return Breach(N_("{client}'s command took effect in slot {slot}, but slot {floor} had been answered before it was sent."),
+        return Breach(N_("{client}'s command took effect in slot {slot}, but slot {floor} had been acknowledged before the command was "
+                         "sent."),
                       client=operation.client, slot=slot, floor=floor)
     since = max(floor, 0 if slot is None else slot)
     values = [found.after[at].store.get(operation.key) for at in range(since, (top if slot is None else slot) + 1)]
     if operation.f == "read" and operation.result not in values:
-        return Breach(N_("{client} read {result} from {key}, which was overwritten before it asked."),
+        return Breach(N_("{client} read {result} from {key}, a value overwritten before the read began."),
                       client=operation.client, result=operation.result, key=operation.key)
     return None
 
@@ -181,7 +183,7 @@ def _said(command) -> str:
     return " ".join(part for part in (command.client, command.f, command.key, command.value) if part)
 
 
-@sometimes(N_("A client gets an answer."), watch=("operations",))
+@sometimes(N_("A client receives a response."), watch=("operations",))
 def a_command_is_executed(world):
     """Progress."""
     return world.operation.outcome == "ok"
@@ -196,7 +198,7 @@ def the_leader_changes(world):
     return len(leaders) > 1
 
 
-@sometimes(N_("A new leader proposes what an earlier one had begun."), watch=("proposals",))
+@sometimes(N_("A new leader re-proposes a command from an earlier leader."), watch=("proposals",))
 def a_proposal_is_adopted(world):
     """P2c."""
     node = world.node
@@ -209,7 +211,7 @@ def a_gap_is_filled(world):
     return isinstance(world.node, Server) and NOOP in world.node.log.values()
 
 
-@sometimes(N_("A repeated command fills two slots and is executed once."), watch=("applied",))
+@sometimes(N_("A retried command occupies two slots and is executed once."), watch=("applied",))
 def a_repetition_is_recognised(world):
     """At most once."""
     node = world.node
@@ -219,7 +221,7 @@ def a_repetition_is_recognised(world):
     return command != NOOP and history(world).slots.get((command.client, command.number)) != node.applied
 
 
-@sometimes(N_("A replica that fell far behind copies the state of another."), watch=("copies",))
+@sometimes(N_("A replica that fell far behind installs a snapshot."), watch=("copies",))
 def a_replica_catches_up(world):
     """What has been forgotten cannot be repeated."""
     return getattr(world.node, "copies", 0) > 0

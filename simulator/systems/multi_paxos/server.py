@@ -142,7 +142,7 @@ class Replica(Node):
         self.applied, self.store, self.replies, self.executed = m
         self.floor = max(self.floor, m.applied)
         self.copies += 1
-        self.note(N_("{node} takes over the state of {other} after slot {slot}."), node=self.id, other=src, slot=m.applied)
+        self.note(N_("{node} installs a snapshot from {other} up to slot {slot}."), node=self.id, other=src, slot=m.applied)
         self.forget()
         self.persist(*Replica.kept)
         self.execute()
@@ -224,7 +224,7 @@ class Server(Replica, Acceptor):
     def lead(self):
         """Propose anew what may have been chosen, and no-ops in the gaps between; ask for what others have executed."""
         self.phase, self.leader = "leading", self.id
-        self.note(N_("{node} leads with number {number}."), node=self.id, number=self.number)
+        self.note(N_("{node} becomes leader with ballot {number}."), node=self.id, number=self.number)
         first = max(self.applied, *self.promises.values()) + 1
         self.lacking = first - 1
         if self.applied == self.lacking:

@@ -20,7 +20,7 @@ from simulator.systems.paxos.roles import (
 from simulator.systems.paxos.story import STORY
 
 PROPOSE = ActionSpec(
-    "propose", N_("Propose a value"), "proposer|server", states=("up",), otherwise=N_("{target} is {state}: nobody can ask it for anything."),
+    "propose", N_("Propose a value"), "proposer|server", states=("up",), otherwise=N_("{target} is {state} and cannot receive requests."),
     params=(Param("value", N_("Value"), "C", pattern="[A-Za-z0-9_.-]{1,20}"),), done=N_("a client of {target} proposes {value}"))
 
 
@@ -29,10 +29,10 @@ def metrics(world) -> list[tuple]:
     ghost = world.ghost
     since = ghost.get("chosen_ns")
     return [
-        ("chosen_ms", N_("A value is chosen after"), None if since is None else since / 1e6, "ms"),
+        ("chosen_ms", N_("Time to choose a value"), None if since is None else since / 1e6, "ms"),
         ("values", N_("Values chosen"), len(ghost.get("chosen", ())), ""),
-        ("numbers", N_("Numbers used for proposals"), run_totals(world)["ballots"], ""),
-        ("learned", N_("Nodes that have learned the value"), _learned(world), ""),
+        ("numbers", N_("Ballots used for proposals"), run_totals(world)["ballots"], ""),
+        ("learned", N_("Nodes that learned the value"), _learned(world), ""),
     ]
 
 
@@ -46,7 +46,7 @@ def _highest(world) -> int:
 
 @actors(
     title=N_("Paxos"),
-    summary=N_("Proposers compete and acceptors vote. Whatever is lost or crashes, never more than one value is chosen."),
+    summary=N_("Proposers compete and acceptors vote. Despite message loss and crashes, at most one value is chosen."),
     config=Config,
     actions=(PROPOSE,),
     roles={"proposer": N_("Proposer"), "acceptor": N_("Acceptor"), "learner": N_("Learner"), "server": N_("Server")},
@@ -56,18 +56,18 @@ def _highest(world) -> int:
         "H. Howard, D. Malkhi, A. Spiegelman, Flexible Paxos: quorum intersection revisited, OPODIS 2016",
     ),
     modelled=(
-        N_("Both phases, with promises and votes written to the disk before anybody hears of them."),
-        N_("Roles on nodes of their own, or all on each server."),
-        N_("Proposers that compete, with equal waiting times or with a random back-off."),
-        N_("Learners that missed messages: they ask acceptors, and urge a proposer where that is not enough."),
-        N_("Quorums of different sizes for the two phases."),
+        N_("Both phases, with promises and votes persisted before they are sent."),
+        N_("Roles on separate nodes, or co-located on every server."),
+        N_("Competing proposers, with a fixed retry interval or randomised backoff."),
+        N_("Learners that missed messages: they poll the acceptors and, if that is not enough, request a new proposal."),
+        N_("Flexible Paxos: different quorum sizes for the two phases."),
         N_("Acceptors and proposers that lose their disks."),
     ),
     left_out=(
-        N_("Election of a distinguished proposer: here chance decides who wins."),
-        N_("A distinguished learner: here acceptors tell all learners."),
+        N_("Election of a distinguished proposer: here timing determines which proposer wins."),
+        N_("A distinguished learner: here acceptors notify all learners."),
         N_("More than one decision: see Multi-Paxos."),
-        N_("Acceptors that lie, and acceptors that are added or replaced."),
+        N_("Byzantine acceptors, and reconfiguration (adding or replacing acceptors)."),
     ),
     messages=(Prepare, Promise, Accept, Accepted, Preempted, Ask, Urge, Chosen),
     story=STORY,
@@ -80,12 +80,12 @@ def _highest(world) -> int:
     cards={"proposer": ("ballot", "value", "promises"), "acceptor": ("promised", "accepted"), "learner": ("reports", "learned"),
            "server": ("promised", "accepted", "learned")},
     points={
-        "promised": N_("has a quorum of promises, and has asked nobody to accept anything"),
-        "asked": N_("has asked the acceptors to accept its proposal"),
+        "promised": N_("has a quorum of promises but has not sent Accept"),
+        "asked": N_("has sent Accept to the acceptors"),
     },
     gauges={
-        "learned": (N_("Nodes that have learned"), "", _learned),
-        "highest": (N_("Highest number used"), "", _highest),
+        "learned": (N_("Nodes that know the value"), "", _learned),
+        "highest": (N_("Highest ballot"), "", _highest),
     },
     metrics=metrics,
     measures=(Measure("metrics.chosen_ms", better=-1), Measure("metrics.values"), Measure("metrics.learned", better=1),

@@ -12,48 +12,50 @@ FLEXIBLE = "H. Howard, D. Malkhi, A. Spiegelman, Flexible Paxos, OPODIS 2016"
 SIMPLE = "L. Lamport, Paxos made simple, 2001"
 
 TWINS = {
-    "promise_is_not_persisted": N_("An acceptor sends its promise without writing it to the disk first."),
-    "accepts_below_promise": N_("An acceptor accepts a proposal although it has promised not to."),
-    "ignores_accepted": N_("A proposer keeps its own value although the promises tell of another."),
-    "adopts_any_value": N_("A proposer adopts the first value that the promises tell of, not that of the highest ballot."),
-    "quorum_is_not_a_majority": N_("Two quorums need not share an acceptor."),
-    "counts_across_ballots": N_("A learner counts the acceptors that accepted anything, in whatever ballot."),
+    "promise_is_not_persisted": N_("An acceptor sends its promise without persisting it first."),
+    "accepts_below_promise": N_("An acceptor accepts a proposal that it promised to reject."),
+    "ignores_accepted": N_("A proposer keeps its own value even though the promises report an accepted value."),
+    "adopts_any_value": N_("A proposer adopts the first value reported in the promises instead of the one with the highest ballot."),
+    "quorum_is_not_a_majority": N_("Quorums of acceptors are not required to intersect."),
+    "counts_across_ballots": N_("A learner counts acceptances regardless of their ballot."),
 }
 
 
 class Config(ActorConfig, title=N_("Paxos")):
-    __doc__ = N_("Who takes part, how large quorums are, and how long a proposer waits.")
+    __doc__ = N_("Node counts, quorum sizes and retry timing.")
 
-    proposers: int = quantity(2, N_("Proposers"), ge=1, le=5, about=N_("Nodes that issue proposals. They learn, too."))
-    acceptors: int = quantity(3, N_("Acceptors"), ge=1, le=15, source=SIMPLE, about=N_("Nodes that vote; 2f + 1 of them survive f crashes."))
-    learners: int = quantity(2, N_("Learners"), ge=0, le=15, about=N_("Nodes that only want to know what was chosen."))
-    together: bool = quantity(False, N_("All roles together"), source=f"{SIMPLE}, section 2.5",
-                              about=N_("Each server plays all three roles. There are as many servers as acceptors."))
-    promise_quorum: int | None = quantity(None, N_("Quorum of phase 1"), ge=1, le=15, source=FLEXIBLE,
+    proposers: int = quantity(2, N_("Proposers"), ge=1, le=5, about=N_("Nodes that issue proposals. They also act as learners."))
+    acceptors: int = quantity(3, N_("Acceptors"), ge=1, le=15, source=SIMPLE, about=N_(
+        "Nodes that vote. 2f + 1 acceptors tolerate f crashes."))
+    learners: int = quantity(2, N_("Learners"), ge=0, le=15, about=N_("Nodes that only learn the chosen value."))
+    together: bool = quantity(False, N_("Co-locate roles"), source=f"{SIMPLE}, section 2.5",
+                              about=N_("Each server has all three roles. The number of servers equals the number of acceptors."))
+    promise_quorum: int | None = quantity(None, N_("Phase 1 quorum"), ge=1, le=15, source=FLEXIBLE,
                                           about=N_("How many promises a proposer needs. Empty: a majority."))
-    accept_quorum: int | None = quantity(None, N_("Quorum of phase 2"), ge=1, le=15, source=FLEXIBLE,
+    accept_quorum: int | None = quantity(None, N_("Phase 2 quorum"), ge=1, le=15, source=FLEXIBLE,
                                          about=N_("How many acceptors must accept a proposal. Empty: a majority."))
-    clients: int = quantity(2, N_("Clients"), ge=0, le=5, about=N_("This many proposers are given a value at the start: A, B, and so on."))
+    clients: int = quantity(2, N_("Clients"), ge=0, le=5, about=N_("Number of proposers that receive a value (A, B and so on) at the "
+                                                                   "start."))
     client_gap_ms: float = quantity(0.0, N_("Time between clients"), "ms", ge=0, le=60_000,
-                                    about=N_("How long after the one before it each proposer is given its value."))
+                                    about=N_("Delay between one proposer receiving its value and the next."))
     retry_ms: float = quantity(100.0, N_("Retry after"), "ms", ge=1, le=60_000,
-                               about=N_("A proposer that knows of no choice by then tries again with a higher ballot."))
-    backoff_ms: float = quantity(100.0, N_("Back-off"), "ms", ge=0, le=60_000,
-                                 about=N_("A random wait up to this is added, and the limit doubles with every try, up to six times. 0: "
-                                          "all waits are equal."))
-    ask_ms: float = quantity(500.0, N_("Ask after"), "ms", ge=1, le=60_000,
-                             about=N_("How often a learner that knows nothing asks the acceptors."))
+                               about=N_("A proposer that has not learned a chosen value within this time retries with a higher ballot."))
+    backoff_ms: float = quantity(100.0, N_("Backoff"), "ms", ge=0, le=60_000,
+                                 about=N_("Adds a random delay up to this limit, which doubles with each retry, at most six times. 0: a "
+                                          "fixed retry interval."))
+    ask_ms: float = quantity(500.0, N_("Learner poll interval"), "ms", ge=1, le=60_000,
+                             about=N_("How often a learner polls the acceptors until it learns the value."))
     faulty: Literal["none", "promise_is_not_persisted", "accepts_below_promise", "ignores_accepted", "adopts_any_value",
-                    "quorum_is_not_a_majority", "counts_across_ballots"] = quantity("none", N_("Bug"), about=N_("A rule that is left out."))
+                    "quorum_is_not_a_majority", "counts_across_ballots"] = quantity("none", N_("Planted bug"), about=N_("Disables one rule of the protocol."))
 
     @model_validator(mode="after")
     def _sizes_fit(self):
         if self.together and self.proposers > self.acceptors:
-            raise ValueError(N_("With all roles together there cannot be more proposers than acceptors."))
+            raise ValueError(N_("With co-located roles, there cannot be more proposers than acceptors."))
         if max(promise_quorum(self), accept_quorum(self)) > self.acceptors:
             raise ValueError(N_("A quorum cannot be larger than the number of acceptors."))
         if self.faulty != "quorum_is_not_a_majority" and not always_meet(promise_quorum(self), accept_quorum(self), self.acceptors):
-            raise ValueError(N_("The quorums of the two phases must share an acceptor: together they must be more than the acceptors."))
+            raise ValueError(N_("The phase 1 and phase 2 quorums must intersect. Make their sum greater than the number of acceptors."))
         return self
 
 

@@ -23,17 +23,17 @@ def chosen(world) -> dict[str, Ballot]:
     return found
 
 
-@always(N_("Only a single value is chosen."), watch=("accepted",))
+@always(N_("Agreement: only a single value is chosen."), watch=("accepted",))
 def agreement(world):
     """Safety (section 2.1)."""
     found = chosen(world)
     if len(found) > 1:
         (a, first), (b, second) = list(found.items())[:2]
-        return Breach(N_("{a} was chosen with number {first}, and {b} with number {second}."), a=a, first=str(first), b=b, second=str(second))
+        return Breach(N_("{a} was chosen in ballot {first}, and {b} in ballot {second}."), a=a, first=str(first), b=b, second=str(second))
     return None
 
 
-@always(N_("Only a value that has been proposed may be chosen."), watch=("wanted", "accepted"))
+@always(N_("Validity: only a value that has been proposed may be chosen."), watch=("wanted", "accepted"))
 def validity(world):
     """Safety (section 2.1)."""
     proposed = world.ghost.setdefault("proposed", {})
@@ -44,17 +44,17 @@ def validity(world):
     return None
 
 
-@always(N_("A process never learns that a value has been chosen unless it actually has been."), watch=("accepted", "learned"))
+@always(N_("Learner safety: a process learns a value only if it has actually been chosen."), watch=("accepted", "learned"))
 def learning(world):
     """Safety (section 2.1)."""
     found = chosen(world)
     learned = getattr(world.node, "learned", None)
     if learned is not None and learned not in found:
-        return Breach(N_("{node} learned {value}, which no quorum has accepted under one number."), node=world.node.id, value=learned)
+        return Breach(N_("{node} learned {value}, which no quorum has accepted in a single ballot."), node=world.node.id, value=learned)
     return None
 
 
-@always(N_("An acceptor accepts no proposal with a number below one that it has promised."), watch=("promises", "accepted"))
+@always(N_("No broken promises: an acceptor never accepts a ballot lower than one it has promised."), watch=("promises", "accepted"))
 def promise_kept(world):
     """P1a (section 2.2). A promise counts from when a proposer has it."""
     node, kept, known = world.node, world.ghost.setdefault("promised", {}), world.ghost.setdefault("known", set())
@@ -65,18 +65,18 @@ def promise_kept(world):
         return None
     known.add((node.id, accepted))
     if lower(accepted.ballot, kept.get(node.id)):
-        return Breach(N_("{node} accepted number {ballot} after it had promised to accept nothing below {promised}."),
+        return Breach(N_("{node} accepted ballot {ballot} after promising ballot {promised}."),
                       node=node.id, ballot=str(accepted.ballot), promised=str(kept[node.id]))
     return None
 
 
-@always(N_("Different proposals have different numbers."), watch=("value",))
+@always(N_("Unique ballots: different proposals have different ballot numbers."), watch=("value",))
 def one_value_a_number(world):
     """Section 2.2."""
     node, values = world.node, world.ghost.setdefault("values", {})
     value = getattr(node, "value", None)
     if value is not None and values.setdefault(node.ballot, value) != value:
-        return Breach(N_("Number {ballot} was used for {a} and for {b}."), ballot=str(node.ballot), a=values[node.ballot], b=value)
+        return Breach(N_("Ballot {ballot} was used for both {a} and {b}."), ballot=str(node.ballot), a=values[node.ballot], b=value)
     return None
 
 
@@ -86,20 +86,20 @@ def a_value_is_chosen(world):
     return bool(chosen(world))
 
 
-@sometimes(N_("A proposal is refused because a higher number was promised."), watch=("refused",))
+@sometimes(N_("A proposal is rejected because a higher ballot was promised."), watch=("refused",))
 def a_proposal_is_refused(world):
     """The beginning of a duel (section 2.4)."""
     return getattr(world.node, "refused", 0) > 0
 
 
-@sometimes(N_("A proposer adopts a value that was accepted under a lower number."), watch=("value",))
+@sometimes(N_("A proposer adopts a value accepted in a lower ballot."), watch=("value",))
 def a_value_is_adopted(world):
     """P2c (section 2.2)."""
     node = world.node
     return getattr(node, "value", None) is not None and node.wanted is not None and node.value != node.wanted
 
 
-@sometimes(N_("A learner that missed something finds out by asking."), watch=("learned",))
+@sometimes(N_("A learner that missed the decision learns it by polling."), watch=("learned",))
 def a_learner_catches_up(world):
     """Section 2.3."""
     return getattr(world.node, "learned", None) is not None and world.node.asked > 0

@@ -27,7 +27,7 @@ class Proposal(NamedTuple):
 
 
 class Prepare(NamedTuple):
-    """Phase 1a: asks for a promise never again to accept a proposal below `ballot`."""
+    """Phase 1a: requests a promise not to accept any proposal below `ballot`."""
 
     ballot: Ballot
 
@@ -40,36 +40,36 @@ class Promise(NamedTuple):
 
 
 class Accept(NamedTuple):
-    """Phase 2a: asks to accept a proposal."""
+    """Phase 2a: requests that a proposal be accepted."""
 
     ballot: Ballot
     value: str
 
 
 class Accepted(NamedTuple):
-    """Phase 2b: the acceptor has accepted it. Goes to all that learn."""
+    """Phase 2b: the acceptor has accepted the proposal. Sent to all learners."""
 
     ballot: Ballot
     value: str
 
 
 class Preempted(NamedTuple):
-    """Refuses `ballot` because a higher one was promised: only to save time (section 2.5)."""
+    """Rejects `ballot` because a higher ballot has been promised. This is only an optimisation (section 2.5)."""
 
     ballot: Ballot
     promised: Ballot
 
 
 class Ask(NamedTuple):
-    """A learner asks an acceptor what it has accepted (section 2.3)."""
+    """A learner queries an acceptor for its accepted proposal (section 2.3)."""
 
 
 class Urge(NamedTuple):
-    """A learner asks a proposer to issue a proposal, so that it can find out what was chosen (section 2.3)."""
+    """A learner requests a new proposal from a proposer, to find out which value was chosen (section 2.3)."""
 
 
 class Chosen(NamedTuple):
-    """Tells one that asked what was chosen."""
+    """Returns the chosen value to the requester."""
 
     value: str
 

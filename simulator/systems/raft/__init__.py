@@ -28,15 +28,15 @@ from simulator.systems.raft.server import Server
 from simulator.systems.raft.story import STORY
 
 _UP = ("up",)
-_NOT_UP = N_("{target} is {state}: it can do nothing.")
+_NOT_UP = N_("{target} is {state} and cannot perform this action.")
 _KEY = Param("key", N_("Key"), "x", pattern="[a-z]{1,10}")
 
 ACTIONS = (
-    ActionSpec("stand", N_("Stand for election"), "server", _UP, _NOT_UP, shortcut="e", done=N_("{target} stands for election")),
+    ActionSpec("stand", N_("Start an election"), "server", _UP, _NOT_UP, shortcut="e", done=N_("{target} starts an election")),
     ActionSpec("exclude", N_("Remove from the configuration"), "server", (), "", shortcut="-",
-               done=N_("the administrator asks to remove {target} from the configuration")),
+               done=N_("the administrator requests the removal of {target} from the configuration")),
     ActionSpec("include", N_("Add to the configuration"), "server", (), "", shortcut="+",
-               done=N_("the administrator asks to add {target} to the configuration")),
+               done=N_("the administrator requests the addition of {target} to the configuration")),
     ActionSpec("write", N_("Write"), "client", _UP, _NOT_UP, (_KEY, Param("value", N_("Value"), "1", pattern=r"[\w.-]{1,20}")), "v",
                N_("{target} writes {key} = {value}")),
     ActionSpec("read", N_("Read"), "client", _UP, _NOT_UP, (_KEY,), "g", N_("{target} reads {key}")),
@@ -88,7 +88,7 @@ def estimate(config: Config, duration_ns: int, _inputs: dict) -> float:
 
 @actors(
     title=N_("Raft"),
-    summary=N_("Servers elect a leader. It puts the clients' commands into one log, which all servers apply in the same order."),
+    summary=N_("Servers elect a leader, which appends client commands to a replicated log. All servers apply them in the same order."),
     config=Config,
     estimate=estimate,
     parse_estimate=costs.unknown,
@@ -100,19 +100,20 @@ def estimate(config: Config, duration_ns: int, _inputs: dict) -> float:
         "D. Ongaro, Bug in single-server membership changes, raft-dev, 10 July 2015",
     ),
     modelled=(
-        N_("Elections with timeouts drawn anew each time; votes and terms on the disk before they are answered; pre-vote."),
-        N_("AppendEntries with the consistency check and hints where logs differ; the commit rule of figure 8."),
-        N_("Snapshots and InstallSnapshot; a server cannot send entries that it has dropped."),
-        N_("Changes of the configuration one server at a time, with rounds in which a new server catches up; servers ignore candidates while they hear of a leader."),
-        N_("Reads through the log, by read index, and by a lease that relies on clocks of nearly the same speed."),
-        N_("Clients that repeat a command until it is answered, and sessions that make it take effect only once."),
+        N_("Elections with randomised timeouts; votes and terms are persisted before replying; pre-vote."),
+        N_("AppendEntries with the consistency check and conflict hints; the commit rule illustrated by figure 8 of the paper."),
+        N_("Snapshots and InstallSnapshot; a server cannot send entries that it has compacted."),
+        N_("Single-server membership changes, with catch-up rounds for a new server; servers ignore candidates while they are in "
+           "contact with a leader."),
+        N_("Reads through the log, by read index, or with a leader lease that assumes bounded clock drift."),
+        N_("Clients that retry until they get a response, and sessions that deduplicate the retries."),
     ),
     left_out=(
-        N_("Joint consensus: here configurations change by one server at a time."),
-        N_("Snapshots in chunks: one message carries all of it and takes no longer than others."),
-        N_("Leadership transfer, except for its last message: the Action that makes a server stand for election at once."),
-        N_("Sessions are never given up, and clients need not register: a client's name is its session."),
-        N_("Batches and pipelining: a follower gets the next entries when it has answered for the last ones, or with a heartbeat."),
+        N_("Joint consensus: here the configuration changes one server at a time."),
+        N_("Chunked snapshots: here one message carries the whole snapshot and takes no longer than any other."),
+        N_("Leadership transfer, except for its final step: the action that makes a server start an election immediately."),
+        N_("Session expiry and client registration: here a client's name identifies its session."),
+        N_("Batching and pipelining: here a follower gets the next entries after acknowledging the previous ones, or with a heartbeat."),
     ),
     messages=MESSAGES,
     story=STORY,
@@ -125,23 +126,23 @@ def estimate(config: Config, duration_ns: int, _inputs: dict) -> float:
     cards={"server": ("term", "commit_index", "log"), "client": ("current", "asking", "attempt"), "administrator": ("changes", "out")},
     logs={"server": LogFields("log", compacted="snapshot.last_index")},
     points={
-        "voted": N_("has voted and not told anybody"),
-        "elected": N_("has been elected and not told anybody"),
-        "appended": N_("has appended a command and not told anybody"),
-        "committed": N_("has committed an entry and not told anybody"),
+        "voted": N_("has voted but not sent its reply"),
+        "elected": N_("has won an election but not announced it"),
+        "appended": N_("has appended a command but not replicated it"),
+        "committed": N_("has committed an entry but not announced it"),
     },
     gauges={
         "leaders": (N_("Leaders"), "", _leaders),
         "term": (N_("Highest term"), "", lambda world: max((server.term for server in _servers(world)), default=None)),
-        "lag": (N_("Entries that the slowest server has yet to apply"), "", _lag),
+        "lag": (N_("Apply lag of the slowest server (entries)"), "", _lag),
     },
     metrics=_metrics,
     measures=(Measure("metrics.committed", better=1, grows=True), Measure("metrics.elections", better=-1, grows=True),
               Measure("metrics.contested", better=-1, grows=True), Measure("metrics.leaders", grows=True)),
     joins={"server": Server},
     performs={"exclude": _change("remove"), "include": _change("add")},
-    refuses={"restart_wiped": N_("Raft relies on its servers' disks: a server that has lost its disk must come back as a new one. Remove "
-                                 "it and add another.")},
+    refuses={"restart_wiped": N_("Raft requires stable storage: a server that has lost its disk must rejoin as a new member. Remove it "
+                                 "and add another.")},
     check_nodes=False,
 )
 def cast(config) -> dict[str, type[Node]]:

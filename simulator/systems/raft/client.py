@@ -161,7 +161,7 @@ class Administrator(Seeker):
     def do_change(self, how: str, server: str) -> None:
         """A change of the configuration given by hand."""
         if server in self.changes:
-            raise ActionRefused("target", N_("A change of {server} is already under way."), server=server)
+            raise ActionRefused("target", N_("A membership change for {server} is already in progress."), server=server)
         self.change(how, server)
 
     def change(self, how: str, server: str) -> None:

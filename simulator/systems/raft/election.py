@@ -32,7 +32,7 @@ class Elections:
     def do_stand(self) -> None:
         """An election is ordered from outside: what TimeoutNow does in a leadership transfer (dissertation, 3.10)."""
         if not self.may_stand():
-            raise ActionRefused("target", N_("{server} is not a server that can stand for election."), server=self.id)
+            raise ActionRefused("target", N_("{server} cannot start an election."), server=self.id)
         # Such an election may depose a leader that still counts on its lease, so leases exclude it.
         self.stand(disrupt=self.options.reads.name != "lease")
 
@@ -53,7 +53,7 @@ class Elections:
         self.standing, self.voted_for = CANDIDATE, self.id
         self.votes = (self.id,)
         self.save("term", "voted_for")
-        self.note(N_("stands for election in term {term}"), term=self.term)
+        self.note(N_("starts an election for term {term}"), term=self.term)
         term, index = logs.last(self.snapshot, self.log)
         self.broadcast(RequestVote(self.term, index, term, disrupt), self.others())
         self.restart_election_timer()
@@ -100,7 +100,7 @@ class Elections:
         self.next_index = {peer: end + 1 for peer in self.others()}
         self.match_index = {peer: 0 for peer in self.others()}
         self.begin_rounds()
-        self.note(N_("is the leader of term {term}"), term=self.term)
+        self.note(N_("becomes leader for term {term}"), term=self.term)
         self.reach("elected")
         if self.options.no_op:
             self.append_no_op()

@@ -10,8 +10,8 @@ from simulator.engine.words import N_
 from simulator.systems.raft import log as logs
 from simulator.systems.raft.messages import Entry
 
-MATCH = N_("{node} has entry {index} of term {term} with another command, or after another entry, than some server had it.")
-APPLIED = N_("{node} applied another entry {index} (of term {term}) than was applied there before (of term {other}).")
+MATCH = N_("{node} has entry {index} of term {term}, but its command or preceding entry differs from that seen earlier on a server.")
+APPLIED = N_("{node} applied an entry from term {term} at index {index}, where a different entry (term {other}) had already been applied.")
 
 
 class Logs:

@@ -60,7 +60,7 @@ class Membership:
     def on_add_server(self, m: AddServer, src: str) -> None:
         """Let the new server catch up, then append the configuration with it."""
         if self._takes_change(m.server, src, m.server in self.members):
-            self.note(N_("lets {server} catch up"), server=m.server)
+            self.note(N_("starts catching up {server}"), server=m.server)
             end = logs.last_index(self.snapshot, self.log)
             self.change = Change(m.server, True, src, 1, end, self.clock())
             self.next_index = {**self.next_index, m.server: end + 1}
@@ -71,7 +71,7 @@ class Membership:
     def on_remove_server(self, m: RemoveServer, src: str) -> None:
         """Append the configuration without the server, as soon as the one before is committed."""
         if self.members == (m.server,) and self.standing == LEADER:
-            self.note(N_("does not remove {server}: it is the last one of the configuration"), server=m.server)
+            self.note(N_("does not remove {server}: it is the last member of the configuration"), server=m.server)
             self.send(src, MembershipReply(m.server, "last", self.id))
         elif self._takes_change(m.server, src, m.server not in self.members):
             self.change = Change(m.server, False, src, 0, 0, self.clock())
@@ -122,7 +122,7 @@ class Membership:
 
     def _give_up(self) -> None:
         change = self.change
-        self.note(N_("does not add {server}: it does not catch up"), server=change.server)
+        self.note(N_("does not add {server}: it failed to catch up"), server=change.server)
         self.send(change.asked_by, MembershipReply(change.server, "timeout", self.id))
         self.forget_change()
 

@@ -40,7 +40,7 @@ class Snapshot(NamedTuple):
 
 
 class RequestVote(NamedTuple):
-    """A candidate asks for a vote. disrupt: also where a leader is known, for somebody ordered this election."""
+    """A candidate requests a vote. disrupt: a forced election, so vote even if there is a known leader."""
 
     term: int
     last_log_index: int
@@ -49,14 +49,14 @@ class RequestVote(NamedTuple):
 
 
 class Vote(NamedTuple):
-    """The answer to RequestVote."""
+    """The response to RequestVote."""
 
     term: int
     granted: bool
 
 
 class RequestPreVote(NamedTuple):
-    """Would you vote for me in `term`? Nobody's term changes by it."""
+    """Checks whether a server would grant its vote in `term`, without changing any server's term."""
 
     term: int
     last_log_index: int
@@ -64,14 +64,14 @@ class RequestPreVote(NamedTuple):
 
 
 class PreVote(NamedTuple):
-    """The answer to RequestPreVote: yes with the term asked about, or no with one's own."""
+    """The response to RequestPreVote: granted with the requested term, or denied with the voter's own term."""
 
     term: int
     granted: bool
 
 
 class AppendEntries(NamedTuple):
-    """A leader's entries, or none of them: a heartbeat. round: numbers the leader's heartbeats."""
+    """Log entries from the leader, or a heartbeat if empty. round: the heartbeat's sequence number."""
 
     term: int
     prev_log_index: int
@@ -82,11 +82,8 @@ class AppendEntries(NamedTuple):
 
 
 class AppendEntriesReply(NamedTuple):
-    """The answer to AppendEntries.
-
-    index: with success the last entry known to be the same as the leader's, else the prev_log_index that did
-    not match, with a hint: the term of the entry found there (None: there is none) and where to try next.
-    """
+    """The response to AppendEntries. index: on success, the last entry known to match the leader's log; on failure, the prev_log_index
+    that did not match, with a hint: the term of the conflicting entry (None if there is no entry) and the index to try next."""
 
     term: int
     success: bool
@@ -105,7 +102,7 @@ class InstallSnapshot(NamedTuple):
 
 
 class InstallSnapshotReply(NamedTuple):
-    """The answer to InstallSnapshot: everything up to `index` is there."""
+    """The response to InstallSnapshot: the follower has everything up to `index`."""
 
     term: int
     index: int
@@ -113,7 +110,7 @@ class InstallSnapshotReply(NamedTuple):
 
 
 class ClientRequest(NamedTuple):
-    """A client's command; a repeated one has the same serial."""
+    """A client command. A retry has the same serial."""
 
     serial: int
     f: str
@@ -122,7 +119,7 @@ class ClientRequest(NamedTuple):
 
 
 class ClientReply(NamedTuple):
-    """The answer to ClientRequest: the result, or where the leader may be."""
+    """The response to ClientRequest: the result, or a leader hint."""
 
     serial: int
     ok: bool
@@ -131,19 +128,20 @@ class ClientReply(NamedTuple):
 
 
 class AddServer(NamedTuple):
-    """The administrator asks the leader to add a server to the configuration."""
+    """The administrator's request to add a server to the configuration."""
 
     server: str
 
 
 class RemoveServer(NamedTuple):
-    """The administrator asks the leader to remove a server from the configuration."""
+    """The administrator's request to remove a server from the configuration."""
 
     server: str
 
 
 class MembershipReply(NamedTuple):
-    """The answer to AddServer and RemoveServer: "ok", "not leader", "busy", "timeout", or "last" of a server that nobody would be left without."""
+    """The response to AddServer and RemoveServer: "ok", "not leader", "busy", "timeout", or "last" if the server is the only remaining
+    member."""
 
     server: str
     status: str
@@ -151,7 +149,7 @@ class MembershipReply(NamedTuple):
 
 
 class Joining(NamedTuple):
-    """A new machine tells the administrator that it is there."""
+    """A new server announces itself to the administrator."""
 
 
 NO_OP = Command("no-op")

@@ -36,11 +36,11 @@ def leader_append_only(world):
     dropped = log and log[0].index <= node.snapshot.last_index
     kept = Log(entry for entry in log if entry.index > node.snapshot.last_index) if dropped else log
     if term == node.term and not logs.own(node.log).begins_with(logs.own(kept)):
-        return Breach(N_("{node} changed its log while it led term {term}."), node=node.id, term=term)
+        return Breach(N_("{node} rewrote its log while it was leader in term {term}."), node=node.id, term=term)
     return None
 
 
-@always(N_("Log matching: if two logs have an entry with the same index and term, they are the same up to it."), watch=("log",))
+@always(N_("Log matching: if two logs contain an entry with the same index and term, they are identical up to that entry."), watch=("log",))
 def log_matching(world):
     return history(world).logs.look(world.node) if world.node.role == "server" else None
 
@@ -50,22 +50,22 @@ def state_machine_safety(world):
     return history(world).committed.look(world.node)
 
 
-@always(N_("Leader completeness: what was committed in a term is in the logs of the leaders of all later terms."),
+@always(N_("Leader completeness: an entry committed in one term is in the log of every leader of a later term."),
         watch=("standing",))
 def leader_completeness(world):
     lost = _lacking(world.node, history(world).committed.entries)
     if lost is None:
         return None
-    return Breach(N_("{node} leads term {term} without entry {index}, which was committed in term {old}."),
+    return Breach(N_("{node} is leader in term {term} but lacks entry {index}, which was committed in term {old}."),
                   node=world.node.id, term=world.node.term, index=lost[0], old=lost[1])
 
 
-@always(N_("A write that was acknowledged is never lost."), watch=("standing", "operations"))
+@always(N_("Durability: an acknowledged write is never lost."), watch=("standing", "operations"))
 def no_acknowledged_write_lost(world):
     past, operation = history(world), world.operation
     if operation is not None:
         if operation.f == "write" and operation.outcome == "ok" and past.registers.index_of(operation) is None:
-            return Breach(N_("{client} was told that {key} = {value} was written, but it was not committed."),
+            return Breach(N_("The write {key} = {value} was acknowledged to {client} but not committed."),
                           client=operation.client, key=operation.key, value=operation.value)
         return None
     if not elected.check(world):
@@ -75,7 +75,7 @@ def no_acknowledged_write_lost(world):
     if lost is None:
         return None
     key, value = acknowledged[lost[0]]
-    return Breach(N_("The log of {node}, the new leader, lacks {key} = {value}, which a client was told is written."),
+    return Breach(N_("The log of the new leader, {node}, lacks the acknowledged write {key} = {value}."),
                   node=world.node.id, key=key, value=value)
 
 
@@ -91,7 +91,7 @@ def _lacking(node, entries: dict):
     return None
 
 
-@always(N_("A read is never stale: it sees every write and every read that had ended before it began."), watch=("operations",))
+@always(N_("Linearizable reads: a read reflects every write and read that completed before it began."), watch=("operations",))
 def reads_are_never_stale(world):
     registers, operation = history(world).registers, world.operation
     if operation.outcome is None:
@@ -101,12 +101,11 @@ def reads_are_never_stale(world):
     if registers.index_of(operation) is None:
         return Breach(N_("{client} read {key} = {value}, which was never committed."),
                       client=operation.client, key=operation.key, value=operation.result)
-    return Breach(N_("{client} read {key} = {value}, although a newer value was known before it asked."),
+    return Breach(N_("Stale read: {client} read {key} = {value}, although a newer value was visible before the read began."),
                   client=operation.client, key=operation.key, value=operation.result)
 
 
-@always(N_("A command takes effect once, however often the client repeats it: every state machine holds the result of the committed "
-           "writes, each applied once."), watch=("store",))
+@always(N_("Exactly-once semantics: every state machine applies each committed write once, however often the client retries."), watch=("store",))
 def effects_once(world):
     node = world.node
     if node.role != "server":
@@ -115,7 +114,7 @@ def effects_once(world):
     for key, value in sorted(node.store.items()):
         right = committed.value(key, node.last_applied)
         if value != right:
-            return Breach(N_("{node} holds {key} = {value} after entry {index}; with each command done once it would be {right}."),
+            return Breach(N_("{node} has {key} = {value} after entry {index}; applying each command once would give {right}."),
                           node=node.id, key=key, value=value, index=node.last_applied, right=right)
     return None
 
@@ -132,7 +131,7 @@ def re_elected(world):
     return elected.check(world) and any(id != node.id for term, id in leaders.items() if term < node.term)
 
 
-@sometimes(N_("Votes are split: two candidates in one term, and a new term after it."), watch=("standing", "term"))
+@sometimes(N_("A split vote: two candidates in one term, followed by a new term."), watch=("standing", "term"))
 def split_vote(world):
     node, past = world.node, history(world)
     if node.role != "server" or node.standing != CANDIDATE:
@@ -157,7 +156,7 @@ def membership_changed(world):
     return node.standing == LEADER and 0 < node.members_index <= node.commit_index
 
 
-@sometimes(N_("A client repeats a command."), watch=("attempt",))
+@sometimes(N_("A client retries a command."), watch=("attempt",))
 def client_retried(world):
     return world.node.attempt > 1
 

@@ -45,7 +45,7 @@ class Replication:
     def on_heartbeat_timeout(self) -> None:
         """Tell all followers, even where there is nothing new, so that none stands for election."""
         if self._has_lost_its_majority():
-            self.note(N_("steps down: no majority has answered for a whole election timeout"))
+            self.note(N_("steps down: no response from a majority for a full election timeout"))
             self.become_follower(self.term)
             return
         self.begin_round()
@@ -181,7 +181,7 @@ class Replication:
         if merged is self.log:
             return
         if removed:
-            self.note(N_("removes {count} entries that the leader does not have"), count=removed)
+            self.note(N_("truncates {count} entries that are not in the leader's log"), count=removed)
         self.log = merged
         if removed or any(entry.command.f == "configuration" for entry in entries):
             self.members, self.members_index = self.latest_servers()

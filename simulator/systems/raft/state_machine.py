@@ -75,7 +75,7 @@ class StateMachine:
             self.recover()
             self.save("log", "snapshot")
             self._installed += 1
-            self.note(N_("installs the snapshot of {leader} up to entry {index}"), leader=src, index=index)
+            self.note(N_("installs the snapshot from {leader} up to entry {index}"), leader=src, index=index)
         self.send(src, InstallSnapshotReply(self.term, index, m.round))
 
     def on_install_snapshot_reply(self, m: InstallSnapshotReply, src: str) -> None:

@@ -29,9 +29,9 @@ from simulator.systems.replicated_log.waking import disturb
 
 
 @actors(
-    title=N_("Replicated log"),
-    summary=N_("Brokers keep partitions of records and copy them from their leaders. See when a record is safe, who may read it, and what "
-               "that costs."),
+    title=N_("Replicated log (Kafka)"),
+    summary=N_("A model of Kafka: brokers replicate partitions from their leaders. See when a record is durable, when consumers can "
+               "read it, and what that costs."),
     config=Config,
     estimate=estimate,
     parse_estimate=unknown,
@@ -46,31 +46,33 @@ from simulator.systems.replicated_log.waking import disturb
         "K. Kingsbury, Jepsen: Kafka, 2013",
     ),
     modelled=(
-        N_("Followers that fetch, high watermarks, in-sync sets with a time limit, acknowledgement by none, the leader or all in sync."),
-        N_("Controllers with a log and elections of their own; nothing they decide counts before a majority has stored it."),
-        N_("Registration, heartbeats and fencing of brokers; shutdown in order; eligible leader replicas; unclean elections."),
-        N_("Leader epochs: a follower cuts its log where it parts from the leader's, and asks again where it lacks an epoch."),
-        N_("Producers that gather batches and repeat them; partitions remember the last five batches of each."),
-        N_("Transactions: a coordinator on a replicated log of its own, markers, fenced producers, readers of committed records only."),
-        N_("Retention by segments, compaction, reassignment, preferred leaders, quotas."),
-        N_("Groups of consumers by the classic protocol, eager or cooperative, and by the new one, with Kafka's assignors; their offsets "
-           "stand in a replicated partition."),
-        N_("Brokers force no write: as an option, a crash takes what the operating system had not written."),
+        N_("Follower fetching, high watermarks, in-sync replicas (ISR) with a lag limit, and acks=0, 1 or all."),
+        N_("KRaft controllers with their own log and elections; a metadata change takes effect only once a majority has stored it."),
+        N_("Broker registration, heartbeats and fencing; controlled shutdown; eligible leader replicas (ELR); unclean leader election."),
+        N_("Leader epochs: a follower truncates its log where it diverges from the leader's, and repeats the check if it lacks that "
+           "epoch."),
+        N_("Producer batching and retries; each partition tracks the last five batches per producer for deduplication."),
+        N_("Transactions: a coordinator with its own replicated log, transaction markers, producer fencing and read_committed consumers."),
+        N_("Segment-based retention, log compaction, partition reassignment, preferred leaders and quotas."),
+        N_("Consumer groups with the classic protocol (eager or cooperative) or the new protocol, and Kafka's assignors; offsets are "
+           "stored in a replicated partition."),
+        N_("Brokers do not fsync; optionally, a crash loses data that the operating system had not yet flushed."),
     ),
     left_out=(
-        N_("Snapshots of the metadata log, changes of the quorum: a controller that has lost its disk never votes again."),
-        N_("Bytes take no time on disks, and on the network only as the size of a message: records wait for nothing but messages."),
-        N_("Records are told apart by numbers: a batch stands for all that are in it."),
-        N_("Fetches from the nearest replica, tiered storage, share groups, several disks in a broker."),
-        N_("Clients know at the beginning who leads; at the beginning all replicas are in sync, and controller-0 leads."),
-        N_("A producer says itself to its coordinator to which partitions a transaction writes, as before Kafka 4."),
-        N_("Of internal topics there are only the partitions that somebody uses."),
-        N_("Members of groups name themselves. There are no static members, no subscriptions by pattern, and no change from one protocol "
-           "of groups to the other."),
-        N_("Adaptive partitioning: records without a key avoid partitions that have no leader, but not slow brokers. The sticky "
-           "partitioner leaves such a partition at once; Kafka's first fills its batch."),
-        N_("Clock skew and drift move a node's timers and the sessions of consumer groups. Record timestamps, retention, follower lag, "
-           "broker sessions and the timeouts of requests and transactions use the true time."),
+        N_("Metadata log snapshots and controller quorum changes: a controller that has lost its disk never votes again."),
+        N_("Data volume adds no disk time, and affects the network only through message size: records wait only for messages."),
+        N_("Records are identified by number only: a batch represents all the records in it."),
+        N_("Fetching from the nearest replica, tiered storage, share groups, and multiple disks per broker (JBOD)."),
+        N_("Bootstrapping: at the start, clients already know the leaders, all replicas are in sync, and controller-0 is the active "
+           "controller."),
+        N_("The producer itself registers a transaction's partitions with the coordinator, as it did before Kafka 4."),
+        N_("Internal topics have only the partitions that are in use."),
+        N_("Group members choose their own IDs. There is no static membership, no pattern subscription, and no migration between the "
+           "two group protocols."),
+        N_("Adaptive partitioning: records without a key avoid leaderless partitions, but not slow brokers. The sticky partitioner "
+           "leaves a leaderless partition immediately, whereas Kafka's fills its batch first."),
+        N_("Clock skew and drift affect a node's timers and consumer group sessions. Record timestamps, retention, follower lag, broker "
+           "sessions, and request and transaction timeouts use true time."),
     ),
     messages=(*MESSAGES, *group_messages.MESSAGES),
     story={**STORY, **group_story.STORY},
@@ -84,7 +86,7 @@ from simulator.systems.replicated_log.waking import disturb
     committed=("committed",),
     cards={"controller": ("epoch", "leader", "committed"), "broker": ("leads", "groups", "truncated", "logs"),
            "producer": ("written", "acknowledged", "refused"), "consumer": ("read", "positions", "committed")},
-    points={"stopped": N_("has shut down in order"), "taken": N_("has taken records and not yet worked on them")},
+    points={"stopped": N_("has completed a controlled shutdown"), "taken": N_("has polled records but not yet processed them")},
     gauges=GAUGES,
     metrics=metrics,
     measures=MEASURES,

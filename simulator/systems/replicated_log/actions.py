@@ -7,20 +7,21 @@ from simulator.engine.words import N_
 from simulator.systems.replicated_log.controller import cluster
 
 _UP = ("up",)
-_NOT_UP = N_("{target} is {state}: it can do nothing.")
+_NOT_UP = N_("{target} is {state} and cannot perform this action.")
 _PARTITION = Param("partition", N_("Partition"), "t0-0", pattern=r"t\d{1,3}-\d{1,4}")
-_BROKERS = Param("brokers", N_("To brokers"), "0", pattern=r"\d{1,3}(,\d{1,3})*")
+_BROKERS = Param("brokers", N_("Target brokers"), "0", pattern=r"\d{1,3}(,\d{1,3})*")
 _ANY = Param("partition", N_("Partition (empty: any)"), "", pattern=r"(t\d{1,3}-\d{1,4})?")
 
 ACTIONS = (
     ActionSpec("send", N_("Send records"), "producer", _UP, _NOT_UP, (Param("records", N_("Records"), 10, 1, 1_000_000, integer=True),
-    _ANY), "v", N_("{target} sends {records} records to {partition}")),
-    ActionSpec("shut_down", N_("Controlled shutdown"), "broker", _UP, _NOT_UP, shortcut="o", done=N_("{target} shuts down in order")),
+    _ANY), "v", N_("{target} sends {records} record(s) to {partition}")),
+    ActionSpec("shut_down", N_("Controlled shutdown"), "broker", _UP, _NOT_UP, shortcut="o",
+               done=N_("{target} performs a controlled shutdown")),
     ActionSpec("elect_preferred", N_("Elect preferred leaders"), shortcut="e",
-               done=N_("the preferred replicas lead again: {changed} partitions change")),
-    ActionSpec("elect_unclean", N_("Unclean leader election"), params=(_PARTITION,), done=N_("any living replica may lead {partition}")),
+               done=N_("preferred leader election (partitions changed: {changed})")),
+    ActionSpec("elect_unclean", N_("Unclean leader election"), params=(_PARTITION,), done=N_("unclean leader election for {partition}")),
     ActionSpec("reassign", N_("Reassign a partition"), params=(_PARTITION, _BROKERS),
-               done=N_("{partition} moves to brokers {brokers}")),
+               done=N_("{partition} is reassigned to brokers {brokers}")),
     ActionSpec("add_consumer", N_("Add a consumer"), shortcut="a", done=N_("added {target}")),
     ActionSpec("add_producer", N_("Add a producer"), done=N_("added {target}")),
 )
@@ -30,7 +31,7 @@ def _active(world: Any) -> Any:
     """The active controller; ActionRefused where there is none."""
     found = next((node for node in world.of("controller") if node.state == "up" and cluster.is_active(node)), None)
     if found is None:
-        raise ActionRefused("kind", N_("There is no active controller that could do it."))
+        raise ActionRefused("kind", N_("There is no active controller to perform this action."))
     return found
 
 
@@ -54,10 +55,10 @@ def _reassign(world: Any, partition: str, brokers: str) -> None:
     _known(one, partition)
     numbers = tuple(dict.fromkeys([int(number) for number in brokers.split(",")]))
     if any([number >= len(world.of("broker")) for number in numbers]):
-        raise ActionRefused("params.brokers", N_("brokers must name brokers of this run by number, such as {example}."), example="0,1,2")
+        raise ActionRefused("params.brokers", N_("brokers must list broker IDs from this run, such as {example}."), example="0,1,2")
     state = one.image.partitions[partition]
     if state.isr and all([number in state.adding and number not in numbers for number in state.isr]):
-        sentence = N_("{partition} cannot move there now: only brokers {isr} are in sync, and it would leave them.")
+        sentence = N_("{partition} cannot be reassigned now: that would remove all of its in-sync replicas (brokers {isr}).")
         raise ActionRefused("params.brokers", sentence, partition=partition, isr=", ".join([str(number) for number in state.isr]))
     world.own_action(one, "reassign", {"partition": partition, "brokers": numbers})
 

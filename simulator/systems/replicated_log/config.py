@@ -13,29 +13,31 @@ from simulator.systems.replicated_log.messages import Fetch, FetchResponse, Prod
 from simulator.systems.replicated_log.options import CHOICE, Brokers, Controllers, Producers, Topics
 
 LEGS = {"produce": Produce, "acknowledgement": ProduceResponse, "fetch": Fetch, "records": FetchResponse}
-AS_ANY = N_("Empty: as any other message.")
+AS_ANY = N_("Empty: the same as for other messages.")
 
 TWINS = {
     "acknowledges_before_the_isr": N_(
-        "The leader acknowledges a record once min.insync.replicas have it, and does not wait for all in-sync replicas."),
-    "isr_used_before_it_is_stored": N_("The leader counts with a smaller in-sync set before the controllers have stored it."),
-    "sequences_forgotten": N_("A new leader does not know which batches its predecessor took, so a repeated one is stored again."),
+        "The leader acknowledges a record once min.insync.replicas replicas have it, instead of waiting for the whole ISR."),
+    "isr_used_before_it_is_stored": N_("The leader uses a shrunken ISR before the controllers have committed the change."),
+    "sequences_forgotten": N_("A new leader does not know the producers' sequence numbers, so it stores a retried batch twice."),
     "cuts_to_its_high_watermark": N_(
-        "A follower of a new leader cuts its log to its own high watermark, and does not ask where the epochs part."),
-    "late_writes_taken": N_("The end of a transaction does not raise the producer's epoch, so a late write opens one that nobody ends."),
-    "hands_partitions_over_early": N_("A partition goes to its new owner before the old one has confirmed that it gave it up."),
-    "commits_before_the_work": N_("A consumer stores its place before it has worked on the records."),
+        "After a leader change, a follower truncates its log to its own high watermark instead of using leader epochs."),
+    "late_writes_taken": N_("Ending a transaction does not bump the producer epoch, so a late write causes a hanging transaction."),
+    "hands_partitions_over_early": N_("A partition is assigned to its new owner before the old owner has confirmed releasing it."),
+    "commits_before_the_work": N_("A consumer commits its offsets before it has processed the records."),
 }
 
 
 class Legs(NetworkOptions, title=N_("Network")):
-    __doc__ = N_("What happens to a message between two nodes; writing and fetching may have laws of their own.")
+    __doc__ = N_("Network behaviour between nodes. Produce and fetch messages can have their own delay distributions.")
 
-    fifo: bool = quantity(True, N_("In order"), source="TCP", about=N_("Whether messages between two nodes keep their order, as with TCP."))
-    produce: Delay | None = Field(default=None, title=N_("A producer's request"), description=AS_ANY, json_schema_extra=CHOICE)
-    acknowledgement: Delay | None = Field(default=None, title=N_("Its acknowledgement"), description=AS_ANY, json_schema_extra=CHOICE)
-    fetch: Delay | None = Field(default=None, title=N_("A fetch by a follower or a consumer"), description=AS_ANY, json_schema_extra=CHOICE)
-    records: Delay | None = Field(default=None, title=N_("The records that answer it"), description=AS_ANY, json_schema_extra=CHOICE)
+    fifo: bool = quantity(True, N_("In order"), source="TCP", about=N_(
+        "Whether messages between two nodes are delivered in order, as with TCP."))
+    produce: Delay | None = Field(default=None, title=N_("Produce request"), description=AS_ANY, json_schema_extra=CHOICE)
+    acknowledgement: Delay | None = Field(default=None, title=N_("Produce response"), description=AS_ANY, json_schema_extra=CHOICE)
+    fetch: Delay | None = Field(default=None, title=N_("Fetch request (follower or consumer)"), description=AS_ANY,
+                                json_schema_extra=CHOICE)
+    records: Delay | None = Field(default=None, title=N_("Fetch response"), description=AS_ANY, json_schema_extra=CHOICE)
 
     def law(self) -> Network:
         """With the legs' own laws."""
@@ -43,35 +45,36 @@ class Legs(NetworkOptions, title=N_("Network")):
         return replace(super().law(), legs=legs)
 
 
-class Config(ActorConfig, title=N_("Replicated log")):
-    __doc__ = N_("Brokers that keep partitions of records, the controllers that know who leads, producers and consumers.")
+class Config(ActorConfig, title=N_("Replicated log (Kafka)")):
+    __doc__ = N_("A Kafka cluster: brokers that store partitions, KRaft controllers that track the leaders, producers and consumers.")
 
-    topics: Topics = Field(default=Topics(), title=N_("Topics"), description=N_("What is written to, and how often it is there."))
-    brokers: Brokers = Field(default=Brokers(), title=N_("Brokers"), description=N_("How brokers replicate, and when one counts as gone."))
+    topics: Topics = Field(default=Topics(), title=N_("Topics"), description=N_("Partitioning, replication and retention of topics."))
+    brokers: Brokers = Field(default=Brokers(), title=N_("Brokers"), description=N_(
+        "Replication and failure detection settings for brokers."))
     controllers: Controllers = Field(default=Controllers(), title=N_("Controllers"),
-                                     description=N_("They keep the cluster's metadata in a log of their own."))
+                                     description=N_("The KRaft controllers keep the cluster metadata in their own replicated log."))
     producers: Producers = Field(default=Producers(), title=N_("Producers"),
-                                 description=N_("What each producer writes, and how sure it wants to be."))
-    consumers: Consumers = Field(default=Consumers(), title=N_("Consumers"), description=N_("Who reads the records, and how fast."))
+                                 description=N_("Each producer's workload and delivery guarantees."))
+    consumers: Consumers = Field(default=Consumers(), title=N_("Consumers"), description=N_("Consumer settings and processing speed."))
     coordinators: Coordinators = Field(default=Coordinators(), title=N_("Group coordinators"), description=N_(
-        "The brokers that lead the partitions in which groups and their offsets are stored."))
+        "The brokers that lead the partitions holding group metadata and committed offsets."))
     network: Legs = Field(default=Legs.model_validate({}), title=N_("Network"), json_schema_extra=CHOICE,
-                          description=N_("What happens to a message between two nodes."))
+                          description=N_("How messages travel between nodes."))
     every_heartbeat: bool = quantity(False, N_("Send every heartbeat"), only_set=True, about=N_(
-        "Otherwise the heartbeats of brokers and empty fetches are computed while they carry no news, which is faster. With a constant "
-        "network delay the history is the same."))
+        "When off, broker heartbeats and empty fetches are computed instead of sent while they carry no new information, which is "
+        "faster. With a constant network delay the history is identical."))
     faulty: Literal["none", *TWINS] = quantity(  # type: ignore[valid-type]
-        "none", N_("Bug to find"), about=N_("One rule of the protocol that is left out."))
+        "none", N_("Planted bug"), about=N_("Disables one of the protocol's rules."))
 
     @model_validator(mode="after")
     def _there_are_enough_brokers(self) -> Self:
         if self.topics.replication_factor > self.brokers.count:
-            raise ValueError(N_("There must be as many brokers as replicas of a partition."))
+            raise ValueError(N_("The replication factor cannot exceed the number of brokers."))
         placed = [number for part in self.topics.placement.split(";") if part for number in part.split(",")]
         if any(int(number) >= self.brokers.count for number in placed):
-            raise ValueError(N_("Replicas by hand must name brokers that exist: they are numbered from 0."))
+            raise ValueError(N_("The manual replica assignment names a broker that does not exist. Broker IDs start at 0."))
         if self.producers.transaction_ms is not None and self.producers.acks != "all":
-            raise ValueError(N_("Transactions need the acknowledgement of all in-sync replicas."))
+            raise ValueError(N_("Transactions require acks=all."))
         if self.producers.transaction_ms is not None and not self.producers.sequenced:
-            raise ValueError(N_("Transactions allow at most 5 requests under way to a broker."))
+            raise ValueError(N_("Transactions allow at most 5 in-flight requests per broker."))
         return self

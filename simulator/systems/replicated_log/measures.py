@@ -49,27 +49,27 @@ def metrics(world: Any) -> list[tuple[str, str, Any, str]]:
     """What the summary tells beside the usual."""
     found, became = past(world), deliveries.responses(world)
     stored, above = deliveries.stored(world)
-    overridden = [("idempotence_off", N_("Producers whose idempotence is off, as it needs acks=all and at most 5 requests in flight"),
+    overridden = [("idempotence_off", N_("Producers with idempotence disabled (it requires acks=all and at most 5 in-flight requests)"),
                    len(world.of("producer")), "")] if world.options.producers.idempotence_overridden else []
     return [
         ("written", N_("Records written by producers"), became.total(), ""),
         ("acknowledged", N_("Acknowledged records"), became["acknowledged"], ""),
-        ("refused", N_("Refused records"), became["refused"], ""),
-        ("unanswered", N_("Records without an answer"), became["unanswered"], ""),
-        ("lost", N_("Acknowledged records that are lost"), deliveries.lost(world), ""),
+        ("refused", N_("Rejected records"), became["refused"], ""),
+        ("unanswered", N_("Records without a response"), became["unanswered"], ""),
+        ("lost", N_("Acknowledged records lost"), deliveries.lost(world), ""),
         ("stored_twice", N_("Records stored more than once"), deliveries.stored_twice(world), ""),
         *overridden,
         ("stored", N_("Records appended to the partitions"), stored, ""),
         ("above_high_watermark", N_("Records above the high watermark"), above, ""),
-        ("read", N_("Records that consumers have worked on"), followed(world).read, ""),
-        ("under_replicated", N_("UnderReplicatedPartitions: a replica is not in sync"), under_replicated(world), ""),
-        ("under_min_isr", N_("UnderMinIsrPartitionCount: writes with acks=all are refused"), under_min_isr(world), ""),
-        ("offline", N_("OfflinePartitionsCount: nobody leads"), offline(world), ""),
-        ("shrinks", N_("IsrShrinks: in-sync sets became smaller"), found.shrinks, ""),
-        ("expansions", N_("IsrExpands: in-sync sets became larger"), found.expansions, ""),
-        ("elections", N_("LeaderElections: partitions got another leader"), found.elections, ""),
-        ("unclean", N_("UncleanLeaderElections: the new leader may lack records"), found.unclean, ""),
-        ("truncated", N_("Records that replicas have cut off"), found.truncated_ever, ""),
+        ("read", N_("Records processed by consumers"), followed(world).read, ""),
+        ("under_replicated", N_("UnderReplicatedPartitions: a replica is out of sync"), under_replicated(world), ""),
+        ("under_min_isr", N_("UnderMinIsrPartitionCount: writes with acks=all are rejected"), under_min_isr(world), ""),
+        ("offline", N_("OfflinePartitionsCount: partitions without a leader"), offline(world), ""),
+        ("shrinks", N_("IsrShrinks: times an ISR shrank"), found.shrinks, ""),
+        ("expansions", N_("IsrExpands: times an ISR expanded"), found.expansions, ""),
+        ("elections", N_("LeaderElections: partition leader changes"), found.elections, ""),
+        ("unclean", N_("UncleanLeaderElections: the new leader may be missing records"), found.unclean, ""),
+        ("truncated", N_("Records truncated by replicas"), found.truncated_ever, ""),
         *groups.metrics(world),
     ]
 

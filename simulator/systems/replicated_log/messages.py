@@ -33,7 +33,7 @@ class Entry(NamedTuple):
 
 
 class Vote(NamedTuple):
-    """A controller wants to lead `epoch`. pre: it only asks whether it would be elected."""
+    """A controller requests a vote for `epoch`. pre: whether this is only a pre-vote."""
 
     epoch: int
     last_epoch: int
@@ -42,7 +42,7 @@ class Vote(NamedTuple):
 
 
 class VoteResponse(NamedTuple):
-    """The answer to Vote."""
+    """The response to Vote."""
 
     epoch: int
     granted: bool
@@ -50,13 +50,13 @@ class VoteResponse(NamedTuple):
 
 
 class BeginQuorumEpoch(NamedTuple):
-    """The controller that won the epoch tells the others."""
+    """The newly elected controller announces its epoch to the others."""
 
     epoch: int
 
 
 class FetchMetadata(NamedTuple):
-    """A controller or a broker has the metadata log up to `end`, and wants what follows. voter: whether it is a controller."""
+    """A controller or broker fetches the metadata log from offset `end`. voter: whether the sender is a controller."""
 
     epoch: int
     end: int
@@ -65,10 +65,7 @@ class FetchMetadata(NamedTuple):
 
 
 class FetchMetadataResponse(NamedTuple):
-    """Entries of the metadata log, to who had it up to `end`. cut: where the two logs part, if they do.
-
-    leader: the controller to be asked, as far as is known.
-    """
+    """Metadata log entries from offset `end`. cut: where the two logs diverge, if they do. leader: the active controller, if known."""
 
     epoch: int
     leader: str | None
@@ -82,7 +79,7 @@ class FetchMetadataResponse(NamedTuple):
 
 
 class BrokerRegistration(NamedTuple):
-    """A broker that has started wants to take part. clean: whether it had shut down in order."""
+    """A broker registers after starting. clean: whether its last shutdown was clean."""
 
     broker: int
     incarnation: int
@@ -90,7 +87,7 @@ class BrokerRegistration(NamedTuple):
 
 
 class BrokerRegistrationResponse(NamedTuple):
-    """It is registered under this epoch, or why not."""
+    """The broker epoch assigned at registration, or an error."""
 
     error: str
     epoch: int
@@ -98,7 +95,7 @@ class BrokerRegistrationResponse(NamedTuple):
 
 
 class BrokerHeartbeat(NamedTuple):
-    """A broker is there, with the metadata up to `end`. leaving: it wants to shut down."""
+    """A broker's heartbeat. end: its metadata log offset. leaving: whether it requests a controlled shutdown."""
 
     broker: int
     epoch: int
@@ -107,7 +104,7 @@ class BrokerHeartbeat(NamedTuple):
 
 
 class BrokerHeartbeatResponse(NamedTuple):
-    """The answer to a heartbeat. end: of the committed metadata. may_stop: whether it leads nothing any more."""
+    """The response to a heartbeat. end: the committed metadata offset. may_stop: whether the broker no longer leads any partition."""
 
     error: str
     end: int
@@ -116,7 +113,7 @@ class BrokerHeartbeatResponse(NamedTuple):
 
 
 class AlterPartition(NamedTuple):
-    """A leader wants another in-sync set to be stored."""
+    """A partition leader requests an ISR change."""
 
     broker: int
     partition: str
@@ -126,7 +123,7 @@ class AlterPartition(NamedTuple):
 
 
 class AlterPartitionResponse(NamedTuple):
-    """The answer to AlterPartition: the new set is stored, or why not."""
+    """The response to AlterPartition: confirms that the new ISR is committed, or returns an error."""
 
     partition: str
     error: str
@@ -145,11 +142,11 @@ class Leader(NamedTuple):
 
 
 class Metadata(NamedTuple):
-    """A client wants to know who leads which partition."""
+    """A client requests the current partition leaders."""
 
 
 class MetadataResponse(NamedTuple):
-    """Who leads which partition, as far as this broker knows."""
+    """The partition leaders known to this broker."""
 
     leaders: tuple[Leader, ...]
 
@@ -162,7 +159,7 @@ class Written(NamedTuple):
 
 
 class Produce(NamedTuple):
-    """A producer's batches, at most one for a partition. acks: how many must have them, -1: all in-sync replicas."""
+    """A producer's batches, at most one per partition. acks: the number of replicas required; -1 means all in-sync replicas."""
 
     number: int
     acks: int
@@ -179,7 +176,7 @@ class Result(NamedTuple):
 
 
 class ProduceResponse(NamedTuple):
-    """The answer to the request of this number. throttle_ms: how long the producer is to wait, because of its quota."""
+    """The response to the Produce request with this number. throttle_ms: how long the producer is throttled by its quota."""
 
     number: int
     results: tuple[Result, ...]
@@ -196,11 +193,8 @@ class Wanted(NamedTuple):
 
 
 class Fetch(NamedTuple):
-    """A follower or a consumer wants records. A follower has everything below its offsets.
-
-    number: rises with each fetch from this leader; after: that of the fetch before. whole: whether all that it wants is named, or only what
-    is new since then.
-    """
+    """A follower or consumer fetches records. A follower's fetch offsets confirm that it has all earlier records. number: increases
+    with each fetch from this leader. after: the previous fetch's number. whole: whether this is a full or an incremental fetch."""
 
     number: int
     after: int
@@ -227,7 +221,8 @@ class Fetched(NamedTuple):
 
 
 class FetchResponse(NamedTuple):
-    """The answer to the fetch of this number. known: whether the leader still knew what was wanted. throttle_ms: see ProduceResponse."""
+    """The response to the fetch with this number. known: whether the leader still had the fetch session. throttle_ms: see
+    ProduceResponse."""
 
     number: int
     known: bool
@@ -239,13 +234,13 @@ class FetchResponse(NamedTuple):
 
 
 class InitProducerId(NamedTuple):
-    """A producer wants a number by which partitions know its batches again. id: under which its transactions go on after it, or None."""
+    """A producer requests a producer ID, which brokers use to deduplicate its batches. id: its transactional ID, or None."""
 
     id: str | None
 
 
 class InitProducerIdResponse(NamedTuple):
-    """The producer's number and epoch. numbers: how far the transactions of its id have come: (partition, records) of those committed."""
+    """The producer ID and epoch. numbers: the committed progress of its transactional ID, as (partition, records)."""
 
     error: str
     producer: int
@@ -262,13 +257,13 @@ class AddPartitionsToTxn(NamedTuple):
 
 
 class AddPartitionsToTxnResponse(NamedTuple):
-    """The coordinator has noted the partitions, or why not."""
+    """Confirms that the partitions were added to the transaction, or returns an error."""
 
     error: str
 
 
 class EndTxn(NamedTuple):
-    """A producer wants its transaction to be committed or aborted. numbers: how far it will have come then."""
+    """A producer commits or aborts its transaction. numbers: its progress at the end of the transaction."""
 
     id: str
     epoch: int
@@ -277,14 +272,14 @@ class EndTxn(NamedTuple):
 
 
 class EndTxnResponse(NamedTuple):
-    """It is decided, and on the disks of all in-sync replicas. epoch: for the next transaction."""
+    """The outcome is decided and stored on all in-sync replicas. epoch: the producer epoch for the next transaction."""
 
     error: str
     epoch: int
 
 
 class WriteTxnMarkers(NamedTuple):
-    """The coordinator tells a leader how a transaction has ended, for these partitions."""
+    """The coordinator instructs a leader to write commit or abort markers to these partitions."""
 
     id: str
     producer: int
@@ -294,7 +289,7 @@ class WriteTxnMarkers(NamedTuple):
 
 
 class WriteTxnMarkersResponse(NamedTuple):
-    """The end of the transaction stands in this partition."""
+    """The transaction marker has been written to this partition."""
 
     id: str
     epoch: int

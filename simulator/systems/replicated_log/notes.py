@@ -2,10 +2,11 @@
 
 from simulator.engine.words import N_
 
-SHUT_DOWN = N_("{node} has shut down in order.")
-NOBODY_LEADS = N_("Nobody leads {partition}. Eligible: {elr}.")
-LEADS = N_("Broker {leader} leads {partition} in epoch {epoch}. In sync: {isr}, eligible: {elr}.")
-LEADS_WITH_DOUBT = N_("Broker {leader} leads {partition} in epoch {epoch} and may lack records. In sync: {isr}, eligible: {elr}.")
-ABORTED = N_("The transaction of {id} has taken too long, and is aborted.")
-IDEMPOTENCE_OFF = N_("Idempotence is off at {node}: it needs acks=all and at most 5 requests in flight, not acks={acks} and {in_flight}.")
-FENCED = N_("{node} is fenced: another producer has taken its place.")
+SHUT_DOWN = N_("{node} has completed a controlled shutdown.")
+NOBODY_LEADS = N_("{partition} has no leader. ELR: {elr}.")
+LEADS = N_("Broker {leader} leads {partition} in epoch {epoch}. ISR: {isr}; ELR: {elr}.")
+LEADS_WITH_DOUBT = N_("Broker {leader} leads {partition} in epoch {epoch} and may be missing records. ISR: {isr}; ELR: {elr}.")
+ABORTED = N_("The transaction for {id} has timed out and is aborted.")
+IDEMPOTENCE_OFF = N_("Idempotence is disabled on {node}: it requires acks=all and at most 5 in-flight requests (configured: "
+                     "acks={acks}, in-flight limit {in_flight}).")
+FENCED = N_("{node} is fenced: another producer has taken over its transactional ID.")

@@ -22,7 +22,7 @@ def may_lose(world: Any, partition: str) -> bool:
         options.brokers.power_cut and not options.brokers.eligible_leader_replicas)
 
 
-@always(N_("At most one broker leads an epoch of a partition."), watch=("leads",))
+@always(N_("Election safety: at most one leader per partition and epoch."), watch=("leads",))
 def one_leader_an_epoch(world: Any) -> Breach | None:
     node, found = world.node, past(world)
     for partition, epoch in node.leads.items():
@@ -34,7 +34,7 @@ def one_leader_an_epoch(world: Any) -> Breach | None:
     return None
 
 
-@always(N_("At most one controller leads an epoch of the metadata log."), watch=("standing",))
+@always(N_("Controller election safety: at most one leader of the metadata log per epoch."), watch=("standing",))
 def one_controller_an_epoch(world: Any) -> Breach | None:
     node = world.node
     if node.role != "controller" or node.standing != "leader":
@@ -42,19 +42,19 @@ def one_controller_an_epoch(world: Any) -> Breach | None:
     other = past(world).controllers.setdefault(node.epoch, node.id)
     if other == node.id:
         return None
-    return Breach(N_("{a} and {b} both lead the controllers in epoch {epoch}."), a=other, b=node.id, epoch=node.epoch)
+    return Breach(N_("{a} and {b} both lead the controller quorum in epoch {epoch}."), a=other, b=node.id, epoch=node.epoch)
 
 
-@always(N_("A leader of a partition is in sync, and the epoch of its leaders never falls."), watch=("partitions",))
+@always(N_("A partition's leader is always in the ISR, and its leader epoch never decreases."), watch=("partitions",))
 def leaders_are_in_sync(world: Any) -> Breach | None:
     found = past(world)
     for partition, state in found.changed(world.node.partitions):
         if state.leader is not None and state.leader not in state.isr:
-            return Breach(N_("Broker {leader} leads {partition} and is not in sync."), leader=state.leader, partition=partition)
+            return Breach(N_("Broker {leader} leads {partition} but is not in the ISR."), leader=state.leader, partition=partition)
     return None
 
 
-@always(N_("Replicas are equal below their high watermarks, and what all in-sync replicas had is never replaced."),
+@always(N_("Log matching: replicas are identical below their high watermarks, and committed records are never replaced."),
         watch=("high_watermarks",))
 def replicas_agree(world: Any) -> Breach | None:
     found = past(world)
@@ -64,12 +64,12 @@ def replicas_agree(world: Any) -> Breach | None:
             known.extend(since(replica, end_of(known)))
         wrong = _differs(replica, known)
         if wrong is not None and not may_lose(world, replica.partition):
-            return Breach(N_("{node} has other records at offset {offset} of {partition} than all in-sync replicas had."),
+            return Breach(N_("{node} has records at offset {offset} of {partition} that differ from the committed ones."),
                           node=world.node.id, offset=wrong.base, partition=replica.partition)
     return None
 
 
-@always(N_("No replica cuts off records that all in-sync replicas had."), watch=("truncated",))
+@always(N_("Safe truncation: no replica truncates committed records."), watch=("truncated",))
 def committed_records_are_kept(world: Any) -> Breach | None:
     event, severed = world.node.severed
     found = past(world)
@@ -80,7 +80,7 @@ def committed_records_are_kept(world: Any) -> Breach | None:
         last = end_of(known)
         for batch in gone:
             if batch.base < last and batch in known[-LOOKED_BACK:] and not may_lose(world, replica.partition):
-                return Breach(N_("{node} has cut {batch} off {partition}, which all in-sync replicas had."),
+                return Breach(N_("{node} truncated {batch} from {partition} after it had been committed."),
                               node=world.node.id, batch=name(batch), partition=replica.partition)
     return None
 
@@ -93,7 +93,7 @@ def _differs(replica: Replica, known: list[Batch]) -> Batch | None:
     return None
 
 
-@always(N_("No acknowledged record is lost: whoever is elected in order has all that had been acknowledged by all in-sync replicas."),
+@always(N_("Durability: a cleanly elected leader has every record acknowledged with acks=all."),
         watch=("leads", "operations"))
 def acknowledged_records_stay(world: Any) -> Breach | None:
     found, operation = past(world), world.operation
@@ -109,7 +109,7 @@ def acknowledged_records_stay(world: Any) -> Breach | None:
         lost = _lacks(replica, found, partition)
         found.lost = found.lost or bool(lost)
         if lost and world.options.producers.acks == "all" and not may_lose(world, partition):
-            return Breach(N_("{node} leads {partition} in epoch {epoch} and lacks {lost}, which had been acknowledged."),
+            return Breach(N_("{node} leads {partition} in epoch {epoch} but is missing {lost}, which had been acknowledged."),
                           node=world.node.id, partition=partition, epoch=epoch, lost=lost)
     return None
 
@@ -123,7 +123,7 @@ def _lacks(replica: Replica, found: Past, partition: str) -> str:
     return "" if base < replica.start or stands(replica.log, base, called) else called
 
 
-@always(N_("An idempotent producer's batch is stored once, and in order."), watch=("logs",))
+@always(N_("Idempotence: an idempotent producer's batches are stored once and in order."), watch=("logs",))
 def stored_once(world: Any) -> Breach | None:
     own = world.options.producers
     if not own.sequenced or own.transaction_ms is not None or world.node.appended[0] != world.event:
@@ -132,12 +132,12 @@ def stored_once(world: Any) -> Breach | None:
         nth = place(replica.log, batch.base)
         before = next((one for one in reversed(replica.log[max(0, nth - LOOKED_BACK):nth]) if one.writer == batch.writer), None)
         if before is not None and before.first + before.records > batch.first:
-            return Breach(N_("{node} has stored {batch} in {partition} after {before}."), node=world.node.id, batch=name(batch),
+            return Breach(N_("{node} appended {batch} to {partition} after {before}."), node=world.node.id, batch=name(batch),
                           partition=replica.partition, before=name(before))
     return None
 
 
-@always(N_("No record of a transaction is stored after its end."), watch=("logs",))
+@always(N_("No hanging transactions: no record is appended after its transaction has ended."), watch=("logs",))
 def transactions_end(world: Any) -> Breach | None:
     node = world.node
     if world.options.producers.transaction_ms is None or node.appended[0] != world.event:
@@ -156,7 +156,7 @@ def transactions_end(world: Any) -> Breach | None:
             continue
         open_there = known.partitions if known.state == ONGOING else host.missing.get(id, ())  # where its marker is still to come
         if replica.partition not in open_there:
-            return Breach(N_("{node} has stored {batch} in {partition}, although its transaction had ended: it stays open for ever."),
+            return Breach(N_("{node} appended {batch} to {partition} after its transaction had ended, leaving a hanging transaction."),
                           node=node.id, batch=name(batch), partition=replica.partition)
     return None
 
@@ -169,12 +169,12 @@ def record_read(world: Any) -> bool:
     return world.node.read > 0
 
 
-@sometimes(N_("An in-sync set becomes smaller."), watch=("partitions",))
+@sometimes(N_("An ISR shrinks."), watch=("partitions",))
 def isr_shrinks(world: Any) -> bool:
     return past(world).shrinks > 0
 
 
-@sometimes(N_("Another broker leads a partition."), watch=("leads",))
+@sometimes(N_("A partition's leader changes."), watch=("leads",))
 def led_by_another(world: Any) -> bool:
     return any([epoch > 0 for epoch in world.node.leads.values()])
 
@@ -184,12 +184,12 @@ def record_lost(world: Any) -> bool:
     return past(world).lost
 
 
-@sometimes(N_("A follower cuts its log."), watch=("truncated",))
+@sometimes(N_("A follower truncates its log."), watch=("truncated",))
 def log_cut(world: Any) -> bool:
     return world.node.truncated > 0
 
 
-@sometimes(N_("A record is refused, or nobody knows whether it is stored."), watch=("refused", "unknown"))
+@sometimes(N_("A record is rejected, or its outcome is unknown."), watch=("refused", "unknown"))
 def not_acknowledged(world: Any) -> bool:
     return world.node.refused + world.node.unknown > 0
 

@@ -26,7 +26,7 @@ from simulator.systems.replicated_store.story import STORY
 from simulator.systems.replicated_store.transactions.messages import TRANSACTIONAL
 
 _UP = ("up",)
-_NOT_UP = N_("{target} is {state}: it can do nothing.")
+_NOT_UP = N_("{target} is {state} and cannot perform this action.")
 _KEY = Param("key", N_("Key"), "x", pattern="[a-z][a-z0-9]{0,9}")
 
 ACTIONS = (
@@ -48,13 +48,13 @@ def estimate(config: Config, duration_ns: int, _inputs: dict) -> float:
 
 @actors(
     title=N_("Replicated store"),
-    summary=N_("Replicas keep the same keys, by a design that you choose. See what it promises, what it costs, and what it does when the "
-               "network is cut."),
+    summary=N_("A key-value store with a choice of replication designs, from linearizable to eventually consistent. See what each "
+               "guarantees, what it costs, and how it handles a network partition."),
     config=Config,
     estimate=estimate,
     parse_estimate=costs.unknown,
     actions=ACTIONS,
-    roles={"replica": N_("Replica"), "client": N_("Client"), "master": N_("Master"), "oracle": N_("Timestamps")},
+    roles={"replica": N_("Replica"), "client": N_("Client"), "master": N_("Master"), "oracle": N_("Timestamp oracle")},
     sources=(
         "H. Attiya, A. Bar-Noy, D. Dolev, Sharing Memory Robustly in Message-Passing Systems, J. ACM 42(1), 1995",
         "N. Lynch, A. Shvartsman, Robust Emulation of Shared Memory Using Dynamic Quorum-Acknowledged Broadcasts, FTCS 1997",
@@ -68,29 +68,31 @@ def estimate(config: Config, duration_ns: int, _inputs: dict) -> float:
         "D. Peng, F. Dabek, Large-scale Incremental Processing Using Distributed Transactions and Notifications, OSDI 2010",
     ),
     modelled=(
-        N_("ABD: two phases at a majority, tags of counter and client, reads that store what they return; no leader."),
-        N_("The consensus log: terms, votes on the disk, the commit rule, repair, compaction; reads have their place in the log."),
-        N_("Sequential: the same log, reads from the nearest copy, sessions that never go back in time, whichever replica they ask."),
-        N_("Causal: vector clocks, writes that wait for what they depend on; the later Lamport clock wins."),
-        N_("Dynamo: N, R, W, clients that coordinate themselves, sloppy quorums, hints, read repair, Merkle trees; last write wins, siblings or a counter."),
-        N_("Primary and backups, chains: views from a master, epochs, leases, updates in order, recruits that are brought up to date."),
-        N_("Transactions over shards: two-phase commit, with strict two-phase locking, snapshot isolation or read committed."),
-        N_("Sessions that stay with one replica, turn to the next one after a failure, or ask a different one each time."),
+        N_("ABD: leaderless, with two majority phases, (counter, client) version tags and write-back on reads."),
+        N_("Consensus log: terms, persisted votes, the commit rule, log repair and compaction; reads go through the log."),
+        N_("Sequential: the same log, with reads from the nearest replica and monotonic sessions across replicas."),
+        N_("Causal: vector clocks delay a write until its dependencies arrive; the higher Lamport timestamp wins a conflict."),
+        N_("Dynamo: N, R and W, client-side coordination, sloppy quorums, hinted handoff, read repair and Merkle trees; last write "
+           "wins, siblings or a CRDT counter."),
+        N_("Primary-backup and chain replication: views set by a master, epochs, leases, ordered updates and catch-up of joining "
+           "replicas."),
+        N_("Cross-shard transactions: two-phase commit, with strict two-phase locking, snapshot isolation or read committed."),
+        N_("Client sessions that stick to one replica, fail over to the next, or use a different replica for each request."),
     ),
     left_out=(
-        N_("The master is one node with a disk: while it is down, no replica is replaced."),
+        N_("The master is a single node with a disk: while it is down, no replica is replaced."),
         N_("Leases rely on clocks that do not jump and that run at nearly the same speed."),
-        N_("\"Last write wins\" relies on the clients' clocks: where they are skewed, an earlier write can win."),
-        N_("Deletes, and with them tombstones."),
-        N_("Clients never repeat a write through a replica: the outcome of what was not answered in time stays unknown."),
-        N_("Replicas that lose their disk: only a chain or a primary copies the keys back to them."),
-        N_("Joint changes of the configuration; in the log, hints where logs differ."),
-        N_("Copies of shards, and of the node that gives transactions their times: while one is down, its keys wait, or everybody does."),
-        N_("Virtual nodes and the movement of keys: every key has its own order of all replicas."),
+        N_("Last write wins relies on the clients' clocks: with clock skew, an earlier write can win."),
+        N_("Deletes and tombstones."),
+        N_("Clients never retry a write sent through a replica: if it times out, its outcome stays unknown."),
+        N_("Recovery from disk loss: only chain and primary-backup replication restore a replica's keys."),
+        N_("Membership changes by joint consensus, and conflict hints for faster log repair."),
+        N_("Replication of shards and of the timestamp oracle: a crashed shard blocks its keys, and a crashed oracle blocks all clients."),
+        N_("Virtual nodes and key migration: each key has its own preference list of all replicas."),
     ),
     messages=(*MESSAGES, *TRANSACTIONAL),
-    points={"fails": N_("fails by itself"), "all_voted_yes": N_("transactions: all have voted yes, the decision is not logged"),
-            "decision_logged": N_("transactions: the decision is logged, nobody is told")},
+    points={"fails": N_("fails at random"), "all_voted_yes": N_("transactions: all participants voted yes, decision not yet logged"),
+            "decision_logged": N_("transactions: decision logged, not yet sent")},
     timers=("fail", "think", "give_up", "resend", "patience", "handoff", "anti_entropy", "gossip", "election", "heartbeat", "beat", "look", "retry", "idle",
             "vote", "doubt"),
     story=STORY,
@@ -105,7 +107,7 @@ def estimate(config: Config, duration_ns: int, _inputs: dict) -> float:
     error_metrics=("stale", "missed", "lost", "lost_updates", "write_skews"),
     measures=MEASURES,
     quorums=quorums,
-    refuses={"restart_wiped": N_("Replicas rely on their disks: one without its disk would have forgotten what it acknowledged.")},
+    refuses={"restart_wiped": N_("Replicas rely on their disks: wiping one would lose writes that it has acknowledged.")},
     check_nodes=False,
 )
 def cast(config) -> dict[str, type[Node]]:

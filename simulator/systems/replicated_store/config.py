@@ -18,16 +18,16 @@ Replication = Annotated[Union[tuple(one.config for one in designs().values())], 
 
 
 def _leg(title: str) -> Delay | None:
-    return Field(None, title=title, description=N_("Empty: as any other message."), json_schema_extra={"unit": "", "source": PBS})
+    return Field(None, title=title, description=N_("Empty: the same as for other messages."), json_schema_extra={"unit": "", "source": PBS})
 
 
 class StoreNetwork(NetworkOptions, title=N_("Network")):
-    __doc__ = N_("What happens to a message between two nodes; the four legs of quorum operations may have laws of their own.")
+    __doc__ = N_("Network behaviour between nodes. The four messages of a quorum operation (WARS) can have their own delay distributions.")
 
-    write: Delay | None = _leg(N_("Leg W: a write to a replica"))
-    acknowledgement: Delay | None = _leg(N_("Leg A: its acknowledgement"))
-    read: Delay | None = _leg(N_("Leg R: a read to a replica"))
-    response: Delay | None = _leg(N_("Leg S: the response"))
+    write: Delay | None = _leg(N_("W: write request"))
+    acknowledgement: Delay | None = _leg(N_("A: write acknowledgement"))
+    read: Delay | None = _leg(N_("R: read request"))
+    response: Delay | None = _leg(N_("S: read response"))
 
     def law(self) -> Network:
         """With the legs' own laws."""
@@ -36,37 +36,39 @@ class StoreNetwork(NetworkOptions, title=N_("Network")):
 
 
 class Config(ActorConfig, title=N_("Replicated store")):
-    __doc__ = N_("Replicas that keep the same keys, by one of several designs, and the clients that read and write.")
+    __doc__ = N_("A key-value store with a choice of replication designs, and the clients that read and write it.")
 
     replication: Replication = Field(designs()["abd"].config(), title=N_("Design"), json_schema_extra={"unit": "", "source": CHOSEN},
-                                     description=N_("How replicas are kept the same, and so what is promised: from strong to eventual "
+                                     description=N_("The replication protocol, which determines the guarantee: from strong to eventual "
                                                     "consistency."))
     replicas: int = quantity(5, N_("Replicas"), ge=1, le=15)
     clients: int = quantity(4, N_("Clients"), ge=0, le=50)
     keys: int = quantity(3, N_("Keys"), ge=1, le=1000)
-    read_share: float = quantity(0.5, N_("Reads"), ge=0, le=1, about=N_("Share of operations that read; each of the others writes a "
-                                                                        "unique value."))
+    read_share: float = quantity(0.5, N_("Reads"), ge=0, le=1, about=N_(
+        "The fraction of operations that are reads. The rest are writes, each with a unique value."))
     think_ms: float | None = quantity(100.0, N_("Mean time between operations"), "ms", ge=0.01, le=86_400_000, about=N_(
-        "How long a client waits after an answer before its next request: exponential. Empty: clients do only what Actions tell them."))
+        "Think time between a response and the next request, exponentially distributed. Empty: clients send requests only when an "
+        "action triggers them."))
     sessions: Literal["sticky", "failover", "roaming"] = quantity("sticky", N_("Sessions"), labels={
-        "sticky": N_("stay with one replica"), "failover": N_("stay, and turn to the next one after a failure"), "roaming": N_("ask a different one each time")},
-        about=N_("Which replica a client turns to."))
-    client_timeout_ms: float = quantity(1000.0, N_("Clients give up after"), "ms", ge=1, le=86_400_000,
-                                        about=N_("After that nobody knows whether a write has taken effect, or will."))
-    write_until_s: float | None = quantity(None, N_("Only reads after"), "s", ge=0, le=7_776_000,
-                                           about=N_("From then on clients only read, which shows whether the replicas become equal. "
+        "sticky": N_("sticky: always the same replica"), "failover": N_("failover: next replica after a failure"), "roaming": N_("roaming: a different replica each time")},
+        about=N_("How a client chooses the replica for a request."))
+    client_timeout_ms: float = quantity(1000.0, N_("Client deadline"), "ms", ge=1, le=86_400_000,
+                                        about=N_("After a timeout, the outcome of a write is unknown: it may have taken effect, or may "
+                                                 "do so later."))
+    write_until_s: float | None = quantity(None, N_("Stop writes after"), "s", ge=0, le=7_776_000,
+                                           about=N_("After this time clients only read, which shows whether the replicas converge. "
                                                     "Empty: never."))
     mtbf_s: float | None = quantity(None, N_("Mean time between failures"), "s", ge=0.001, le=7_776_000, about=N_(
-        "How long a replica is up until it crashes: exponential. Empty: only Actions and the nemesis crash replicas."))
+        "A replica's mean uptime before a crash (exponentially distributed). Empty: replicas crash only through actions and the nemesis."))
     mttr_s: float = quantity(1.0, N_("Mean time to repair"), "s", ge=0.001, le=7_776_000, about=N_(
-        "How long a replica is down that has crashed by itself: exponential."))
+        "A replica's mean downtime after a random crash (exponentially distributed)."))
     network: StoreNetwork = Field(StoreNetwork(), title=N_("Network"), json_schema_extra={"unit": "", "source": CHOSEN},
-                                  description=N_("What happens to a message between two nodes."))
-    faulty: Literal["none", *TWINS] = quantity("none", N_("Bug to find"), about=N_("One rule of the protocol that is left out. Each "
-                                                                                   "belongs to certain designs."))
+                                  description=N_("How messages travel between nodes."))
+    faulty: Literal["none", *TWINS] = quantity("none", N_("Planted bug"), about=N_(
+        "Omits one rule of the protocol. Each bug applies only to certain designs."))
 
     @model_validator(mode="after")
     def _there_are_enough_replicas(self):
         if getattr(self.replication, "n", 1) > self.replicas:
-            raise ValueError(N_("N must not be above the number of replicas."))
+            raise ValueError(N_("N cannot exceed the number of replicas."))
         return self

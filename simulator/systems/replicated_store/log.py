@@ -116,7 +116,7 @@ class LogReplica(Replica):
         self.leading, self.leader, self.votes = True, self.id, ()
         self.matched, self.heard = {}, dict.fromkeys(self.peers, self.clock())
         self.cancel_timer("election")
-        self.note(N_("leads epoch {epoch}"), epoch=self.epoch)
+        self.note(N_("becomes leader in epoch {epoch}"), epoch=self.epoch)
         self._append(NO_OP)  # commits what earlier epochs left
         self.on_heartbeat_timeout()
 
@@ -126,7 +126,7 @@ class LogReplica(Replica):
         """Tell all, unless no majority has answered for too long: then another one may lead by now."""
         since = sorted((*self.heard.values(), self.clock()), reverse=True)[len(self.roster["replica"]) // 2]
         if self.clock() - since > ns_from_ms(self.options.replication.election_timeout_max_ms):
-            self.note(N_("steps down: no majority answers"))
+            self.note(N_("steps down: no response from a majority"))
             self.leader = None
             return self._stop_leading()
         for peer in self.peers:

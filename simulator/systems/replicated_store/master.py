@@ -47,7 +47,7 @@ class Master(Node):
         silent_ns = self.clock() - ns_from_ms(self.options.replication.failure_timeout_ms)
         left = tuple(member for member in self.view.members if self._heard[member] > silent_ns)
         if left and left != self.view.members:
-            self.note(N_("leaves out {members}: not heard of for the failure timeout"),
+            self.note(N_("removes {members}: no heartbeat within the failure timeout"),
                       members=", ".join(member for member in self.view.members if member not in left))
             self._open(left)
         elif self.view.open:

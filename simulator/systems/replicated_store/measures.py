@@ -17,20 +17,20 @@ def metrics(world) -> list[tuple]:
     answered = sum(one.outcome == "ok" for one in over) / len(over) if over else None
     totals = run_totals(world)
     return [
-        ("availability", N_("Answered operations, share"), answered, ""),
+        ("availability", N_("Availability (fraction of operations that succeed)"), answered, ""),
         ("nines", N_("Nines of availability"), nines(answered), ""),
-        ("majority_up", N_("Time with a majority of replicas up, share"), majority_up(world), ""),
-        ("majority_nines", N_("The same, in nines"), nines(majority_up(world)), ""),
-        ("majority_computed", N_("The same, computed from failures and repairs"), computed(world.options), ""),
+        ("majority_up", N_("Majority uptime (fraction of time)"), majority_up(world), ""),
+        ("majority_nines", N_("Majority uptime, in nines"), nines(majority_up(world)), ""),
+        ("majority_computed", N_("Majority uptime, predicted from MTBF and MTTR"), computed(world.options), ""),
         ("stale", N_("Stale reads"), stale_reads(world), ""),
-        ("stale_share", N_("Stale among reads after a write, share"), sum(stale for _age, stale in ages) / len(ages) if ages else None, ""),
-        ("missed", N_("Reads older than what the client knew"), counts["missed"] if past(world).ordered else None, ""),
-        ("refused", N_("Refused or unanswered operations"), counts["refused"], ""),
-        ("lost", N_("Acknowledged writes missing at a new leader"), len(past(world).lost), ""),
-        ("divergent", N_("Keys whose replicas differ at the end"), known_divergent(world), ""),
+        ("stale_share", N_("Stale fraction of reads after a write"), sum(stale for _age, stale in ages) / len(ages) if ages else None, ""),
+        ("missed", N_("Reads that violate causality"), counts["missed"] if past(world).ordered else None, ""),
+        ("refused", N_("Rejected or timed-out operations"), counts["refused"], ""),
+        ("lost", N_("Acknowledged writes missing on a new leader"), len(past(world).lost), ""),
+        ("divergent", N_("Divergent keys at the end"), known_divergent(world), ""),
         ("repaired", N_("Read repairs sent"), totals["repaired"], ""),
-        ("mended", N_("Keys repaired by Merkle trees"), totals["mended"], ""),
-        ("given", N_("Hints handed over"), totals["given"], ""),
+        ("mended", N_("Keys repaired by anti-entropy"), totals["mended"], ""),
+        ("given", N_("Hints delivered"), totals["given"], ""),
         *(_between_transactions(world) if world.options.replication.name == "transactions" else ()),
         *((f"stale_{age}", title, share_stale(ages, *AGES_MS[age]), "") for age, title in AGE_TITLES.items()),
     ]
@@ -50,14 +50,15 @@ def known_divergent(world) -> int | None:
 def _between_transactions(world) -> list[tuple]:
     """What transactions did to each other, whether their isolation level allows it or not."""
     counts = watch(world).counts
-    return [("lost_updates", N_("Lost updates"), counts["lost_update"], ""), ("write_skews", N_("Write skews"), counts["write_skew"], "")]
+    return [("lost_updates", N_("Lost updates"), counts["lost_update"], ""), ("write_skews", N_("Write skew anomalies"), counts["write_skew"], "")]
 
 
 AGES_MS = {"at_once": (0, 1), "1_ms": (1, 2), "2_ms": (2, 5), "5_ms": (5, 10), "10_ms": (10, 1e12)}
 AGE_TITLES = {
-    "at_once": N_("Stale among reads up to 1 ms after the last acknowledgement, share"), "1_ms": N_("Stale among reads 1 to 2 ms after, share"),
-    "2_ms": N_("Stale among reads 2 to 5 ms after, share"), "5_ms": N_("Stale among reads 5 to 10 ms after, share"),
-    "10_ms": N_("Stale among reads later than 10 ms after, share"),
+    "at_once": N_("Stale read fraction, up to 1 ms after the last acknowledgement"), "1_ms": N_(
+        "Stale read fraction, 1 to 2 ms after the last acknowledgement"),
+    "2_ms": N_("Stale read fraction, 2 to 5 ms after the last acknowledgement"), "5_ms": N_("Stale read fraction, 5 to 10 ms after the last acknowledgement"),
+    "10_ms": N_("Stale read fraction, over 10 ms after the last acknowledgement"),
 }
 
 
@@ -90,7 +91,7 @@ MEASURES = (
 
 GAUGES = {
     "stale": (N_("Stale reads so far"), "", stale_reads),
-    "refused": (N_("Refused or unanswered so far"), "", lambda world: past(world).counts["refused"]),
-    "divergent": (N_("Keys whose replicas differ"), "", known_divergent),
+    "refused": (N_("Rejected or timed out so far"), "", lambda world: past(world).counts["refused"]),
+    "divergent": (N_("Divergent keys"), "", known_divergent),
     "up": (N_("Replicas up"), "", lambda world: sum(node.state == "up" for node in world.of("replica"))),
 }

@@ -217,7 +217,7 @@ class Member(Replica):
             self.store, self.sessions, self.at, self.log = dict(m.store), dict(m.sessions), m.at, ()
             self.save(*STATE, "epoch", "following")
             self._look_at_place()
-            self.note(N_("takes the state of {replica} up to update {seq}"), replica=src, seq=self.seq)
+            self.note(N_("receives a state transfer from {replica}, up to update {seq}"), replica=src, seq=self.seq)
         self.send(src, Shipped(m.epoch, self.seq, self.safe))
 
     def on_shipped(self, m: Shipped, src: str) -> None:

@@ -36,7 +36,7 @@ NOTHING = Version()
 
 
 class Request(NamedTuple):
-    """Operation `number` of a client; a replica may send it on to another. after: what its session has seen."""
+    """A client's operation `number`; a replica may forward it. after: the state its session has already observed."""
 
     client: str
     number: int
@@ -47,10 +47,8 @@ class Request(NamedTuple):
 
 
 class Answer(NamedTuple):
-    """The answer to an operation: `ok` with what was read, or a refusal.
-
-    certain: whether what was refused did not happen. copies: on how many disks the write is, as the replica knows.
-    """
+    """The response to an operation: `ok` with the value read, or a rejection. certain: whether a rejected operation definitely had no
+    effect. copies: the number of disks known to hold the write."""
 
     number: int
     ok: bool
@@ -66,14 +64,14 @@ class Answer(NamedTuple):
 
 
 class Fetch(NamedTuple):
-    """What do you have for the key? For operation `number` of the client that asks."""
+    """A request for the replica's version of a key, for the client's operation `number`."""
 
     number: int
     key: str
 
 
 class Fetched(NamedTuple):
-    """What the replica has."""
+    """The replica's version of the key."""
 
     number: int
     key: str
@@ -81,7 +79,8 @@ class Fetched(NamedTuple):
 
 
 class Store(NamedTuple):
-    """Keep this, unless you have something newer. owner: the unreachable replica for which it is kept."""
+    """A request to store this version unless the replica has a newer one. owner: the unreachable replica that a hinted write is meant
+    for."""
 
     number: int
     key: str
@@ -90,7 +89,7 @@ class Store(NamedTuple):
 
 
 class Stored(NamedTuple):
-    """It is on the disk, or something newer is."""
+    """Confirms that this version, or a newer one, is on disk."""
 
     number: int
     key: str
@@ -100,27 +99,27 @@ class Stored(NamedTuple):
 
 
 class Handoff(NamedTuple):
-    """You could not be reached when this was written for you."""
+    """Hinted handoff: a write that the receiver missed while it was unreachable."""
 
     key: str
     state: object
 
 
 class HandedOff(NamedTuple):
-    """The owner has it: the hint can be deleted."""
+    """The owner has stored the write, so the hint can be deleted."""
 
     key: str
     state: object
 
 
 class Hashes(NamedTuple):
-    """Nodes of a Merkle tree over the keys that both replicas keep, as (its number, hash); number 1 is the root."""
+    """Merkle tree nodes over the keys that both replicas hold, as (number, hash); number 1 is the root."""
 
     nodes: tuple
 
 
 class Entries(NamedTuple):
-    """Everything in leaves of the tree that differ, as (key, state). answer: the sender wants what the other has there."""
+    """The contents of the Merkle tree leaves that differ, as (key, state). answer: whether the receiver should reply with its own."""
 
     leaves: tuple
     entries: tuple
@@ -141,13 +140,13 @@ class Update(NamedTuple):
 
 
 class Spread(NamedTuple):
-    """A replica passes on writes, its own or others', that the receiver may lack."""
+    """A replica propagates writes, local or remote, that the receiver may be missing."""
 
     updates: tuple[Update, ...]
 
 
 class Seen(NamedTuple):
-    """The vector clock of what the sender has applied: send me what I lack."""
+    """The sender's vector clock of applied writes; the receiver replies with any missing writes."""
 
     clock: tuple
 
@@ -183,7 +182,7 @@ class Base(NamedTuple):
 
 
 class RequestVote(NamedTuple):
-    """Vote for the sender in `epoch`: its log ends with this entry."""
+    """A vote request for `epoch`, with the last entry in the candidate's log."""
 
     epoch: int
     last_index: int
@@ -191,14 +190,14 @@ class RequestVote(NamedTuple):
 
 
 class Voted(NamedTuple):
-    """A vote, or a refusal."""
+    """A vote, granted or denied."""
 
     epoch: int
     granted: bool
 
 
 class Append(NamedTuple):
-    """Entries that follow the one at `prev_index`, and up to where the log is committed."""
+    """The log entries after `prev_index`, and the leader's commit index."""
 
     epoch: int
     prev_index: int
@@ -208,7 +207,7 @@ class Append(NamedTuple):
 
 
 class Appended(NamedTuple):
-    """The log is the leader's up to `index`; or it is not, and ends at `index`."""
+    """On success, the follower's log matches the leader's up to `index`; on failure, it ends at `index`."""
 
     epoch: int
     ok: bool
@@ -216,7 +215,7 @@ class Appended(NamedTuple):
 
 
 class Install(NamedTuple):
-    """In place of entries that the leader has dropped."""
+    """A snapshot that replaces entries the leader has compacted."""
 
     epoch: int
     base: Base
@@ -234,48 +233,48 @@ class View(NamedTuple):
 
 
 class Alive(NamedTuple):
-    """A replica tells the master that it is alive; `sent_ns` by its own clock."""
+    """A replica's heartbeat to the master; `sent_ns` is read from the replica's clock."""
 
     epoch: int
     sent_ns: int
 
 
 class Granted(NamedTuple):
-    """The master has heard what the replica sent at `sent_ns`: its lease runs from then on, if it is in the view."""
+    """The master acknowledges the heartbeat sent at `sent_ns`. If the replica is in the view, its lease runs from that time."""
 
     sent_ns: int
     view: View
 
 
 class Prepare(NamedTuple):
-    """A new epoch begins: take no part in older ones, and say how far you are."""
+    """Starts a new epoch: the receiver stops participating in older epochs and reports its progress."""
 
     epoch: int
 
 
 class Prepared(NamedTuple):
-    """`at`: (epoch, number) of the last update that the replica has."""
+    """`at`: the (epoch, number) of the replica's last update."""
 
     epoch: int
     at: tuple[int, int]
 
 
 class NewView(NamedTuple):
-    """Every member has agreed: from now on this view holds."""
+    """All members have agreed, and this view is now in effect."""
 
     epoch: int
     view: View
 
 
 class Recruit(NamedTuple):
-    """A replica that is not in the view is alive: bring it up to date."""
+    """A request to bring a live replica outside the view up to date."""
 
     epoch: int
     replica: str
 
 
 class CaughtUp(NamedTuple):
-    """The recruit has all that the sender has, and nothing is acknowledged without it any more."""
+    """The joining replica has caught up, and further acknowledgements wait for it."""
 
     epoch: int
     replica: str
@@ -293,7 +292,7 @@ class Change(NamedTuple):
 
 
 class Ship(NamedTuple):
-    """Updates from number `first` on, in their order. trim: up to where everybody has them."""
+    """Updates in order, starting at number `first`. trim: the last update that all members have."""
 
     epoch: int
     first: int
@@ -302,7 +301,7 @@ class Ship(NamedTuple):
 
 
 class Shipped(NamedTuple):
-    """The sender has everything up to `seq` on its disk; up to `safe` everybody behind it has, too."""
+    """The sender has all updates up to `seq` on disk; all downstream replicas have them up to `safe`."""
 
     epoch: int
     seq: int
@@ -310,7 +309,7 @@ class Shipped(NamedTuple):
 
 
 class Transfer(NamedTuple):
-    """The whole state after update `at`, for one that lacks more than the sender still has as updates."""
+    """A full state transfer as of update `at`, for a replica too far behind to catch up from the retained updates."""
 
     epoch: int
     at: tuple[int, int]

@@ -15,8 +15,8 @@ IN_FLIGHT_NS = 1_000_000_000
 """How long messages are thought to be on their way."""
 
 
-@always(N_("In designs that promise it, a read is never stale. With ABD, the consensus log, synchronous backups and the chain it sees "
-           "every write and every read that had ended before it began; with strict quorums (R + W > N), every write."), watch=("operations", "health"))
+@always(N_("No stale reads, in designs that guarantee it. With ABD, the consensus log, synchronous backups or chain replication, a read "
+           "reflects every write and read that completed before it began; with strict quorums (R + W > N), every such write."), watch=("operations", "health"))
 def reads_are_fresh(world):
     if world.operation is None:
         return past(world).look_who_is_up(world)  # for the availability of every design
@@ -26,21 +26,21 @@ def reads_are_fresh(world):
         return None
     if told.tag >= told.floor:
         return None
-    return Breach(N_("{client} read {key} = {value}, although a newer value was known before it asked."),
+    return Breach(N_("Stale read: {client} read {key} = {value}, although a newer value was visible before the read began."),
                   client=operation.client, key=operation.key, value=operation.result)
 
 
-@always(N_("In designs that promise it, whoever sees an effect also sees its causes. No client reads a version older than one it knows "
-           "of, from its own reads and writes or through the writers of what it has read."), watch=("operations",))
+@always(N_("Causal consistency, in designs that guarantee it: no client reads a version older than one in its causal past, which "
+           "includes its own reads and writes and their dependencies."), watch=("operations",))
 def causes_are_seen(world):
     operation, told = ended(world)
     if told is None or told.missed is None or not past(world).causal:
         return None
-    return Breach(N_("{client} read {key} = {value}, older than what it had to know already."),
+    return Breach(N_("{client} read {key} = {value}, which is older than a version in its causal past."),
                   client=operation.client, key=operation.key, value=operation.result)
 
 
-@always(N_("A write is acknowledged only when it is on as many disks as the design promises."), watch=("operations",))
+@always(N_("Durable acknowledgements: a write is acknowledged only once it is on as many disks as the design requires."), watch=("operations",))
 def acknowledged_writes_are_stored(world):
     operation, told = ended(world)
     if told is None or operation.f != "write" or told.tag is None:
@@ -49,11 +49,13 @@ def acknowledged_writes_are_stored(world):
     has = sum(node.keeps(node.disk.holds, operation.key, told.tag) for node in world.of("replica"))
     if has >= promised:
         return None
-    return Breach(N_("{client} was told that {key} = {value} is written, which was to be on {promised} disks and is on {has}."),
+    return Breach(N_("{client} received an acknowledgement for {key} = {value} with the write on only {has} of the {promised} required "
+                     "disks."),
                   client=operation.client, key=operation.key, value=operation.value, promised=promised, has=has)
 
 
-@always(N_("No acknowledged write is lost while fewer replicas fail than hold it: in designs that promise it, every new leader has it."),
+@always(N_("Durability, in designs that guarantee it: every new leader has each acknowledged write, as long as fewer replicas fail than "
+           "hold it."),
         watch=("leading",))
 def leaders_have_acknowledged_writes(world):
     node, found = world.node, past(world)
@@ -64,14 +66,14 @@ def leaders_have_acknowledged_writes(world):
         found.lost.update(name for name, write in found.by_value.items() if write.key in lacking and not _has(node, write.key, write.tag))
     if not lacking or not found.complete:
         return None
-    return Breach(N_("{node} leads epoch {epoch} without the newest acknowledged value of {key}."), node=node.id, epoch=node.epoch, key=lacking[0])
+    return Breach(N_("{node} leads epoch {epoch} but is missing the latest acknowledged value of {key}."), node=node.id, epoch=node.epoch, key=lacking[0])
 
 
 def _has(node, key: str, tag) -> bool:
     return node.keeps(node.__dict__, key, tag)
 
 
-@always(N_("At most one replica leads an epoch."), watch=("leading", "epoch"))
+@always(N_("Election safety: at most one leader per epoch."), watch=("leading", "epoch"))
 def one_leader_an_epoch(world):
     node = world.node
     if node.role != "replica" or not node.leading:
@@ -79,19 +81,20 @@ def one_leader_an_epoch(world):
     other = past(world).leaders.setdefault(node.epoch, node.id)
     if other == node.id:
         return None
-    return Breach(N_("{a} and {b} both lead epoch {epoch}."), a=other, b=node.id, epoch=node.epoch)
+    return Breach(N_("{a} and {b} are both leader in epoch {epoch}."), a=other, b=node.id, epoch=node.epoch)
 
 
-@always(N_("No split brain: once a newer epoch has answered somebody, nobody who asks later is answered by an older one."), watch=("operations",))
+@always(N_("No split brain: once a newer epoch has served a request, no later request is served by an older epoch."), watch=("operations",))
 def no_split_brain(world):
     operation, told = ended(world)
     if told is None or told.epoch is None or told.epoch >= told.before:
         return None
-    return Breach(N_("{client} was answered by epoch {old}, after epoch {new} had answered somebody: two replicas took themselves for the right one."),
+    return Breach(N_("{client} was served in epoch {old} after a request had been served in epoch {new}: two replicas both acted as "
+                     "leader."),
                   client=operation.client, old=told.epoch, new=told.before)
 
 
-@always(N_("Read repair: a replica that answered a read with an old version soon has the newer one, unless a fault prevents it."),
+@always(N_("Read repair: a replica that returned a stale version is updated soon afterwards, unless a fault prevents it."),
         watch=("mending", "operations", "health"), when=("replication.name", ("dynamo",)))
 def read_repair_mends(world):
     repairs = world.ghost.setdefault("repairs", [])
@@ -113,11 +116,11 @@ def read_repair_mends(world):
         for replica in stale:
             own = world.nodes[replica].store.get(key)
             if own is None or merge(own, state) != own:
-                return Breach(N_("{replica} answered a read of {key} with an old version and still has nothing newer."), replica=replica, key=key)
+                return Breach(N_("{replica} returned a stale version of {key} and has still not been repaired."), replica=replica, key=key)
     return None
 
 
-@always(N_("A causal replica shows a write only after everything that it depends on."), watch=("applied",), when=("replication.name", ("causal",)))
+@always(N_("Causal delivery: a replica makes a write visible only after all its dependencies."), watch=("applied",), when=("replication.name", ("causal",)))
 def dependencies_come_first(world):
     applied = getattr(world.node, "applied", None)  # clients have none
     if applied is None:
@@ -125,10 +128,10 @@ def dependencies_come_first(world):
     shown = world.node.vector
     if all(own >= other for own, other in zip(shown, applied.after, strict=True)):
         return None
-    return Breach(N_("{node} shows {key} = {value} before a write that it depends on."), node=world.node.id, key=applied.key, value=applied.version.value)
+    return Breach(N_("{node} made {key} = {value} visible before one of its dependencies."), node=world.node.id, key=applied.key, value=applied.version.value)
 
 
-@always(N_("A hint is kept until the replica that it is meant for has the write."), watch=("hints",), when=("replication.name", ("dynamo",)))
+@always(N_("Hinted handoff: a hint is kept until its target replica has the write."), watch=("hints",), when=("replication.name", ("dynamo",)))
 def hints_are_kept(world):
     node = world.node
     hints = node.disk.holds.get("hints", {})
@@ -139,11 +142,11 @@ def hints_are_kept(world):
             merge = POLICIES[world.options.replication.conflicts].merge
             held = world.nodes[owner].disk.holds.get("store", {}).get(key)
             if held is None or merge(held, state) != held:
-                return Breach(N_("{node} forgot what it kept of {key} for {owner}, who does not have it."), node=node.id, key=key, owner=owner)
+                return Breach(N_("{node} dropped its hint for {key} before {owner} had the write."), node=node.id, key=key, owner=owner)
     return None
 
 
-@always(N_("ABD and the consensus log answer nobody while no majority of the replicas is up."), watch=("health", "operations"),
+@always(N_("Quorum required: ABD and the consensus log serve no request unless a majority of the replicas is up."), watch=("health", "operations"),
         when=("replication.name", ("abd", "consensus_log")))
 def majorities_answer(world):
     found, operation = past(world), world.operation
@@ -155,11 +158,11 @@ def majorities_answer(world):
         return None
     if world.now_ns - fewer_ns < IN_FLIGHT_NS or operation.invoked_ns - fewer_ns < IN_FLIGHT_NS:
         return None  # an answer may have been on its way
-    return Breach(N_("{client} was answered, although no majority of the replicas had been up since before it asked."), client=operation.client)
+    return Breach(N_("{client} was served, although no majority of the replicas had been up since before its request."), client=operation.client)
 
 
-@always(N_("Transactions notice no more of each other than their isolation level allows: nothing if it is serializable, under snapshot "
-           "isolation only what their snapshots hide, and never anything that was aborted."), watch=("operations",), when=("replication.name", ("transactions",)))
+@always(N_("Isolation: transactions show only the anomalies that their level allows. Serializable allows none, snapshot isolation only "
+           "those caused by reading from a snapshot, and no level allows reading aborted writes."), watch=("operations",), when=("replication.name", ("transactions",)))
 def isolation_is_kept(world):
     broken = watch(world).broken
     return None if broken is None else broken.breach()
@@ -174,13 +177,13 @@ def stale_read(world):
     return told is not None and told.stale
 
 
-@sometimes(N_("A client misses a write that it must know of: this history is not causally consistent."), watch=("operations",))
+@sometimes(N_("A client misses a write in its causal past: this history is not causally consistent."), watch=("operations",))
 def cause_missed(world):
     _operation, told = ended(world)
     return told is not None and told.missed is not None
 
 
-@sometimes(N_("Two clients write, and each then misses what the other wrote: this history is not sequentially consistent."), watch=("operations",))
+@sometimes(N_("Two clients write, and each then misses the other's write: this history is not sequentially consistent."), watch=("operations",))
 def each_misses_the_other(world):
     operation, told = ended(world)
     if told is None or told.tag is None:
@@ -199,13 +202,13 @@ def _mutual(line: list, other: list, key: str) -> bool:
     return wrote is not None and any(one[0] == "read" and one[1] in mine and one[2] == NEVER_WRITTEN for one in other[wrote:])
 
 
-@sometimes(N_("An operation is refused, or nobody answers it."), watch=("operations",))
+@sometimes(N_("An operation is rejected or times out."), watch=("operations",))
 def refused(world):
     ended(world)
     return world.operation.outcome in ("fail", "info")
 
 
-@sometimes(N_("A client reads a write of another client."), watch=("operations",))
+@sometimes(N_("A client reads another client's write."), watch=("operations",))
 def read_by_another(world):
     operation, told = ended(world)
     if told is None or operation.f != "read" or not isinstance(operation.result, str):
@@ -219,7 +222,7 @@ def led_by_another(world):
     return node.role == "replica" and node.leading and any(id != node.id for epoch, id in past(world).leaders.items() if epoch < node.epoch)
 
 
-@sometimes(N_("Replicas differ, and later become equal again."), watch=("store",))
+@sometimes(N_("Replicas diverge and later converge."), watch=("store",))
 def equal_again(world):
     if world.node.role != "replica":
         return False
@@ -228,7 +231,7 @@ def equal_again(world):
     return before and not apart and divergent(world) == 0
 
 
-@sometimes(N_("Read repair updates a copy."), watch=("repairs",))
+@sometimes(N_("Read repair updates a replica."), watch=("repairs",))
 def read_repaired(world):
     return getattr(world.node, "repairs", 0) > 0
 
@@ -238,7 +241,7 @@ def hint_handed_over(world):
     return getattr(world.node, "given", 0) > 0
 
 
-@sometimes(N_("Merkle trees find a key that differs."), watch=("mended",))
+@sometimes(N_("Anti-entropy finds a divergent key."), watch=("mended",))
 def mended_by_trees(world):
     return getattr(world.node, "mended", 0) > 0
 
@@ -248,13 +251,13 @@ def siblings_seen(world):
     return any(len(getattr(state, "values", ())) > 1 for state in world.node.__dict__.get("store", {}).values() if hasattr(state, "seen"))
 
 
-@sometimes(N_("Two transactions replace the same version, and one of the two updates is lost."), watch=("operations",),
+@sometimes(N_("Lost update: two transactions overwrite the same version."), watch=("operations",),
            when=("replication.name", ("transactions",)))
 def update_lost(world):
     return watch(world).counts["lost_update"] > 0
 
 
-@sometimes(N_("Write skew: transactions read what the others overwrite, and none can have come first."), watch=("operations",),
+@sometimes(N_("Write skew: transactions each read data that another overwrites, so no serial order exists."), watch=("operations",),
            when=("replication.name", ("transactions",)))
 def writes_skewed(world):
     return watch(world).counts["write_skew"] > 0

@@ -13,7 +13,7 @@ from simulator.systems.sharded_files.costs import costs, node_count
 from simulator.systems.sharded_files.story import STORY
 
 _UP = ("up",)
-_NOT_UP = N_("{target} is {state}: it can do nothing.")
+_NOT_UP = N_("{target} is {state} and cannot perform this action.")
 _FILE = Param("file", N_("File (empty: any)"), "", pattern=r"([a-z][a-z0-9.]{0,19})?")
 _MB = Param("mb", N_("Size"), 200.0, 0.001, 1_000_000.0, "MB")
 
@@ -33,8 +33,8 @@ def estimate(config: Config, duration_ns: int, _inputs: dict) -> float:
 
 @actors(
     title=N_("Distributed file system"),
-    summary=N_("Files are split into blocks on nodes in racks. See what losing a disk, a rack or the name node costs, and how the blocks "
-               "come back."),
+    summary=N_("Files are split into blocks and replicated across racks. See the impact of losing a disk, a rack or the NameNode, and "
+               "how blocks are re-replicated."),
     config=Config,
     actions=(*ACTIONS, *designs.tupled("actions")),
     estimate=estimate,
@@ -61,10 +61,10 @@ def estimate(config: Config, duration_ns: int, _inputs: dict) -> float:
     renamed=designs.renamed,
     performs=designs.performs(),
     disturbed=designs.disturbed,
-    unjudged=N_("Clients see files and their sizes, not values of keys. Promises to them are checked during the run; consistency models "
-                "do not apply."),
-    refuses={"restart_wiped": N_("A name node without its disk would have lost all files. A data node with a new disk is a new node: "
-                                 "remove it and add another.")},
+    unjudged=N_("Clients see files and their sizes, not key-value pairs. Invariants are checked during the run; consistency models do "
+                "not apply."),
+    refuses={"restart_wiped": N_("Disk loss is not supported: a NameNode would lose all files, and a DataNode with a new disk is a new "
+                                 "node. Remove the DataNode and add another.")},
     check_nodes=False,
 )
 def cast(config: Config) -> dict:

@@ -17,7 +17,7 @@ from simulator.engine.words import N_
 
 PACKAGE = __name__.rpartition(".")[0]
 NAN = float("nan")
-OTHER = N_("{kind} is not an Action of this run's design.")
+OTHER = N_("The action {kind} is not available in this run's design.")
 
 
 @dataclass(frozen=True)

@@ -10,7 +10,7 @@ from simulator.engine.words import N_
 from simulator.systems.sharded_files.files import drawn_mb, number
 
 KINDS = ("create", "write", "append", "read", "delete")
-BUSY = N_("{client} is busy with {doing}.")
+BUSY = N_("{client} is busy: {doing}.")
 
 
 class Workload(Node):

@@ -26,24 +26,24 @@ from simulator.systems.two_phase_commit.three_phase import StagedCoordinator, St
 
 ROLES = {"two_phase": (Coordinator, Participant), "three_phase": (StagedCoordinator, StagedParticipant), "paxos_commit": (Leader, ResourceManager)}
 
-_UP = N_("{target} is {state}: there is nobody to ask.")
-_TXN = Param("txn", N_("Transaction (empty: the one in doubt the longest)"), "", pattern=r"[a-z]?[0-9.]{0,20}")
+_UP = N_("{target} is {state} and cannot take this action.")
+_TXN = Param("txn", N_("Transaction (empty: the oldest in doubt)"), "", pattern=r"[a-z]?[0-9.]{0,20}")
 
 ACTIONS = (
-    ActionSpec("heuristic_commit", N_("Commit a transaction in doubt by hand"), "participant", ("up",), _UP, (_TXN,),
-               done=N_("the operator has committed {txn} at {target}")),
-    ActionSpec("heuristic_abort", N_("Abort a transaction in doubt by hand"), "participant", ("up",), _UP, (_TXN,),
-               done=N_("the operator has aborted {txn} at {target}")),
-    ActionSpec("veto", N_("Make it vote no next time"), "participant", ("up",), _UP, done=N_("{target} will vote no next time")),
+    ActionSpec("heuristic_commit", N_("Force-commit an in-doubt transaction"), "participant", ("up",), _UP, (_TXN,),
+               done=N_("the operator force-committed {txn} on {target}")),
+    ActionSpec("heuristic_abort", N_("Force-abort an in-doubt transaction"), "participant", ("up",), _UP, (_TXN,),
+               done=N_("the operator force-aborted {txn} on {target}")),
+    ActionSpec("veto", N_("Vote no on the next transaction"), "participant", ("up",), _UP, done=N_("{target} will vote no next time")),
 )
 
 POINTS = {
-    "before_prepare": N_("coordinator: before it sends Prepare"),
-    "all_voted_yes": N_("coordinator: all have voted yes, the decision is not logged"),
-    "decision_logged": N_("coordinator: the decision is logged, nobody is told"),
-    "some_told": N_("coordinator: the first participant is told, the others are not"),
-    "vote_logged": N_("participant: its yes is logged, nobody has heard it"),
-    "decision_heard": N_("participant: it has heard the decision but not logged it"),
+    "before_prepare": N_("coordinator: before sending Prepare"),
+    "all_voted_yes": N_("coordinator: after all yes votes, before logging the decision"),
+    "decision_logged": N_("coordinator: after logging the decision, before sending it"),
+    "some_told": N_("coordinator: after notifying only the first participant"),
+    "vote_logged": N_("participant: after logging its yes vote, before sending it"),
+    "decision_heard": N_("participant: after receiving the decision, before logging it"),
 }
 
 
@@ -61,7 +61,7 @@ def estimate(config: Config, duration_ns: int, inputs: dict) -> float:
 
 @actors(
     title=N_("Two-phase commit"),
-    summary=N_("Transactions over several nodes commit everywhere or nowhere. A transaction in doubt keeps its locks."),
+    summary=N_("A distributed transaction commits on all nodes or on none (2PC). An in-doubt transaction keeps its locks."),
     config=Config,
     actions=ACTIONS,
     estimate=estimate,
@@ -76,21 +76,21 @@ def estimate(config: Config, duration_ns: int, inputs: dict) -> float:
         "X/Open, Distributed transaction processing: the XA specification, 1991",
     ),
     modelled=(
-        N_("Two-phase commit with presumed nothing, presumed abort and presumed commit, and readers that leave after their vote."),
-        N_("Logs with forced and lazy writes, checkpoints as far as the protocol allows them, and recovery from the log."),
-        N_("Strict two-phase locking: first come, first served; deadlocks avoided by order or broken by a timeout."),
-        N_("Doubt: inquiries, cooperative termination, and an operator who decides by hand."),
-        N_("Coordinators that crash at four points, by an Action or by chance; participants at two."),
-        N_("Three-phase commit with its termination protocol, and Paxos commit with 2F + 1 acceptors, on the same transactions."),
+        N_("Two-phase commit with presumed nothing, presumed abort and presumed commit, and the read-only optimisation."),
+        N_("Logs with forced and lazy writes, checkpoints where the protocol allows them, and recovery from the log."),
+        N_("Strict two-phase locking with FIFO queues; deadlocks are prevented by lock ordering or broken by a timeout."),
+        N_("In-doubt transactions: inquiries, cooperative termination and heuristic decisions by an operator."),
+        N_("Four crash points for coordinators, triggered by an action or at random, and two for participants."),
+        N_("Three-phase commit with its termination protocol, and Paxos Commit with 2F + 1 acceptors, on the same transactions."),
     ),
     left_out=(
-        N_("The data: what counts is who holds which lock, and how each transaction ended."),
-        N_("Trees of coordinators: here every participant is a direct one."),
-        N_("A coordinator that is a participant too, which would save messages and a write."),
-        N_("Deadlock detection: here deadlocks are avoided, or a timeout assumes one."),
-        N_("Readers that leave early in three-phase commit and Paxos commit: here everybody hears the decision."),
-        N_("Garbage collection in Paxos commit: acceptors keep the votes of a transaction that another coordinator took over."),
-        N_("Clients that try again: here an aborted transaction is not repeated."),
+        N_("The data itself: only locks and transaction outcomes are modelled."),
+        N_("Hierarchical commit: here every participant reports directly to the coordinator."),
+        N_("A coordinator that is also a participant, which would save messages and a write."),
+        N_("Deadlock detection: here deadlocks are either prevented or inferred from a timeout."),
+        N_("The read-only optimisation in three-phase commit and Paxos Commit: here every participant receives the decision."),
+        N_("Garbage collection in Paxos Commit: acceptors keep the votes of a transaction that another coordinator took over."),
+        N_("Client retries: here an aborted transaction is not retried."),
     ),
     messages=MESSAGES,
     story=STORY,
@@ -107,7 +107,8 @@ def estimate(config: Config, duration_ns: int, inputs: dict) -> float:
     gauges=GAUGES,
     metrics=metrics,
     measures=MEASURES,
-    refuses={"restart_wiped": N_("Atomic commit relies on the log: a node without its disk can keep no promise, and is a new node.")},
+    refuses={"restart_wiped": N_("Atomic commit requires a durable log: a node that loses its disk cannot honour its votes and counts "
+                                 "as a new node.")},
     check_nodes=False,
 )
 def cast(config: Config) -> dict:

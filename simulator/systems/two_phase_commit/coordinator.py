@@ -135,7 +135,7 @@ class Coordinator(Master):
         t = self.open.get(m.txn)
         if t is None:
             presumed = self.presumption()
-            self.note(N_("nothing is known of {txn}: {presumed} is presumed"), txn=m.txn, presumed=presumed)
+            self.note(N_("no record of {txn}: {presumed} is presumed"), txn=m.txn, presumed=presumed)
             self.send(src, SAYS[presumed](m.txn))
         elif t.state in ("committing", "aborting"):
             self.send(src, Commit(m.txn) if t.state == "committing" else Abort(m.txn))
@@ -163,7 +163,7 @@ class Coordinator(Master):
     def resume(self, txn, state, branches):
         """Take up phase 2 again where a crash broke it off."""
         to = tuple(dict(branches))
-        self.note(N_("{txn} is taken up again from the log: {state}"), txn=txn, state=state)
+        self.note(N_("{txn} is recovered from the log: {state}"), txn=txn, state=state)
         self.open = {**self.open, txn: Open(state, self.clock(), branches=branches, waits_for=to)}
         tally(self.cluster).decide(txn, "commit" if state == "committing" else "abort")
         self.on_resend_timeout(txn)

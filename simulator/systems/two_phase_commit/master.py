@@ -139,7 +139,7 @@ class Master(Logging):
 
     def on_work_timeout(self, txn):
         """A participant does not answer, or waits for its locks."""
-        self.note(N_("{txn} is given up: its work was not done in time"), txn=txn)
+        self.note(N_("{txn} is aborted: execution timed out"), txn=txn)
         self.give_up(txn)
 
     def give_up(self, txn):

@@ -18,13 +18,13 @@ def metrics(world) -> list[tuple]:
         ("committed", N_("Transactions committed"), committed, ""),
         ("aborted", N_("Transactions aborted"), aborted, ""),
         ("undecided", N_("Transactions undecided at the end"), undecided, ""),
-        ("messages", N_("Messages of the commit for each transaction"), _mean(messages, committed + aborted), ""),
-        ("forced", N_("Forced writes for each transaction"), _mean(world.counts.forced, committed + aborted), ""),
-        ("decide_ms", N_("Decision after Prepare, mean"), counted.voting.mean_ms, "ms"),
-        ("doubt_ms", N_("In doubt, mean"), counted.doubt.mean_ms, "ms"),
-        ("longest_doubt_ms", N_("In doubt, longest that has ended"), counted.doubt.longest_ns / MS if counted.doubt.count else None, "ms"),
-        ("open_doubt_ms", N_("In doubt, longest that has not ended"), longest_doubt_s(world) * 1000, "ms"),
-        ("lock_wait_ms", N_("Wait for locks at a participant, mean"), _mean(counted.lock_wait.total_ns / MS, counted.branches), "ms"),
+        ("messages", N_("Commit protocol messages per transaction"), _mean(messages, committed + aborted), ""),
+        ("forced", N_("Forced writes per transaction"), _mean(world.counts.forced, committed + aborted), ""),
+        ("decide_ms", N_("Mean time from Prepare to decision"), counted.voting.mean_ms, "ms"),
+        ("doubt_ms", N_("Mean time in doubt"), counted.doubt.mean_ms, "ms"),
+        ("longest_doubt_ms", N_("Longest time in doubt (resolved)"), counted.doubt.longest_ns / MS if counted.doubt.count else None, "ms"),
+        ("open_doubt_ms", N_("Longest time in doubt (unresolved)"), longest_doubt_s(world) * 1000, "ms"),
+        ("lock_wait_ms", N_("Mean lock wait per participant"), _mean(counted.lock_wait.total_ns / MS, counted.branches), "ms"),
         ("in_doubt", N_("In doubt at the end"), doubting(world), ""),
         ("waiting", N_("Waiting for locks at the end"), waiting(world), ""),
     ]
@@ -60,5 +60,5 @@ MEASURES = (
 GAUGES = {
     "in_doubt": (N_("In doubt"), "", doubting),
     "waiting": (N_("Waiting for locks"), "", waiting),
-    "oldest_doubt_s": (N_("Oldest doubt"), "s", longest_doubt_s),
+    "oldest_doubt_s": (N_("Oldest in-doubt age"), "s", longest_doubt_s),
 }

@@ -24,40 +24,40 @@ class Begin(NamedTuple):
 
 
 class Work(NamedTuple):
-    """The coordinator has a participant lock and change what the transaction needs there."""
+    """The coordinator instructs a participant to lock and update the transaction's keys."""
 
     txn: str
     part: Part
 
 
 class Worked(NamedTuple):
-    """The participant holds the locks. branch: its name for its part of the transaction, never used again."""
+    """The participant holds the locks. branch: the unique ID of its branch of the transaction."""
 
     txn: str
     branch: int
 
 
 class Refused(NamedTuple):
-    """The participant has waited too long for a lock, and has released those that it had."""
+    """The participant timed out waiting for a lock and has released the locks it held."""
 
     txn: str
 
 
 class Ping(NamedTuple):
-    """A participant that holds locks, and has not been asked for its vote, wants to know whether that is still to come."""
+    """A participant that holds locks but has not received Prepare checks whether the transaction is still active."""
 
     txn: str
 
 
 class Pong(NamedTuple):
-    """known: the transaction goes on. Otherwise nobody will ask for a vote."""
+    """known: the transaction is still active. Otherwise no Prepare will be sent."""
 
     txn: str
     known: bool
 
 
 class Outcome(NamedTuple):
-    """The client hears how its transaction ended."""
+    """Returns the transaction's outcome to the client."""
 
     request: int
     committed: bool
@@ -67,14 +67,15 @@ class Outcome(NamedTuple):
 
 
 class Prepare(NamedTuple):
-    """Phase 1: asks for a vote. branches: (participant, branch) of all that take part."""
+    """Phase 1: requests a vote. branches: (participant, branch) for every participant."""
 
     txn: str
     branches: tuple[tuple[str, int], ...]
 
 
 class Vote(NamedTuple):
-    """yes: it can commit and can abort, and will do as it is told. no: it has aborted. read: it need not know."""
+    """yes: prepared to commit or abort, as the coordinator decides. no: already aborted. read: read-only, so it does not need the
+    decision."""
 
     txn: str
     vote: str
@@ -87,33 +88,33 @@ class Commit(NamedTuple):
 
 
 class Abort(NamedTuple):
-    """Phase 2, or before it: the decision is to abort."""
+    """Phase 2 or earlier: the decision is to abort."""
 
     txn: str
 
 
 class Ack(NamedTuple):
-    """The decision is in the participant's log: it will never ask again."""
+    """The participant has logged the decision and will not query it again."""
 
     txn: str
 
 
 class Inquiry(NamedTuple):
-    """A participant in doubt asks a coordinator for the decision."""
+    """An in-doubt participant queries a coordinator for the decision."""
 
     txn: str
     branches: tuple[tuple[str, int], ...]
 
 
 class DecisionRequest(NamedTuple):
-    """Cooperative termination: a participant in doubt asks another one, which knows its part as `branch`."""
+    """Cooperative termination: an in-doubt participant queries another participant about its `branch`."""
 
     txn: str
     branch: int
 
 
 class DecisionReply(NamedTuple):
-    """What the other one knows: commit, abort or uncertain."""
+    """The other participant's state: commit, abort or uncertain."""
 
     txn: str
     decision: str
@@ -123,25 +124,25 @@ class DecisionReply(NamedTuple):
 
 
 class PreCommit(NamedTuple):
-    """All have voted yes, and this message tells everybody so."""
+    """Notifies every participant that all votes were yes."""
 
     txn: str
 
 
 class PreAck(NamedTuple):
-    """The participant knows that all have voted yes."""
+    """The participant acknowledges PreCommit."""
 
     txn: str
 
 
 class StateRequest(NamedTuple):
-    """Termination: a node that waits for a decision asks where the others stand."""
+    """Termination protocol: a node waiting for a decision requests the other nodes' states."""
 
     txn: str
 
 
 class StateReply(NamedTuple):
-    """Where a node stands: commit, abort, precommitted, waiting, or nothing. recovered: it has crashed meanwhile."""
+    """A node's state: commit, abort, precommitted, waiting, or nothing. recovered: it has crashed in the meantime."""
 
     txn: str
     state: str
@@ -152,7 +153,7 @@ class StateReply(NamedTuple):
 
 
 class Phase2a(NamedTuple):
-    """Asks the acceptors to accept votes, in the Paxos instance of each participant. Ballot 0 is the participant's own."""
+    """Proposes votes to the acceptors, one Paxos instance per participant. Ballot 0 belongs to the participant itself."""
 
     txn: str
     ballot: Ballot
@@ -170,14 +171,14 @@ class Phase2b(NamedTuple):
 
 
 class Phase1a(NamedTuple):
-    """A coordinator that wants to finish the transaction begins a ballot, for all of its instances at once."""
+    """A coordinator taking over the transaction starts a ballot for all its Paxos instances at once."""
 
     txn: str
     ballot: Ballot
 
 
 class Phase1b(NamedTuple):
-    """The acceptor will accept nothing below `ballot`; accepted: (participant, ballot, vote) that it has accepted."""
+    """The acceptor promises to reject ballots below `ballot`. accepted: the (participant, ballot, vote) triples it has accepted."""
 
     txn: str
     ballot: Ballot
@@ -185,7 +186,7 @@ class Phase1b(NamedTuple):
 
 
 class Forget(NamedTuple):
-    """Everybody knows the decision: the acceptors need not remember the votes."""
+    """All nodes know the decision, so the acceptors can discard the votes."""
 
     txn: str
 

@@ -164,7 +164,7 @@ class Participant(Worker):
     def on_decision_reply(self, m, src):
         """Another participant knows more, or not."""
         if m.decision != "uncertain" and m.txn in self.in_doubt:
-            self.note(N_("{src} knows how {txn} ended: {decision}"), src=src, txn=m.txn, decision=m.decision)
+            self.note(N_("{src} reports the outcome of {txn}: {decision}"), src=src, txn=m.txn, decision=m.decision)
             self.learn(m.txn, m.decision, src)
 
     # Recovery
@@ -207,10 +207,10 @@ class Participant(Worker):
     def decide_by_hand(self, txn, decision):
         """The named transaction, or the one that has been in doubt the longest. Remembered until the truth is known."""
         if not self.in_doubt:
-            raise ActionRefused("target", N_("{target} has no transaction in doubt."), target=self.id)
+            raise ActionRefused("target", N_("{target} has no in-doubt transaction."), target=self.id)
         txn = txn or min(self.in_doubt, key=self.in_doubt.get)
         if txn not in self.in_doubt:
-            raise ActionRefused("params.txn", N_("{txn} is not in doubt at {target}."), txn=txn, target=self.id)
+            raise ActionRefused("params.txn", N_("{txn} is not in doubt on {target}."), txn=txn, target=self.id)
         branch = self.branches[txn]
         self.heuristic = {**self.heuristic, txn: Heuristic(decision, branch.coordinator, branch.among)}
         self.write(f"operator: {decision}", txn)
@@ -221,7 +221,7 @@ class Participant(Worker):
     def compare(self, txn, decision):
         """The true decision arrives after the operator's."""
         if self.heuristic[txn].decision != decision:
-            self.note(N_("heuristic damage: the operator chose otherwise, but {txn} ends with {decision}"), txn=txn, decision=decision)
+            self.note(N_("heuristic damage: the outcome of {txn} is {decision}, but the operator forced the opposite"), txn=txn, decision=decision)
         self.heuristic = without(self.heuristic, txn)
         self.cancel_timer("doubt", txn)
         self.write(decision, txn)

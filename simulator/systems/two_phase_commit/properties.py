@@ -10,7 +10,7 @@ ENDS = ("commit", "abort")
 MEMORY = ("in_doubt", "decided", "heard", "told")
 
 
-@always(N_("When a vote is heard, it is already on the voter's disk."), watch=MEMORY)
+@always(N_("Durable votes: a vote is on the participant's disk before it is received."), watch=MEMORY)
 def vote_before_message(world):
     """The log is written before the message is sent, so that a crash takes back nothing that was said.
 
@@ -24,10 +24,10 @@ def vote_before_message(world):
     disk = world.disk(heard.participant).get("log", ())
     if heard.participant in outcomes(world.ghost, heard.txn) or any(one.kind == "prepared" and one.txn == heard.txn for one in disk):
         return None
-    return Breach(N_("{participant} has voted yes on {txn}, but its disk does not say so"), participant=heard.participant, txn=heard.txn)
+    return Breach(N_("{participant} voted yes on {txn}, but the vote is not on its disk"), participant=heard.participant, txn=heard.txn)
 
 
-@always(N_("No participant commits while another aborts."), watch=("decided",))
+@always(N_("Atomicity: no participant commits while another aborts."), watch=("decided",))
 def atomicity(world):
     """Across all participants and all of time; a decision of the operator is named where it did the damage."""
     ended = remember(world)
@@ -40,12 +40,12 @@ def atomicity(world):
         return None
     by_hand = [node for node in (*commits, *aborts) if ends[node].by == OPERATOR]
     if by_hand:
-        return Breach(N_("{commits} committed {txn} and {aborts} aborted it: heuristic decision of the operator at {by_hand}"),
+        return Breach(N_("{commits} committed {txn} and {aborts} aborted it: heuristic decision by the operator on {by_hand}"),
                       commits=", ".join(commits), aborts=", ".join(aborts), txn=txn, by_hand=", ".join(by_hand))
     return Breach(N_("{commits} committed {txn} and {aborts} aborted it"), commits=", ".join(commits), aborts=", ".join(aborts), txn=txn)
 
 
-@always(N_("A participant that has voted yes never decides alone."), watch=("decided",))
+@always(N_("No unilateral decisions: a participant that has voted yes never decides on its own."), watch=("decided",))
 def nobody_decides_alone(world):
     """What it decides somebody else has told it, or the operator."""
     ended = remember(world)
@@ -53,11 +53,11 @@ def nobody_decides_alone(world):
         return None
     txn, end = ended
     if end.doubt_ns is not None and end.by == world.node.id:
-        return Breach(N_("{node} was in doubt about {txn} and decided by itself: {decision}"), node=world.node.id, txn=txn, decision=end.decision)
+        return Breach(N_("{node} was in doubt about {txn} and decided unilaterally: {decision}"), node=world.node.id, txn=txn, decision=end.decision)
     return None
 
 
-@always(N_("A decision is never changed."), watch=("decided",))
+@always(N_("Irrevocability: a decision is never changed."), watch=("decided",))
 def decisions_are_stable(world):
     """Also not by a crash: who forgets its decision is in doubt again, and comes to the same one."""
     ended = remember(world)
@@ -70,7 +70,7 @@ def decisions_are_stable(world):
     return None
 
 
-@always(N_("Nobody commits unless all have voted yes."), watch=("decided",))
+@always(N_("Validity: a transaction commits only if all participants voted yes."), watch=("decided",))
 def all_voted_yes(world):
     """All but those who only read."""
     ended = remember(world)
@@ -79,11 +79,11 @@ def all_voted_yes(world):
     votes = world.ghost["voted"].get(ended[0], {})
     missing = [node for node, _branch in world.ghost["among"].get(ended[0], ()) if votes.get(node) not in ("yes", "read")]
     if missing:
-        return Breach(N_("{node} committed {txn} without a yes from {missing}"), node=world.node.id, txn=ended[0], missing=", ".join(missing))
+        return Breach(N_("{node} committed {txn} without a yes vote from {missing}"), node=world.node.id, txn=ended[0], missing=", ".join(missing))
     return None
 
 
-@always(N_("When a commit is announced, it is already on the disk of the node that decided it."), watch=("decided",))
+@always(N_("Durable decisions: a commit is on the deciding node's disk before it is announced."), watch=("decided",))
 def decision_before_message(world):
     """The coordinator's commit record; with Paxos commit the votes on the disks of a majority of acceptors."""
     ended = remember(world)
@@ -97,7 +97,7 @@ def decision_before_message(world):
         forgotten = getattr(world.options.protocol, "presume", "") == "commit" and not kinds
         lacking = () if "commit" in kinds or forgotten else (end.by,)
     if lacking:
-        return Breach(N_("{node} has committed {txn}, but the decision is not on the disk of {lacking}"),
+        return Breach(N_("{node} has committed {txn}, but the decision is not on disk at {lacking}"),
                       node=world.node.id, txn=txn, lacking=", ".join(lacking))
     return None
 
@@ -113,7 +113,7 @@ def _not_chosen(world, txn: str) -> tuple[str, ...]:
     return tuple(lacking) if 2 * len(lacking) >= len(world.roster["acceptor"]) else ()
 
 
-@always(N_("A participant that has voted yes waits for the decision, even after a crash."), watch=("in_doubt",))
+@always(N_("Prepared state survives crashes: a participant that has voted yes waits for the decision, even after a restart."), watch=("in_doubt",))
 def promises_are_kept(world):
     """A participant that has forgotten its vote has aborted without saying so."""
     remember(world)
@@ -123,11 +123,11 @@ def promises_are_kept(world):
     prepared = {record.txn for record in node.log if record.kind == "prepared"}
     for txn in world.ghost["held"].get(node.id, ()):
         if txn not in node.branches and txn not in node.heuristic and txn not in prepared:
-            return Breach(N_("{node} has voted yes on {txn} and has forgotten it"), node=node.id, txn=txn)
+            return Breach(N_("{node} voted yes on {txn} but has no record of it"), node=node.id, txn=txn)
     return None
 
 
-@always(N_("A key that is written is locked by one transaction only."), watch=("locks", "in_doubt"))
+@always(N_("Exclusive write locks: a key being written is locked by only one transaction."), watch=("locks", "in_doubt"))
 def locks_are_exclusive(world):
     """And what is in doubt holds what it wants to write, also after a crash."""
     node = world.node
@@ -135,15 +135,15 @@ def locks_are_exclusive(world):
         return None
     for key, lock in node.locks.items():
         if lock.write and len(lock.holders) > 1:
-            return Breach(N_("{key} of {node} is locked for writing by {holders}"), key=key, node=node.id, holders=", ".join(lock.holders))
+            return Breach(N_("{key} on {node} is write-locked by {holders}"), key=key, node=node.id, holders=", ".join(lock.holders))
     for txn in node.in_doubt:
         for key in node.branches[txn].writes:
             if key not in node.locks or txn not in node.locks[key].holders:
-                return Breach(N_("{txn} is in doubt at {node}, but does not hold {key}"), txn=txn, node=node.id, key=key)
+                return Breach(N_("{txn} is in doubt on {node} but does not hold the lock on {key}"), txn=txn, node=node.id, key=key)
     return None
 
 
-@always(N_("What a client is told is what the participants do."), watch=("decided", "operations"))
+@always(N_("Consistent outcome: the result reported to the client matches the participants' decision."), watch=("decided", "operations"))
 def clients_hear_the_truth(world):
     """A transaction that a coordinator tells its client about ends in the same way everywhere."""
     if world.operation is not None:
@@ -153,7 +153,7 @@ def clients_hear_the_truth(world):
         return None
     txn, end = ended
     if world.ghost["told"].get(txn) == "commit" and end.decision == "abort":
-        return Breach(N_("the client was told that {txn} is committed, but {node} has aborted it"), txn=txn, node=world.node.id)
+        return Breach(N_("{txn} was reported to the client as committed, but {node} aborted it"), txn=txn, node=world.node.id)
     return _falsely_aborted(world, tally(world).request_of[txn])
 
 
@@ -163,7 +163,7 @@ def _falsely_aborted(world, request: int):
         return None
     for node, end in outcomes(world.ghost, txn).items():
         if end.decision == "commit" and end.by != OPERATOR:
-            return Breach(N_("the client was told that {txn} is aborted, but {node} has committed it"), txn=txn, node=node)
+            return Breach(N_("{txn} was reported to the client as aborted, but {node} committed it"), txn=txn, node=node)
     return None
 
 
@@ -191,21 +191,21 @@ def recovered_in_doubt(world):
     return bool(world.node.recovered)
 
 
-@sometimes(N_("A transaction waits for one that is in doubt."), watch=("waiting", "in_doubt"))
+@sometimes(N_("A transaction is blocked by an in-doubt transaction."), watch=("waiting", "in_doubt"))
 def blocked(world):
     """Its lock is held by a transaction whose outcome nobody there knows."""
     node = world.node
     return any(holder in node.in_doubt for one in node.waiting.values() for holder in node.locks[one.key].holders)
 
 
-@sometimes(N_("A participant learns the decision from another one."), watch=("decided",))
+@sometimes(N_("A participant learns the decision from another participant."), watch=("decided",))
 def told_by_another(world):
     """Cooperative termination, or the termination protocol of three-phase commit."""
     ends = getattr(world.node, "decided", {}).values()
     return any(end.by in world.roster["participant"] and end.by != world.node.id and end.doubt_ns is not None for end in ends)
 
 
-@sometimes(N_("A coordinator takes up a decision from its log."), watch=("open",))
+@sometimes(N_("A coordinator recovers a decision from its log."), watch=("open",))
 def taken_up(world):
     """After a crash it goes on telling."""
     return any(not t.client and t.state in ("committing", "aborting") for t in world.node.open.values())

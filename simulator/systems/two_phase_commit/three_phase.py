@@ -150,7 +150,7 @@ class StagedParticipant(Participant):
         if m.txn not in self.in_doubt:
             return
         if m.state in SAYS:
-            self.note(N_("{src} knows how {txn} ended: {decision}"), src=src, txn=m.txn, decision=m.state)
+            self.note(N_("{src} reports the outcome of {txn}: {decision}"), src=src, txn=m.txn, decision=m.state)
             return self.learn(m.txn, m.state, src)
         if m.txn in self.states:
             self.states = {**self.states, m.txn: (*(one for one in self.states[m.txn] if one[0] != src), (src, m.state, m.recovered))}
@@ -174,10 +174,10 @@ class StagedParticipant(Participant):
         """TR3: if nobody knows that all have voted yes, abort. TR4: otherwise let all know it, and commit after that."""
         others = [participant for participant, _number in self.branches[txn].among if participant != self.id]
         if all(state != "precommitted" for _node, state, _recovered in able):
-            self.note(N_("{count} are there and none knows of a decision: {txn} is aborted"), count=len(able), txn=txn)
+            self.note(N_("reachable nodes: {count}; none knows a decision, so {txn} is aborted"), count=len(able), txn=txn)
             self.broadcast(SAYS["abort"](txn), others)
             return self.learn(txn, "abort", self.id)
-        self.note(N_("{count} are there and one knows that all voted yes: {txn} is committed"), count=len(able), txn=txn)
+        self.note(N_("reachable nodes: {count}; one is pre-committed, so {txn} is committed"), count=len(able), txn=txn)
         self.update(txn, state="precommitted")
         self.broadcast(PreCommit(txn), others)
         self.leads = (*self.leads, txn)

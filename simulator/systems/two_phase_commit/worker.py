@@ -110,7 +110,7 @@ class Worker(Logging):
     def on_lock_timeout(self, txn):
         """Perhaps a deadlock: nobody can know. It lets go what it has."""
         coordinator = self.branches[txn].coordinator
-        self.note(N_("{txn} has waited too long for {key} and is aborted"), txn=txn, key=self.waiting[txn].key)
+        self.note(N_("{txn} timed out waiting for {key} and is aborted"), txn=txn, key=self.waiting[txn].key)
         self.finish(txn, "abort", self.id)
         self.send(coordinator, Refused(txn))
 
@@ -135,7 +135,7 @@ class Worker(Logging):
 
     def let_go(self, txn):
         """It has promised nothing, so it may abort by itself."""
-        self.note(N_("{txn} was never asked to prepare, and is aborted here"), txn=txn)
+        self.note(N_("{txn} received no Prepare and is aborted locally"), txn=txn)
         self.finish(txn, "abort", self.id)
 
     # The end of a branch

@@ -20,10 +20,10 @@ class TokenAccess(TokenAuthentication):
         try:
             found = super().authenticate(request)
         except (AuthenticationFailed, UnicodeDecodeError) as trouble:
-            raise Mistake("Authorization", N_("This token is not known here: it was revoked, it has expired, or a part of it is missing."),
+            raise Mistake("Authorization", N_("Invalid token: it has been revoked, has expired or is incomplete."),
                           status=401) from trouble
         if found and request.method not in SAFE_METHODS and found[1].scope != Scope.WRITE:
-            raise Forbidden(N_("This token may only read: make one with the scope write."))
+            raise Forbidden(N_("This token is read-only. Create one with the write scope."))
         return found
 
 

@@ -48,9 +48,10 @@ class ClassForm(forms.Form):
     """Who is in the class."""
 
     file = forms.FileField(label=__("A CSV file with a column called username or email"),
-                           help_text=__("Up to 5,000 people and 4 MB. Exports of Canvas, Moodle, Blackboard and others work as they are."))
+                           help_text=__("Up to 5,000 users and 4 MB. Exports from Canvas, Moodle, Blackboard and others work without "
+                                        "changes."))
     group = forms.CharField(label=__("Group"), required=False, max_length=150,
-                            help_text=__("Optional: puts everybody in the list into this group, so that you find them again."))
+                            help_text=__("Optional: adds every user in the list to this group, so you can find them later."))
 
 
 def import_class(request: HttpRequest) -> HttpResponse:
@@ -117,7 +118,7 @@ def _kept(request: HttpRequest, salt: str) -> Any:
 def _make(request: HttpRequest) -> HttpResponse:
     kept = _kept(request, CLASS)
     if kept is None:
-        return answer(request, 400, _("This list was read too long ago: choose the file again."))
+        return answer(request, 400, _("This upload has expired. Choose the file again."))
     names = class_list.create_accounts([class_list.Person(*row) for row in kept[0]], kept[1])
     waiting = User.objects.filter(username__in=names, identities=None).order_by("pk")
     return links(request, [one for one in waiting if not one.has_usable_password()])

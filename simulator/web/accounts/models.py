@@ -9,8 +9,8 @@ from knox.models import AbstractAuthToken
 class Scope(models.TextChoices):
     """What may be done with a token."""
 
-    READ = "read", _("read: look at things, and export them")
-    WRITE = "write", _("write: make, change and delete things, too")
+    READ = "read", _("read: view and export")
+    WRITE = "write", _("write: also create, edit and delete")
 
 
 class Token(AbstractAuthToken):

@@ -39,5 +39,5 @@ def _guarded(request: HttpRequest, view: str) -> HttpResponse:
         return answer(request, 403, _(refusal.sentence))
     except openid.TROUBLE as trouble:
         log.warning("sign-in through %s failed: %r", settings.OIDC_ISSUER, trouble)
-        messages.error(request, _("Signing in through your organisation did not work. Try again, or ask whoever runs this site."))
+        messages.error(request, _("Sign-in through your organisation failed. Try again, or contact the site administrator."))
         return redirect("login")

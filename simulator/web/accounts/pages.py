@@ -41,10 +41,10 @@ TOKENS_AT_MOST = 50
 class NewToken(forms.Form):
     """What a token is for, what it may do, and how long."""
 
-    name = forms.CharField(label=__("What it is for"), max_length=80)
-    scope = forms.ChoiceField(label=__("What it may do"), choices=Scope.choices, widget=forms.RadioSelect, initial=Scope.READ)
+    name = forms.CharField(label=__("Purpose"), max_length=80)
+    scope = forms.ChoiceField(label=__("Permissions"), choices=Scope.choices, widget=forms.RadioSelect, initial=Scope.READ)
     days = forms.TypedChoiceField(
-        label=__("How long"), coerce=int, choices=[(90, __("90 days")), (365, __("a year")), (0, __("until revoked"))])
+        label=__("Valid for"), coerce=int, choices=[(90, __("90 days")), (365, __("1 year")), (0, __("until revoked"))])
 
 
 @page("GET")
@@ -60,7 +60,7 @@ def new_token(request: HttpRequest) -> HttpResponse:
     """POST /accounts/tokens/"""
     form = NewToken(request.POST)
     if form.is_valid() and _tokens(request).count() >= TOKENS_AT_MOST:
-        form.add_error(None, _("You have {most} tokens: revoke one first.").format(most=TOKENS_AT_MOST))
+        form.add_error(None, _("You already have {most} tokens. Revoke one first.").format(most=TOKENS_AT_MOST))
     if not form.is_valid():
         return _account(request, form)
     chosen = form.cleaned_data
@@ -74,7 +74,7 @@ def new_token(request: HttpRequest) -> HttpResponse:
 def revoke_token(request: HttpRequest, key: str) -> HttpResponse:
     """POST /accounts/tokens/<key>/revoke/"""
     if _tokens(request).filter(token_key=key).delete()[0]:
-        messages.success(request, _("The token is revoked."))
+        messages.success(request, _("The token has been revoked."))
     return redirect("account")
 
 
@@ -97,7 +97,7 @@ class Password(views.PasswordChangeView):
 
     def form_valid(self, form: Any) -> HttpResponse:
         """Say so."""
-        messages.success(self.request, _("Your password is changed."))
+        messages.success(self.request, _("Your password has been changed."))
         return super().form_valid(form)
 
 
@@ -118,7 +118,7 @@ class ForgottenPassword(views.PasswordResetView):
 
     def get_context_data(self, **context: Any) -> dict[str, Any]:
         """Who can send no mail says who helps."""
-        invalid = "" if settings.EMAIL_HOST else _("This site sends no mail. Ask whoever runs it for a link to set a new password.")
+        invalid = "" if settings.EMAIL_HOST else _("This site does not send e-mail. Contact the administrator for a password reset link.")
         return super().get_context_data(**context) | {
             "title": _("Forgotten password"), "button": _("Send me a link"), "invalid": invalid}
 
@@ -133,7 +133,7 @@ class ForgottenPassword(views.PasswordResetView):
 
     def form_valid(self, form: Any) -> HttpResponse:
         """The same sentence whether there is such an account or not."""
-        messages.success(self.request, _("If there is an account with this address, a link to set a new password is on its way to it."))
+        messages.success(self.request, _("If an account with this address exists, a password reset link has been sent to it."))
         return super().form_valid(form)
 
 
@@ -153,7 +153,7 @@ class NewPassword(views.PasswordResetConfirmView):
 
     def get_context_data(self, **context: Any) -> dict[str, Any]:
         """A link works once, and for some days."""
-        invalid = "" if self.validlink else _("This link was used already, or it is too old. Ask for another.")
+        invalid = "" if self.validlink else _("This link has expired or has already been used. Request a new one.")
         return super().get_context_data(**context) | {
-            "title": _("Set your password"), "button": _("Set it and sign in"), "invalid": invalid,
+            "title": _("Set your password"), "button": _("Set password and sign in"), "invalid": invalid,
             "name": self.user.get_username() if self.validlink else ""}

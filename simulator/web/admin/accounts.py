@@ -36,7 +36,7 @@ class AccountAdmin(UserAdmin):
         return [path("import/", self.admin_site.admin_view(admin_pages.import_class), name="auth_user_import"),
                 path("links/", self.admin_site.admin_view(admin_pages.download), name="auth_user_links"), *super().get_urls()]
 
-    @admin.action(description=__("Links to set a password"), permissions=["change"])
+    @admin.action(description=__("Password setup links"), permissions=["change"])
     def links(self, request: HttpRequest, queryset: QuerySet[User]) -> HttpResponse:
         """For who has none, or forgot it."""
         return admin_pages.links(request, queryset)

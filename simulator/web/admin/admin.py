@@ -41,7 +41,7 @@ class DocumentField(CharField):
         try:
             return service.parsed(story.with_story(json.loads(super().clean(value)))).document()
         except (ValueError, RecursionError) as trouble:
-            raise ValidationError(trouble.say(_) if isinstance(trouble, Mistake) else _("This is not JSON.")) from trouble
+            raise ValidationError(trouble.say(_) if isinstance(trouble, Mistake) else _("This is not valid JSON.")) from trouble
 
 
 class ScenarioForm(ModelForm):
@@ -101,7 +101,7 @@ class ScenarioAdmin(admin.ModelAdmin):
         """Also by the title, in either language."""
         return search.called(queryset, search_term, *self.search_fields), False
 
-    @admin.display(description=__("objective"))
+    @admin.display(description=__("SLO"))
     def objective(self, scenario):
         """What its clients are promised."""
         return promise(scenario.document.get("objective"))
@@ -296,7 +296,7 @@ class WorkAdmin(LookedAt):
         """What it branches from."""
         return work_actions.linked(thing.parent)
 
-    @admin.display(description=__("maker"))
+    @admin.display(description=__("creator"))
     def maker(self, thing):
         """Who made it."""
         return maker(thing)
@@ -338,7 +338,7 @@ class RunAdmin(WorkAdmin):
         """Whether its load was; unknown for a protocol."""
         return (run.summary or {}).get("served")
 
-    @admin.display(description=__("objective met"), boolean=True)
+    @admin.display(description=__("SLO met"), boolean=True)
     def objective_met(self, run):
         """Whether its objective was, where it has one."""
         return ((run.summary or {}).get("objective") or {}).get("met")
@@ -368,7 +368,7 @@ class HuntAdmin(WorkAdmin):
     list_select_related = ("scenario", "owner")
     more = ("identity", "begun_with", "engine_version")
 
-    @admin.display(description=__("seeds done"))
+    @admin.display(description=__("seeds completed"))
     def done(self, hunt):
         """How many seeds have been searched."""
         return hunt.tally["done"]

@@ -16,7 +16,7 @@ BYTES_AT_MOST = 16 * 1024 * 1024
 def documents(file, who) -> list[Scenario]:
     """Keep every Scenario in `file`: a document, {"key", "document"}, or a list of either; all of them or none."""
     if file.size > BYTES_AT_MOST:
-        raise Mistake("file", Phrase(N_("file must be at most {most:,} bytes."), most=BYTES_AT_MOST), status=413)
+        raise Mistake("file", Phrase(N_("file must not exceed {most:,} bytes."), most=BYTES_AT_MOST), status=413)
     return web_jobs.call(_documents, file.read(), who)
 
 
@@ -32,12 +32,12 @@ def _documents(content: bytes, who) -> list[Scenario]:
 
 def _kept(number: int, row, who) -> Scenario:
     if not isinstance(row, dict):
-        raise Mistake(str(number), N_("The file must hold a scenario document, or a list of them."))
+        raise Mistake(str(number), N_("The file must contain a scenario document or a list of scenario documents."))
     document = row.get("document", row)
     try:
         return service.save_scenario(with_story(document), who, _free_key(row.get("key")))
     except Mistake as slip:
-        sentence = Phrase(N_("Scenario number {number}: {sentence}"), number=number + 1, sentence=slip.sentence)
+        sentence = Phrase(N_("Scenario {number}: {sentence}"), number=number + 1, sentence=slip.sentence)
         raise Mistake(f"{number}.{slip.field}", sentence) from slip
 
 

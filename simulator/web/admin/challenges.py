@@ -41,7 +41,7 @@ class Listed(admin.ModelAdmin):
         """The title in the language in force."""
         return titled(thing)
 
-    @admin.display(description=__("maker"))
+    @admin.display(description=__("creator"))
     def maker(self, thing: Any) -> str:
         """Who made it."""
         return maker(thing)
@@ -75,7 +75,7 @@ class AssignmentAdmin(Listed):
     list_display = ("titled", "link", "maker", "due", "handed_in", "created")
     search_fields = ("title", "owner__username")
 
-    @admin.display(description=__("solutions handed in"))
+    @admin.display(description=__("submissions"))
     def handed_in(self, assignment: Assignment) -> int:
         """How many there are."""
         return assignment.hand_ins.count()

@@ -45,7 +45,7 @@ def context(request: HttpRequest, scenario: Scenario | None, form: BaseForm, edi
     document = card["document"] if card else None
     return {
         "text": text, "card": card, "system": system, "editable": editable, "origin": origin,
-        "fields": [_styled(form[name], _("made from the title")) for name in FIELDS if editable],
+        "fields": [_styled(form[name], _("generated from the title")) for name in FIELDS if editable],
         "document_errors": form.errors.get("document", []),
         "starts": [] if scenario else _starts(who), "systems": [] if scenario else shown.systems(),
         "versions": bool(scenario and scenario.versions.exists()),

@@ -56,7 +56,7 @@ def _wanted(request: HttpRequest) -> dict[str, Any] | None:
         try:
             return dict(json.loads(request.POST.get("choice", "")))
         except (ValueError, TypeError, RecursionError):
-            raise Mistake("choice", _("This is not JSON.")) from None
+            raise Mistake("choice", _("This is not valid JSON.")) from None
     wanted = request.POST["version"]
     if not wanted:
         return None

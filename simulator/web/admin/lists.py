@@ -28,12 +28,12 @@ def maker(thing: Owned) -> str:
 class ByMaker(SimpleListFilter):
     """People's own, or what distviz has made ahead."""
 
-    title = __("maker")
+    title = __("creator")
     parameter_name = "by"
 
     def lookups(self, request: HttpRequest, model_admin: ModelAdmin) -> list[tuple[str, str]]:
         """People, or distviz."""
-        return [("people", _("people")), ("distviz", "distviz")]
+        return [("people", _("users")), ("distviz", "distviz")]
 
     def queryset(self, request: HttpRequest, queryset: QuerySet[Any]) -> QuerySet[Any]:
         """Of the one, of the other, or of both."""

@@ -19,7 +19,7 @@ def with_story(document: dict[str, object]) -> dict[str, object]:
 def warn_of_story(request: HttpRequest, document: Mapping[str, object], before: Mapping[str, object]) -> None:
     """Warn where `document` has the story of `before`, but another setup."""
     if document.get("beats") and document["beats"] == before.get("beats") and _setup(document) != _setup(before):
-        messages.warning(request, _("The story was kept, but it was written for a different setup: watch the run and check each moment."))
+        messages.warning(request, _("The story was kept, but it was written for a different setup. Watch the run and check each beat."))
 
 
 def _setup(document: Mapping[str, object]) -> list[object]:

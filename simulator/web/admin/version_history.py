@@ -32,7 +32,7 @@ def view(request: HttpRequest, scenario: Scenario, context: dict[str, Any]) -> H
         except Mistake as slip:
             messages.error(request, slip.say(_))
         else:
-            messages.success(request, _("The scenario is back to that version."))
+            messages.success(request, _("The scenario has been restored to that version."))
         return HttpResponseRedirect(reverse("admin:runs_scenario_change", args=[scenario.pk]))
     rows = list(scenario.versions.select_related("author"))
     return render(request, "admin_versions.html", {

@@ -46,7 +46,7 @@ class Session(SessionAuthentication):
         try:
             super().enforce_csrf(request)
         except PermissionDenied as trouble:
-            raise Forbidden(N_("A change needs the session's CSRF token in the header X-CSRFToken, or a token of your account.")) from trouble
+            raise Forbidden(N_("Write requests need the session's CSRF token in the X-CSRFToken header, or an API token.")) from trouble
 
 
 class OneFormat(BaseContentNegotiation):
@@ -104,7 +104,7 @@ def whole(request: HttpRequest) -> dict:
     return request.data
 
 
-CONFIRM = [OpenApiParameter("confirm", bool, description=N_("true: you know what a 409 with the field confirm has told you, and want it."))]
+CONFIRM = [OpenApiParameter("confirm", bool, description=N_("Set to true to proceed after a 409 response whose field is confirm."))]
 
 
 def confirmed(request: HttpRequest) -> bool:

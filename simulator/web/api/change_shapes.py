@@ -15,7 +15,7 @@ class MeasureShape(s.Serializer):
     key = s.CharField()
     title = s.CharField()
     unit = s.CharField(allow_blank=True)
-    better = s.IntegerField(help_text=N_("1: more is better, -1: less is, 0: neither."))
+    better = s.IntegerField(help_text=N_("1: higher is better; -1: lower is better; 0: neither."))
     before = s.FloatField(allow_null=True)
     after = s.FloatField(allow_null=True)
 
@@ -41,8 +41,8 @@ class ChangeShape(s.Serializer):
     """What the Action of a branch changed: numbers of the time from then on, without it (before) and with it (after)."""
 
     from_ns = s.IntegerField(**NANOSECONDS)
-    disturbed = s.BooleanField(help_text=N_("Whether at any time more requests waited or failed than ever did without the action."))
-    recovered_ns = s.IntegerField(allow_null=True, help_text=N_("How long after the action the system recovered; null if it never did, or "
-                                                                "was never affected."))
+    disturbed = s.BooleanField(help_text=N_("Whether the number of waiting or failed requests ever exceeded its peak without the action."))
+    recovered_ns = s.IntegerField(allow_null=True, help_text=N_("Time from the action to recovery; null if the system never recovered "
+                                                                "or was never affected."))
     measures = MeasureShape(many=True)
-    requests = KindShape(many=True, help_text=N_("What it cost each kind of request; empty where all are alike."))
+    requests = KindShape(many=True, help_text=N_("Impact on each request type; empty if there is only one type."))

@@ -25,7 +25,7 @@ METHODS = ("get", "post", "patch", "delete")
 class Root(Api):
     """Where to begin."""
 
-    @operation(N_("The addresses of all resources below."), OpenApiTypes.OBJECT)
+    @operation(N_("The URLs of all resources below."), OpenApiTypes.OBJECT)
     def get(self, request):
         root = reverse("api")
         return Response({noun: request.build_absolute_uri(f"{root}{noun}/") for noun in NOUNS})

@@ -43,15 +43,15 @@ def parse(body: bytes | str, values_at_most: int | None = VALUES_AT_MOST):
         if _storable(value):
             return value
     except UnicodeDecodeError:
-        raise ParseError(_("The body is not UTF-8.")) from None
+        raise ParseError(_("The body is not valid UTF-8.")) from None
     except json.JSONDecodeError as error:
-        raise ParseError(_("The body is not JSON: line {line}, column {column}.").format(
+        raise ParseError(_("The body is not valid JSON: line {line}, column {column}.").format(
             line=error.lineno, column=error.colno)) from None
     except RecursionError:
         raise ParseError(_("The body is nested too deeply.")) from None
     except ValueError:  # NaN, Infinity, or a number of thousands of digits
-        raise ParseError(_("The body has a number that JSON does not allow.")) from None
-    raise ParseError(_("The body has text with NUL characters or halves of characters."))
+        raise ParseError(_("The body contains a number that JSON does not allow.")) from None
+    raise ParseError(_("The body contains NUL characters or unpaired surrogates."))
 
 
 def _refuse(name: str):

@@ -16,7 +16,7 @@ class Scenarios(Api):
     """All that may be listed to the asker."""
 
     @operation(
-        N_("The scenarios, by key; `?system=` filters."),
+        N_("List scenarios, sorted by key. Filter with `?system=`."),
         shapes.page_of(shapes.ScenarioShape), 400, operation_id="scenarios_list", parameters=[OpenApiParameter("system", str), *PAGING])
     def get(self, request):
         rows = access.visible(self.who, Scenario.objects.order_by("key"))
@@ -25,7 +25,7 @@ class Scenarios(Api):
         return paged(self, rows, lambda row: shown.card(row, self.who))
 
     @operation(
-        N_("Save a scenario of your own."),
+        N_("Create a custom scenario."),
         shapes.WholeScenario, 400, 409, 413, 415, status=201, body=shapes.NewScenario, parameters=CONFIRM)
     def post(self, request):
         wanted = checked(shapes.NewScenario, request)
@@ -37,7 +37,7 @@ class Check(Api):
     """A look at a document without keeping it."""
 
     @operation(
-        N_("The document with every default spelled out, or what is wrong with it."),
+        N_("Validate a document. Returns it with all defaults filled in, or a validation error."),
         shapes.Checked, 400, 413, 415, body=shapes.DocumentOnly)
     def post(self, request):
         document = service.parsed(checked(shapes.DocumentOnly, request)["document"])
@@ -47,12 +47,12 @@ class Check(Api):
 class OneScenario(Api):
     """One scenario."""
 
-    @operation(N_("The scenario with its document."), shapes.WholeScenario)
+    @operation(N_("Get a scenario and its document."), shapes.WholeScenario)
     def get(self, request, key):
         return Response(shown.whole_card(lookup.scenario(key, self.who), self.who))
 
     @operation(
-        N_("Replace the document, change who may see it, or both."),
+        N_("Replace the document, change its visibility, or both."),
         shapes.WholeScenario, 400, 409, 413, 415, body=shapes.ChangedScenario, parameters=CONFIRM)
     def patch(self, request, key):
         scenario = lookup.scenario(key, self.who)
@@ -60,7 +60,7 @@ class OneScenario(Api):
         changed = service.change_scenario(scenario, self.who, wanted.get("document"), wanted.get("visibility"), confirmed(request))
         return Response(shown.whole_card(changed, self.who))
 
-    @operation(N_("Delete one of your scenarios; runs made from it stay."), None, status=204)
+    @operation(N_("Delete one of your scenarios. Its runs are kept."), None, status=204)
     def delete(self, request, key):
         service.delete(lookup.scenario(key, self.who), self.who)
         return Response(status=204)

@@ -7,14 +7,14 @@ from rest_framework import serializers as s
 from simulator.web.api.change_shapes import NANOSECONDS, ChangeShape, MeasureShape
 
 VISIBILITIES = ("private", "unlisted", "public")
-OBJECTIVE = N_("What the clients are promised, instead of what the scenario says: percentile, below_ms, failure_share.")
+OBJECTIVE = N_("An SLO that overrides the scenario's: percentile, below_ms, failure_share.")
 
 
 class Error(s.Serializer):
     """Every error."""
 
-    error = s.CharField(help_text=N_("One sentence."))
-    field = s.CharField(allow_blank=True, help_text=N_("Dotted path of the field that is wrong, or empty."))
+    error = s.CharField(help_text=N_("A one-sentence message."))
+    field = s.CharField(allow_blank=True, help_text=N_("Dotted path of the invalid field, or empty."))
 
 
 class Document(s.DictField):
@@ -33,7 +33,7 @@ class Free(s.DictField):
 class NumberOrText(s.Field):
     """What an Action takes: the floor below says which, and within what bounds."""
 
-    default_error_messages = {"invalid": N_("This must be a number or a text.")}
+    default_error_messages = {"invalid": N_("This must be a number or a string.")}
 
     def to_internal_value(self, data):
         """A number as it is; a text of at most 4,000 characters."""
@@ -70,7 +70,7 @@ class NewRun(s.Serializer):
 
     scenario = s.SlugField(max_length=100, required=False)
     document = Document(required=False)
-    seed = s.IntegerField(min_value=0, max_value=2**53, required=False, help_text=N_("The document's own if absent."))
+    seed = s.IntegerField(min_value=0, max_value=2**53, required=False, help_text=N_("Defaults to the value in the document."))
     journal = JournalAction(many=True, required=False)
     objective = Document(required=False, allow_null=True, help_text=OBJECTIVE)
 
@@ -98,7 +98,7 @@ class Kept(s.Serializer):
     """What can be changed of a run or a comparison."""
 
     visibility = s.ChoiceField(choices=VISIBILITIES, required=False)
-    kept = s.BooleanField(required=False, help_text=N_("Whether it stays when old work is deleted."))
+    kept = s.BooleanField(required=False, help_text=N_("Whether it is exempt from automatic deletion."))
 
     def validate(self, attrs: dict) -> dict:
         """Something must be asked for."""
@@ -132,7 +132,7 @@ class Checked(s.Serializer):
     """A Scenario document, every default spelled out."""
 
     document = Free()
-    needs = s.CharField(allow_null=True, help_text=N_("The key of a recording that it needs and that is missing."))
+    needs = s.CharField(allow_null=True, help_text=N_("The key of a required recording that is missing."))
 
 
 class Lane(s.Serializer):
@@ -148,13 +148,13 @@ class NewComparison(s.Serializer):
     scenario = s.SlugField(max_length=100, required=False)
     document = Document(required=False)
     lanes = Lane(many=True, min_length=2, max_length=4)
-    seed = s.IntegerField(min_value=0, max_value=2**53, required=False, help_text=N_("The document's own if absent."))
+    seed = s.IntegerField(min_value=0, max_value=2**53, required=False, help_text=N_("Defaults to the value in the document."))
     objective = Document(required=False, allow_null=True, help_text=OBJECTIVE)
 
     validate = NewRun.validate
 
 
-TODAY = N_("How many servers answer these requests today: tells their work from their waiting.")
+TODAY = N_("Number of servers that currently handle these requests; used to separate service time from queueing time.")
 
 
 class NewRecording(s.Serializer):
@@ -200,8 +200,8 @@ class OlderShape(s.Serializer):
 
     engine_version = s.CharField()
     digest = s.CharField(allow_null=True)
-    same = s.BooleanField(allow_null=True, help_text=N_("Whether this run's trace is the same; null until that is known."))
-    measures = MeasureShape(many=True, help_text=N_("Its numbers (`before`) beside this run's (`after`)."))
+    same = s.BooleanField(allow_null=True, help_text=N_("Whether this run's trace is identical; null until known."))
+    measures = MeasureShape(many=True, help_text=N_("The earlier run's metrics (`before`) next to this run's (`after`)."))
 
 
 class RunShape(s.Serializer):
@@ -215,33 +215,34 @@ class RunShape(s.Serializer):
     duration_ns = s.IntegerField()
     window_ns = s.IntegerField()
     sample_ns = s.IntegerField()
-    segments = s.IntegerField(help_text=N_("Stored so far, the parent's shared ones included."))
+    segments = s.IntegerField(help_text=N_("Segments stored so far, including those shared with the parent run."))
     progress_ns = s.IntegerField()
     compiled = s.FloatField(
-        allow_null=True, help_text=N_("While the run waits until the simulation is compiled: how much is done, from 0 to 1."))
-    unattended = s.BooleanField(help_text=N_("Whether it waits, and no worker answers."))
+        allow_null=True, help_text=N_("Compilation progress from 0 to 1, while the run is waiting for the simulation kernel."))
+    unattended = s.BooleanField(help_text=N_("Whether it is queued while no worker is responding."))
     parent = s.UUIDField(allow_null=True)
     branch_at_ns = s.IntegerField(allow_null=True)
     journal = JournalAction(many=True)
     actions = JournalAction(many=True)
     config = Free()
-    nodes = NodeShape(many=True, allow_null=True, help_text=N_("The nodes that it starts with, where the Config says so."))
+    nodes = NodeShape(many=True, allow_null=True, help_text=N_("The initial nodes, if the Config specifies them."))
     comparison = s.UUIDField(allow_null=True)
     lane = s.IntegerField()
     lane_title = s.CharField(allow_blank=True)
     digest = s.CharField(allow_null=True)
     summary = Free(allow_null=True)
-    engine_version = s.CharField(help_text=N_("The engine that computed it: another one may produce a different trace."))
-    outdated = s.BooleanField(help_text=N_("An older engine computed it. Today's computes its exports, and its branches from the start."))
+    engine_version = s.CharField(help_text=N_("The engine version that computed it. Other versions may produce a different trace."))
+    outdated = s.BooleanField(help_text=N_("Whether an older engine computed it. If so, the current engine computes its exports, and "
+                                           "computes its branches from the start."))
     older = OlderShape(allow_null=True)
     change = ChangeShape(allow_null=True)
     error = s.CharField(allow_null=True)
     visibility = s.ChoiceField(choices=VISIBILITIES)
-    kept = s.BooleanField(help_text=N_("Whether it stays when old work is deleted."))
+    kept = s.BooleanField(help_text=N_("Whether it is exempt from automatic deletion."))
     mine = s.BooleanField()
     can_act = s.BooleanField()
     created = s.CharField()
-    url = s.CharField(help_text=N_("The stage."))
+    url = s.CharField(help_text=N_("URL of the stage."))
 
 
 class SegmentShape(s.Serializer):
@@ -267,10 +268,10 @@ class ScenarioShape(s.Serializer):
     builtin = s.BooleanField()
     mine = s.BooleanField()
     visibility = s.ChoiceField(choices=VISIBILITIES)
-    needs = s.CharField(allow_null=True, help_text=N_("The key of a recording that it needs and that is missing."))
+    needs = s.CharField(allow_null=True, help_text=N_("The key of a required recording that is missing."))
     url = s.CharField()
     compare_url = s.CharField()
-    hunt_url = s.CharField(allow_null=True, help_text=N_("Null where its system promises nothing that could be broken."))
+    hunt_url = s.CharField(allow_null=True, help_text=N_("Null if the system has no invariants."))
 
 
 class WholeScenario(ScenarioShape):
@@ -287,7 +288,7 @@ class ComparisonShape(s.Serializer):
     parent = s.UUIDField(allow_null=True)
     branch_at_ns = s.IntegerField(allow_null=True)
     visibility = s.ChoiceField(choices=VISIBILITIES)
-    kept = s.BooleanField(help_text=N_("Whether it stays when old work is deleted."))
+    kept = s.BooleanField(help_text=N_("Whether it is exempt from automatic deletion."))
     mine = s.BooleanField()
     can_act = s.BooleanField()
     created = s.CharField()
@@ -302,8 +303,8 @@ class RecordingShape(s.Serializer):
     name = s.CharField()
     rows = s.IntegerField()
     span_ns = s.IntegerField()
-    demand = s.BooleanField(help_text=N_("It holds service demands too."))
-    endpoints = s.ListField(child=s.CharField(), help_text=N_("The endpoints of its requests, the most frequent first."))
+    demand = s.BooleanField(help_text=N_("Whether it also contains service demands."))
+    endpoints = s.ListField(child=s.CharField(), help_text=N_("The requested endpoints, most frequent first."))
     warnings = s.ListField(child=s.CharField())
     refused_total = s.IntegerField()
     visibility = s.ChoiceField(choices=VISIBILITIES)
@@ -324,29 +325,31 @@ class SystemShape(s.Serializer):
     sources = s.ListField(child=s.CharField())
     modelled = s.ListField(child=s.CharField())
     left_out = s.ListField(child=s.CharField())
-    presets = s.ListField(child=Free(), help_text=N_("Named sets of options, such as a product's defaults: what to change in a Config, "
-                                                     "and the source of each value."))
-    kernel = s.ChoiceField(choices=("traffic", "actors"), help_text=N_("Requests through queues, or a real protocol."))
+    presets = s.ListField(child=Free(), help_text=N_("Named option sets, such as a product's defaults: the Config overrides and the "
+                                                     "source of each value."))
+    kernel = s.ChoiceField(choices=("traffic", "actors"), help_text=N_(
+        "The kind of model: a queueing model or a real protocol implementation."))
     messages = s.ListField(child=Free())
     timers = s.ListField(child=s.CharField())
-    properties = s.ListField(child=Free(), help_text=N_("What must always hold and what must sometimes happen; `when`: [dotted path of "
-                                                        "the Config, values] if it applies only to such runs, or null."))
-    twins = s.ListField(child=Free(), help_text=N_("Bugs that the Config can switch on."))
+    properties = s.ListField(child=Free(), help_text=N_("Invariants and coverage checks. `when` is [dotted Config path, values] if the "
+                                                        "property applies only to matching runs, otherwise null."))
+    twins = s.ListField(child=Free(), help_text=N_("Planted bugs that the Config can enable."))
     hue = s.ListField(child=s.CharField())
     status = s.ListField(child=s.CharField(), allow_null=True)
     committed = s.ListField(child=s.CharField(), allow_null=True)
-    cards = Free(help_text=N_("Role: the fields shown on the cards of its nodes, the most telling first."))
-    times = s.ListField(child=s.CharField(), help_text=N_("Fields that hold times in ns though no _ns ends their names."))
-    joins = s.ListField(child=s.CharField(), help_text=N_("Roles that can join while it runs."))
-    points = s.ListField(child=Free(), help_text=N_("Named points at which a node can be crashed."))
+    cards = Free(help_text=N_("For each role, the fields shown on its node cards, most important first."))
+    times = s.ListField(child=s.CharField(), help_text=N_("Fields that contain times in ns although their names do not end in _ns."))
+    joins = s.ListField(child=s.CharField(), help_text=N_("Roles whose nodes can be added during a run."))
+    points = s.ListField(child=Free(), help_text=N_("Named crash points."))
     gauges = s.ListField(child=Free())
-    wrong = s.ListField(child=s.CharField(), help_text=N_("Keys of the summary's metrics that count wrong answers to clients."))
-    experiments = s.BooleanField(help_text=N_("Whether experiments can be made of it."))
-    objective = s.BooleanField(help_text=N_("Whether it serves a load that experiments can measure, and an objective can be held against."))
-    studied = s.ListField(child=s.CharField(), help_text=N_("Keys of the summary's metrics that its experiments estimate instead."))
-    unjudged = s.CharField(allow_blank=True, help_text=N_("Why consistency models are not checked for what its clients saw; empty if they "
-                                                          "are."))
-    refuses = Free(help_text=N_("Faults that make no sense here, each with the reason."))
+    wrong = s.ListField(child=s.CharField(), help_text=N_("Keys of the summary metrics that count incorrect responses to clients."))
+    experiments = s.BooleanField(help_text=N_("Whether it supports experiments."))
+    objective = s.BooleanField(help_text=N_("Whether it serves a load that can be measured in experiments and checked against an SLO."))
+    studied = s.ListField(child=s.CharField(), help_text=N_("Keys of the summary metrics that experiments estimate for systems without "
+                                                            "such a load."))
+    unjudged = s.CharField(allow_blank=True, help_text=N_("Why its client histories are not checked against consistency models; empty "
+                                                          "if they are."))
+    refuses = Free(help_text=N_("Faults that do not apply to this system, each with a reason."))
     nodes = s.ListField(child=Free(), allow_null=True)
     url = s.CharField(help_text=N_("The fidelity sheet."))
 
@@ -360,7 +363,7 @@ class PreviewShape(s.Serializer):
     rows = s.IntegerField()
     span_ns = s.IntegerField()
     warnings = s.ListField(child=s.CharField())
-    send_to = s.CharField(required=False, help_text=N_("Where the file belongs, if it is no log but shows an architecture."))
+    send_to = s.CharField(required=False, help_text=N_("Where to send the file if it describes an architecture instead of being a log."))
 
 
 class Index(s.Serializer):

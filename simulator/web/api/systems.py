@@ -14,7 +14,7 @@ from simulator.web.api.schema import operation
 class Systems(Api):
     """Every system."""
 
-    @operation(N_("The systems with their Actions and the JSON Schema of their Config."), shapes.SystemShape(many=True))
+    @operation(N_("List the systems with their actions and the JSON Schema of their Config."), shapes.SystemShape(many=True))
     def get(self, request):
         return Response(shown.systems())
 
@@ -22,7 +22,7 @@ class Systems(Api):
 class OneSystem(Api):
     """One system."""
 
-    @operation(N_("What it is, what can be done to it, what is modelled and what is left out."), shapes.SystemShape)
+    @operation(N_("Get a system's description, its actions, and what its model includes and omits."), shapes.SystemShape)
     def get(self, request, key):
         return Response(known(key))
 

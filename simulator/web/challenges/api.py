@@ -35,7 +35,7 @@ class Challenges(Played):
     """All that may be listed to the asker."""
 
     @operation(
-        N_("The challenges, by key; `?system=` filters."), shapes.page_of(challenge_shapes.ChallengeShape), 400,
+        N_("List challenges, sorted by key. Filter with `?system=`."), shapes.page_of(challenge_shapes.ChallengeShape), 400,
         operation_id="challenges_list", parameters=[OpenApiParameter("system", str), *PAGING])
     def get(self, request: Request) -> Response:
         rows = access.visible(self.who, Challenge.objects.order_by("key"))
@@ -44,7 +44,7 @@ class Challenges(Played):
         return paged(self, rows, lambda row: presentation.challenge(row, self.who))
 
     @operation(
-        N_("Keep a challenge of your own; refused unless its solution passes."),
+        N_("Create a custom challenge. It is rejected unless its solution passes."),
         challenge_shapes.ChallengeShape, 400, 409, 413, 415, status=201, body=challenge_shapes.NewChallenge)
     def post(self, request: Request) -> Response:
         wanted = checked(challenge_shapes.NewChallenge, request)
@@ -55,19 +55,19 @@ class Challenges(Played):
 class OneChallenge(Played):
     """One challenge."""
 
-    @operation(N_("The challenge."), challenge_shapes.ChallengeShape)
+    @operation(N_("Get a challenge."), challenge_shapes.ChallengeShape)
     def get(self, request: Request, key: str) -> Response:
         return Response(presentation.challenge(lookup.challenge(key, self.who), self.who))
 
     @operation(
-        N_("Replace the document; what was handed in keeps its verdict."),
+        N_("Replace the document. Existing submissions keep their results."),
         challenge_shapes.ChallengeShape, 400, 409, 413, 415, body=challenge_shapes.ChallengeDocumentOnly)
     def patch(self, request: Request, key: str) -> Response:
         row = lookup.challenge(key, self.who)
         changed = service.change_challenge(row, self.who, checked(challenge_shapes.ChallengeDocumentOnly, request)["document"])
         return Response(presentation.challenge(changed, self.who))
 
-    @operation(N_("Delete one of your challenges; runs made for it stay."), None, 409, status=204)
+    @operation(N_("Delete one of your challenges. Its runs are kept."), None, 409, status=204)
     def delete(self, request: Request, key: str) -> Response:
         service.delete_challenge(lookup.challenge(key, self.who), self.who)
         return Response(status=204)
@@ -76,7 +76,7 @@ class OneChallenge(Played):
 class ChallengeFile(Api):
     """A challenge to take along."""
 
-    @operation(N_("The document with its solution, for its maker and staff; another server imports it."), OpenApiTypes.OBJECT)
+    @operation(N_("Export the document with its solution, for import on another server. Author and staff only."), OpenApiTypes.OBJECT)
     def get(self, request: Request, key: str) -> JsonResponse:
         row = lookup.challenge(key, self.who)
         answer = JsonResponse(service.export_challenge(row, self.who), json_dumps_params={"ensure_ascii": False, "indent": 1})
@@ -87,7 +87,7 @@ class ChallengeFile(Api):
 class Beginning(Api):
     """A run that is to solve it."""
 
-    @operation(N_("Begin a run of the challenge's set-up."), shapes.RunShape, 400, 413, 415, status=201, body=challenge_shapes.Begin)
+    @operation(N_("Start a run with the challenge's setup."), shapes.RunShape, 400, 413, 415, status=201, body=challenge_shapes.Begin)
     def post(self, request: Request, key: str) -> Response:
         wanted = checked(challenge_shapes.Begin, request)
         assignment = lookup.assignment(wanted["assignment"], self.who) if "assignment" in wanted else None
@@ -99,7 +99,7 @@ class Judge(Api):
     """Whether a run solves it."""
 
     @operation(
-        N_("Judge a run that is done; your own counts as a try."),
+        N_("Check a finished run. Checking your own run counts as an attempt."),
         challenge_shapes.ChallengeVerdict, 400, 409, 415, body=challenge_shapes.Judging)
     def post(self, request: Request, key: str) -> Response:
         wanted = checked(challenge_shapes.Judging, request)
@@ -110,7 +110,7 @@ class Judge(Api):
 class Assignments(Api):
     """What one has given to classes."""
 
-    @operation(N_("Your assignments, newest first."), shapes.page_of(challenge_shapes.AssignmentShape), 400,
+    @operation(N_("List your assignments, newest first."), shapes.page_of(challenge_shapes.AssignmentShape), 400,
                operation_id="assignments_list", parameters=PAGING)
     def get(self, request: Request) -> Response:
         rows = access.mine(self.who, Assignment.objects.order_by("-created"))
@@ -118,7 +118,7 @@ class Assignments(Api):
         return paged(self, rows, lambda row: presentation.brief(row, self.who, name))
 
     @operation(
-        N_("Give challenges to a class: whoever gets the address takes part."),
+        N_("Assign challenges to a class. Anyone with the link can take part."),
         challenge_shapes.AssignmentShape, 400, 415, status=201, body=challenge_shapes.NewAssignment)
     def post(self, request: Request) -> Response:
         wanted = checked(challenge_shapes.NewAssignment, request)
@@ -129,7 +129,7 @@ class Assignments(Api):
 class OneAssignment(Api):
     """One assignment."""
 
-    @operation(N_("The assignment with your own hand-ins; its teacher gets everybody's."), challenge_shapes.WholeAssignment)
+    @operation(N_("Get an assignment with your own submissions. The teacher sees all submissions."), challenge_shapes.WholeAssignment)
     def get(self, request: Request, id: UUID) -> Response:
         row = lookup.assignment(id, self.who)
         brief = presentation.brief(row, self.who)
@@ -138,7 +138,7 @@ class OneAssignment(Api):
         keys = [one.key for one in row.challenges.all()]
         return Response(brief | {"challenges": keys, "hand_ins": [presentation.hand_in(one) for one in seen]})
 
-    @operation(N_("Delete an assignment of yours, and all that was handed in for it; the runs stay."), None, status=204)
+    @operation(N_("Delete one of your assignments and all its submissions. The runs are kept."), None, status=204)
     def delete(self, request: Request, id: UUID) -> Response:
         service.delete_assignment(lookup.assignment(id, self.who), self.who)
         return Response(status=204)
@@ -148,7 +148,7 @@ class HandIns(Api):
     """What students give to the teacher."""
 
     @operation(
-        N_("Hand in a run of your own: the server judges it."),
+        N_("Submit one of your runs. The server checks it."),
         challenge_shapes.HandInShape, 400, 409, 415, status=201, body=challenge_shapes.NewHandIn, parameters=CONFIRM)
     def post(self, request: Request, id: UUID) -> Response:
         wanted = checked(challenge_shapes.NewHandIn, request)
@@ -164,7 +164,7 @@ class HandIns(Api):
 class ResultsCSV(Api):
     """The teacher's list."""
 
-    @operation(N_("Who solved what: a row for each student and challenge; for the teacher alone."), OpenApiTypes.STR, media="text/csv")
+    @operation(N_("Results, with one row per student and challenge. Teacher only."), OpenApiTypes.STR, media="text/csv")
     def get(self, request: Request, id: UUID) -> HttpResponse:
         row = lookup.assignment(id, self.who)
         students = presentation.students(row, self.who)

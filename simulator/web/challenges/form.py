@@ -50,7 +50,7 @@ def deadline(posted: QueryDict) -> datetime | None:
         local = datetime.fromisoformat(text)
         return local.replace(tzinfo=timezone.get_default_timezone()) + timedelta(minutes=int(behind)) if local.tzinfo is None else local
     except (ValueError, OverflowError):
-        raise Mistake("due", N_("due must be a date with a time, such as 2026-12-24 18:00.")) from None
+        raise Mistake("due", N_("due must be a date and time, such as 2026-12-24 18:00.")) from None
 
 
 def made(request: HttpRequest, run: Run | None, who: Who) -> Challenge:
@@ -63,7 +63,7 @@ def made(request: HttpRequest, run: Run | None, who: Who) -> Challenge:
     posted = request.POST
     faults = posted.get("faults", "0")
     if not (faults.isascii() and faults.isdecimal() and len(faults) < 4):
-        raise Mistake("faults", N_("faults must be a whole number from 0."))
+        raise Mistake("faults", N_("faults must be a non-negative integer."))
     return service.challenge_of(run, who, texts(posted), posted.getlist("goal"), posted.getlist("action"), int(faults))
 
 
@@ -89,7 +89,7 @@ def uuid_of(text: str, field: str) -> UUID:
     try:
         return UUID(text)
     except ValueError:
-        raise Mistake(field, N_("This address is not complete: copy the whole link."), status=404) from None
+        raise Mistake(field, N_("This URL is incomplete. Copy the whole link."), status=404) from None
 
 
 def _typed(text: str, option: Option) -> Any:
@@ -118,17 +118,17 @@ def _text(posted: QueryDict, name: str) -> Any:
     if len(rows) < len(LANGUAGES):
         return next(iter(rows.values()), [])
     if len({len(lines) for lines in rows.values()}) > 1:
-        raise Mistake("hints", N_("hints must have as many lines in one language as in the other."))
+        raise Mistake("hints", N_("hints must have the same number of lines in both languages."))
     return [dict(zip(rows, lines, strict=True)) for lines in zip(*rows.values(), strict=True)]
 
 
 def _read(file: Any) -> dict[str, Any]:
     if file.size > BYTES_AT_MOST:
-        raise Mistake("file", N_("A challenge has at most 512 kB."), status=413)
+        raise Mistake("file", N_("A challenge must be at most 512 kB."), status=413)
     try:
         read = parse(file.read())
     except ParseError as trouble:
         raise Mistake("file", str(trouble.detail)) from trouble
     if not isinstance(read, dict):
-        raise Mistake("file", N_("The file must hold one challenge: a JSON object."))
+        raise Mistake("file", N_("The file must contain one challenge as a JSON object."))
     return read

@@ -58,7 +58,7 @@ def challenges(request: HttpRequest) -> HttpResponse:
     found = presentation.challenges(access.visible(who, Challenge.objects.all()), who)
     system = request.GET.get("system", "")
     shown = [one for one in found if system in ("", one["system"])]
-    titles = [(1, _("First steps")), (2, _("Further on")), (3, _("Hard nuts"))]
+    titles = [(1, _("Beginner")), (2, _("Intermediate")), (3, _("Advanced"))]
     built_in = [one for one in found if one["builtin"]]
     given = access.mine(who, Assignment.objects.order_by("-created"))[:ASSIGNMENTS_SHOWN]
     by_level = {level: [one for one in shown if one["builtin"] and one["level"] == level] for level, _title in titles}
@@ -110,7 +110,7 @@ def new(request: HttpRequest) -> HttpResponse:
     if request.method == "POST":
         try:
             made = form.made(request, run, who)
-            messages.success(request, _("The challenge is there. Its solution passes."))
+            messages.success(request, _("The challenge has been saved, and its solution passes."))
             return redirect("challenge", key=made.key)
         except Mistake as slip:
             context |= {"refused": slip.say(_), "typed": request.POST}
@@ -148,7 +148,7 @@ def assignment(request: HttpRequest, id: str) -> HttpResponse:
     row = lookup.assignment(id, who)
     if request.method == "POST":
         service.delete_assignment(row, who)
-        messages.success(request, _("The assignment is deleted."))
+        messages.success(request, _("The assignment has been deleted."))
         return redirect("challenges")
     brief = presentation.brief(row, who)
     own = {one.challenge.key: presentation.hand_in(one) for one in service.own(row, who).values()}
@@ -190,7 +190,7 @@ def delete(request: HttpRequest, key: str) -> HttpResponse:
     """Forget a challenge of one's own."""
     who = remembered(request)
     service.delete_challenge(lookup.challenge(key, who), who)
-    messages.success(request, _("The challenge is deleted."))
+    messages.success(request, _("The challenge has been deleted."))
     return redirect("challenges")
 
 

@@ -22,7 +22,7 @@ class ChallengeOption(s.Serializer):
     choices = OptionChoice(many=True)
     least = s.FloatField(allow_null=True)
     most = s.FloatField(allow_null=True)
-    value = s.JSONField(help_text=N_("What the challenge begins with."))
+    value = s.JSONField(help_text=N_("The challenge's initial value."))
 
 
 class MissingRule(s.Serializer):
@@ -39,13 +39,13 @@ class ChallengeShape(s.Serializer):
     title = s.CharField()
     text = s.CharField(allow_blank=True)
     hints = s.ListField(child=s.CharField())
-    level = s.IntegerField(help_text=N_("1: first steps, 3: hard."))
+    level = s.IntegerField(help_text=N_("From 1 (beginner) to 3 (advanced)."))
     system = s.CharField()
     system_title = s.CharField()
     goals = s.ListField(child=s.CharField(), help_text=N_("All must be met."))
-    actions = s.ListField(child=s.CharField(), help_text=N_("What may be done by hand."))
-    faults = s.IntegerField(help_text=N_("At most so many of them are faults."))
-    until_s = s.FloatField(allow_null=True, help_text=N_("Only before this simulated time."))
+    actions = s.ListField(child=s.CharField(), help_text=N_("The actions that players may apply."))
+    faults = s.IntegerField(help_text=N_("Maximum number of faults among those actions."))
+    until_s = s.FloatField(allow_null=True, help_text=N_("Actions are only allowed before this simulated time."))
     options = ChallengeOption(many=True)
     answers = MissingRule(many=True)
     builtin = s.BooleanField()
@@ -69,7 +69,7 @@ class ChallengeDocumentOnly(s.Serializer):
 class Begin(s.Serializer):
     """What a player chooses before the run begins."""
 
-    options = Free(required=False, help_text=N_("By path, as the challenge offers them."))
+    options = Free(required=False, help_text=N_("Option values, keyed by the paths that the challenge lists."))
     assignment = s.UUIDField(required=False)
 
 
@@ -77,7 +77,7 @@ class Judging(s.Serializer):
     """A Run to be judged."""
 
     run = s.UUIDField()
-    answer = s.CharField(max_length=80, required=False, allow_blank=True, default="", help_text=N_("The key of the rule that is missing."))
+    answer = s.CharField(max_length=80, required=False, allow_blank=True, default="", help_text=N_("The key of the missing rule."))
 
 
 class ChallengeFinding(s.Serializer):
@@ -93,7 +93,7 @@ class ChallengeVerdict(s.Serializer):
 
     met = s.BooleanField(help_text=N_("Whether the challenge is solved."))
     faults = s.IntegerField()
-    untouched = s.BooleanField(help_text=N_("Whether nothing was done or said yet."))
+    untouched = s.BooleanField(help_text=N_("Whether the player has yet to act or give an answer."))
     findings = ChallengeFinding(many=True)
     lesson = s.CharField(allow_blank=True)
 
@@ -114,7 +114,7 @@ class AssignmentShape(s.Serializer):
     due = s.CharField(allow_null=True)
     url = s.CharField()
     mine = s.BooleanField()
-    name = s.CharField(allow_blank=True, help_text=N_("How you were called when you last handed in something."))
+    name = s.CharField(allow_blank=True, help_text=N_("The name you used for your last submission."))
     created = s.CharField()
 
 
@@ -128,7 +128,7 @@ class HandInShape(s.Serializer):
     tries = s.IntegerField()
     late = s.BooleanField()
     created = s.CharField()
-    run = s.UUIDField(allow_null=True, help_text=N_("Null once its maker has deleted it."))
+    run = s.UUIDField(allow_null=True, help_text=N_("Null if its owner has deleted it."))
     url = s.CharField(allow_null=True)
     missing = s.ListField(child=s.CharField())
 
@@ -144,4 +144,5 @@ class NewHandIn(Judging):
     """A Run for the teacher."""
 
     challenge = s.SlugField(max_length=80)
-    name = s.CharField(max_length=80, required=False, allow_blank=True, default="", help_text=N_("For visitors; an account has a name."))
+    name = s.CharField(max_length=80, required=False, allow_blank=True, default="", help_text=N_(
+        "For visitors only; signed-in users submit under their account name."))

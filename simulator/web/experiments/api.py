@@ -17,13 +17,13 @@ from simulator.web.experiments import presentation as experiment_presentation, s
 DIGITS = 9
 
 KEY = OpenApiParameter("Idempotency-Key", str, OpenApiParameter.HEADER, description=N_(
-    "A text of your own, at most 255 characters: sent again with the same key and body, the request answers with the same experiment."))
+    "An idempotency key of up to 255 characters. Repeating the request with the same key and body returns the same experiment."))
 
 
 class Experiments(Api):
     """One's own experiments."""
 
-    @operation(N_("Your experiments, newest first; `?state=` filters."), shapes.page_of(experiment_shapes.EntryShape), 400,
+    @operation(N_("List your experiments, newest first. Filter with `?state=`."), shapes.page_of(experiment_shapes.EntryShape), 400,
                operation_id="experiments_list", parameters=[OpenApiParameter("state", str, enum=State.values), *PAGING])
     def get(self, request):
         rows = access.mine(self.who, Experiment.objects.select_related("scenario").order_by("-created"))
@@ -31,7 +31,7 @@ class Experiments(Api):
             rows = rows.filter(state=request.query_params["state"])
         return paged(self, rows, lambda row: experiment_presentation.entry(row, self.who))
 
-    @operation(N_("Measure a scenario or a whole document at every point of the axes, with many seeds."),
+    @operation(N_("Start an experiment: run a scenario or scenario document with many seeds at every point of the axes."),
                experiment_shapes.ExperimentShape, 400, 413, 415, 422, status=201, body=experiment_shapes.NewExperiment, parameters=[KEY])
     def post(self, request):
         again = attempt(request.headers.get(KEY.name, ""), request.data, self.who)
@@ -45,7 +45,7 @@ class Experiments(Api):
 class Proposal(Api):
     """Where to begin."""
 
-    @operation(N_("The starting values for an experiment with a scenario, and the options that can be axes."), experiment_shapes.ProposalShape, 400,
+    @operation(N_("Get a scenario's default experiment settings and the options that can be used as axes."), experiment_shapes.ProposalShape, 400,
                parameters=[OpenApiParameter("scenario", str, required=True)])
     def get(self, request):
         row = lookup.scenario(request.query_params.get("scenario", ""), self.who)
@@ -55,15 +55,15 @@ class Proposal(Api):
 class OneExperiment(Api):
     """One experiment."""
 
-    @operation(N_("The current state of the experiment; with `?since=`, only the cells that changed after that stamp."), experiment_shapes.ExperimentShape, 400,
+    @operation(N_("Get the current state of the experiment. With `?since=`, only cells that changed after that stamp are returned."), experiment_shapes.ExperimentShape, 400,
                parameters=[OpenApiParameter("since", int)])
     def get(self, request, id):
         since = request.query_params.get("since", "")
         if since and not (since.isascii() and since.isdecimal() and len(since) <= DIGITS):
-            raise Mistake("since", N_("since must be a stamp of the experiment, a whole number."))
+            raise Mistake("since", N_("since must be an integer stamp returned by the experiment."))
         return Response(experiment_presentation.experiment(lookup.experiment(id, self.who), self.who, int(since) if since else -1))
 
-    @operation(N_("Change who may see it."), experiment_shapes.ExperimentShape, 400, 409, 415, body=shapes.VisibilityOnly,
+    @operation(N_("Change its visibility."), experiment_shapes.ExperimentShape, 400, 409, 415, body=shapes.VisibilityOnly,
                parameters=CONFIRM)
     def patch(self, request, id):
         row = lookup.experiment(id, self.who)
@@ -79,7 +79,7 @@ class OneExperiment(Api):
 class Cancel(Api):
     """Stop measuring."""
 
-    @operation(N_("Stop it; what was measured is kept. An experiment that has ended stays as it is."), experiment_shapes.ExperimentShape, body=None)
+    @operation(N_("Cancel the experiment and keep the results so far. Has no effect on a finished experiment."), experiment_shapes.ExperimentShape, body=None)
     def post(self, request, id):
         service.cancel_experiment(lookup.experiment(id, self.who), self.who)
         return Response(experiment_presentation.experiment(lookup.experiment(id, self.who), self.who))
@@ -88,7 +88,7 @@ class Cancel(Api):
 class OneCell(Api):
     """One cell."""
 
-    @operation(N_("One cell with its Config, its replications, and the tail of its latencies if it has any."), experiment_shapes.ANY_WHOLE_CELL)
+    @operation(N_("Get one cell with its config, its replications and, if available, its tail latency distribution."), experiment_shapes.ANY_WHOLE_CELL)
     def get(self, request, id, number):
         return Response(experiment_presentation.cell(cell_of(id, number, self.who), self.who))
 
@@ -96,7 +96,7 @@ class OneCell(Api):
 class RunCell(Api):
     """A cell as a run."""
 
-    @operation(N_("Run one seed of a cell (the worst one if none is named) and look at its worst moment."), experiment_shapes.RunAtMoment,
+    @operation(N_("Run one seed of a cell (by default, the worst) and open it at its worst moment."), experiment_shapes.RunAtMoment,
                400, 413, 415, status=201, body=experiment_shapes.CellRun)
     def post(self, request, id, number):
         wanted = checked(experiment_shapes.CellRun, request)

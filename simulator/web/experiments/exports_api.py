@@ -90,7 +90,7 @@ def named(answer: HttpResponse, id, name: str, suffix: str) -> HttpResponse:
 class ResultsCSV(Table):
     """A row a cell, as CSV."""
 
-    @operation(N_("One row per cell: every number with half of its 95 % interval."), OpenApiTypes.STR, media="text/csv")
+    @operation(N_("One row per cell: each metric with the half-width of its 95 % confidence interval."), OpenApiTypes.STR, media="text/csv")
     def get(self, request, id):
         return self.csv(id)
 
@@ -132,7 +132,7 @@ class ReplicationsParquet(ReplicationsCSV):
 class ResultsJSON(Table):
     """Everything."""
 
-    @operation(N_("The whole experiment, with the scenario and the plan that fix every number."), OpenApiTypes.OBJECT)
+    @operation(N_("The whole experiment, including the scenario and plan needed to reproduce it exactly."), OpenApiTypes.OBJECT)
     def get(self, request, id):
         found = service.export_results(self.experiment(id), self.who)
         return named(JsonResponse(found, json_dumps_params={"ensure_ascii": False, "indent": 1}), id, self.name, "json")
@@ -143,7 +143,7 @@ class Report(Table):
 
     name = "report"
 
-    @operation(N_("A report in one HTML file: tables, plots, assumptions; needs no network."), OpenApiTypes.STR, 409, media="text/html",
+    @operation(N_("A self-contained HTML report with tables, plots and assumptions. Works offline."), OpenApiTypes.STR, 409, media="text/html",
                parameters=CONFIRM)
     def get(self, request, id):
         row = self.experiment(id)  # like the HTML file of a run, a report is made to be sent to others
@@ -156,7 +156,8 @@ class Notebook(Table):
 
     name = "notebook"
 
-    @operation(N_("A Python script that loads the tables from here: standard library only, pandas where it is there."), OpenApiTypes.STR,
+    @operation(N_("A Python script that loads the tables from this server. It needs only the standard library and uses pandas if "
+                  "installed."), OpenApiTypes.STR,
                media="text/x-python")
     def get(self, request, id):
         row = self.experiment(id)

@@ -17,7 +17,7 @@ class Estimate(s.Serializer):
 
     mean = s.FloatField()
     half = s.FloatField(allow_null=True)
-    count = s.IntegerField(help_text=N_("Seeds used for it."))
+    count = s.IntegerField(help_text=N_("Number of seeds used."))
 
 
 class DiffShape(s.Serializer):
@@ -26,8 +26,8 @@ class DiffShape(s.Serializer):
     difference = s.FloatField()
     half = s.FloatField()
     count = s.IntegerField()
-    p = s.FloatField(help_text=N_("Of Student's paired t test, two-sided."))
-    significant = s.BooleanField(help_text=N_("At 5 % for all pairs of the point together (Holm)."))
+    p = s.FloatField(help_text=N_("From a two-sided paired t-test."))
+    significant = s.BooleanField(help_text=N_("At the 5 % level, with Holm correction across all pairs at this point."))
     lower = s.ChoiceField(choices=("a", "b"), allow_null=True)
 
 
@@ -37,7 +37,7 @@ class MetricShape(s.Serializer):
     key = s.CharField()
     title = s.CharField()
     unit = s.CharField(allow_blank=True)
-    better = s.IntegerField(help_text=N_("1: more is better; -1: less is; 0: neither."))
+    better = s.IntegerField(help_text=N_("1: higher is better; -1: lower is better; 0: neither."))
 
 
 class WorstSeed(s.Serializer):
@@ -59,12 +59,12 @@ class MetricCell(s.Serializer):
     """One Config of a grid of metrics."""
 
     number = s.IntegerField()
-    at = s.ListField(child=s.IntegerField(), help_text=N_("The index of its value on each axis."))
-    stamp = s.IntegerField(help_text=N_("The experiment's stamp when it last changed."))
-    done = s.IntegerField(help_text=N_("Seeds measured."))
-    seeds = s.IntegerField(help_text=N_("Seeds wanted."))
-    metrics = s.DictField(child=Estimate(allow_null=True), help_text=N_("By the key of each metric; null where there is no value."))
-    broken = s.IntegerField(help_text=N_("Seeds that broke a promise."))
+    at = s.ListField(child=s.IntegerField(), help_text=N_("The cell's index on each axis."))
+    stamp = s.IntegerField(help_text=N_("The experiment's stamp when this cell last changed."))
+    done = s.IntegerField(help_text=N_("Number of seeds completed."))
+    seeds = s.IntegerField(help_text=N_("Number of seeds requested."))
+    metrics = s.DictField(child=Estimate(allow_null=True), help_text=N_("Indexed by metric key; null if there is no value."))
+    broken = s.IntegerField(help_text=N_("Seeds that violated an invariant."))
     breaches = BrokenPromise(many=True)
     worst = WorstSeed(allow_null=True)
 
@@ -74,7 +74,7 @@ class MetricReplication(s.Serializer):
 
     seed = s.IntegerField()
     events = s.IntegerField()
-    metrics = s.DictField(child=s.FloatField(allow_null=True), help_text=N_("By the key of each metric; null where there is no value."))
+    metrics = s.DictField(child=s.FloatField(allow_null=True), help_text=N_("Indexed by metric key; null if there is no value."))
     breaches = s.ListField(child=s.CharField())
     worst_ns = s.IntegerField(allow_null=True)
 
@@ -92,16 +92,18 @@ class MetricPair(s.Serializer):
 
     a = s.IntegerField()
     b = s.IntegerField()
-    metrics = s.DictField(child=DiffShape(allow_null=True), help_text=N_("By the key of each metric; null where there is no value."))
+    metrics = s.DictField(child=DiffShape(allow_null=True), help_text=N_("Indexed by metric key; null if there is no value."))
 
 
 class RankShape(s.Serializer):
     """The compared values in one metric, the best mean first; the highest first where neither way is better."""
 
-    best = s.ListField(child=s.IntegerField(), help_text=N_("Those ahead of the first one that is behind."))
-    behind = s.ListField(child=s.IntegerField(), help_text=N_("Those that are significantly worse than another."))
-    undecided = s.ListField(child=s.IntegerField(), help_text=N_("Those with a worse mean whose seeds differ too much to say so."))
-    lacking = s.ListField(child=s.IntegerField(), help_text=N_("Not ranked, because of seeds without a value."))
+    best = s.ListField(child=s.IntegerField(), help_text=N_("Configurations ranked above the first one that is significantly worse than "
+                                                            "another."))
+    behind = s.ListField(child=s.IntegerField(), help_text=N_("Configurations that are significantly worse than another."))
+    undecided = s.ListField(child=s.IntegerField(), help_text=N_("Configurations with a worse mean, but too much variance for the "
+                                                                 "difference to be significant."))
+    lacking = s.ListField(child=s.IntegerField(), help_text=N_("Not ranked because some seeds have no value."))
 
 
 class MetricPoint(s.Serializer):

@@ -19,7 +19,7 @@ def facts_of(experiment: dict) -> dict:
     answer = experiment["answer"] or {}
     product = " × ".join(_number(len(axis["values"])) for axis in axes) or "1"
     seeds = _number(experiment["seeds"])
-    lead = (_("Sizing: at most {seeds} seeds for each number that is tried").format(seeds=seeds) if experiment["sizing"]
+    lead = (_("Sizing: up to {seeds} seeds per value tested").format(seeds=seeds) if experiment["sizing"]
             else _("{product} cells, {seeds} seeds and a pilot run each").format(product=product, seeds=seeds)
             if experiment["total"] > experiment["cells_total"] * experiment["seeds"]
             else _("{product} cells, {seeds} seeds each").format(product=product, seeds=seeds))

@@ -46,8 +46,8 @@ def html(row: Experiment, who) -> str:
     results = _of_metrics(facts) if "metrics" in facts else [
         traffic(facts["recording"]), _sizes(facts), _plots(facts), _tails(row, facts), _cells(facts), _pairs(facts), _loads(facts)]
     parts = [_head(facts), _setting(facts), *results,
-             _list(_("Assumptions"), facts["assumptions"]), _list(_("What is modelled"), system["modelled"]),
-             _list(_("What is left out"), system["left_out"]), _again(row, who)]
+             _list(_("Assumptions"), facts["assumptions"]), _list(_("Modelled"), system["modelled"]),
+             _list(_("Not modelled"), system["left_out"]), _again(row, who)]
     body = format_html_join("\n", "{}", ((part,) for part in parts))
     return format_html('<!doctype html>\n<html lang="{}"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width">'
                        "<title>{}</title><style>{}</style></head><body>\n{}\n</body></html>\n",
@@ -64,11 +64,11 @@ def _setting(facts: dict) -> SafeString:
     counted = (_("Events"), f"{facts['events']:,}") if "metrics" in facts else (_("Requests"), f"{facts['requests']:,}")
     rows = [
         (_("Replications"), f"{facts['done']:,}"), counted, (_("Seeds"), _seeds(facts)),
-        (_("Length of each replication"), f"{facts['duration_ns'] / 1e9:,g} s"),
+        (_("Duration of each replication"), f"{facts['duration_ns'] / 1e9:,g} s"),
         *((axis["title"], amount(_(", ").join(value["label"] for value in axis["values"]), unit_of(axis))) for axis in facts["axes"]),
-        *([(_("Objective"), promise(facts["sizing"] or facts["objective"]))] if facts["sizing"] or facts["objective"] else []),
+        *([(_("SLO"), promise(facts["sizing"] or facts["objective"]))] if facts["sizing"] or facts["objective"] else []),
     ]
-    return format_html("<h2>{}</h2><table>{}</table>", _("The question"),
+    return format_html("<h2>{}</h2><table>{}</table>", _("Question"),
                        format_html_join("", '<tr><td>{}</td><td class="text">{}</td></tr>', rows))
 
 
@@ -95,7 +95,7 @@ def _plots(facts: dict) -> SafeString:
     """Latency and goodput."""
     return _plotted(facts, [
         (_("Mean latency (ms)"), lambda cell: cell["latency_ms"] and cell["latency_ms"]["mean"]),
-        (_("99th percentile (ms)"), lambda cell: cell["latency_ms"] and cell["latency_ms"]["p99"]),
+        (_("p99 latency (ms)"), lambda cell: cell["latency_ms"] and cell["latency_ms"]["p99"]),
         (_("Goodput (requests/s)"), lambda cell: cell["goodput_per_s"])])
 
 
@@ -141,15 +141,15 @@ def _tails(row: Experiment, facts: dict) -> SafeString:
         servers = _("{count} servers").format(count=cell.servers) if cell.servers is not None else ""
         name = ", ".join(part for part in (_place(facts, cell.at), servers) if part)
         series.append({"name": name, "points": points, "marked": False})
-    drawn = plot([one for one in series if one["points"]], _("Latency (ms)"), _("Share of the requests that were slower"), True, True)
-    return format_html("<h2>{}</h2>{}", _("Tail of the latencies"), drawn) if drawn else mark_safe("")
+    drawn = plot([one for one in series if one["points"]], _("Latency (ms)"), _("Fraction of slower requests"), True, True)
+    return format_html("<h2>{}</h2>{}", _("Tail latency"), drawn) if drawn else mark_safe("")
 
 
 def _cells(facts: dict) -> SafeString:
     places = [axis["title"] for axis in facts["axes"]] + ([_("Servers")] if facts["sizing"] else [])
     titles = [_("Mean (ms)"), "p50", "p90", "p99", "p99.9", _("Throughput (requests/s)"), _("Goodput (requests/s)"), _("Failed"),
               _("Utilisation"), _("Server-hours")]
-    judged = _("Enough") if facts["sizing"] else _("Served")
+    judged = _("Sufficient") if facts["sizing"] else _("Served")
     head = format_html_join("", '<th class="{}">{}</th>', (
         *(("text", title) for title in places), ("", _("Seeds")), ("text", judged), *(("", title) for title in titles)))
     probes = {probe["cell"]: probe for size in (facts["answer"] or {}).get("sizes", ()) for probe in size["probes"]}
@@ -184,7 +184,7 @@ def _served(cell: dict) -> SafeString:
     if cell["served"] is None:
         return mark_safe("<td>–</td>")
     if held is not None:
-        words = _("objective met") if held["met"] else _("objective missed")
+        words = _("SLO met") if held["met"] else _("SLO missed")
         return format_html('<td class="text{}" title="{}">{}</td>', "" if held["met"] else " unstable", held["sentence"], words)
     return format_html('<td class="text{}" title="{}">{}</td>', "" if cell["served"] else " unstable", cell["service"], _("yes") if cell["served"] else _("no"))
 
@@ -225,7 +225,7 @@ def _differences(facts: dict, picks: list[tuple]) -> SafeString:
     head = format_html_join("", '<th class="{}">{}</th>', (("", _("At")), ("text", _("First")), ("text", _("Second")),
                                                           *(("", title) for title, _pick in picks)))
     body = format_html_join("\n", '<tr><td>{}</td><td class="text">{}</td><td class="text">{}</td>' + "<td>{}</td>" * len(picks) + "</tr>", rows)
-    return format_html('<h2>{}</h2><p>{}</p><div class="wide"><table><tr>{}</tr>{}</table></div>', _("Differences on the same seeds"),
+    return format_html('<h2>{}</h2><p>{}</p><div class="wide"><table><tr>{}</tr>{}</table></div>', _("Paired differences (same seeds)"),
                        _("A star marks significant differences."), head, body)
 
 
@@ -243,9 +243,9 @@ def _loads(facts: dict) -> SafeString:
         return mark_safe("")
     axis = facts["axes"][answer["loads"][0]["axis"]]
     lowest = amount(axis["values"][0]["label"], unit_of(axis))
-    columns = [(_("Largest load that is served"), "largest_served", "served_open"), (_("Knee"), "knee", "knee_open")]
+    columns = [(_("Highest load served"), "largest_served", "served_open"), (_("Knee"), "knee", "knee_open")]
     if facts["objective"]:
-        columns.insert(1, (_("Largest load that meets the objective"), "largest_met", "met_open"))
+        columns.insert(1, (_("Highest load that meets the SLO"), "largest_met", "met_open"))
     head = format_html_join("", "<th>{}</th>", ((title,) for title, _name, _open in columns))
     rows = ((_place(facts, one["at"]) or facts["title"], format_html_join("", "<td>{}</td>", (
         (_bound(one[name], one[is_open], axis["unit"], lowest if name != "knee" else ""),) for _title, name, is_open in columns)))
@@ -264,7 +264,7 @@ def _of_metrics(facts: dict) -> list[SafeString]:
     picks = [(_titled(metric), partial(_scaled, metric)) for metric in facts["metrics"]]
     others = list(facts["answer"]["sentences"].values())[1:] if facts["answer"] else []
     gaps = [(_("{metric}: second minus first").format(metric=title), pick) for title, pick in picks]
-    return [*([_list(_("The other metrics"), others)] if others else []), _plotted(facts, picks), _metric_cells(facts, picks), _differences(facts, gaps)]
+    return [*([_list(_("Other metrics"), others)] if others else []), _plotted(facts, picks), _metric_cells(facts, picks), _differences(facts, gaps)]
 
 
 def _titled(metric: dict) -> str:
@@ -279,7 +279,7 @@ def _scaled(metric: dict, holder: dict) -> dict | None:
 
 
 def _metric_cells(facts: dict, picks: list[tuple]) -> SafeString:
-    titles = (_("Seeds"), *(title for title, _pick in picks), _("Seeds that broke a promise"))
+    titles = (_("Seeds"), *(title for title, _pick in picks), _("Seeds with violations"))
     head = format_html_join("", '<th class="{}">{}</th>', (*(("text", axis["title"]) for axis in facts["axes"]), *(("", title) for title in titles)))
     rows = ((*(axis["values"][index]["label"] for axis, index in zip(facts["axes"], cell["at"], strict=True)), cell["done"],
              *(_of_some(pick(cell), cell["done"]) for _title, pick in picks), cell["broken"]) for cell in facts["cells"])
@@ -302,5 +302,5 @@ def _again(row: Experiment, who) -> SafeString:
     """What makes the same numbers again."""
     plan = {name: value for name, value in row.plan.items() if value is not None}
     body = json.dumps(service.discreet({"document": row.document, **plan}, row, who), ensure_ascii=False, indent=1)
-    return format_html("<h2>{}</h2><details><summary>{}</summary><pre>{}</pre></details>", _("How to reproduce it"),
-                       _("Posted to /api/experiments/, this makes the same numbers, digit by digit."), body)
+    return format_html("<h2>{}</h2><details><summary>{}</summary><pre>{}</pre></details>", _("How to reproduce"),
+                       _("POST this to /api/experiments/ to reproduce the results exactly."), body)

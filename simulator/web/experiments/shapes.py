@@ -12,20 +12,22 @@ class AxisWanted(s.Serializer):
 
     path = s.CharField(max_length=200)
     values = s.ListField(child=s.JSONField(allow_null=True), min_length=1, max_length=1000,
-                         help_text=N_("A strategy is a whole object: {\"name\": \"random\"}."))
+                         help_text=N_('A strategy is given as an object: {"name": "random"}.'))
 
 
 class SizingWanted(s.Serializer):
     """The smallest number of servers that keeps a promise to the clients: the scenario's objective, where nothing else is said."""
 
-    servers = s.CharField(max_length=200, default="servers.0.count", help_text=N_("Where it is a load, the largest one is looked for."))
+    servers = s.CharField(max_length=200, default="servers.0.count", help_text=N_(
+        "If this path refers to a load, the sizing searches for the maximum load."))
     low = s.IntegerField(min_value=1, max_value=100_000, default=1)
     high = s.IntegerField(min_value=1, max_value=100_000, default=64)
-    percentile = s.FloatField(required=False, help_text=N_("The share of the requests that must be answered in time, above 0 and below 1."))
-    below_ms = s.FloatField(required=False, help_text=N_("The time limit."))
-    failure_share = s.FloatField(required=False, help_text=N_("The share of the requests that may stay without an answer, from 0 to below 1."))
-    lost = s.IntegerField(min_value=0, max_value=1000, default=0, help_text=N_("Servers that are down all the time."))
-    largest = s.BooleanField(required=False, help_text=N_("In answers: whether it is a load that is looked for."))
+    percentile = s.FloatField(required=False, help_text=N_("The fraction of requests that must succeed within the latency threshold, "
+                                                           "above 0 and below 1."))
+    below_ms = s.FloatField(required=False, help_text=N_("The latency threshold."))
+    failure_share = s.FloatField(required=False, help_text=N_("The maximum error rate, at least 0 and below 1."))
+    lost = s.IntegerField(min_value=0, max_value=1000, default=0, help_text=N_("Number of servers that are down throughout."))
+    largest = s.BooleanField(required=False, help_text=N_("In responses: whether the sizing searches for a load."))
 
 
 class NewExperiment(s.Serializer):
@@ -34,12 +36,14 @@ class NewExperiment(s.Serializer):
     scenario = s.SlugField(max_length=100, required=False)
     document = shapes.Document(required=False)
     kind = s.ChoiceField(choices=("grid", "sizing"), default="grid")
-    config = shapes.Document(required=False, help_text=N_("What differs from the scenario's Config in all cells."))
-    duration_s = s.FloatField(required=False, allow_null=True, help_text=N_("How long each replication lasts, instead of the scenario's."))
-    warm_up_s = s.FloatField(required=False, allow_null=True, min_value=0, help_text=N_("Null: MSER-5 finds it on a pilot of each cell."))
+    config = shapes.Document(required=False, help_text=N_("Overrides of the scenario's config, applied to all cells."))
+    duration_s = s.FloatField(required=False, allow_null=True, help_text=N_(
+        "Duration of each replication; overrides the scenario's duration."))
+    warm_up_s = s.FloatField(required=False, allow_null=True, min_value=0, help_text=N_(
+        "Null: estimated by MSER-5 from a pilot run of each cell."))
     axes = AxisWanted(many=True, default=list)
-    seeds = s.IntegerField(min_value=2, max_value=1000, required=False, help_text=N_("10 if absent; for a sizing 30, the most that one "
-                                                                                     "probe uses."))
+    seeds = s.IntegerField(min_value=2, max_value=1000, required=False, help_text=N_(
+        "Default: 10. For a sizing, the maximum per probe (default: 30)."))
     first_seed = s.IntegerField(min_value=0, max_value=2**53 - 1, default=1)
     sizing = SizingWanted(required=False, allow_null=True)
     objective = shapes.Document(required=False, allow_null=True, help_text=shapes.OBJECTIVE)
@@ -65,7 +69,7 @@ class Choice(s.Serializer):
 
     value = s.JSONField(allow_null=True)
     label = s.CharField()
-    setting = s.CharField(required=False, help_text=N_("In a grid of metrics: the label, with the name of its option where it needs that."))
+    setting = s.CharField(required=False, help_text=N_("In a grid of metrics: the label, with its option's name where needed."))
 
 
 class PathShape(s.Serializer):
@@ -74,21 +78,21 @@ class PathShape(s.Serializer):
     path = s.CharField()
     title = s.CharField()
     unit = s.CharField(allow_blank=True)
-    value = s.JSONField(allow_null=True, help_text=N_("As in the scenario."))
+    value = s.JSONField(allow_null=True, help_text=N_("The value in the scenario."))
     input = s.ChoiceField(choices=("number", "whole", "choice", "switch", "options"))
     choices = Choice(many=True, allow_null=True)
     minimum = s.FloatField(allow_null=True)
     maximum = s.FloatField(allow_null=True)
-    load = s.BooleanField(help_text=N_("Whether it says how much load there is."))
+    load = s.BooleanField(help_text=N_("Whether this option sets the load."))
     nullable = s.BooleanField()
 
 
 class ObjectiveShape(s.Serializer):
     """What the clients are promised."""
 
-    percentile = s.FloatField(help_text=N_("The share of the requests that must be answered in time, above 0 and below 1."))
-    below_ms = s.FloatField(required=False, allow_null=True, help_text=N_("The time limit."))
-    failure_share = s.FloatField(help_text=N_("The share of the requests that may stay without an answer, from 0 to below 1."))
+    percentile = s.FloatField(help_text=N_("The fraction of requests that must succeed within the latency threshold, above 0 and below 1."))
+    below_ms = s.FloatField(required=False, allow_null=True, help_text=N_("The latency threshold."))
+    failure_share = s.FloatField(help_text=N_("The maximum error rate, at least 0 and below 1."))
 
 
 class HeldShape(s.Serializer):
@@ -98,7 +102,7 @@ class HeldShape(s.Serializer):
     sentence = s.CharField()
     late_budget = s.FloatField(allow_null=True)
     failure_budget = s.FloatField(allow_null=True)
-    timely_share = s.DictField(help_text=N_("Estimated share answered in time."))
+    timely_share = s.DictField(help_text=N_("Estimated fraction of requests that succeeded within the latency threshold."))
 
 
 class ExperimentBudget(s.Serializer):
@@ -122,8 +126,8 @@ class ProposalShape(s.Serializer):
 
     kind = s.ChoiceField(choices=("grid", "sizing"))
     axes = AxisWanted(many=True)
-    sizing_axes = AxisWanted(many=True, help_text=N_("Fewer values, because a sizing takes longer."))
-    pace = PaceShape(allow_null=True, help_text=N_("How fast experiments go here: an estimate."))
+    sizing_axes = AxisWanted(many=True, help_text=N_("Axes with fewer values, because a sizing takes longer."))
+    pace = PaceShape(allow_null=True, help_text=N_("Estimated speed of experiments on this server."))
     seeds = s.IntegerField()
     first_seed = s.IntegerField()
     duration_s = s.FloatField()
@@ -155,29 +159,30 @@ class CellShape(s.Serializer):
     """One Config of the grid, or one number of servers of a sizing. All numbers are null before the first seed."""
 
     number = s.IntegerField()
-    at = s.ListField(child=s.IntegerField(), help_text=N_("The index of its value on each axis."))
-    servers = s.IntegerField(allow_null=True, help_text=N_("For a sizing."))
-    stamp = s.IntegerField(help_text=N_("The experiment's stamp when it last changed."))
-    done = s.IntegerField(help_text=N_("Seeds measured."))
-    seeds = s.IntegerField(help_text=N_("Seeds wanted."))
-    stable = s.BooleanField(allow_null=True, help_text=N_("False if the queues of two seeds, or of a fifth of them, keep growing: then "
-                                                          "there is no latency."))
-    unstable = s.IntegerField(help_text=N_("In how many seeds a queue keeps growing."))
+    at = s.ListField(child=s.IntegerField(), help_text=N_("The cell's index on each axis."))
+    servers = s.IntegerField(allow_null=True, help_text=N_("Sizing only."))
+    stamp = s.IntegerField(help_text=N_("The experiment's stamp when this cell last changed."))
+    done = s.IntegerField(help_text=N_("Number of seeds completed."))
+    seeds = s.IntegerField(help_text=N_("Number of seeds requested."))
+    stable = s.BooleanField(allow_null=True, help_text=N_("False if queues keep growing in at least two seeds and at least a fifth of "
+                                                          "all seeds. No latency is then reported."))
+    unstable = s.IntegerField(help_text=N_("Number of seeds in which a queue keeps growing."))
     stability = s.CharField(allow_null=True)
-    served = s.BooleanField(allow_null=True, help_text=N_("Stable, and enough of the requests were answered: 99.9 %, or what the objective says."))
-    service = s.CharField(allow_null=True, help_text=N_("The same as a sentence."))
-    objective = HeldShape(allow_null=True, help_text=N_("Null where there is none."))
+    served = s.BooleanField(allow_null=True, help_text=N_("True if the cell is stable and enough requests succeeded: 99.9 %, or the "
+                                                          "SLO's target."))
+    service = s.CharField(allow_null=True, help_text=N_("The same verdict as a sentence."))
+    objective = HeldShape(allow_null=True, help_text=N_("Null if there is no SLO."))
     warm_up_s = s.FloatField(allow_null=True)
     latency_ms = Latency(allow_null=True)
-    throughput_per_s = Estimate(allow_null=True, help_text=N_("Requests that servers finished, including those nobody was waiting for any "
-                                                              "more."))
-    goodput_per_s = Estimate(allow_null=True, help_text=N_("Requests that were answered."))
+    throughput_per_s = Estimate(allow_null=True, help_text=N_("Requests completed by servers, including those whose client had already "
+                                                              "timed out."))
+    goodput_per_s = Estimate(allow_null=True, help_text=N_("Successful requests."))
     offered_per_s = Estimate(allow_null=True)
     failure_share = Estimate(allow_null=True)
     utilisation = Estimate(allow_null=True)
-    server_hours = Estimate(allow_null=True, help_text=N_("Of one replication, without the warm-up."))
-    outcomes = s.DictField(child=s.FloatField(), allow_null=True, help_text=N_("How requests failed: share of all that ended."))
-    extras = s.DictField(child=Estimate(), allow_null=True, help_text=N_("Other measures of the system."))
+    server_hours = Estimate(allow_null=True, help_text=N_("Per replication, excluding the warm-up."))
+    outcomes = s.DictField(child=s.FloatField(), allow_null=True, help_text=N_("Failures by cause, as fractions of all finished requests."))
+    extras = s.DictField(child=Estimate(), allow_null=True, help_text=N_("Other system-specific metrics."))
     requests = s.IntegerField(allow_null=True)
     worst = WorstMoment(allow_null=True)
 
@@ -239,26 +244,27 @@ class PointShape(s.Serializer):
 
     at = s.ListField(child=s.IntegerField(allow_null=True), help_text=N_("Null on the compared axis."))
     cells = s.ListField(child=s.IntegerField())
-    served = s.ListField(child=s.IntegerField(), help_text=N_("The values that serve the load."))
-    best = s.IntegerField(allow_null=True, help_text=N_("Of these, the value whose mean latency is significantly below those of all others."))
-    bests = s.DictField(child=s.IntegerField(allow_null=True), help_text=N_("The same by the measure of latency."))
+    served = s.ListField(child=s.IntegerField(), help_text=N_("The axis values that can serve the load."))
+    best = s.IntegerField(allow_null=True, help_text=N_("The served value whose mean latency is significantly lower than that of all "
+                                                        "others."))
+    bests = s.DictField(child=s.IntegerField(allow_null=True), help_text=N_("The best value for each latency metric."))
     pairs = PairShape(many=True)
 
 
 class LoadShape(s.Serializer):
     """What load is borne at one point of the other axes."""
 
-    at = s.ListField(child=s.IntegerField(allow_null=True), help_text=N_("Null on the load's axis."))
+    at = s.ListField(child=s.IntegerField(allow_null=True), help_text=N_("Null on the load axis."))
     axis = s.IntegerField()
     largest_stable = s.FloatField(allow_null=True)
-    open = s.BooleanField(help_text=N_("Stable up to the last value: there may be more."))
+    open = s.BooleanField(help_text=N_("Stable up to the highest value tested; the true limit may be higher."))
     largest_served = s.FloatField(allow_null=True)
-    served_open = s.BooleanField(help_text=N_("Served up to the last value: there may be more."))
-    largest_met = s.FloatField(allow_null=True, required=False, help_text=N_("The load up to which the objective is met; only if there is "
-                                                                             "one."))
+    served_open = s.BooleanField(help_text=N_("Served up to the highest value tested; the true limit may be higher."))
+    largest_met = s.FloatField(allow_null=True, required=False, help_text=N_(
+        "The highest load that meets the SLO. Present only if an SLO is set."))
     met_open = s.BooleanField(required=False)
-    knee = s.FloatField(allow_null=True, help_text=N_("Of the loads that are served, where throughput / mean latency is largest."))
-    knee_open = s.BooleanField(help_text=N_("The last value tried is still served: the true knee may be higher."))
+    knee = s.FloatField(allow_null=True, help_text=N_("The served load that maximises throughput / mean latency."))
+    knee_open = s.BooleanField(help_text=N_("The highest value tested is still served; the true knee may be higher."))
     power = s.ListField(child=s.FloatField(allow_null=True))
 
 
@@ -269,9 +275,9 @@ class ProbeShape(s.Serializer):
     holds = s.BooleanField(allow_null=True, help_text=N_("Null: not known yet."))
     undecided = s.BooleanField()
     cell = s.IntegerField()
-    share = Estimate(allow_null=True, help_text=N_("Share of the requests that were answered in time."))
-    percentile_ms = s.FloatField(allow_null=True, help_text=N_("The latency that this share of requests stays below; failed requests "
-                                                               "count as infinite."))
+    share = Estimate(allow_null=True, help_text=N_("Fraction of requests that succeeded within the latency threshold."))
+    percentile_ms = s.FloatField(allow_null=True, help_text=N_("Latency at the target percentile; failed requests count as infinitely "
+                                                               "slow."))
 
 
 class SizeShape(s.Serializer):
@@ -288,9 +294,10 @@ class AnswerShape(s.Serializer):
     """What it says as a whole: of a grid points and loads, of a sizing sizes."""
 
     sentence = s.CharField()
-    sentences = s.DictField(child=s.CharField(), required=False, help_text=N_("The same by the measure of latency, or the metric, that it is about."))
-    served = s.IntegerField(required=False, help_text=N_("How many cells are served."))
-    broken = s.IntegerField(required=False, help_text=N_("Replications that broke a promise."))
+    sentences = s.DictField(child=s.CharField(), required=False, help_text=N_(
+        "The summary sentence for each latency metric or system metric."))
+    served = s.IntegerField(required=False, help_text=N_("Number of cells in which the load is served."))
+    broken = s.IntegerField(required=False, help_text=N_("Replications that violated an invariant."))
     compared = s.IntegerField(allow_null=True, required=False, help_text=N_("The axis whose values are compared."))
     measures = s.ListField(child=s.CharField(), required=False)
     points = either("AnyPoint", PointShape, MetricPoint, many=True, required=False)
@@ -315,7 +322,7 @@ class EntryShape(s.Serializer):
     url = s.CharField()
     state = s.ChoiceField(choices=("queued", "running", "done", "cancelled", "failed", "budget"))
     phase = s.ChoiceField(choices=("warm_up", "replications", "probes"), allow_null=True)
-    unattended = s.BooleanField(help_text=N_("Whether it waits, and no worker answers."))
+    unattended = s.BooleanField(help_text=N_("Whether it is queued while no worker is responding."))
     kind = s.ChoiceField(choices=("grid", "sizing"))
     title = s.CharField()
     system = s.CharField()
@@ -327,16 +334,16 @@ class EntryShape(s.Serializer):
     seeds = s.IntegerField()
     axes = AxisShape(many=True)
     sizing = SizingWanted(allow_null=True)
-    objective = ObjectiveShape(allow_null=True, help_text=N_("The scenario's."))
+    objective = ObjectiveShape(allow_null=True, help_text=N_("The scenario's SLO."))
     cells_total = s.IntegerField()
-    done = s.IntegerField(help_text=N_("Replications done, including pilot runs."))
-    total = s.IntegerField(help_text=N_("For a sizing: those known so far."))
+    done = s.IntegerField(help_text=N_("Completed replications, including pilot runs."))
+    total = s.IntegerField(help_text=N_("For a sizing: the replications scheduled so far."))
     engine_version = s.CharField()
     events = s.IntegerField()
     requests = s.IntegerField()
-    seconds = s.FloatField(allow_null=True, help_text=N_("How long it has taken."))
-    stamp = s.IntegerField(help_text=N_("Grows with every change: send it back as `since`."))
-    remaining_s = s.FloatField(allow_null=True, required=False, help_text=N_("How long it may still take, while it goes on: an estimate."))
+    seconds = s.FloatField(allow_null=True, help_text=N_("Elapsed time."))
+    stamp = s.IntegerField(help_text=N_("Increases with every change. Pass it back as `since`."))
+    remaining_s = s.FloatField(allow_null=True, required=False, help_text=N_("Estimated time remaining while the experiment is running."))
     error = s.CharField(allow_null=True)
     visibility = s.ChoiceField(choices=shapes.VISIBILITIES)
     mine = s.BooleanField()
@@ -346,7 +353,8 @@ class EntryShape(s.Serializer):
 class ExperimentShape(EntryShape):
     """A grid of Configs times many seeds, or the smallest number of servers that is enough."""
 
-    metrics = MetricShape(many=True, required=False, help_text=N_("Only where the system's own metrics are estimated: those measured so far."))
+    metrics = MetricShape(many=True, required=False, help_text=N_("The metrics measured so far. Present only for experiments on a "
+                                                                  "system's own metrics."))
     compared = s.IntegerField(allow_null=True, required=False, help_text=N_("The axis whose values are compared."))
     cells = either("AnyCell", CellShape, MetricCell, many=True)
     answer = AnswerShape(allow_null=True)

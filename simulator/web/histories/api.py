@@ -29,7 +29,8 @@ class Judge(Api):
         return [*super().get_throttles(), Heavy()]
 
     @operation(
-        N_("Which consistency models a history satisfies: an order that proves it, or the smallest part that has none. Nothing is stored."),
+        N_("Checks which consistency models a history satisfies, and returns a valid order or a minimal counterexample for each. "
+           "Nothing is stored."),
         history_shapes.JudgedHistories, 400, 413, 415,
         body={"application/json": history_shapes.NewJudgement, "multipart/form-data": history_shapes.JudgedFile})
     def post(self, request):
@@ -64,7 +65,7 @@ class Verdicts(Api):
         """The run is computed again."""
         return [*super().get_throttles(), Heavy()]
 
-    @operation(N_("What every consistency model says about what the clients of a run saw."), history_shapes.VerdictsShape, 409, 413)
+    @operation(N_("The verdict of each consistency model on a run's client history."), history_shapes.VerdictsShape, 409, 413)
     def get(self, request, id):
         return Response(told(service.verdicts(lookup.run(id, self.who))))
 
@@ -87,7 +88,7 @@ def _text(history) -> str:
         return history
     if isinstance(history, list):
         return "\n".join(json.dumps(entry) for entry in history)
-    raise Mistake("history", N_("history must be a text, or a list of entries."))
+    raise Mistake("history", N_("history must be a string or a list of entries."))
 
 
 def _asked(wanted: dict, initial: tuple | None) -> dict:

@@ -9,15 +9,16 @@ MODELS = ("linearizable", "sequential", "causal", "read_your_writes", "monotonic
 LEVELS = ("strict-serializable", "serializable", "snapshot-isolation", "repeatable-read", "read-committed", "read-uncommitted")
 PROMISES = ("exactly_once", "at_least_once", "at_most_once", "in_order", "one_log")
 OBJECTS = ("register", "text", "lock", "set", "counter", "queue", "unordered-queue", "log")
-INITIAL = N_("The initial value. If left out it is null, unless only one other value fits.")
-OBJECT = N_("What the operations are done to; derived from their names if left out.")
+INITIAL = N_("The initial value. Defaults to null, unless exactly one other value fits the history.")
+OBJECT = N_("The data type that the operations act on; inferred from their names if omitted.")
 
 
 class NewJudgement(s.Serializer):
     """A history as text (Jepsen's EDN or JSON, rows of a run, lines of events), or as a list of JSON entries."""
 
-    history = s.JSONField(help_text=N_("The text of the file, or a list of its entries as JSON."))
-    models = s.ListField(child=s.ChoiceField(choices=(*MODELS, *LEVELS, *PROMISES)), required=False, min_length=1, help_text=N_("Only these; if left out, all that apply."))
+    history = s.JSONField(help_text=N_("The contents of the file, or a list of its entries as JSON."))
+    models = s.ListField(child=s.ChoiceField(choices=(*MODELS, *LEVELS, *PROMISES)), required=False, min_length=1, help_text=N_(
+        "The models to check; all applicable models if omitted."))
     initial = s.JSONField(required=False, allow_null=True, help_text=INITIAL)
     object = s.ChoiceField(choices=OBJECTS, required=False, help_text=OBJECT)
 
@@ -25,7 +26,7 @@ class NewJudgement(s.Serializer):
 class JudgedFile(s.Serializer):
     """The same as a file."""
 
-    file = s.FileField(help_text=N_("A history, or an archive of Jepsen's store; at most 16 MB, and 32 MB unpacked."))
+    file = s.FileField(help_text=N_("A history file or an archive of a Jepsen store directory; at most 16 MB, or 32 MB unpacked."))
     initial = s.CharField(required=False, allow_blank=True, max_length=10_000, trim_whitespace=False, help_text=INITIAL)
     object = s.ChoiceField(choices=OBJECTS, required=False, help_text=OBJECT)
 
@@ -44,28 +45,30 @@ class VerdictShape(s.Serializer):
     model = s.ChoiceField(choices=(*MODELS, *LEVELS, *PROMISES))
     title = s.CharField()
     verdict = s.ChoiceField(choices=ANSWERS)
-    said = s.CharField(help_text=N_("Why, in one sentence."))
-    key = s.CharField(allow_null=True, help_text=N_("The key that it is about, where it is about one."))
-    witness = s.ListField(child=s.IntegerField(), allow_null=True, help_text=N_("Ids of operations in an order that explains all answers."))
-    conflict = s.ListField(child=s.IntegerField(), allow_null=True, help_text=N_("Ids of the smallest part that cannot be explained."))
+    said = s.CharField(help_text=N_("A one-sentence explanation of the verdict."))
+    key = s.CharField(allow_null=True, help_text=N_("The key concerned, if the verdict is about a single key."))
+    witness = s.ListField(child=s.IntegerField(), allow_null=True, help_text=N_("Operation IDs in an order that explains all results."))
+    conflict = s.ListField(child=s.IntegerField(), allow_null=True, help_text=N_("Operation IDs of the minimal counterexample."))
     smallest = s.BooleanField(help_text=N_("Whether the conflict is known to be minimal."))
     steps = s.IntegerField(help_text=N_("How many steps the check took."))
     variants = VariantsShape(required=False)
-    sources = s.ListField(child=s.IntegerField(), required=False, help_text=N_("The operations of the conflict that only wrote what "
-                                                                               "others of it read."))
-    stuck = s.IntegerField(required=False, help_text=N_("The operation whose answer no order can explain."))
-    anomaly = s.CharField(required=False, help_text=N_("Of transactions and logs: the name of what breaks this model."))
-    count = s.IntegerField(required=False, help_text=N_("Of logs: how often it was found."))
-    unseen = s.IntegerField(required=False, help_text=N_("Of logs: how many committed records were never read, but are not known to be lost."))
+    sources = s.ListField(child=s.IntegerField(), required=False, help_text=N_(
+        "Operations that are in the conflict only because they wrote values read by others in it."))
+    stuck = s.IntegerField(required=False, help_text=N_("The operation whose result no order can explain."))
+    anomaly = s.CharField(required=False, help_text=N_("For transactions and logs: the name of the anomaly that violates this model."))
+    count = s.IntegerField(required=False, help_text=N_("For logs: the number of occurrences."))
+    unseen = s.IntegerField(required=False, help_text=N_("For logs: the number of committed records that were never read but are not "
+                                                         "known to be lost."))
 
 
 class AnomaliesShape(s.Serializer):
     """Ids of operations, by what went wrong."""
 
-    stale = s.ListField(child=s.IntegerField(), help_text=N_("Reads of what had been overwritten before they began."))
-    lost = s.ListField(child=s.IntegerField(), help_text=N_("Writes that were acknowledged and are gone for good."))
-    duplicated = s.ListField(child=s.IntegerField(), help_text=N_("Writes whose value was back for good after a newer one had been seen."))
-    unseen = s.ListField(child=s.IntegerField(), required=False, help_text=N_("Of logs: the operations that sent an unseen record."))
+    stale = s.ListField(child=s.IntegerField(), help_text=N_("Reads that returned a value overwritten before they began."))
+    lost = s.ListField(child=s.IntegerField(), help_text=N_("Writes that were acknowledged but permanently lost."))
+    duplicated = s.ListField(child=s.IntegerField(), help_text=N_("Writes whose value reappeared permanently after a newer value had "
+                                                                  "been read."))
+    unseen = s.ListField(child=s.IntegerField(), required=False, help_text=N_("For logs: the operations that sent an unseen record."))
 
 
 class IsolationStep(s.Serializer):
@@ -73,22 +76,24 @@ class IsolationStep(s.Serializer):
 
     source = s.IntegerField()
     target = s.IntegerField()
-    kind = s.ChoiceField(choices=("ww", "wr", "rw", "rt"), help_text=N_("The target overwrote it, read it, overwrote what it had read, or began after its end."))
+    kind = s.ChoiceField(choices=("ww", "wr", "rw", "rt"), help_text=N_(
+        "The dependency type: write-write (ww), write-read (wr), read-write anti-dependency (rw) or real-time order (rt)."))
     key = s.CharField(allow_null=True)
-    inferred = s.BooleanField(help_text=N_("Whether nobody saw this order of two writes, but the opposite order is impossible, too."))
-    said = s.CharField(help_text=N_("The step in one sentence."))
+    inferred = s.BooleanField(help_text=N_("Whether the order of the two writes is inferred: no read observed it, but the opposite "
+                                           "order is impossible too."))
+    said = s.CharField(help_text=N_("A one-sentence description of the step."))
 
 
 class IsolationAnomaly(s.Serializer):
     """What went wrong between transactions; where its steps make a circle, they end where they begin."""
 
-    name = s.CharField(help_text=N_("As Elle names it, such as G2-item."))
+    name = s.CharField(help_text=N_("The anomaly's name in Elle, such as G2-item."))
     title = s.CharField()
-    said = s.CharField(help_text=N_("What it means, in one sentence."))
-    count = s.IntegerField(help_text=N_("How often it was found; of several cycles, the smallest one is given."))
-    transactions = s.ListField(child=s.IntegerField(), help_text=N_("Ids of the operations that it is about."))
+    said = s.CharField(help_text=N_("A one-sentence description of the anomaly."))
+    count = s.IntegerField(help_text=N_("The number of occurrences; if there are several cycles, the smallest is returned."))
+    transactions = s.ListField(child=s.IntegerField(), help_text=N_("IDs of the operations involved."))
     steps = IsolationStep(many=True)
-    smallest = s.BooleanField(help_text=N_("Whether it is known that there is no smaller cycle of this name."))
+    smallest = s.BooleanField(help_text=N_("Whether this is known to be the smallest cycle of its type."))
 
 
 class VerdictsShape(s.Serializer):
@@ -97,8 +102,8 @@ class VerdictsShape(s.Serializer):
     verdict = s.ChoiceField(choices=ANSWERS, help_text=N_("The overall verdict: no if any checked model is violated."))
     verdicts = VerdictShape(many=True)
     anomalies = AnomaliesShape()
-    isolation = IsolationAnomaly(many=True, allow_null=True, help_text=N_("What went wrong between transactions, starting with what "
-                                                                          "breaks the weakest model; null if there are none."))
+    isolation = IsolationAnomaly(many=True, allow_null=True, help_text=N_(
+        "Transaction anomalies, starting with those that violate the weakest model; null if the history has no transactions."))
 
 
 class ClientOperation(s.Serializer):
@@ -112,7 +117,7 @@ class ClientOperation(s.Serializer):
     result = s.JSONField(allow_null=True)
     invoked_ns = s.IntegerField()
     completed_ns = s.IntegerField(allow_null=True)
-    outcome = s.CharField(help_text=N_("ok, fail (it did not happen) or info (nobody knows)."))
+    outcome = s.CharField(help_text=N_("ok, fail (did not take effect) or info (outcome unknown)."))
 
 
 class FaultBand(s.Serializer):
@@ -127,13 +132,13 @@ class JudgedHistory(VerdictsShape):
     """One history of a file, and its verdicts."""
 
     name = s.CharField(allow_blank=True)
-    expected = s.ChoiceField(choices=ANSWERS, allow_null=True, help_text=N_("What the file itself says about linearizability."))
-    object = s.ChoiceField(choices=OBJECTS, help_text=N_("What the operations are done to."))
+    expected = s.ChoiceField(choices=ANSWERS, allow_null=True, help_text=N_("The linearizability verdict recorded in the file itself."))
+    object = s.ChoiceField(choices=OBJECTS, help_text=N_("The data type that the operations act on."))
     initial = s.JSONField(allow_null=True, help_text=N_("The initial value."))
-    guessed = s.BooleanField(help_text=N_("Whether that is a guess: no other value fits."))
+    guessed = s.BooleanField(help_text=N_("Whether the initial value was inferred because no other value fits."))
     operations = ClientOperation(many=True)
     faults = FaultBand(many=True)
-    timed = s.BooleanField(help_text=N_("Whether its times are real; without a clock they are the numbers of the entries."))
+    timed = s.BooleanField(help_text=N_("Whether the history has real timestamps; if not, entry numbers are used as times."))
 
 
 class JudgedHistories(s.Serializer):

@@ -16,7 +16,7 @@ from simulator.web.hunts import presentation as hunt_presentation, shapes as hun
 class Hunts(Api):
     """One's own hunts."""
 
-    @operation(N_("Your hunts, newest first; `?state=` filters."), shapes.page_of(hunt_shapes.HuntShape), 400,
+    @operation(N_("List your hunts, newest first. Filter with `?state=`."), shapes.page_of(hunt_shapes.HuntShape), 400,
                operation_id="hunts_list", parameters=[OpenApiParameter("state", str, enum=State.values), *PAGING])
     def get(self, request):
         rows = access.mine(self.who, Hunt.objects.select_related("scenario").order_by("-created"))
@@ -25,7 +25,7 @@ class Hunts(Api):
         return paged(self, rows, lambda row: hunt_presentation.hunt(row, self.who))
 
     @operation(
-        N_("Search seeds of a scenario or of a whole document; if its nemesis is off, it is switched on."),
+        N_("Start a hunt over the seeds of a scenario or a full document. The nemesis is enabled if it is off."),
         hunt_shapes.HuntShape, 400, 413, 415, status=201, body=hunt_shapes.NewHunt)
     def post(self, request):
         wanted = checked(hunt_shapes.NewHunt, request)
@@ -43,14 +43,14 @@ class OneHunt(Api):
     def get(self, request, id):
         return Response(hunt_presentation.hunt(lookup.hunt(id, self.who), self.who))
 
-    @operation(N_("Change who may see it and the runs it made."), hunt_shapes.HuntShape, 400, 409, 415, body=shapes.VisibilityOnly,
+    @operation(N_("Change the visibility of the hunt and its runs."), hunt_shapes.HuntShape, 400, 409, 415, body=shapes.VisibilityOnly,
                parameters=CONFIRM)
     def patch(self, request, id):
         hunt = lookup.hunt(id, self.who)
         service.set_visibility(hunt, checked(shapes.VisibilityOnly, request)["visibility"], self.who, confirmed(request))
         return Response(hunt_presentation.hunt(hunt, self.who))
 
-    @operation(N_("Delete one of your hunts; the runs it made stay."), None, 409, status=204)
+    @operation(N_("Delete one of your hunts. Its runs are kept."), None, 409, status=204)
     def delete(self, request, id):
         service.delete(lookup.hunt(id, self.who), self.who)
         return Response(status=204)
@@ -59,7 +59,7 @@ class OneHunt(Api):
 class Cancel(Api):
     """Stop searching."""
 
-    @operation(N_("Stop it; what was found is kept. A hunt that has ended stays as it is."), hunt_shapes.HuntShape, body=None)
+    @operation(N_("Cancel the hunt and keep its findings. Has no effect on a finished hunt."), hunt_shapes.HuntShape, body=None)
     def post(self, request, id):
         service.cancel_hunt(lookup.hunt(id, self.who), self.who)
         return Response(hunt_presentation.hunt(lookup.hunt(id, self.who), self.who))

@@ -19,7 +19,7 @@ def form_of(system: dict, proposal: dict, values: dict | None) -> dict:
     nemesis = proposal["config"]["nemesis"] | (now["config"].get("nemesis", {}))
     chosen = now["config"].get("faulty", "none")
     options = resolved(system["schema"]["properties"]["nemesis"], system["schema"])["properties"]
-    bugs = [{"key": "none", "sentence": _("None: the system works as it should"), "chosen": chosen == "none"}]
+    bugs = [{"key": "none", "sentence": _("None (correct implementation)"), "chosen": chosen == "none"}]
     bugs += [{**twin, "chosen": twin["key"] == chosen} for twin in system["twins"]]
     spare = options["spare"]
     return {
@@ -54,7 +54,7 @@ def _faults(system: dict, node: dict, chosen) -> list[dict]:
     labels = node.get("labels", {})
     return [{
         "key": key, "title": labels.get(key, key), "chosen": key in chosen,
-        "refused": system["refuses"].get(key) or ("" if key in kinds else _("There is no such fault in this system.")),
+        "refused": system["refuses"].get(key) or ("" if key in kinds else _("This system does not support that fault.")),
     } for key in node["enum"]]
 
 

@@ -52,13 +52,13 @@ def _tone(hunt: dict) -> str:
 def _sentence(hunt: dict) -> str:
     done, broken = hunt["done"], hunt["violations"]
     if not done:
-        return _("The first seeds are being searched.") if hunt["phase"] else _("No seed was searched.")
+        return _("Searching the first seeds.") if hunt["phase"] else _("No seeds were searched.")
     seeds = number_format(done, use_l10n=True, force_grouping=True)
     if not broken:
-        sentence = ngettext("No promise was broken in {seeds} seed.", "No promise was broken in {seeds} seeds.", done).format(seeds=seeds)
-        bound = _("With 95 % confidence, fewer than {share} of all seeds break a promise.").format(share=percent(hunt["interval"][1]))
+        sentence = ngettext("No invariant violated in {seeds} seed.", "No invariant violated in {seeds} seeds.", done).format(seeds=seeds)
+        bound = _("With 95 % confidence, fewer than {share} of all seeds violate an invariant.").format(share=percent(hunt["interval"][1]))
         return f"{sentence} {bound}"
-    sentence = ngettext("{count} of {seeds} seeds broke a promise.", "{count} of {seeds} seeds broke a promise.", broken)
+    sentence = ngettext("{count} of {seeds} seeds violated an invariant.", "{count} of {seeds} seeds violated an invariant.", broken)
     return sentence.format(count=number_format(broken, use_l10n=True, force_grouping=True), seeds=seeds)
 
 
@@ -69,15 +69,15 @@ def _shrunk(hunt: dict) -> str:
         return ""
     before, after = len(worst["actions"]), len(small["actions"])
     if after == 0:
-        return _("No fault is needed: with this seed the promise is broken without one.")
+        return _("This seed violates the invariant without any faults.")
     values = {"after": after, "before": before, "tried": small["tried"]}
     if small["minimal"]:
         sentence = ngettext(
-            "{after} of {before} faults is left, after {tried} tries: without it the promise holds.",
-            "{after} of {before} faults are left, after {tried} tries: without any one of them the promise holds.", after)
+            "Shrunk to {after} of {before} faults (attempts: {tried}). Without this fault, the invariant holds.",
+            "Shrunk to {after} of {before} faults (attempts: {tried}). If any one of them is removed, the invariant holds.", after)
         return sentence.format(**values)
-    return ngettext("{after} of {before} faults is left so far, after {tried} tries.",
-                    "{after} of {before} faults are left so far, after {tried} tries.", after).format(**values)
+    return ngettext("Shrunk to {after} of {before} faults so far (attempts: {tried}).",
+                    "Shrunk to {after} of {before} faults so far (attempts: {tried}).", after).format(**values)
 
 
 def _figure(hunt: dict) -> dict:

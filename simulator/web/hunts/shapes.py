@@ -12,11 +12,11 @@ class NewHunt(s.Serializer):
 
     scenario = s.SlugField(max_length=100, required=False)
     document = shapes.Document(required=False)
-    config = shapes.Document(required=False, help_text=N_("What differs from the scenario's Config: the bug to find, the nemesis."))
+    config = shapes.Document(required=False, help_text=N_("Overrides for the scenario's Config, such as the planted bug or the nemesis."))
     seeds = s.IntegerField(min_value=1, max_value=2**31 - 1, default=1000)
     first_seed = s.IntegerField(min_value=0, max_value=2**53 - 1, default=1)
     model = s.ChoiceField(choices=("", *MODELS), default="", help_text=N_(
-        "Check what clients see against this consistency model, instead of the run against the system's promises."))
+        "Check the client history against this consistency model instead of checking the system's invariants."))
 
     validate = shapes.NewRun.validate
 
@@ -39,7 +39,8 @@ class FindingShape(s.Serializer):
 class WorstShape(FindingShape):
     """The finding that comes first in simulated time; of equal ones the lowest seed's."""
 
-    actions = SaidAction(many=True, allow_null=True, help_text=N_("Everything that was done until then; null until it has been examined."))
+    actions = SaidAction(many=True, allow_null=True, help_text=N_("All actions applied up to that time; null until the seed has been "
+                                                                  "examined."))
 
 
 class ShrunkShape(s.Serializer):
@@ -58,32 +59,32 @@ class HuntShape(s.Serializer):
     id = s.UUIDField()
     state = s.ChoiceField(choices=("queued", "running", "done", "cancelled", "failed", "budget"))
     phase = s.ChoiceField(choices=("searching", "shrinking"), allow_null=True)
-    unattended = s.BooleanField(help_text=N_("Whether it waits, and no worker answers."))
+    unattended = s.BooleanField(help_text=N_("Whether it is queued while no worker is responding."))
     title = s.CharField()
     system = s.CharField()
     scenario = s.CharField(allow_null=True)
     config = shapes.Free()
-    model = s.CharField(allow_blank=True, help_text=N_("The consistency model that histories are checked against; empty: the system's own "
-                                                       "promises."))
-    wanted = s.CharField(help_text=N_("What must hold, in words."))
-    faulty = s.CharField(help_text=N_("The bug that was switched on, or none."))
+    model = s.CharField(allow_blank=True, help_text=N_("The consistency model that histories are checked against; empty if the system's "
+                                                       "invariants are checked."))
+    wanted = s.CharField(help_text=N_("A description of what is being checked."))
+    faulty = s.CharField(help_text=N_("The planted bug that was enabled, or none."))
     duration_ns = s.IntegerField()
     first_seed = s.IntegerField()
     seeds = s.IntegerField()
     done = s.IntegerField()
     engine_version = s.CharField()
     events = s.IntegerField()
-    violations = s.IntegerField(help_text=N_("Seeds that broke a promise."))
-    rate = s.FloatField(allow_null=True, help_text=N_("Violations per seed searched; null before the first."))
-    interval = s.ListField(child=s.FloatField(), min_length=2, max_length=2, help_text=N_("Wilson's 95 % interval of the rate."))
-    properties = s.DictField(child=s.IntegerField(), help_text=N_("Seeds that broke it, by promise."))
-    reached = s.DictField(child=s.IntegerField(), help_text=N_("Seeds in which it happened, by `sometimes` property."))
-    first = s.DictField(child=FindingShape(), help_text=N_("The earliest finding, by promise."))
+    violations = s.IntegerField(help_text=N_("Seeds that violated an invariant."))
+    rate = s.FloatField(allow_null=True, help_text=N_("Violations per seed searched; null until the first seed has finished."))
+    interval = s.ListField(child=s.FloatField(), min_length=2, max_length=2, help_text=N_("The 95 % Wilson confidence interval for the rate."))
+    properties = s.DictField(child=s.IntegerField(), help_text=N_("Number of violating seeds per invariant."))
+    reached = s.DictField(child=s.IntegerField(), help_text=N_("Number of seeds that reached each coverage check (`sometimes` property)."))
+    first = s.DictField(child=FindingShape(), help_text=N_("The earliest violation of each invariant."))
     earliest = FindingShape(many=True)
     worst = WorstShape(allow_null=True)
-    worst_run = s.CharField(allow_null=True, help_text=N_("The stage of the worst seed's run, at the moment."))
+    worst_run = s.CharField(allow_null=True, help_text=N_("URL of the worst seed's run, at the time of the violation."))
     shrunk = ShrunkShape(allow_null=True)
-    run = s.CharField(allow_null=True, help_text=N_("The stage of the minimal schedule's run, at the moment."))
+    run = s.CharField(allow_null=True, help_text=N_("URL of the minimal schedule's run, at the time of the violation."))
     error = s.CharField(allow_null=True)
     visibility = s.ChoiceField(choices=shapes.VISIBILITIES)
     mine = s.BooleanField()
@@ -111,5 +112,6 @@ class WhyShape(s.Serializer):
     lamport = s.IntegerField()
     vector = s.DictField(child=s.IntegerField())
     slice = Reason(many=True)
-    broken_rule = Reason(allow_null=True, help_text=N_("For a broken promise: where the rule that was switched off was broken."))
-    engine_version = s.CharField(help_text=N_("The engine that explains: today's. What an older one computed is explained where both agree."))
+    broken_rule = Reason(allow_null=True, help_text=N_("For an invariant violation: where the rule omitted by the planted bug was broken."))
+    engine_version = s.CharField(help_text=N_("The current engine version, which produces the explanation. A run from an older engine "
+                                              "is explained only if both engines agree."))

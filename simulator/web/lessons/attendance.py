@@ -81,5 +81,5 @@ class Attendance:
 def _text(said: dict[str, Any], name: str) -> str:
     value = said.get(name)
     if not isinstance(value, str) or len(value) > 64:
-        raise Mistake(name, Phrase(N_("{field} must be a text of at most {most} characters."), field=name, most=64))
+        raise Mistake(name, Phrase(N_("{field} must be a string of at most {most} characters."), field=name, most=64))
     return value

@@ -34,7 +34,7 @@ class Recordings(Upload):
     """Recorded traffic that may be listed to the asker."""
 
     @operation(
-        N_("Your recordings and the public ones, newest first."),
+        N_("List your recordings and the public recordings, newest first."),
         shapes.page_of(shapes.RecordingShape), 400, operation_id="recordings_list", parameters=PAGING)
     def get(self, request):
         rows = access.visible(self.who, Recording.objects.defer("arrays").order_by("-created"))
@@ -57,7 +57,7 @@ class Preview(Upload):
     """A look at a file."""
 
     @operation(
-        N_("What the file would become as a recording with this mapping (or the one that fits best)."),
+        N_("Preview the file as a recording, using this mapping or the best-fitting one."),
         shapes.PreviewShape, 400, 413, 415, body=shapes.PreviewRecording)
     def post(self, request):
         access.needs_create(self.who)
@@ -69,7 +69,7 @@ class Architecture(Upload):
     """What a file shows of a system, as a scenario."""
 
     @operation(
-        N_("Make a scenario of your own out of traces or a compose file."),
+        N_("Create a custom scenario from traces or a Compose file."),
         shapes.WholeScenario, 400, 413, 415, status=201, body=shapes.NewArchitecture)
     def post(self, request):
         access.needs_create(self.who)
@@ -81,11 +81,11 @@ class Architecture(Upload):
 class OneRecording(Api):
     """One recording."""
 
-    @operation(N_("The recording with its preview: rate over time, burstiness, span."), shapes.RecordingShape)
+    @operation(N_("Get a recording and its preview: request rate over time, burstiness and time span."), shapes.RecordingShape)
     def get(self, request, key):
         return Response(shown.whole_recording(lookup.recording(key, self.who), self.who))
 
-    @operation(N_("Change who may see it."), shapes.RecordingShape, 400, 415, body=shapes.VisibilityOnly)
+    @operation(N_("Change its visibility."), shapes.RecordingShape, 400, 415, body=shapes.VisibilityOnly)
     def patch(self, request, key):
         recording = lookup.recording(key, self.who)
         service.set_visibility(recording, checked(shapes.VisibilityOnly, request)["visibility"], self.who)

@@ -44,7 +44,7 @@ def check(who: access.Who, length: int) -> None:
     """Mistake where a body of `length` bytes holds more than `who` may upload."""
     most = who.budget.upload_bytes
     if length > most + HEADS_BYTES:
-        raise Mistake("file", Phrase(N_("file must be at most {most:,} bytes."), most=most), status=413)
+        raise Mistake("file", Phrase(N_("file must not exceed {most:,} bytes."), most=most), status=413)
 
 
 def _refusal(scope: dict[str, Any]) -> Response | None:

@@ -24,7 +24,7 @@ DIGITS = 15
 class Runs(Api):
     """One's own runs."""
 
-    @operation(N_("Your runs, newest first; `?state=` filters."), shapes.page_of(shapes.RunShape), 400, operation_id="runs_list",
+    @operation(N_("List your runs, newest first. Filter with `?state=`."), shapes.page_of(shapes.RunShape), 400, operation_id="runs_list",
                parameters=[OpenApiParameter("state", str, enum=State.values), *PAGING])
     def get(self, request):
         rows = access.mine(self.who, Run.objects.select_related("scenario").order_by("-created", "lane"))
@@ -33,7 +33,7 @@ class Runs(Api):
         return paged(self, rows, lambda row: shown.run(row, self.who))
 
     @operation(
-        N_("Start a run of a scenario or of a whole document."),
+        N_("Start a run from a scenario or a full document."),
         shapes.RunShape, 400, 413, 415, status=201, body=shapes.NewRun)
     def post(self, request):
         wanted = checked(shapes.NewRun, request)
@@ -53,7 +53,7 @@ class Import(Api):
         return [*super().get_throttles(), Heavy()]
 
     @operation(
-        N_("Start a run from what /api/runs/<id>/document.json returned; it ends with the same digest."),
+        N_("Start a run from the output of /api/runs/<id>/document.json. It produces the same digest."),
         shapes.RunShape, 400, 413, 415, status=201, body=OpenApiTypes.OBJECT)
     def post(self, request):
         access.needs_create(self.who)
@@ -71,13 +71,13 @@ class OneRun(Api):
     def get(self, request, id):
         return Response(shown.run(lookup.run(id, self.who), self.who))
 
-    @operation(N_("Change who may see it, and whether it is kept."), shapes.RunShape, 400, 409, 415, body=shapes.Kept, parameters=CONFIRM)
+    @operation(N_("Change its visibility and whether it is exempt from automatic deletion."), shapes.RunShape, 400, 409, 415, body=shapes.Kept, parameters=CONFIRM)
     def patch(self, request, id):
         run = lookup.run(id, self.who)
         change(run, checked(shapes.Kept, request), self.who, confirmed(request))
         return Response(shown.run(run, self.who))
 
-    @operation(N_("Delete one of your runs; its branches stay whole."), None, 409, status=204, parameters=CONFIRM)
+    @operation(N_("Delete one of your runs. Its branches are kept."), None, 409, status=204, parameters=CONFIRM)
     def delete(self, request, id):
         service.delete(lookup.run(id, self.who), self.who, confirmed(request))
         return Response(status=204)
@@ -95,7 +95,7 @@ class Branch(Api):
     """What-if."""
 
     @operation(
-        N_("A new run that shares this one's past up to `at_ns` and then differs by the Action."),
+        N_("Create a branch: a new run that is identical up to `at_ns`, where the action is applied."),
         shapes.RunShape, 400, 413, 415, status=201, body=shapes.Branching)
     def post(self, request, id):
         run = lookup.run(id, self.who)
@@ -108,7 +108,7 @@ class Cancel(Api):
     """Stop computing."""
 
     @operation(
-        N_("Stop it; what was computed is kept. A run that has ended stays as it is."),
+        N_("Cancel the run and keep the results so far. Has no effect on a finished run."),
         shapes.RunShape, body=None)
     def post(self, request, id):
         run = lookup.run(id, self.who)
@@ -120,7 +120,7 @@ class Anew(Api):
     """The same again."""
 
     @operation(
-        N_("Compute the same run with today's engine; the new run also shows the older result."),
+        N_("Recompute the run with the current engine. The new run also shows the older result."),
         shapes.RunShape, 400, 413, status=201, body=None)
     def post(self, request, id):
         made = service.compute_anew(lookup.run(id, self.who), self.who)
@@ -139,15 +139,15 @@ class OneSegment(Api):
     """One Segment."""
 
     @operation(
-        N_("zlib over msgpack; columns as typed little-endian binary."),
+        N_("zlib-compressed msgpack, with columns as typed little-endian binary."),
         BINARY, 400, 413, media="application/octet-stream", parameters=[OpenApiParameter("v", int, description=N_(
-            "The newest version that you can read; 1 by default. In version 2 a change of a protocol's field may list only what was added "
-            "and removed."))])
+            "The newest format version that the client supports; 1 by default. In version 2, a change to a protocol field may list only "
+            "additions and removals."))])
     def get(self, request, id, number):
         run = lookup.run(id, self.who)
         newest = request.query_params.get("v", "1")
         if not (newest.isascii() and newest.isdecimal() and len(newest) <= DIGITS and int(newest)):
-            raise Mistake("v", N_("v must be the newest version that you can read, a whole number from 1."))
+            raise Mistake("v", N_("v must be a positive integer: the newest format version that the client supports."))
         payload = service.segment_payload(run, number) if number < run.segment_count else None
         if payload is None:
             raise Http404(f"no segment {number}")
@@ -167,20 +167,21 @@ class Why(Api):
         return [*super().get_throttles(), *([] if known else [Heavy()])]
 
     @operation(
-        N_("The smallest slice of the past that explains an event of a protocol: at most 20 events, a sentence each."),
-        hunt_shapes.WhyShape, 400, 409, 413, parameters=[OpenApiParameter("event", int, required=True, description=N_("The event's number: of a message, a timer, a start, an Action."))])
+        N_("The minimal causal history of a protocol event: at most 20 events, each described in one sentence."),
+        hunt_shapes.WhyShape, 400, 409, 413, parameters=[OpenApiParameter("event", int, required=True, description=N_(
+            "The event number of a message, timer, node start or action."))])
     def get(self, request, id):
         run = lookup.run(id, self.who)
         event = request.query_params.get("event", "")
         if not (event.isascii() and event.isdecimal()) or len(event) > DIGITS:
-            raise Mistake("event", N_("event must be the number of an event, a whole number from 0."))
+            raise Mistake("event", N_("event must be an event number (a non-negative integer)."))
         return Response(service.why(run, int(event), self.who))
 
 
 class Summary(Api):
     """The numbers of a run."""
 
-    @operation(N_("The summary; 404 until the run has one."), OpenApiTypes.OBJECT)
+    @operation(N_("The run's summary; 404 until it is available."), OpenApiTypes.OBJECT)
     def get(self, request, id):
         run = lookup.run(id, self.who)
         summary = service.discreet(service.summary(run), run, self.who)

@@ -16,14 +16,14 @@ class Comparisons(Api):
     """One's own comparisons."""
 
     @operation(
-        N_("Your comparisons, newest first."),
+        N_("List your comparisons, newest first."),
         shapes.page_of(shapes.ComparisonShape), 400, operation_id="comparisons_list", parameters=PAGING)
     def get(self, request):
         rows = access.mine(self.who, Comparison.objects.prefetch_related("runs").order_by("-created"))
         return paged(self, rows, lambda row: shown.comparison(row, self.who))
 
     @operation(
-        N_("Start two to four runs of one scenario; each lane says what it changes in the Config."),
+        N_("Start two to four runs of one scenario. Each lane specifies its Config overrides."),
         shapes.ComparisonShape, 400, 413, 415, status=201, body=shapes.NewComparison)
     def post(self, request):
         wanted = checked(shapes.NewComparison, request)
@@ -38,17 +38,17 @@ class Comparisons(Api):
 class OneComparison(Api):
     """One comparison."""
 
-    @operation(N_("The comparison with its runs, by lane."), shapes.ComparisonShape)
+    @operation(N_("Get a comparison and its runs, in lane order."), shapes.ComparisonShape)
     def get(self, request, id):
         return Response(shown.comparison(lookup.comparison(id, self.who), self.who))
 
-    @operation(N_("Change who may see it and its runs, and whether it is kept."), shapes.ComparisonShape, 400, 409, 415, body=shapes.Kept, parameters=CONFIRM)
+    @operation(N_("Change the visibility of the comparison and its runs, and whether it is exempt from automatic deletion."), shapes.ComparisonShape, 400, 409, 415, body=shapes.Kept, parameters=CONFIRM)
     def patch(self, request, id):
         comparison = lookup.comparison(id, self.who)
         change(comparison, checked(shapes.Kept, request), self.who, confirmed(request))
         return Response(shown.comparison(lookup.comparison(id, self.who), self.who))
 
-    @operation(N_("Delete it with its runs; their branches stay whole."), None, 409, status=204, parameters=CONFIRM)
+    @operation(N_("Delete the comparison and its runs. Their branches are kept."), None, 409, status=204, parameters=CONFIRM)
     def delete(self, request, id):
         service.delete(lookup.comparison(id, self.who), self.who, confirmed(request))
         return Response(status=204)
@@ -58,7 +58,7 @@ class Branch(Api):
     """What-if, in all lanes at once."""
 
     @operation(
-        N_("A new comparison whose runs share the past up to `at_ns`; then the Action is applied to all of them."),
+        N_("Branch the comparison: the new runs are identical up to `at_ns`, where the action is applied to all of them."),
         shapes.ComparisonShape, 400, 413, 415, status=201, body=shapes.Branching)
     def post(self, request, id):
         wanted = checked(shapes.Branching, request)

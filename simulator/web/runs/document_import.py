@@ -75,7 +75,7 @@ def _without_long_parts(text: mmap.mmap) -> tuple[bytes, dict[str, Column | None
 
 def _append(rest: bytearray, text: mmap.mmap, start: int, end: int) -> None:
     if len(rest) + end - start > REST_BYTES:
-        sentence = N_("Apart from its recordings and its series, a run's document must be at most {most:,} bytes of UTF-8.")
+        sentence = N_("Excluding recordings and time series, a run document must not exceed {most:,} bytes of UTF-8.")
         raise Mistake("", Phrase(sentence, most=REST_BYTES), status=413)
     rest += text[start:end]
 
@@ -106,4 +106,4 @@ def _restore(document: dict[str, object], parts: dict[str, Column | None]) -> No
             if isinstance(recording.get(name), str) and recording[name] in parts:
                 recording[name] = parts.pop(recording[name])
     if parts:
-        raise Mistake("", N_("Only a run's recordings and its series may have long lists."))
+        raise Mistake("", N_("Only a run's recordings and time series may contain long lists."))

@@ -105,7 +105,7 @@ class MessagesCSV(Export):
         """Every message, computed again, none left out; its fields as JSON text."""
         return ({**row, "values": orjson.dumps(row["values"]).decode()} for row in service.export_messages(run))
 
-    @operation(N_("Every message of a protocol: times in ns, from, to, fate, cause, values."), OpenApiTypes.STR, 400, 409, 413, media="text/csv")
+    @operation(N_("Every protocol message: times in ns, sender, receiver, outcome, cause, values."), OpenApiTypes.STR, 400, 409, 413, media="text/csv")
     def get(self, request, id):
         return self.stream(request, id, "csv")
 
@@ -119,7 +119,7 @@ class MessagesJSON(Export):
         """Every message, computed again, none left out."""
         return service.export_messages(run)
 
-    @operation(N_("Every message of a protocol: times in ns, from, to, fate, cause, values."), shapes.Row(many=True), 400, 409, 413, media="application/json")
+    @operation(N_("Every protocol message: times in ns, sender, receiver, outcome, cause, values."), shapes.Row(many=True), 400, 409, 413, media="application/json")
     def get(self, request, id):
         return self.stream(request, id, "json")
 
@@ -133,7 +133,7 @@ class HistoryJSON(Export):
         """Every invocation and every end."""
         return service.export_history(run)
 
-    @operation(N_("What the clients saw: a history in Jepsen's format."), shapes.Row(many=True), 400, 409, 413, media="application/json")
+    @operation(N_("The client history, in Jepsen's format."), shapes.Row(many=True), 400, 409, 413, media="application/json")
     def get(self, request, id):
         return self.stream(request, id, "json")
 
@@ -155,7 +155,7 @@ class HistoryEDN(Text):
 
     name, form, suffix, media = "history", "edn", "edn", "text/plain"
 
-    @operation(N_("What the clients saw, in EDN: Jepsen's own history.edn."), OpenApiTypes.STR, 400, 409, 413, media="text/plain")
+    @operation(N_("The client history as EDN, like Jepsen's history.edn."), OpenApiTypes.STR, 400, 409, 413, media="text/plain")
     def get(self, request, id):
         return self.text(request, id)
 
@@ -165,7 +165,7 @@ class ShiViz(Text):
 
     name, form, suffix, media = "shiviz", "shiviz", "log", "text/plain"
 
-    @operation(N_("Every event with its vector time: a log that ShiViz opens with its default parser."), OpenApiTypes.STR, 400, 409, 413, media="text/plain")
+    @operation(N_("Every event with its vector clock, as a log that ShiViz opens with its default parser."), OpenApiTypes.STR, 400, 409, 413, media="text/plain")
     def get(self, request, id):
         return self.text(request, id)
 
@@ -205,7 +205,7 @@ class SeriesJSON(SeriesCSV):
 class WholeDocument(Export):
     """Everything that a run is."""
 
-    @operation(N_("One document; posted to /api/runs/import/ it gives the same digest."), OpenApiTypes.OBJECT, 409, 413)
+    @operation(N_("The run as a single document. Posting it to /api/runs/import/ reproduces the same digest."), OpenApiTypes.OBJECT, 409, 413)
     def get(self, request, id):
         run = lookup.run(id, self.who)
         answer = download(request, "application/json", document_export.pieces, run, self.who, whole_up_to=WHOLE_BYTES)

@@ -33,7 +33,7 @@ def framed(view: Callable[..., HttpResponse]) -> Callable[..., HttpResponse]:
         try:
             return view(request, **named)
         except Http404:
-            sentence = _("This run is private, or no longer there.")
+            sentence = _("This run is private or no longer exists.")
             return HttpResponse(render_to_string("embed_missing.html", {"sentence": sentence}), status=404)
 
     return answered

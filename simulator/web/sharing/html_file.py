@@ -77,7 +77,7 @@ def page(thing: Run | Comparison, original: str = "") -> str:
     """
     lanes = display.lanes_of(thing)
     if any(lane.state in UNFINISHED for lane in lanes):
-        raise Mistake("run", N_("A file can be made once the run is done."), status=409)
+        raise Mistake("run", N_("The file can be created after the run has finished."), status=409)
     blocks = [service.carried(lane, BLOCKS_AT_MOST // len(lanes)) for lane in lanes]
     beats_ns = [beat["at_ns"] for beat in display.data(thing, lanes)["beats"]]
     extras = [_explanations(lane, beats_ns) for lane in lanes], [_verdicts(lane) for lane in lanes]  # each in a job, which may fail
@@ -129,7 +129,7 @@ def _modules(system: str) -> dict[str, str]:
     """The modules of the stage by the names under which they ask for each other, the one that opens the file first."""
     facts = shown.system(system)
     if facts is None:
-        raise Mistake("system", N_("The system of this run is no longer there."), status=409)
+        raise Mistake("system", N_("This run's system is no longer available."), status=409)
     stage, own = f"distviz/stage/stage_{facts['kernel']}.js", f"distviz/systems/{system}.js"
     has_own = finders.find(own) is not None
     opening = [f'import {{ start }} from "{stage}";', f'import {{ open }} from "{OPENING}";', "open(start);"]

@@ -64,7 +64,7 @@ def tag_of(text: str | None) -> str:
 
 def _object(text: str | None) -> dict:
     if text is None:
-        raise Mistake("", N_("A message must be text: a JSON object."))
+        raise Mistake("", N_("A message must be a text frame containing a JSON object."))
     if len(text) > BYTES_AT_MOST or len(text.encode(errors="replace")) > BYTES_AT_MOST:
         raise Mistake("", Phrase(N_("A message must be at most {most} bytes."), most=BYTES_AT_MOST))
     try:
@@ -100,7 +100,7 @@ def _act(said: dict) -> dict:
         raise Mistake("runs", Phrase(N_("runs must be a list of 1 to {most} runs."), most=LANES_AT_MOST))
     ids = tuple(_uuid(run, f"runs.{number}") for number, run in enumerate(runs))
     if len(set(ids)) < len(ids):
-        raise Mistake("runs", N_("runs must name each run once."))
+        raise Mistake("runs", N_("runs must not contain duplicates."))
     return {"runs": ids, "at_ns": _whole(said.get("at_ns"), "at_ns", 0, LONGEST_NS),
             "action": _action(said.get("action")), "tag": _tag(said)}
 
@@ -110,8 +110,8 @@ def _action(action) -> dict:
         raise Mistake("action", N_("action must be an object with kind, target and params."))
     for name in action:
         if name not in ("kind", "target", "params"):
-            raise Mistake(f"action.{name[:50]}", N_("action takes kind, target and params, nothing else."))
-    wants = {"kind": (str, N_("action.kind must be a text.")), "target": (str, N_("action.target must be a text.")),
+            raise Mistake(f"action.{name[:50]}", N_("action accepts only kind, target and params."))
+    wants = {"kind": (str, N_("action.kind must be a string.")), "target": (str, N_("action.target must be a string.")),
              "params": (dict, N_("action.params must be an object."))}
     whole = {"target": "", "params": {}, **action}
     for name, (kind, sentence) in wants.items():
@@ -131,7 +131,7 @@ def _uuid(value, field: str) -> UUID:
 
 def _whole(value, field: str, least: int, most: int) -> int:
     if isinstance(value, bool) or not isinstance(value, int) or not least <= value <= most:
-        sentence = N_("{field} must be a whole number from {least} to {most}.")
+        sentence = N_("{field} must be an integer from {least} to {most}.")
         raise Mistake(field, Phrase(sentence, field=field, least=least, most=most))
     return value
 
@@ -139,7 +139,7 @@ def _whole(value, field: str, least: int, most: int) -> int:
 def _tag(said: dict) -> str:
     tag = said.get("tag", "")
     if not isinstance(tag, str) or len(tag) > TAG_AT_MOST:
-        raise Mistake("tag", Phrase(N_("tag must be a text of at most {most} characters."), most=TAG_AT_MOST))
+        raise Mistake("tag", Phrase(N_("tag must be a string of at most {most} characters."), most=TAG_AT_MOST))
     return tag
 
 

@@ -32,9 +32,9 @@ export function beatProblems({ beats, duration_s }) {
     const path = `beats.${index}`;
     const empty = [["title", beat.title], ["text", beat.text], ...(beat.turn ? [["turn.label", beat.turn.label]] : [])]
       .filter(([, text]) => isEmpty(text)).map(([key]) => ({ path: `${path}.${key}`, sentence: t("This must not be empty.") }));
-    if (beat.turn && beats.slice(index + 1).some(({ turn }) => turn)) empty.push({ path: `${path}.turn.label`, sentence: t("Only the last moment can have a button.") });
+    if (beat.turn && beats.slice(index + 1).some(({ turn }) => turn)) empty.push({ path: `${path}.turn.label`, sentence: t("Only the last beat can have a button.") });
     const within = typeof beat.at_ns === "number" && beat.at_ns >= 0 && beat.at_ns < duration_s * SECOND;
-    return within ? empty : [{ path: `${path}.at_ns`, sentence: t("This must be from 0 to before the end of the run.") }, ...empty];
+    return within ? empty : [{ path: `${path}.at_ns`, sentence: t("This must be at least 0 and before the end of the run.") }, ...empty];
   });
 }
 
@@ -43,7 +43,7 @@ export function StoryWarning({ form }) {
   const [now, base] = [form.document.value, form.base.value];
   const numbers = now.beats.flatMap(({ text }, index) => (base.beats.some((old) => same(old.text, text)) ? [index + 1] : []));
   if (!numbers.length || sameSetup(now, base)) return null;
-  return html`<p class="note warning" role="status">${t("The story is kept, but these moments were written for a different setup and may no longer be true: {numbers}.", { numbers: numbers.join(t(", ")) })}</p>`;
+  return html`<p class="note warning" role="status">${t("The story is kept, but these beats were written for a different setup and may no longer be accurate: {numbers}.", { numbers: numbers.join(t(", ")) })}</p>`;
 }
 
 /** `beats` and an empty one after them, which takes over the button: only the last one has it. */
@@ -60,18 +60,18 @@ export function BeatsEditor({ form, system, schedule, lanes }) {
   return html`<section class="group wide" data-path="beats" aria-labelledby="beats-title">
     <div class="group-head">
       <h2 id="beats-title">${t("Story")}</h2>
-      <button type="button" class="button small push" id=${idOf("beats")} onClick=${add} disabled=${beats.length >= MOST}>${icon("plus")}${t("Add a moment")}</button>
+      <button type="button" class="button small push" id=${idOf("beats")} onClick=${add} disabled=${beats.length >= MOST}>${icon("plus")}${t("Add a beat")}</button>
     </div>
-    <p class="field-help">${t("Up to five moments, told one after the other while the run plays. Watch the run first, so that what they say is true.")}</p>
+    <p class="field-help">${t("Up to five beats, shown in order during playback. Watch the run first to make sure they are accurate.")}</p>
     ${form.errorAt("beats") && html`<p class="field-error" role="alert">${form.errorAt("beats")}</p>`}
     <ol class="beat-rows">${beats.map((beat, index) => html`<li key=${index} class="beat-row" data-path=${`beats.${index}`}>
-      <${TimeField} form=${form} path=${`beats.${index}.at_ns`} value=${beat.at_ns} label=${t("Time of moment {number}", { number: index + 1 })} />
+      <${TimeField} form=${form} path=${`beats.${index}.at_ns`} value=${beat.at_ns} label=${t("Time of beat {number}", { number: index + 1 })} />
       <div class="beat-texts">
-        <${BothTexts} form=${form} path=${`beats.${index}.title`} title=${t("Title of moment {number}", { number: index + 1 })} most=${40} />
-        <${BothTexts} form=${form} path=${`beats.${index}.text`} title=${t("Text of moment {number}", { number: index + 1 })} most=${400} rows=${2} />
+        <${BothTexts} form=${form} path=${`beats.${index}.title`} title=${t("Title of beat {number}", { number: index + 1 })} most=${40} />
+        <${BothTexts} form=${form} path=${`beats.${index}.text`} title=${t("Text of beat {number}", { number: index + 1 })} most=${400} rows=${2} />
         ${(index === beats.length - 1 || beat.turn) && html`<${Turn} ...${{ form, system, schedule, lanes, beat }} path=${`beats.${index}.turn`} />`}
       </div>
-      <button type="button" class="button quiet icon" onClick=${() => put(beats.filter((other) => other !== beat))} aria-label=${t("Remove moment {number}", { number: index + 1 })}>${icon("close")}</button>
+      <button type="button" class="button quiet icon" onClick=${() => put(beats.filter((other) => other !== beat))} aria-label=${t("Remove beat {number}", { number: index + 1 })}>${icon("close")}</button>
     </li>`)}</ol>
   </section>`;
 }
@@ -95,15 +95,15 @@ function Turn({ form, system, schedule, lanes, beat, path }) {
     return form.set(path, wish === "compare" ? { label, compare: offered } : { label, view: wish.slice(5) });
   };
   return html`<div class="turn">
-    <div class="field"><label for=${idOf(path)}>${t("What the viewer should do then")}</label>
+    <div class="field"><label for=${idOf(path)}>${t("Next step for the viewer")}</label>
       <select class="select" id=${idOf(path)} value=${kind} onChange=${pick}>
         <option value="" selected=${!kind}>${t("nothing")}</option>
-        ${schedule.specs.length > 0 && html`<option value="action" selected=${kind === "action"}>${t("Do something to the system")}</option>`}
+        ${schedule.specs.length > 0 && html`<option value="action" selected=${kind === "action"}>${t("Apply an action")}</option>`}
         ${offered.length > 1 && html`<option value="compare" selected=${kind === "compare"}>${t("Compare: {lanes}", { lanes: offered.map(({ title }) => title[document.documentElement.lang] ?? title.en ?? title).join(t(", ")) })}</option>`}
         ${Object.entries(views).map(([view, title]) => html`<option value=${`view ${view}`} selected=${kind === `view ${view}`}>${title}</option>`)}
       </select></div>
-    ${turn && html`<${BothTexts} form=${form} path=${`${path}.label`} title=${t("Text on the button")} most=${40} />`}
+    ${turn && html`<${BothTexts} form=${form} path=${`${path}.label`} title=${t("Button label")} most=${40} />`}
     ${turn?.action && html`<ol class="action-rows"><${ActionRow} form=${form} ...${schedule} action=${{ at_ns: beat.at_ns, params: {}, target: "", ...turn.action }} index="turn" path=${`${path}.action`}
-      say=${(title) => t("{title}, what the viewer does", { title })} remove=${() => form.set(path, undefined)} /></ol>`}
+      say=${(title) => t("{title}, viewer's action", { title })} remove=${() => form.set(path, undefined)} /></ol>`}
   </div>`;
 }

@@ -10,7 +10,7 @@ import { BothTexts, both, isEmpty } from "./texts.js";
 
 const PICTURES = {
   "two-leaders": t("Two leaders"), "lost-write": t("A lost write"), "in-doubt": t("In doubt"),
-  overload: t("Overload"), "lost-rack": t("A lost rack"), "two-answers": t("Two answers"),
+  overload: t("Overload"), "lost-rack": t("A lost rack"), "two-answers": t("Conflicting replies"),
 };
 
 /** `list` with the item at `index` moved by `step`. */
@@ -53,7 +53,7 @@ function Place({ form, data, index, choose }) {
   const places = form.get("featured");
   const one = places[index];
   const path = `featured.${index}`;
-  const say = (title) => t("{title}, place {number}", { title, number: index + 1 });
+  const say = (title) => t("{title}, position {number}", { title, number: index + 1 });
   return html`<li class="home-place panel">
     <svg viewBox="0 0 150 124" aria-hidden="true"><use href=${`${data.moments}#${one.picture}`} /></svg>
     <div class="stack">
@@ -62,7 +62,7 @@ function Place({ form, data, index, choose }) {
           ${data.groups.map((group) => html`<optgroup label=${group.title}>${group.lines.map((line) => html`<option value=${line.key} selected=${line.key === one.scenario}
             disabled=${line.key !== one.scenario && places.some(({ scenario }) => scenario === line.key)}>${line.title}${line.public ? "" : ` (${t("not public")})`}</option>`)}</optgroup>`)}
         </select>
-        <select class="select" aria-label=${say(t("Picture"))} value=${one.picture} onChange=${(event) => form.set(`${path}.picture`, event.target.value)}>
+        <select class="select" aria-label=${say(t("Thumbnail"))} value=${one.picture} onChange=${(event) => form.set(`${path}.picture`, event.target.value)}>
           ${data.pictures.map((name) => html`<option value=${name} selected=${name === one.picture}>${PICTURES[name] ?? name}</option>`)}
         </select>
         <${Movers} list=${places} index=${index} title=${one.question.en} move=${(next) => form.set("featured", next)} />
@@ -83,7 +83,7 @@ function Others({ form, data }) {
   const groups = data.groups.map((group) => ({ ...group, lines: inOrder(group.lines, form.get("order")) }));
   const move = (group, next) => form.set("order", groups.flatMap((each) => (each === group ? next : each.lines).map(({ key }) => key)));
   return html`<section class="panel stack" aria-labelledby="others">
-    <h2 id="others">${t("The order of all scenarios")}</h2>
+    <h2 id="others">${t("Scenario order")}</h2>
     ${groups.map((group) => html`<details key=${group.title}><summary>${group.title} <span class="quiet-text">${group.lines.length}</span></summary>
       <ol class="order-rows">${group.lines.map((line, index) => html`<li key=${line.key}><${Movers} list=${group.lines} index=${index} title=${line.title} move=${(next) => move(group, next)} />${line.title}</li>`)}</ol>
     </details>`)}
@@ -113,7 +113,7 @@ function Choice({ form, data }) {
     <input type="hidden" name="choice" value=${JSON.stringify(kept(form.document.value))} />
     <ol class="home-places">${form.get("featured").map((_, index) => html`<${Place} key=${index} ...${{ form, data, index, choose }} />`)}</ol>
     <${Others} form=${form} data=${data} />
-    <p class="row"><button class="button primary">${icon("check")}${t("Save")}</button><a class="button" href="/">${t("See the home page")}</a></p>
+    <p class="row"><button class="button primary">${icon("check")}${t("Save")}</button><a class="button" href="/">${t("View the home page")}</a></p>
   </form>`;
 }
 

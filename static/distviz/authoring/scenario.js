@@ -50,10 +50,10 @@ function Editor({ data, form, sheet }) {
   });
   const schedule = formOf(system).schedule(system, form.get("config"), card.nodes);
   return html`<fieldset class="setup-sheet bare" disabled=${!editable}>
-    <section class="group wide" aria-label=${t("Texts")}>
+    <section class="group wide" aria-label=${t("Text")}>
       <${BothTexts} form=${form} path="title" title=${t("Title")} most=${200} />
       <${BothTexts} form=${form} path="text" title=${t("Text")} most=${5000} rows=${4} />
-      <${BothTexts} form=${form} path="watch_for" title=${t("What to look for, a line each")} most=${5000} rows=${3} />
+      <${BothTexts} form=${form} path="watch_for" title=${t("What to look for (one item per line)")} most=${5000} rows=${3} />
     </section>
     <${BeatsEditor} form=${form} system=${system} schedule=${schedule} lanes=${data.lanes} />
     <${Sheet} form=${form} system=${system} scenario=${card} />
@@ -77,7 +77,7 @@ function Editor({ data, form, sheet }) {
 function followText(text, form, system) {
   text.addEventListener("change", () => {
     const typed = readable(text.value);
-    text.setCustomValidity(typed?.system === system.key ? "" : t("This is not a scenario of {system}.", { system: system.title }));
+    text.setCustomValidity(typed?.system === system.key ? "" : t("This is not a scenario for {system}.", { system: system.title }));
     if (text.reportValidity()) form.replace(opened(typed, system));
   });
 }

@@ -6,5 +6,5 @@ import { t } from "../lib/text.js";
 export function challengeCommands(desk) {
   const [{ run }] = desk.lanes.peek();
   if (desk.readOnly || !desk.who?.may_create || desk.comparison.peek() || run.state !== "done") return [];
-  return [["challenge-new", [], t("Make a challenge of this run"), () => location.assign(`/challenges/new/?run=${run.id}`)]];
+  return [["challenge-new", [], t("Create a challenge from this run"), () => location.assign(`/challenges/new/?run=${run.id}`)]];
 }

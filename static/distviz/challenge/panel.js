@@ -20,7 +20,7 @@ function Panel({ desk, challenge }) {
   const open = useState(() => matchMedia(WIDE).matches)[0];
   return html`<section class=${`story challenge-panel ${verdict?.met ? "solved" : ""}`} aria-label=${t("Challenge")}>
     <details open=${open}>
-      <summary>${challenge.title} <small>${verdict ? t("{met} of {count} met", { met, count: goals.length }) : t("The judges wait for the run.")}</small></summary>
+      <summary>${challenge.title} <small>${verdict ? t("{met} of {count} met", { met, count: goals.length }) : t("Goals are checked when the run finishes.")}</small></summary>
       <p class="challenge-text">${challenge.text}</p>
       <${Findings} challenge=${challenge} verdict=${verdict} />
       ${challenge.answers.length > 0 && html`<${Answer} challenge=${challenge} answer=${answer} setAnswer=${setAnswer} />`}
@@ -46,7 +46,7 @@ function Findings({ challenge, verdict }) {
 function Answer({ challenge, answer, setAnswer }) {
   return html`<div class="field"><label for="challenge-answer">${t("Which rule is missing?")}</label>
     <select class="select" id="challenge-answer" value=${answer} onChange=${(event) => setAnswer(event.target.value)}>
-      <option value="">${t("Choose once you know")}</option>
+      <option value="">${t("Select a rule")}</option>
       ${challenge.answers.map(({ key, sentence }) => html`<option value=${key} selected=${key === answer}>${sentence}</option>`)}
     </select></div>`;
 }

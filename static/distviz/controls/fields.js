@@ -56,7 +56,7 @@ export function Field({ form, node, path, value, nullable = false, bare = false,
 }
 
 function Back({ form, path, node, before }) {
-  const text = t("Back to {value}", { value: said(node, form.root, before) });
+  const text = t("Reset to {value}", { value: said(node, form.root, before) });
   return html`<button type="button" class="mini" title=${text} aria-label="${node.title}: ${text}"
     onClick=${() => form.set(path, before)}>${icon("undo")}</button>`;
 }
@@ -74,7 +74,7 @@ export function Help({ node, nullable, id }) {
   return html`<div class="field-more" id="${id}-help">
     ${node.description && node.description !== node.title && html`<p>${node.description}</p>`}
     <dl>
-      ${bounds && html`<div><dt>${t("Bounds")}</dt><dd>${quantity(bounds, node.unit)}</dd></div>`}
+      ${bounds && html`<div><dt>${t("Range")}</dt><dd>${quantity(bounds, node.unit)}</dd></div>`}
       ${simple && html`<div><dt>${t("Default")}</dt><dd>${fallback === null ? node.empty ?? t("none") : quantity(String(fallback), node.unit)}</dd></div>`}
       ${node.source && html`<div><dt>${t("Source")}</dt><dd>${node.source}</dd></div>`}
     </dl>

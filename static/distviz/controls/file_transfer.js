@@ -46,6 +46,6 @@ export async function savePage(url, sure = "") {
     return "";
   }
   const { error, field } = await answer.json().catch(() => ({})); // a page of HTML from a proxy
-  if (field !== "confirm" || sure) return error ?? t("The server answered with error {status}.", { status: answer.status });
+  if (field !== "confirm" || sure) return error ?? t("The server returned error {status}.", { status: answer.status });
   return window.confirm(error) ? savePage(url, "?confirm=true") : "";
 }

@@ -148,12 +148,12 @@ export function axisProblems(axis, field, place) {
   if (!field) return at("path", t("This field no longer exists."));
   const values = valuesOf(axis, field);
   const name = axis.options ? "options" : axis.some ? "some" : axis.how === "list" ? "list" : "steps";
-  if (name === "steps" && !Number.isFinite(axis.from)) return at("from", t("This must be a number."));
-  if (name === "steps" && !Number.isFinite(axis.to)) return at("to", t("This must be a number."));
+  if (name === "steps" && !Number.isFinite(axis.from)) return at("from", t("Enter a number."));
+  if (name === "steps" && !Number.isFinite(axis.to)) return at("to", t("Enter a number."));
   if (name === "steps" && !(Number.isInteger(axis.steps) && axis.steps >= 1 && axis.steps <= VALUES_AT_MOST)) {
-    return at("steps", t("This must be a whole number from 1 to {most}.", { most: number(VALUES_AT_MOST) }));
+    return at("steps", t("Enter an integer from 1 to {most}.", { most: number(VALUES_AT_MOST) }));
   }
-  if (values.length === 0) return at(name, axis.how ? t("There must be at least one value.") : t("Choose at least one."));
+  if (values.length === 0) return at(name, axis.how ? t("Enter at least one value.") : t("Choose at least one."));
   return field.kind === "number" ? numberProblems(values.filter((value) => value !== null), field.node, at, name === "steps" ? "from" : name) : [];
 }
 
@@ -162,7 +162,7 @@ function numberProblems(values, node, at, name) {
   if (word !== undefined) return at(name, t("{value} is not a number.", { value: word }));
   const { low = -Infinity, high = Infinity, above = -Infinity, below = Infinity } = limits(node);
   const wrong = values.find((value) => value < low || value > high || value <= above || value >= below || (node.type === "integer" && !Number.isInteger(value)));
-  return wrong === undefined ? [] : at(name, t("{value} is out of bounds: {bounds}.", { value: number(wrong, 6), bounds: boundsText(node) }));
+  return wrong === undefined ? [] : at(name, t("{value} is out of range: {bounds}.", { value: number(wrong, 6), bounds: boundsText(node) }));
 }
 
 /** A value in a few words: "Power of two, choices 3", "800/s". */

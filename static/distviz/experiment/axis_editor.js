@@ -46,15 +46,15 @@ function Numbers({ form, field, axis, path }) {
     form.set(path, { ...axis, how, list });
   };
   return html`<div class="experiment-numbers">
-    <div class="experiment-how" role="radiogroup" aria-label=${t("How the values are given: {title}", { title: fieldTitle(field) })}>
-      <label class="check"><input type="radio" name=${path} checked=${axis.how === "range"} onChange=${pick("range")} /> ${t("from … to … in steps")}</label>
+    <div class="experiment-how" role="radiogroup" aria-label=${t("Input method: {title}", { title: fieldTitle(field) })}>
+      <label class="check"><input type="radio" name=${path} checked=${axis.how === "range"} onChange=${pick("range")} /> ${t("a range")}</label>
       <label class="check"><input type="radio" name=${path} checked=${axis.how === "list"} onChange=${pick("list")} /> ${t("a list")}</label>
     </div>
     ${axis.how === "range"
       ? html`<div class="fields">
           <${Field} form=${form} node=${{ ...bound, type, title: t("From") }} path="${path}.from" value=${axis.from} />
           <${Field} form=${form} node=${{ ...bound, type, title: t("To") }} path="${path}.to" value=${axis.to} />
-          <${Field} form=${form} node=${{ type: "integer", unit: "", title: t("Values"), minimum: 1, maximum: 200, description: t("How many values, evenly spaced, both ends included.") }} path="${path}.steps" value=${axis.steps} />
+          <${Field} form=${form} node=${{ type: "integer", unit: "", title: t("Values"), minimum: 1, maximum: 200, description: t("Number of evenly spaced values, including both ends.") }} path="${path}.steps" value=${axis.steps} />
         </div>`
       : html`<${Field} form=${form} node=${{ type: "string", unit, title: t("Values"), description: field.nullable ? t("Numbers separated by commas or spaces; “{none}” leaves the option empty.", { none: t("none") }) : t("Numbers separated by commas or spaces.") }} path="${path}.list" value=${axis.list} />`}
     <${Values} form=${form} field=${field} axis=${axis} />
@@ -68,10 +68,10 @@ function Values({ form, field, axis }) {
   const load = isLoad(field.path);
   const shares = values.map((value) => (load ? offered(set(config, field.path, value), form.recordings)?.share : undefined));
   if (values.length === 0) return null;
-  return html`<ul class="experiment-values" aria-label=${t("The values: {title}", { title: fieldTitle(field) })}>
+  return html`<ul class="experiment-values" aria-label=${t("Values: {title}", { title: fieldTitle(field) })}>
     ${values.slice(0, SHOWN).map((value, index) => html`<li key=${index} class=${shares[index] >= 1 ? "over" : ""}>
       <b>${valueWords({ ...field, node: { ...field.node, unit: "" } }, form.root, value)}</b>${shares[index] !== undefined && html` <span>${percent(shares[index], 0)}</span>`}</li>`)}
     ${values.length > SHOWN && html`<li>${t("and {count} more", { count: number(values.length - SHOWN) })}</li>`}
-    ${shares.some((share) => share !== undefined) && html`<li class="plain">${t("percent: share of what the servers can handle")}</li>`}
+    ${shares.some((share) => share !== undefined) && html`<li class="plain">${t("percentages are relative to server capacity")}</li>`}
   </ul>`;
 }

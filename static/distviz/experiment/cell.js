@@ -9,7 +9,7 @@ import { icon } from "../lib/icons.js";
 import { MEASURES, interval } from "./measures.js";
 import { countWords } from "./sizing.js";
 
-const COLUMNS = () => [t("mean"), "p50", "p99", "p99.9", t("answered"), t("failed"), t("utilisation")];
+const COLUMNS = () => [t("mean"), "p50", "p99", "p99.9", t("succeeded"), t("failed"), t("utilisation")];
 
 /** The panel of a cell, with its title and the way to close it; it scrolls into view. */
 export function CellPanel({ model, cell, close, children }) {
@@ -44,7 +44,7 @@ export function CellView({ model, chosen, url, close }) {
 
 /** What is wrong with a cell, in a word; nothing where its load is served, or its promises kept. */
 export function Tag({ cell }) {
-  if (cell.broken) return html`<span class="tag failed">${t("promise broken")}</span>`;
+  if (cell.broken) return html`<span class="tag failed">${t("invariant violated")}</span>`;
   if (cell.stable === false) return html`<span class="tag failed">${t("unstable")}</span>`;
   return cell.served === false && html`<span class="tag failed">${t("not served")}</span>`;
 }
@@ -72,9 +72,9 @@ export function useCell(url, cell) {
 
 function facts(cell) {
   const parts = [t("{done} of {seeds} seeds", { done: number(cell.done), seeds: number(cell.seeds) })];
-  if (cell.requests) parts.push(t("{count} requests counted", { count: number(cell.requests) }));
+  if (cell.requests) parts.push(t("{count} requests measured", { count: number(cell.requests) }));
   if (cell.unstable) parts.push(tn("{count} seed unstable", "{count} seeds unstable", cell.unstable, { count: number(cell.unstable) }));
-  if (cell.warm_up_s !== null && cell.warm_up_s !== undefined) parts.push(t("without the first {warm_up} (warm-up)", { warm_up: span(cell.warm_up_s * 1e9) }));
+  if (cell.warm_up_s !== null && cell.warm_up_s !== undefined) parts.push(t("excluding the first {warm_up} (warm-up)", { warm_up: span(cell.warm_up_s * 1e9) }));
   const outcomes = Object.entries(cell.outcomes ?? {}).filter(([, share]) => share > 0);
   return [...parts, ...outcomes.map(([name, share]) => `${name.replaceAll("_", " ")} ${percent(share, share < 0.01 ? 3 : 1)}`)].join(" · ");
 }
@@ -105,11 +105,11 @@ async function openRun(url, body, setBusy, setWrong) {
 export function Seeds({ cell, rows, url, columns, Cells }) {
   const [wrong, setWrong] = useState("");
   if (!rows?.length) return null;
-  return html`<details class="experiment-seeds"><summary>${t("Seed by seed")}</summary>
+  return html`<details class="experiment-seeds"><summary>${t("Results by seed")}</summary>
     ${wrong && html`<p class="note error" role="alert">${wrong}</p>`}
-    <div class="table-wrap" tabindex="0" role="region" aria-label=${t("Seed by seed")}><table class="table">
+    <div class="table-wrap" tabindex="0" role="region" aria-label=${t("Results by seed")}><table class="table">
       <thead><tr><th scope="col">${t("Seed")}</th>${columns.map((title) => html`<th scope="col" class="number" key=${title}>${title}</th>`)}
-        <th scope="col"><span class="visually-hidden">${t("What can be done")}</span></th></tr></thead>
+        <th scope="col"><span class="visually-hidden">${t("Actions")}</span></th></tr></thead>
       <tbody>${rows.map((row) => html`<tr key=${row.seed}><th scope="row" class="mono">${row.seed}</th>
         <${Cells} row=${row} />
         <td><button type="button" class="button quiet small" aria-label=${t("Run seed {seed}", { seed: row.seed })} onClick=${() => openRun(`${url}cells/${cell.number}/run/`, { seed: row.seed }, () => {}, setWrong)}>${t("Run")}</button></td></tr>`)}</tbody>

@@ -31,10 +31,10 @@ export function Files({ experiment, url }) {
   return html`<section class="panel" aria-labelledby="files-title"><h2 id="files-title">${t("Export")}</h2>
     <div class="results-files">${files.map(([name, title]) => html`<a key=${name} class="button small" href=${url + name} download
       onClick=${name === "report.html" ? report : undefined}>${title}</a>`)}
-      <${Copy} text=${link} label=${t("Copy the link")} /></div>
+      <${Copy} text=${link} label=${t("Copy link")} /></div>
     ${refused && html`<p class="field-error" role="alert">${refused}</p>`}
     <details class="experiment-notebook" onToggle=${load}><summary>${t("For notebooks")}</summary>
       <pre tabindex="0"><code>${snippet}</code></pre>
-      ${snippet && html`<${Copy} text=${() => snippet} label=${t("Copy the snippet")} />`}
+      ${snippet && html`<${Copy} text=${() => snippet} label=${t("Copy snippet")} />`}
     </details></section>`;
 }

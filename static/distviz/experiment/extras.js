@@ -4,11 +4,11 @@ import { fixed, number, percent, span } from "../lib/format.js";
 import { t } from "../lib/text.js";
 
 const KINDS = [
-  { end: "_utilisation", title: (name) => t("{part}: cores in use", { part: name }), say: (value) => percent(value, 1) },
+  { end: "_utilisation", title: (name) => t("{part}: CPU utilisation", { part: name }), say: (value) => percent(value, 1) },
   { end: "_p99_ms", title: (name) => t("{request}: p99 latency", { request: name }), say: (value) => span(value * 1e6) },
   { end: "_failed", title: (name) => t("{request}: failed", { request: name }), say: (value) => percent(value, 2) },
-  { end: "cost_per_h", title: () => t("cost an hour"), say: (value) => fixed(value, 2) },
-  { end: "cache_hits", title: () => t("found in a cache"), say: (value) => percent(value, 1) },
+  { end: "cost_per_h", title: () => t("cost per hour"), say: (value) => fixed(value, 2) },
+  { end: "cache_hits", title: () => t("cache hit rate"), say: (value) => percent(value, 1) },
 ];
 
 const kindOf = (name) => KINDS.find(({ end }) => name.endsWith(end));

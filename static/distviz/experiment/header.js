@@ -12,7 +12,7 @@ const STATES = {
   queued: ["stopped", () => t("queued")], running: ["", () => t("running")], done: ["ok", () => t("done")],
   cancelled: ["stopped", () => t("cancelled")], failed: ["failed", () => t("failed")], budget: ["unknown", () => t("limit reached")],
 };
-const PHASES = { warm_up: () => t("finding the warm-up of each cell"), replications: () => t("running the seeds"), probes: () => t("trying different numbers of servers") };
+const PHASES = { warm_up: () => t("estimating each cell's warm-up"), replications: () => t("running the seeds"), probes: () => t("testing server counts") };
 
 /** `measure`: what the chart shows; the sentence is about the same, where it can be. */
 export function Head({ experiment, url, put, measure }) {
@@ -26,18 +26,18 @@ export function Head({ experiment, url, put, measure }) {
   const awaits = typeof experiment.compiled === "number";
   const [done, total] = awaits ? [experiment.compiled, 1] : [experiment.done, Math.max(1, experiment.total)];
   return html`<section class=${`panel experiment-answer ${experiment.state}`} aria-labelledby="answer">
-    <h2 id="answer" class="visually-hidden">${t("Answer")}</h2>
+    <h2 id="answer" class="visually-hidden">${t("Result")}</h2>
     <div class="hunt-progress">
-      <span class=${`tag ${tone}`}>${awaits ? t("Compiling, once") : experiment.state === "running" && experiment.phase ? PHASES[experiment.phase]() : title()}</span>
-      ${going && html`<progress class="progress" max=${total} value=${done} aria-label=${awaits ? t("Compiling, once") : t("Replications done")}></progress>`}
+      <span class=${`tag ${tone}`}>${awaits ? t("Compiling (one-off)") : experiment.state === "running" && experiment.phase ? PHASES[experiment.phase]() : title()}</span>
+      ${going && html`<progress class="progress" max=${total} value=${done} aria-label=${awaits ? t("Compiling (one-off)") : t("Replications completed")}></progress>`}
       <span class="number small">${progress(experiment)}</span>
       ${going && experiment.mine && html`<button type="button" class="button small" onClick=${cancel}>${t("Cancel")}</button>`}
     </div>
     ${experiment.sizing && html`<p class="experiment-asked">${asks(experiment.sizing)}</p>`}
-    ${!experiment.sizing && experiment.objective && html`<p class="experiment-asked">${t("Objective: {promise}", { promise: promiseWords(experiment.objective) })}</p>`}
+    ${!experiment.sizing && experiment.objective && html`<p class="experiment-asked">${t("SLO: {promise}", { promise: promiseWords(experiment.objective) })}</p>`}
     <p class="experiment-sentence" role="status">${sentence(experiment, going, measure)}</p>
     ${experiment.unattended && html`<p class="note warning" role="status">${unattended()}</p>`}
-    ${going && experiment.answer && html`<p class="quiet-text small">${t("Results so far: every interval gets narrower as more seeds come in.")}</p>`}
+    ${going && experiment.answer && html`<p class="quiet-text small">${t("Preliminary results: the confidence intervals narrow as more seeds finish.")}</p>`}
     ${(wrong || experiment.error) && html`<p class="note warning" role="alert">${wrong || experiment.error}</p>`}
   </section>`;
 }
@@ -45,14 +45,14 @@ export function Head({ experiment, url, put, measure }) {
 function sentence({ answer, state }, going, measure) {
   const said = answer?.sentences?.[measure?.latency ? `${measure.key}_ms` : measure?.key] ?? answer?.sentence;
   if (said) return said.replace(/(\d) (%|ns|µs|ms|s|min|h)(?![a-z])/g, "$1\u00a0$2");
-  if (going) return t("The answer appears as soon as every cell has been run with two seeds.");
-  return state === "done" ? "" : t("It ended before every cell had been run with two seeds; the results so far are below.");
+  if (going) return t("The result appears once every cell has run with two seeds.");
+  return state === "done" ? "" : t("The experiment ended before every cell had run with two seeds. Partial results are below.");
 }
 
 function progress({ done, total, requests, seconds, remaining_s, kind, state }) {
   const parts = [kind === "sizing" && state === "running" ? tn("{done} replication so far", "{done} replications so far", done, { done: number(done) }) : t("{done} of {total} replications", { done: number(done), total: number(total) })];
   if (requests) parts.push(t("{requests} requests", { requests: short(requests) }));
   if (seconds) parts.push(span(seconds * 1e9));
-  if (remaining_s) parts.push(t("about {time} to go (an estimate)", { time: span(remaining_s * 1e9) }));
+  if (remaining_s) parts.push(t("about {time} remaining", { time: span(remaining_s * 1e9) }));
   return parts.join(" · ");
 }

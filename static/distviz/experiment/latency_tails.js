@@ -19,12 +19,12 @@ export function Tails({ experiment, model, place, chosen, url }) {
   const able = chosen !== null && model.byNumber.get(chosen)?.stable && !listed.includes(chosen);
   const put = (list) => setAdded(list.slice(-AT_MOST));
   return html`<section class="panel" aria-labelledby="tail-title">
-    <div class="experiment-caption"><h2 id="tail-title">${t("Tail: share of requests slower than")}</h2>
+    <div class="experiment-caption"><h2 id="tail-title">${t("Tail latency: fraction of slower requests")}</h2>
       <div class="row">
-        ${able && html`<button type="button" class="button small" onClick=${() => put([...listed, chosen])}>${icon("plus")}${t("Add the chosen cell")}</button>`}
-        ${added && html`<button type="button" class="button quiet small" onClick=${() => setAdded(null)}>${t("As in the table above")}</button>`}
+        ${able && html`<button type="button" class="button small" onClick=${() => put([...listed, chosen])}>${icon("plus")}${t("Add the selected cell")}</button>`}
+        ${added && html`<button type="button" class="button quiet small" onClick=${() => setAdded(null)}>${t("Match the table above")}</button>`}
       </div></div>
-    ${listed.length === 0 ? html`<p class="results-quiet">${t("No stable cell is selected here, so there is no tail to show.")}</p>`
+    ${listed.length === 0 ? html`<p class="results-quiet">${t("Select a stable cell to see its tail latency.")}</p>`
       : html`<${Loaded} key=${listed.join()} numbers=${listed} model=${model} url=${url} remove=${(number) => put(listed.filter((other) => other !== number))} />`}
   </section>`;
 }
@@ -138,6 +138,6 @@ function beyond({ ms, share: shares }, at) {
 }
 
 function described(lines) {
-  const parts = lines.map(({ title, tail }) => t("{title}: one request in a hundred is slower than {time}", { title, time: span(1e6 * (tail.ms.find((one, index) => tail.share[index] <= 0.01) ?? tail.ms.at(-1))) }));
+  const parts = lines.map(({ title, tail }) => t("{title}: p99 {time}", { title, time: span(1e6 * (tail.ms.find((one, index) => tail.share[index] <= 0.01) ?? tail.ms.at(-1))) }));
   return parts.join(t("; "));
 }

@@ -27,7 +27,7 @@ export function Chart({ lines, log, title, xTitle, xTick, yTick, say, lowest, pi
   const scale = scaleOf(points, { ...BOX, width, height }, { log, zero: loaded, choices: Boolean(names) });
   const turn = (key) => setHidden((now) => new Set(now.has(key) ? [...now].filter((other) => other !== key) : [...now, key]));
   const place = at === null ? null : Math.min(at, scale.stops.length - 1);
-  const spoken = place === null ? t("Point at the chart, or use the arrow keys, to read it.") : spokenAt(shown, scale.stops[place], xTick, say);
+  const spoken = place === null ? t("Hover over the chart or use the arrow keys to read values.") : spokenAt(shown, scale.stops[place], xTick, say);
   return html`<div class="experiment-chart">
     <div class="experiment-plot" ref=${box} role="slider" tabindex="0" aria-label=${title} aria-valuemin="0" aria-valuemax=${scale.stops.length - 1} aria-valuenow=${place ?? 0} aria-valuetext=${spoken}
         onKeyDown=${(event) => step(event, place, scale.stops.length, setAt)}>
@@ -88,7 +88,7 @@ function Legend({ lines, hidden, turn, say, xTick, lowest, setLit, x }) {
   const told = lines.some(({ said }) => said);
   const promised = lines.some(({ said }) => said?.met_open !== undefined);
   return html`<table class="experiment-legend">
-    <thead><tr><th scope="col"><span class="visually-hidden">${t("Choice")}</span></th>${told && html`<th scope="col" class="number">${t("knee")}</th><th scope="col" class="number">${t("largest served")}</th>`}${promised && html`<th scope="col" class="number">${t("largest within the objective")}</th>`}
+    <thead><tr><th scope="col"><span class="visually-hidden">${t("Configuration")}</span></th>${told && html`<th scope="col" class="number">${t("knee")}</th><th scope="col" class="number">${t("highest served")}</th>`}${promised && html`<th scope="col" class="number">${t("highest within SLO")}</th>`}
       <th scope="col" class="number at">${x === null ? t("at the pointer") : t("at {load}", { load: xTick(x) })}</th></tr></thead>
     <tbody>${lines.map((line) => html`<tr key=${line.key} onPointerEnter=${() => setLit(line.key)} onPointerLeave=${() => setLit(null)} onFocusIn=${() => setLit(line.key)} onFocusOut=${() => setLit(null)}>
       <th scope="row"><button type="button" aria-pressed=${!hidden.has(line.key)} title=${t("Show or hide this line")} onClick=${() => turn(line.key)}><${LineSample} mark=${line.mark} /> <span>${line.title || t("all")}</span></button></th>

@@ -14,7 +14,7 @@ export function Lines({ experiment, model, measure, setMeasure, chosen, choose, 
   const axis = model.axes[model.load];
   const lines = linesOf(model, place, measure, experiment.answer, markOf);
   const log = logs[measure.key] ?? measure.log;
-  const title = t("{measure} against {axis}", { measure: measure.title(), axis: axis.title });
+  const title = t("{measure} vs {axis}", { measure: measure.title(), axis: axis.title });
   return html`<section class="panel" aria-labelledby="lines-title">
     <div class="experiment-caption">
       <h2 id="lines-title">${title}</h2>
@@ -26,7 +26,7 @@ export function Lines({ experiment, model, measure, setMeasure, chosen, choose, 
     </div>
     <${Chart} lines=${lines} log=${log} title=${title} xTitle=${`${axis.title}${axis.unit ? ` (${unitName(axis.unit)})` : ""}`} chosen=${chosen} pick=${choose}
       xTick=${(value) => quantity(number(value, 6), axis.unit)} yTick=${(value) => tick(measure, value)} say=${(point) => said(measure, point)} lowest=${quantity(number(Math.min(...axis.values.map(({ value }) => value)), 6), axis.unit)} />
-    <p class="field-help">${t("Bands and bars: 95 % intervals over the seeds. A ring marks the knee, where throughput over latency is largest. A bar after a point marks the largest load that is served, or that meets the objective. A struck-through point is a load that is not served: too many requests went unanswered. A cross above the plot is an unstable cell, which gets no number. Click a point to open its cell.")}</p>
+    <p class="field-help">${t("Bands and error bars show 95 % confidence intervals across seeds. A ring marks the knee, where throughput / latency peaks. A bar after a point marks the highest load that is served or meets the SLO. A struck-through point is a load that is not served because too many requests failed. A cross above the plot marks an unstable cell, which has no value. Click a point to open its cell.")}</p>
   </section>`;
 }
 

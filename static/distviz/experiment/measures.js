@@ -17,7 +17,7 @@ export const MEASURES = [
   { ...time, key: "p90", title: () => t("p90 latency"), less: true },
   { ...time, key: "p99", title: () => t("p99 latency"), less: true },
   { ...time, key: "p99_9", title: () => t("p99.9 latency"), less: true },
-  { ...rate, key: "goodput_per_s", title: () => t("goodput (answers in time)"), less: false },
+  { ...rate, key: "goodput_per_s", title: () => t("goodput (on-time responses)"), less: false },
   { ...rate, key: "throughput_per_s", title: () => t("throughput"), less: false },
   { ...share, key: "failure_share", title: () => t("failed requests"), less: true },
   { ...share, key: "utilisation", title: () => t("utilisation"), less: true },
@@ -61,7 +61,7 @@ export function interval(measure, est) {
 export function difference(measure, diff) {
   if (!diff || diff.difference === null) return "–";
   const [scale, unit] = unitOf(measure, Math.max(Math.abs(diff.difference), diff.half ?? 0));
-  const points = unit === "%" ? t("points") : unit;
+  const points = unit === "%" ? t("percentage points") : unit;
   const digits = digitsOf((diff.half ?? diff.difference) * scale, diff.difference * scale);
   const value = fixed(Math.abs(diff.difference * scale), digits);
   const sign = Number(Math.abs(diff.difference * scale).toFixed(digits)) === 0 ? "" : diff.difference > 0 ? "+" : "−";

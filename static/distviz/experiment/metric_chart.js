@@ -15,7 +15,7 @@ export function MetricLines({ model, measure, setMeasure, chosen, choose, place,
   const axis = model.axes[model.load];
   const scaled = isScale(axis);
   const [[times, unit]] = measure.units;
-  const title = t("{measure} against {axis}", { measure: withUnit(measure.title(), unit), axis: axis.title });
+  const title = t("{measure} vs {axis}", { measure: withUnit(measure.title(), unit), axis: axis.title });
   const xTick = (x) => (scaled ? quantity(number(x, 6), axis.unit) : axis.values[x].label);
   const yTick = (y) => (unit === "%" ? percent((y * times) / 100, 3) : y >= 1e5 ? short(y) : number(y, 6));
   return html`<section class="panel" aria-labelledby="lines-title">
@@ -28,7 +28,7 @@ export function MetricLines({ model, measure, setMeasure, chosen, choose, place,
     </div>
     <${Chart} lines=${linesOf(model, place, measure, null, markOf)} log=${false} loaded=${false} title=${title} xTitle=${withUnit(axis.title, axis.unit)} chosen=${chosen} pick=${choose}
       xTick=${xTick} yTick=${yTick} names=${scaled ? null : (room) => (x) => clipped(xTick(x), room)} say=${({ cell }) => cellInterval(measure, model.byNumber.get(cell))} />
-    <p class="field-help">${t("Bands and bars: 95 % intervals over the seeds. A struck-through point is a cell in which a seed broke a promise. Click a point to open its cell.")}</p>
+    <p class="field-help">${t("Bands and error bars show 95 % confidence intervals across seeds. A struck-through point is a cell in which a seed violated an invariant. Click a point to open its cell.")}</p>
   </section>`;
 }
 

@@ -9,20 +9,20 @@ import { NOISE, cellInterval, difference, ofSeeds } from "./measures.js";
 import { PlacePick } from "./selectors.js";
 import { Pairs, rowsAt } from "./table.js";
 
-const BETTER = { 1: () => t("more is better"), [-1]: () => t("less is better") };
+const BETTER = { 1: () => t("higher is better"), [-1]: () => t("lower is better") };
 
 export function MetricTables({ experiment, model, measure, place, setPlace, choose, chosen }) {
   const { axes, compared, measures } = model;
   const { others, rows, point } = rowsAt(experiment, model, place);
   return html`<section class="panel experiment-metrics">
-    <div class="experiment-caption"><h2 id="numbers-title">${t("Numbers")}</h2><div class="row"><${PlacePick} model=${model} place=${place} setPlace=${setPlace} which=${others} /></div></div>
+    <div class="experiment-caption"><h2 id="numbers-title">${t("Results")}</h2><div class="row"><${PlacePick} model=${model} place=${place} setPlace=${setPlace} which=${others} /></div></div>
     <div class="table-wrap" tabindex="0" role="region" aria-labelledby="numbers-title"><table class="table experiment-table">
       <thead><tr><th scope="col">${compared === null ? t("Cell") : axes[compared].title}</th>
         ${measures.map(({ key, title, better }) => html`<th scope="col" class="number" key=${key}>${title()} ${BETTER[better] && html`<small>${BETTER[better]()}</small>`}</th>`)}
-        <th scope="col" class="number">${t("Seeds that broke a promise")}</th></tr></thead>
+        <th scope="col" class="number">${t("Seeds with violations")}</th></tr></thead>
       <tbody>${rows.map((row) => html`<${Row} key=${row.index} ...${{ ...row, measures, point, choose, chosen }} />`)}</tbody>
     </table></div>
-    <p class="comparison-note">${t("± is half of the 95 % interval over the seeds. ★ among the best: no other choice is significantly better, and some are significantly worse.")}</p>
+    <p class="comparison-note">${t("± is the half-width of the 95 % confidence interval across seeds. ★ marks the best: no other configuration is significantly better, and some are significantly worse.")}</p>
     ${point && html`<${Pairs} rows=${rows} point=${point} measures=${measures} first=${point.ranks[measure.key].best[0] ?? 0} Cells=${Differences} />`}
   </section>`;
 }
@@ -50,8 +50,8 @@ function Differences({ pair, turned, measures, rows, base, other }) {
 
 function Verdict({ significant, gap, better }) {
   if (!significant) return html`<span class="tag stopped">${t("not significant")}</span>`;
-  if (better === 0) return html`<span class="tag plain">${gap < 0 ? t("lower, significant") : t("higher, significant")}</span>`;
-  return gap * better > 0 ? html`<span class="tag ok">${t("better, significant")}</span>` : html`<span class="tag failed">${t("worse, significant")}</span>`;
+  if (better === 0) return html`<span class="tag plain">${gap < 0 ? t("significantly lower") : t("significantly higher")}</span>`;
+  return gap * better > 0 ? html`<span class="tag ok">${t("significantly better")}</span>` : html`<span class="tag failed">${t("significantly worse")}</span>`;
 }
 
 export function MetricCell({ model, chosen, url, close }) {
@@ -62,15 +62,15 @@ export function MetricCell({ model, chosen, url, close }) {
     <td class="number">${row.breaches.length ? html`<span class="tag failed">${t("first at {time}", { time: span(row.worst_ns) })}</span>` : "–"}</td>`;
   return html`<${CellPanel} model=${model} cell=${cell} close=${close}>
     ${cell.breaches.map(({ property, sentence, seeds }) => html`<p class="note warning" key=${property}>
-      ${t("Broken in {count} of {seeds} seeds: {promise}", { count: number(seeds), seeds: number(cell.done), promise: sentence })}</p>`)}
+      ${t("Violated in {count} of {seeds} seeds: {promise}", { count: number(seeds), seeds: number(cell.done), promise: sentence })}</p>`)}
     ${cell.worst && html`<${OpenRun} cell=${cell} url=${url} label=${t("Open the worst seed on the stage")} about=${worstWords(cell.worst)} />`}
     ${cell.done > 0 && html`<dl class="figures">${measures.map((measure) => html`<div class="figure" key=${measure.key}>
       <dt>${measure.title()}</dt><dd>${cellInterval(measure, cell)}</dd></div>`)}</dl>`}
     <p class="quiet-text small">${t("{done} of {seeds} seeds", { done: number(cell.done), seeds: number(cell.seeds) })}</p>
-    ${whole && html`<${Seeds} cell=${cell} rows=${whole.replications} url=${url} columns=${[...measures.map(({ title }) => title()), t("Promises broken")]} Cells=${Cells} />`}
+    ${whole && html`<${Seeds} cell=${cell} rows=${whole.replications} url=${url} columns=${[...measures.map(({ title }) => title()), t("Invariants violated")]} Cells=${Cells} />`}
   <//>`;
 }
 
 function worstWords({ seed, at_ns }) {
-  return at_ns === null ? t("seed {seed}", { seed }) : t("seed {seed} breaks a promise at {time}", { seed, time: span(at_ns) });
+  return at_ns === null ? t("seed {seed}", { seed }) : t("seed {seed} violates an invariant at {time}", { seed, time: span(at_ns) });
 }

@@ -21,15 +21,15 @@ import { FormState } from "../setup/form_state.js";
 import { formOf } from "../setup/adapters.js";
 
 const SEEDS = {
-  seeds: { type: "integer", title: t("Seeds"), unit: "", minimum: 2, maximum: 1000, default: 10, description: t("How many times each cell is run, each time with different arrivals and demands. More seeds give narrower intervals: four times as many make them half as wide.") },
-  first_seed: { type: "integer", title: t("First seed"), unit: "", minimum: 0, maximum: 2 ** 53 - 1, default: 1, description: t("Every cell is run with the same seeds, so a difference between two cells comes from the choice, not from luck.") },
+  seeds: { type: "integer", title: t("Seeds"), unit: "", minimum: 2, maximum: 1000, default: 10, description: t("How many times each cell is run, each time with different arrivals and service times. More seeds give narrower confidence intervals: four times as many halve the width.") },
+  first_seed: { type: "integer", title: t("First seed"), unit: "", minimum: 0, maximum: 2 ** 53 - 1, default: 1, description: t("All cells use the same seeds, so differences between cells come from the configuration, not from random variation.") },
 };
-const RUN_SEEDS = { ...SEEDS.seeds, description: t("How many times each cell is run, each time with other luck. More seeds give narrower intervals: four times as many make them half as wide.") };
-const PROBE_SEEDS = { ...SEEDS.seeds, title: t("Largest number of seeds"), default: 30, description: t("Each number of servers is tried with more and more seeds until it is clear whether it is enough. After this many seeds it is undecided, which counts as not enough.") };
+const RUN_SEEDS = { ...SEEDS.seeds, description: t("How many times each cell is run, each time with a different random seed. More seeds give narrower confidence intervals: four times as many halve the width.") };
+const PROBE_SEEDS = { ...SEEDS.seeds, title: t("Maximum seeds"), default: 30, description: t("Seeds are added for each server count until it is clear whether that count is sufficient. A count that is still undecided after this many seeds is treated as insufficient.") };
 const { duration_s: LENGTH } = FRAME;
-const WARM_UP = { ...FRAME.warm_up_s, default: undefined, empty: t("automatic"), description: t("The statistics leave out requests sent before this time. If it is empty, the time is determined for each cell on a separate run (MSER-5).") };
+const WARM_UP = { ...FRAME.warm_up_s, default: undefined, empty: t("automatic"), description: t("Requests sent before this time are excluded from the statistics. If empty, the warm-up is estimated for each cell from a pilot run (MSER-5).") };
 
-const FIND = { servers: () => t("Find the number of servers"), instances: () => t("Find the number of instances"), load: () => t("Find the largest load") };
+const FIND = { servers: () => t("Find the number of servers"), instances: () => t("Find the number of instances"), load: () => t("Find the maximum load") };
 
 function NewExperiment({ data, form }) {
   const { system, who, urls } = data;
@@ -51,7 +51,7 @@ function NewExperiment({ data, form }) {
       ${kind === "sizing" && html`<${Sizing} form=${form} schema=${system.schema} />`}
       ${loaded && kind !== "sizing" && html`<section class="panel"><${ObjectiveFields} form=${form} /></section>`}
       <${SetUp} form=${form} system=${system} />
-      <section class="panel" aria-labelledby="seeds-title"><h2 id="seeds-title">${t("Seeds and length")}</h2>
+      <section class="panel" aria-labelledby="seeds-title"><h2 id="seeds-title">${t("Seeds and duration")}</h2>
         <div class="fields">
           ${Object.entries(seedsOf(kind, system)).map(([key, node]) => html`<${Field} key=${key} form=${form} node=${node} path=${key} value=${form.get(key)} />`)}
           <${Field} form=${form} node=${LENGTH} path="duration_s" value=${form.get("duration_s")} />
@@ -64,7 +64,7 @@ function NewExperiment({ data, form }) {
       <${Busy} task=${task} />
       <div class="setup-do">
         <button type="submit" class="button primary" disabled=${!who.may_create || Boolean(task)}>${icon("play")}${kind === "sizing" ? FIND[soughtBy(form.document.value.sizing)]() : t("Start the experiment")}</button>
-        ${!who.may_create && html`<a class="small" href="/accounts/login/?next=${encodeURIComponent(window.location.pathname + window.location.search)}">${t("Sign in to experiment")}</a>`}
+        ${!who.may_create && html`<a class="small" href="/accounts/login/?next=${encodeURIComponent(window.location.pathname + window.location.search)}">${t("Sign in to run experiments")}</a>`}
         <${Amount} form=${form} schema=${system.schema} budget=${data.proposal?.budget} pace=${data.proposal?.pace} />
       </div>
     </div>
@@ -83,7 +83,7 @@ function seedsOf(kind, system) {
 
 /** The two questions, as tabs. */
 function Kinds({ form, kind }) {
-  const kinds = [["grid", t("Compare over a grid")], ["sizing", t("Sizing")]];
+  const kinds = [["grid", t("Parameter sweep")], ["sizing", t("Sizing")]];
   const walk = (event) => {
     if (!["ArrowLeft", "ArrowRight"].includes(event.key)) return;
     event.preventDefault();
@@ -91,7 +91,7 @@ function Kinds({ form, kind }) {
     turn(form, next);
     requestAnimationFrame(() => document.getElementById(`kind-${next}`)?.focus());
   };
-  return html`<div class="experiment-kinds" role="tablist" aria-label=${t("The question")} onKeyDown=${walk}>
+  return html`<div class="experiment-kinds" role="tablist" aria-label=${t("Question")} onKeyDown=${walk}>
     ${kinds.map(([key, title]) => html`<button type="button" role="tab" key=${key} id=${`kind-${key}`} aria-controls="kind-panel" aria-selected=${key === kind ? "true" : "false"}
       tabindex=${key === kind ? "0" : "-1"} onClick=${() => turn(form, key)}>${title}</button>`)}
   </div>`;
@@ -120,7 +120,7 @@ function Axes({ form, schema, sizing }) {
     if (!field || (sizing && place > 0)) return null;
     return html`<${Axis} key=${axis.path} ...${{ form, field, axis, place }} remove=${axes.length < (sizing ? 1 : 2) || (sizing && !parts) ? null : () => put(axes.filter((other) => other !== axis))} />`;
   })}
-  ${axes.length < (sizing ? 1 : AXES_AT_MOST) && html`<label class="field experiment-add"><span>${t("Vary something else too")}</span>
+  ${axes.length < (sizing ? 1 : AXES_AT_MOST) && html`<label class="field experiment-add"><span>${t("Vary another option")}</span>
     <select class="select" value="" onChange=${add}><option value="" selected>${t("Choose an option…")}</option>
       ${rest.map((field) => html`<option key=${field.path} value=${field.path}>${fieldTitle(field)}</option>`)}</select></label>`}`;
 }
@@ -130,8 +130,8 @@ function SetUp({ form, system }) {
   const [open, setOpen] = useState(false);
   const changed = !same(form.baseAt("config"), form.get("config"));
   return html`<details class="setup-section" onToggle=${(event) => event.target === event.currentTarget && setOpen(event.target.open)}>
-    <summary>${t("Set-up shared by all cells")} ${changed && html`<span class="tag plain">${t("changed")}</span>`}</summary>
-    ${open && html`<div class="setup-sheet-part setup-sheet"><p class="field-help experiment-wide">${t("As in the scenario. What you vary above has its own value in each cell.")}</p>
+    <summary>${t("Setup shared by all cells")} ${changed && html`<span class="tag plain">${t("changed")}</span>`}</summary>
+    ${open && html`<div class="setup-sheet-part setup-sheet"><p class="field-help experiment-wide">${t("Defaults come from the scenario. The options varied above take their own value in each cell.")}</p>
       ${formOf(system).sections(system.schema, form.baseAt("config")).map((section) => html`<${Section} key=${section.title} form=${form} schema=${system.schema} ...${section} />`)}</div>`}
   </details>`;
 }

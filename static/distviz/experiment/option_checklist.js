@@ -20,7 +20,7 @@ export function Choices({ form, field, axis, path }) {
   const chosenCount = axis.options.filter(({ on }) => on).length;
   return html`<div class="experiment-choices" id=${id} tabindex="-1" role="group" aria-label=${field.node.title} aria-describedby=${error ? `${id}-error` : undefined}>
     <div class="row experiment-choices-tools">
-      <span class="quiet-text small" role="status">${t("{count} of {all} chosen", { count: chosenCount, all: axis.options.length })}</span>
+      <span class="quiet-text small" role="status">${t("{count} of {all} selected", { count: chosenCount, all: axis.options.length })}</span>
       <button type="button" class="button quiet small" disabled=${chosenCount === axis.options.length} onClick=${() => all(true)}>${t("All")}</button>
       <button type="button" class="button quiet small" disabled=${chosenCount === 0} onClick=${() => all(false)}>${t("None")}</button>
     </div>
@@ -41,12 +41,12 @@ function Choice({ form, field, axis, option, index, path, put }) {
   const turn = (event) => form.set(path, { ...option, on: event.target.checked });
   return html`<li class=${option.on ? "chosen" : ""}>
     <label class="check"><input type="checkbox" checked=${option.on} onChange=${turn} /> <span>${words}</span></label>
-    <details><summary aria-label=${t("About {title}, and its options", { title: words })}>${has ? t("options") : t("about")}</summary>
+    <details><summary aria-label=${t("About {title} and its options", { title: words })}>${has ? t("options") : t("about")}</summary>
       <div class="experiment-choice-more">
         ${choice.node.description && html`<p class="field-help">${choice.node.description}</p>`}
         <${Options} form=${form} node=${choice.node} path="${path}.value" />
         <div class="row">
-          ${has && html`<button type="button" class="button small" onClick=${variant}>${icon("plus")}${t("Add it again with other options")}</button>`}
+          ${has && html`<button type="button" class="button small" onClick=${variant}>${icon("plus")}${t("Duplicate with different options")}</button>`}
           ${twins > 1 && html`<button type="button" class="button quiet small" onClick=${() => put(axis.options.filter((other) => other !== option))}>${t("Remove")}</button>`}
         </div>
       </div>
@@ -58,5 +58,5 @@ function Choice({ form, field, axis, option, index, path, put }) {
 export function twinProblems(axis, place) {
   const on = axis.options?.filter((option) => option.on) ?? [];
   const twin = on.some((option, index) => on.some((other, before) => before < index && same(other.value, option.value)));
-  return twin ? [{ path: `axes.${place}.options`, sentence: t("Two of them are the same: change an option of one.") }] : [];
+  return twin ? [{ path: `axes.${place}.options`, sentence: t("Two entries are identical. Change an option in one of them.") }] : [];
 }

@@ -3,7 +3,7 @@
 import { html } from "../lib/html.js";
 import { t } from "../lib/text.js";
 
-export function MeasurePick({ model, measure, setMeasure, label = t("Measure") }) {
+export function MeasurePick({ model, measure, setMeasure, label = t("Metric") }) {
   return html`<label class="experiment-pick"><span>${label}</span>
     <select class="chart-choice" value=${measure.key} onChange=${(event) => setMeasure(event.target.value)}>
       ${model.measures.map((one) => html`<option key=${one.key} value=${one.key} selected=${one.key === measure.key}>${one.title()}</option>`)}

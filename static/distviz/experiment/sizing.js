@@ -15,24 +15,24 @@ const LOAD = /(^|\.)arrivals\.rate_per_s$/;
 const PERCENTILES = { 0.5: "p50", 0.9: "p90", 0.95: "p95", 0.99: "p99", 0.999: "p99.9" };
 
 const NODES = {
-  percentile: { type: "number", title: t("Percentile"), unit: "", enum: Object.keys(PERCENTILES).map(Number).sort((a, b) => a - b), labels: PERCENTILES, description: t("The share of requests that must be fast enough: p99 means all but one in a hundred.") },
-  below_ms: { type: "number", title: t("Latency below"), unit: "ms", exclusiveMinimum: 0, maximum: 86400000, description: t("The latency that the percentile must stay below.") },
-  lost: { type: "integer", title: t("Servers lost"), unit: "", minimum: 0, maximum: 100, description: t("This many servers are down during the whole measurement.") },
-  low: { type: "integer", title: t("From"), unit: t("servers"), minimum: 1, maximum: 1000, description: t("The smallest number of servers that is tried.") },
-  high: { type: "integer", title: t("To"), unit: t("servers"), minimum: 1, maximum: 1000, description: t("The largest number of servers that is tried.") },
+  percentile: { type: "number", title: t("Percentile"), unit: "", enum: Object.keys(PERCENTILES).map(Number).sort((a, b) => a - b), labels: PERCENTILES, description: t("The fraction of requests that must meet the latency threshold: p99 means 99 %.") },
+  below_ms: { type: "number", title: t("Latency threshold"), unit: "ms", exclusiveMinimum: 0, maximum: 86400000, description: t("The latency that the percentile must stay below.") },
+  lost: { type: "integer", title: t("Failed servers"), unit: "", minimum: 0, maximum: 100, description: t("Number of servers that are down throughout the measurement.") },
+  low: { type: "integer", title: t("From"), unit: t("servers"), minimum: 1, maximum: 1000, description: t("The lowest server count to test.") },
+  high: { type: "integer", title: t("To"), unit: t("servers"), minimum: 1, maximum: 1000, description: t("The highest server count to test.") },
 };
 
 /** The same for instances of a drawn part. */
 const INSTANCES = {
-  lost: { ...NODES.lost, title: t("Instances lost"), description: t("This many of them are down during the whole measurement.") },
-  low: { ...NODES.low, unit: t("instances"), description: t("The smallest number of instances that is tried.") },
-  high: { ...NODES.high, unit: t("instances"), description: t("The largest number of instances that is tried.") },
+  lost: { ...NODES.lost, title: t("Failed instances"), description: t("Number of instances that are down throughout the measurement.") },
+  low: { ...NODES.low, unit: t("instances"), description: t("The lowest instance count to test.") },
+  high: { ...NODES.high, unit: t("instances"), description: t("The highest instance count to test.") },
 };
 
 /** The same for a load. */
 const LOADS = {
-  low: { ...NODES.low, unit: "1/s", maximum: 100000, description: t("The smallest load that is tried.") },
-  high: { ...NODES.high, unit: "1/s", maximum: 100000, description: t("The largest load that is tried.") },
+  low: { ...NODES.low, unit: "1/s", maximum: 100000, description: t("The lowest load to test.") },
+  high: { ...NODES.high, unit: "1/s", maximum: 100000, description: t("The highest load to test.") },
 };
 
 /** What is looked for: the smallest number of "servers" or of "instances" of a drawn part, or the largest "load". */
@@ -78,7 +78,7 @@ export function Sizing({ form, schema }) {
   const nodes = { ...nodesOf(now.sizing), failure_share: promiseNodes(now.sizing).failure_share };
   const field = (key) => html`<${Field} form=${form} node=${nodes[key]} path=${`sizing.${key}`} value=${now.sizing[key]} />`;
   return html`<section class="panel experiment-question" aria-labelledby="question-title">
-    <h2 id="question-title">${t("The question")}</h2>
+    <h2 id="question-title">${t("Question")}</h2>
     <p class="experiment-asked">${asks(now.sizing)}</p>
     <${Sought} form=${form} fields=${soughtIn(schema, now.config)} />
     <div class="fields">${field("percentile")}${field("below_ms")}${field("failure_share")}${soughtBy(now.sizing) !== "load" && field("lost")}${field("low")}${field("high")}</div>
@@ -93,36 +93,36 @@ function Sought({ form, fields }) {
     const bounds = soughtBy({ servers: path }) === "load" ? { low: Math.max(1, Math.floor(value / 2)), high: Math.min(100000, Math.ceil(4 * value)) } : { low: 1, high: Math.min(1000, Math.max(16, 4 * value)) };
     form.replace({ ...now, sizing: { ...now.sizing, servers: path, lost: 0, ...bounds }, axes: now.axes.filter((axis) => axis.path !== path) });
   };
-  return html`<label class="field experiment-add"><span>${t("What is looked for")}</span>
+  return html`<label class="field experiment-add"><span>${t("Search for")}</span>
     <select class="select" value=${now.sizing.servers} onChange=${choose}>${fields.map((field) => html`<option key=${field.path} value=${field.path} selected=${field.path === now.sizing.servers}>
-      ${soughtBy({ servers: field.path }) === "load" ? t("the largest: {option}", { option: fieldTitle(field) }) : t("the smallest: {option}", { option: fieldTitle(field) })}</option>`)}</select></label>`;
+      ${soughtBy({ servers: field.path }) === "load" ? t("maximum: {option}", { option: fieldTitle(field) }) : t("minimum: {option}", { option: fieldTitle(field) })}</option>`)}</select></label>`;
 }
 
 /** The question as a sentence, as it stands in the form. */
 export function asks({ failure_share, ...sizing }) {
   const question = smallest(sizing);
   if (typeof failure_share !== "number") return question; // of an older version
-  return t("{question} At most {share} % of the requests may go unanswered.", { question, share: number(100 * failure_share, 4) });
+  return t("{question} At most {share} % of requests may fail.", { question, share: number(100 * failure_share, 4) });
 }
 
 function smallest({ percentile, below_ms, lost, servers }) {
   const values = { percentile: PERCENTILES[percentile] ?? `p${100 * percentile}`, below: typeof below_ms === "number" ? number(below_ms, 6) : below_ms, lost };
-  if (soughtBy({ servers }) === "load") return t("What is the largest load with which {percentile} stays below {below} ms?", values);
+  if (soughtBy({ servers }) === "load") return t("What is the maximum load at which {percentile} stays below {below} ms?", values);
   if (soughtBy({ servers }) === "instances") {
-    if (lost === 0) return t("What is the smallest number of instances such that {percentile} stays below {below} ms?", values);
-    if (lost === 1) return t("What is the smallest number of instances such that {percentile} stays below {below} ms with one of them down?", values);
-    return t("What is the smallest number of instances such that {percentile} stays below {below} ms with {lost} of them down?", values);
+    if (lost === 0) return t("How many instances are needed to keep {percentile} below {below} ms?", values);
+    if (lost === 1) return t("How many instances are needed to keep {percentile} below {below} ms with one instance down?", values);
+    return t("How many instances are needed to keep {percentile} below {below} ms with {lost} instances down?", values);
   }
-  if (lost === 0) return t("What is the smallest number of servers such that {percentile} stays below {below} ms?", values);
-  if (lost === 1) return t("What is the smallest number of servers such that {percentile} stays below {below} ms with one server lost?", values);
-  return t("What is the smallest number of servers such that {percentile} stays below {below} ms with {lost} servers lost?", values);
+  if (lost === 0) return t("How many servers are needed to keep {percentile} below {below} ms?", values);
+  if (lost === 1) return t("How many servers are needed to keep {percentile} below {below} ms with one server down?", values);
+  return t("How many servers are needed to keep {percentile} below {below} ms with {lost} servers down?", values);
 }
 
 /** [{path, sentence}] for the question. */
 export function sizingProblems(sizing) {
   const found = Object.entries(nodesOf(sizing)).flatMap(([key, node]) => (node.enum ? [] : problems(node, {}, sizing[key], `sizing.${key}`)));
-  if (sizing.lost >= sizing.low) found.push({ path: "sizing.low", sentence: t("This must be more than the number of servers lost.") });
-  return sizing.high < sizing.low ? [...found, { path: "sizing.high", sentence: t("This must not be below the smallest number.") }] : found;
+  if (sizing.lost >= sizing.low) found.push({ path: "sizing.low", sentence: t("Must be greater than the number of failed servers.") });
+  return sizing.high < sizing.low ? [...found, { path: "sizing.high", sentence: t("Must not be below the minimum.") }] : found;
 }
 
 /** The name of a percentile: 0.999 is "p99.9". */

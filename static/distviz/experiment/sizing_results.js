@@ -10,7 +10,7 @@ import { countWords, percentileKey, percentileName, soughtBy } from "./sizing.js
 const HEIGHT = 124;
 const BOX = { left: 56, right: 12, top: 20, bottom: 24 };
 
-const TITLES = { servers: () => t("Number of servers"), instances: () => t("Number of instances"), load: () => t("Largest load") };
+const TITLES = { servers: () => t("Number of servers"), instances: () => t("Number of instances"), load: () => t("Maximum load") };
 const HEADS = { servers: () => t("Servers"), instances: () => t("Instances"), load: () => t("Load") };
 const NOUNS = { servers: (count) => (count === 1 ? t("server") : t("servers")), instances: (count) => tn("instance", "instances", count), load: () => t("requests/s") };
 
@@ -22,12 +22,12 @@ export function Sizes({ experiment, model, chosen, choose }) {
   const scale = scaleOf(probes, sizing, width);
   return html`<section class="panel" aria-labelledby="sizes-title">
     <h2 id="sizes-title">${TITLES[soughtBy(sizing)]()}</h2>
-    ${sizes.length === 0 && html`<p class="results-quiet">${t("Trying the first numbers of servers.")}</p>`}
+    ${sizes.length === 0 && html`<p class="results-quiet">${t("Testing the first server counts.")}</p>`}
     <div class="experiment-sizes"><div ref=${box} class="experiment-sizes-measure"></div>
       ${sizes.map((size) => html`<${Size} key=${size.at.join()} ...${{ size, model, sizing, scale, width, chosen, choose }} title=${size.at.map((index, axis) => model.title(axis, index)).join(" · ")} />`)}</div>
-    <p class="experiment-key"><span><span class="experiment-sign holds" aria-hidden="true"></span>${t("enough")}</span><span><span class="experiment-sign breaks" aria-hidden="true"></span>${t("not enough")}</span>
-      <span><span class="experiment-sign undecided" aria-hidden="true"></span>${t("undecided after all seeds: counts as not enough")}</span>
-      <span>${t("Each mark is a number that was tried, with the 95 % interval of its {percentile}; the dashed line is the limit of {limit}. Unstable ones lie on the upper edge.", { percentile: percentileName(sizing.percentile), limit: span(sizing.below_ms * 1e6) })}</span></p>
+    <p class="experiment-key"><span><span class="experiment-sign holds" aria-hidden="true"></span>${t("sufficient")}</span><span><span class="experiment-sign breaks" aria-hidden="true"></span>${t("insufficient")}</span>
+      <span><span class="experiment-sign undecided" aria-hidden="true"></span>${t("undecided after all seeds: treated as insufficient")}</span>
+      <span>${t("Each marker is a tested value, with the 95 % confidence interval of its {percentile}. The dashed line is the {limit} threshold. Unstable values appear at the top edge.", { percentile: percentileName(sizing.percentile), limit: span(sizing.below_ms * 1e6) })}</span></p>
     ${sizes.length > 0 && html`<${Probes} sizes=${sizes} model=${model} sizing=${sizing} choose=${choose} />`}
   </section>`;
 }
@@ -61,7 +61,7 @@ function Size({ size, title, model, sizing, scale, width, chosen, choose }) {
   const probes = size.probes.map((probe) => told(probe, model, sizing));
   return html`<article class="experiment-size">
     <div class="experiment-size-said"><h3>${title || t("the scenario")}</h3>
-      <p class="experiment-size-answer">${!size.over ? html`<span class="tag">${t("trying")}</span>` : size.servers === null ? html`<span class="tag failed">${t("none")}</span>` : html`<b>${number(size.servers)}</b> ${NOUNS[soughtBy(sizing)](size.servers)}`}</p>
+      <p class="experiment-size-answer">${!size.over ? html`<span class="tag">${t("searching")}</span>` : size.servers === null ? html`<span class="tag failed">${t("none")}</span>` : html`<b>${number(size.servers)}</b> ${NOUNS[soughtBy(sizing)](size.servers)}`}</p>
       <p class="quiet-text small">${size.said}</p></div>
     <svg width=${width} height=${HEIGHT} role="img" aria-label=${[title, size.said].filter(Boolean).join(": ")}>
       <g class="histogram-axes">${scale.ticks.map((tick) => html`<g key=${tick}><line x1=${scale.x(tick)} x2=${scale.x(tick)} y1=${scale.bottom} y2=${scale.bottom + 4} /><text x=${scale.x(tick)} y=${HEIGHT - 6} text-anchor="middle">${number(tick)}</text></g>`)}
@@ -86,21 +86,21 @@ function Mark({ probe, sizing, scale, chosen, choose }) {
 }
 
 function probeWords(probe, sizing) {
-  const verdict = { holds: t("enough"), breaks: t("not enough"), undecided: t("undecided"), open: t("being tried") }[probe.tone];
+  const verdict = { holds: t("sufficient"), breaks: t("insufficient"), undecided: t("undecided"), open: t("being tested") }[probe.tone];
   return [countWords(sizing, probe.servers), verdict, probe.unstable ? t("unstable") : probe.est ? interval(measureOf("mean"), probe.est) : ""].filter(Boolean).join(t(", "));
 }
 
 function tried(sizing) {
-  return soughtBy(sizing) === "servers" ? t("Every number of servers that was tried") : t("Every number that was tried");
+  return soughtBy(sizing) === "servers" ? t("All server counts tested") : t("All values tested");
 }
 
 /** The same as a table. */
 function Probes({ sizes, model, sizing, choose }) {
   const rows = sizes.flatMap((size) => [...size.probes].sort((a, b) => a.servers - b.servers).map((probe) => ({ probe: told(probe, model, sizing), title: size.at.map((index, axis) => model.title(axis, index)).join(" · "), found: probe.servers === size.servers })));
-  const verdicts = { holds: ["ok", t("enough")], breaks: ["failed", t("not enough")], undecided: ["unknown", t("undecided")], open: ["", t("being tried")] };
+  const verdicts = { holds: ["ok", t("sufficient")], breaks: ["failed", t("insufficient")], undecided: ["unknown", t("undecided")], open: ["", t("being tested")] };
   return html`<details class="experiment-seeds"><summary>${tried(sizing)}</summary>
     <div class="table-wrap" tabindex="0" role="region" aria-label=${tried(sizing)}><table class="table">
-      <thead><tr><th scope="col">${t("Choice")}</th><th scope="col" class="number">${HEADS[soughtBy(sizing)]()}</th><th scope="col" class="number">${percentileName(sizing.percentile)}</th><th scope="col" class="number">${t("answered within {limit}", { limit: span(sizing.below_ms * 1e6) })}</th><th scope="col" class="number">${t("Seeds")}</th><th scope="col">${t("Verdict")}</th></tr></thead>
+      <thead><tr><th scope="col">${t("Configuration")}</th><th scope="col" class="number">${HEADS[soughtBy(sizing)]()}</th><th scope="col" class="number">${percentileName(sizing.percentile)}</th><th scope="col" class="number">${t("served within {limit}", { limit: span(sizing.below_ms * 1e6) })}</th><th scope="col" class="number">${t("Seeds")}</th><th scope="col">${t("Verdict")}</th></tr></thead>
       <tbody>${rows.map(({ probe, title, found }) => html`<tr key=${probe.cell}><th scope="row"><button type="button" class="link-button" onClick=${() => choose(probe.cell)}>${title || t("the scenario")}</button></th>
         <td class="number">${found ? html`<strong>${number(probe.servers)}</strong>` : number(probe.servers)}</td>
         <td class="number">${probe.unstable ? t("unstable") : interval(measureOf("mean"), probe.est)}</td>

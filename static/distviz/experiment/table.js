@@ -25,13 +25,13 @@ export function Tables({ experiment, model, place, setPlace, choose, chosen }) {
   const { axes, compared } = model;
   const { others, rows, point } = rowsAt(experiment, model, place);
   return html`<section class="panel">
-    <div class="experiment-caption"><h2 id="numbers-title">${t("Numbers")}</h2><div class="row"><${PlacePick} model=${model} place=${place} setPlace=${setPlace} which=${others} /></div></div>
+    <div class="experiment-caption"><h2 id="numbers-title">${t("Results")}</h2><div class="row"><${PlacePick} model=${model} place=${place} setPlace=${setPlace} which=${others} /></div></div>
     <div class="table-wrap" tabindex="0" role="region" aria-labelledby="numbers-title"><table class="table experiment-table">
       <thead><tr><th scope="col">${compared === null ? "" : axes[compared].title}</th>${COLUMNS.map((measure) => html`<th scope="col" class="number" key=${measure.key}>${SHORT[measure.key]()}</th>`)}
-        <th scope="col" class="number" title=${t("server-hours for a million answers in time")}>${t("h per million")}</th></tr></thead>
+        <th scope="col" class="number" title=${t("server-hours per million on-time responses")}>${t("h per million")}</th></tr></thead>
       <tbody>${rows.map((row) => html`<${Row} key=${row.index} ...${{ row, point, choose, chosen }} duration_s=${experiment.duration_ns / 1e9} />`)}</tbody>
     </table></div>
-    <p class="comparison-note">${t("± is half of the 95 % interval over the seeds. ★ significantly the lowest of all that serve the load (mean and p99). h per million: server-hours for a million answers in time.")}</p>
+    <p class="comparison-note">${t("± is the half-width of the 95 % confidence interval across seeds. ★ significantly lower than all other configurations that serve the load (mean and p99). h per million: server-hours per million on-time responses.")}</p>
     ${point && rows.length > 1 && html`<${Pairs} rows=${rows} point=${point} measures=${Object.values(PAIRED).map(measureOf)} Cells=${Differences}
       first=${point.bests?.p99_ms ?? point.best ?? rows.find(({ cell }) => cell?.served)?.index ?? 0} />`}
   </section>`;
@@ -46,7 +46,7 @@ function Row({ row, point, choose, chosen, duration_s }) {
   return html`<tr class=${cell.number === chosen ? "chosen" : ""}>
     <th scope="row"><${LineSample} mark=${markOf(index ?? 0)} /> <button type="button" class="link-button" onClick=${() => choose(cell.number)}>${title}</button> ${!unstable && html`<${Tag} cell=${cell} />`}</th>
     ${unstable && html`<td colspan="5" class="experiment-unstable"><span class="tag failed">${t("unstable")}</span></td>`}
-    ${COLUMNS.filter((measure) => !(unstable && measure.latency)).map((measure) => html`<td class="number" key=${measure.key}>${leads(measure) && html`<span class="comparison-star" title=${t("significantly the lowest of all that serve the load")}>★ </span>`}${interval(measure, measure.of(cell))}</td>`)}
+    ${COLUMNS.filter((measure) => !(unstable && measure.latency)).map((measure) => html`<td class="number" key=${measure.key}>${leads(measure) && html`<span class="comparison-star" title=${t("significantly lower than all other configurations that serve the load")}>★ </span>`}${interval(measure, measure.of(cell))}</td>`)}
     <td class="number">${cost === null ? "–" : three(cost)}</td>
   </tr>`;
 }
@@ -62,11 +62,11 @@ export function Pairs({ rows, point, measures, first, Cells }) {
       <label class="experiment-pick"><span>${t("compared with")}</span><select class="chart-choice" value=${base} onChange=${(event) => setBase(Number(event.target.value))}>
         ${bases.map((row) => html`<option key=${row.index} value=${row.index} selected=${row.index === base}>${row.title}</option>`)}</select></label></div>
     <div class="table-wrap" tabindex="0" role="region" aria-labelledby="pairs-title"><table class="table experiment-table">
-      <thead><tr><th scope="col">${t("against {title}", { title: title(base) })}</th>${measures.map((measure) => html`<th scope="col" key=${measure.key}>${measure.title()}</th>`)}</tr></thead>
+      <thead><tr><th scope="col">${t("vs {title}", { title: title(base) })}</th>${measures.map((measure) => html`<th scope="col" key=${measure.key}>${measure.title()}</th>`)}</tr></thead>
       <tbody>${rows.filter(({ index }) => index !== base).map(({ index }) => html`<tr key=${index}><th scope="row">${title(index)}</th>
         <${Cells} ...${pairOf(point, base, index)} measures=${measures} rows=${rows} base=${base} other=${index} /></tr>`)}</tbody>
     </table></div>
-    <p class="comparison-note">${t("A difference is called significant if chance alone would produce it in fewer than 5 of 100 experiments, with all pairs in this row tested together (Holm).")}</p>
+    <p class="comparison-note">${t("Significance is tested at the 5 % level, with Holm correction across all pairs in this row.")}</p>
   </div>`;
 }
 
@@ -85,7 +85,7 @@ function Differences({ pair, turned, rows, base, other }) {
     const before = measureOf(key).of(rows.find(({ index }) => index === base).cell)?.mean;
     const relative = key !== "failure_share" && before > 0 ? ` (${said.difference > 0 ? "+" : "−"}${percent(Math.abs(said.difference / before), 1)})` : "";
     return html`<td key=${key}><span class="experiment-difference">${difference(measureOf(key), said)}${relative}</span>
-      ${diff.difference === 0 && diff.half === 0 ? "" : diff.significant ? html`<span class="tag ok">${said.difference < 0 ? t("lower, significant") : t("higher, significant")}</span>` : html`<span class="tag stopped">${t("not significant")}</span>`}</td>`;
+      ${diff.difference === 0 && diff.half === 0 ? "" : diff.significant ? html`<span class="tag ok">${said.difference < 0 ? t("significantly lower") : t("significantly higher")}</span>` : html`<span class="tag stopped">${t("not significant")}</span>`}</td>`;
   });
 }
 

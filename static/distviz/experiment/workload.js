@@ -63,9 +63,9 @@ function sentence({ kind, sizing: asked }, { sizes, seeds, cells, replications, 
 }
 
 function sizing(values, several, sought) {
-  if (sought === "load") return several ? t("For each of {count} choices, up to {probes} loads with up to {seeds} seeds each.", values) : t("Up to {probes} loads with up to {seeds} seeds each.", values);
-  if (sought === "instances") return several ? t("For each of {count} choices, up to {probes} numbers of instances with up to {seeds} seeds each.", values) : t("Up to {probes} numbers of instances with up to {seeds} seeds each.", values);
-  return several ? t("For each of {count} choices, up to {probes} numbers of servers with up to {seeds} seeds each.", values) : t("Up to {probes} numbers of servers with up to {seeds} seeds each.", values);
+  if (sought === "load") return several ? t("For each of {count} configurations, up to {probes} loads with up to {seeds} seeds each.", values) : t("Up to {probes} loads with up to {seeds} seeds each.", values);
+  if (sought === "instances") return several ? t("For each of {count} configurations, up to {probes} instance counts with up to {seeds} seeds each.", values) : t("Up to {probes} instance counts with up to {seeds} seeds each.", values);
+  return several ? t("For each of {count} configurations, up to {probes} server counts with up to {seeds} seeds each.", values) : t("Up to {probes} server counts with up to {seeds} seeds each.", values);
 }
 
 /** How long it will take, as far as one can know. Most numbers of servers are decided at the first look, so a sizing does much less than it may. */
@@ -73,7 +73,7 @@ function lengthWords({ kind }, { probes, seeds, replications, requests }, pace) 
   if (!pace || requests === null) return "";
   const share = kind === "sizing" ? ((probes - 1) * Math.min(FIRST_LOOK, seeds) + seeds) / (probes * seeds) : 1;
   const seconds = pace.start_s + share * (replications * pace.replication_s + requests * pace.request_s);
-  return t("That takes about {time} here (an estimate).", { time: roughly(seconds) });
+  return t("Estimated time on this server: {time}.", { time: roughly(seconds) });
 }
 
 /** One digit is all that an estimate is worth: "8 s", "40 s", "3 min", "2 h". */
@@ -88,11 +88,11 @@ const NOUNS = { cells: () => t("cells"), replications: () => t("replications"), 
 export function overOf(amount, budget) {
   const [key] = Object.keys(NOUNS).filter((noun) => budget?.[noun] !== undefined && amount[noun] > budget[noun]);
   if (!key) return "";
-  return t("Over budget: {asked} {what}; at most {most} are allowed.", { asked: short(amount[key]), what: NOUNS[key](), most: short(budget[key]) });
+  return t("Over the limit: {asked} {what}; at most {most} are allowed.", { asked: short(amount[key]), what: NOUNS[key](), most: short(budget[key]) });
 }
 
 function within(amount, budget) {
   const parts = Object.entries(NOUNS).filter(([noun]) => budget?.[noun] !== undefined && amount[noun] !== null)
     .map(([noun, title]) => t("{asked} of {most} {what}", { asked: short(amount[noun]), most: short(budget[noun]), what: title() }));
-  return parts.length ? t("Within budget: {parts}.", { parts: parts.join(t(", ")) }) : "";
+  return parts.length ? t("Within limits: {parts}.", { parts: parts.join(t(", ")) }) : "";
 }

@@ -7,7 +7,7 @@ import { t } from "../lib/text.js";
 export function facts({ nodes, config }) {
   const { nemesis } = config;
   return [
-    nodes?.length > 0 && t("{count} nodes", { count: number(nodes.length) }), config.faulty && config.faulty !== "none" && t("a bug to find"),
-    nemesis?.rate_per_s > 0 && t("faults at random"),
+    nodes?.length > 0 && t("{count} nodes", { count: number(nodes.length) }), config.faulty && config.faulty !== "none" && t("planted bug"),
+    nemesis?.rate_per_s > 0 && t("random faults"),
   ].filter(Boolean);
 }

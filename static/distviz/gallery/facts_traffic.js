@@ -14,7 +14,7 @@ export function facts(card) {
 
 function rate(arrivals) {
   if (arrivals.law === "recorded") return t("recorded arrivals");
-  if (arrivals.law === "closed") return t("{count} closed clients", { count: number(arrivals.clients) });
+  if (arrivals.law === "closed") return t("{count} closed-loop clients", { count: number(arrivals.clients) });
   if (arrivals.law === "curve") {
     const rates = arrivals.points.map(([, rate]) => rate);
     return t("{low} to {high} requests/s", { low: number(Math.min(...rates)), high: number(Math.max(...rates)) });

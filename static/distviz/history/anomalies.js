@@ -11,8 +11,8 @@ const NARROW = "(max-width: 1099px)";
 export function flagWords({ kind }, time) {
   return {
     stale: t("Stale read at {time}: its value had been overwritten before the read began", { time }),
-    lost: t("Lost write, acknowledged at {time}: it never appeared again", { time }),
-    duplicated: t("Duplicated write, acknowledged at {time}: its value came back after a newer one", { time }),
+    lost: t("Lost write, acknowledged at {time}: its value was never seen again", { time }),
+    duplicated: t("Duplicated write, acknowledged at {time}: its value reappeared after a newer one", { time }),
   }[kind];
 }
 

@@ -284,7 +284,7 @@ export class HistoryChart {
 }
 
 function faultWord(kind) {
-  const words = { down: t("crashed"), removed: t("removed"), paused: t("paused"), slow: t("slow"), skewed: t("clock wrong"), slow_disk: t("slow disk") };
+  const words = { down: t("crashed"), removed: t("removed"), paused: t("paused"), slow: t("slow"), skewed: t("clock skew"), slow_disk: t("slow disk") };
   return words[kind] ?? kind;
 }
 

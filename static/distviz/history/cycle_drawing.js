@@ -15,7 +15,7 @@ export function CycleDrawing({ transactions, steps }) {
   const places = placesOf(transactions, steps.length > 1);
   const { width, height } = places;
   const names = [...transactions, ...(steps.length > 1 ? [transactions[0]] : [])].map(nameOf).join(" → ");
-  return html`<svg class="cycle" viewBox="0 0 ${width} ${height}" role="img" aria-label=${t("Which must come after which: {names}", { names })}>
+  return html`<svg class="cycle" viewBox="0 0 ${width} ${height}" role="img" aria-label=${t("Dependency order: {names}", { names })}>
     ${steps.map((step, number) => html`<${Arrow} key=${number} step=${step} from=${places.of.get(step.source)} to=${places.of.get(step.target)} />`)}
     ${transactions.map((id) => {
       const { x, y } = places.of.get(id);
@@ -67,5 +67,5 @@ function towards(from, to, distance) {
 
 /** Why the target comes after the source, in a word or two. */
 function stepWords({ kind, key }) {
-  return { ww: t("{key} overwritten", { key }), wr: t("{key} read", { key }), rw: t("{key} not seen", { key }), rt: t("began later") }[kind];
+  return { ww: t("{key} overwritten", { key }), wr: t("{key} read", { key }), rw: t("{key} not seen", { key }), rt: t("started later") }[kind];
 }

@@ -38,7 +38,7 @@ export function History({ desk }) {
     <div class="spacetime-paper history-paper" style=${{ height: `${chart.height}px` }}>
       <${Heads} desk=${desk} view=${chart.view} seen=${seen} />
       <div class="spacetime-canvas" ref=${box} role="application" tabindex="0" ...${hands}
-        aria-label=${t("Client operations over time. The arrow keys move through time, plus and minus zoom, comma and full stop select the previous and the next operation.")}>
+        aria-label=${t("Client operations over time. Use the arrow keys to pan, plus and minus to zoom, and comma and full stop to select the previous or next operation.")}>
         <canvas aria-hidden="true"></canvas><${CursorLine} />
         <${Tip} tip=${tip} desk=${desk} diagram=${chart} box=${box} />
       </div>

@@ -13,9 +13,9 @@ const DRAWN_AT_MOST = 10;
 export function Isolation({ history, marked }) {
   const levels = history.verdicts.filter(({ model }) => isLevel(model)).reverse();
   const byId = new Map(history.operations.map((one) => [one.id, one]));
-  return html`<section class="isolation" aria-label=${t("Isolation of transactions")}>
+  return html`<section class="isolation" aria-label=${t("Transaction isolation")}>
     <h2>${headline(levels, history.isolation)}</h2>
-    <ol class="isolation-levels" aria-label=${t("Isolation levels, the weakest first")}>${levels.map(({ model, title, verdict }) => html`
+    <ol class="isolation-levels" aria-label=${t("Isolation levels, weakest first")}>${levels.map(({ model, title, verdict }) => html`
       <li key=${model} class="tag plain ${TONES[verdict]}"><span aria-hidden="true">${SIGNS[verdict]}</span> ${title}<span class="visually-hidden">: ${verdictWords(verdict)}</span></li>`)}</ol>
     ${grouped(history.isolation).map((group) => html`<${Anomaly} key=${group[0].name} group=${group} byId=${byId} marked=${marked} />`)}
   </section>`;
@@ -25,10 +25,10 @@ export function Isolation({ history, marked }) {
 function headline(levels, anomalies) {
   const broken = levels.find(({ verdict }) => verdict === "no");
   const cause = broken && anomalies.find(({ name }) => name === broken.anomaly);
-  if (cause) return t("{level} is broken: {anomaly}", { level: broken.title, anomaly: cause.title.toLowerCase() });
-  if (broken) return t("{level} is broken", { level: broken.title });
+  if (cause) return t("{level} is violated: {anomaly}", { level: broken.title, anomaly: cause.title.toLowerCase() });
+  if (broken) return t("{level} is violated", { level: broken.title });
   const open = levels.find(({ verdict }) => verdict === "unknown");
-  return open ? t("Nothing is broken, as far as can be decided") : t("Every isolation level holds");
+  return open ? t("No violation found, but some levels are undecided") : t("Every isolation level holds");
 }
 
 /** Anomalies of one name together, in the order in which the names appear. */
@@ -49,10 +49,10 @@ function Anomaly({ group, byId, marked }) {
   const drawn = steps.length > 0 && transactions.length > 1 && transactions.length <= DRAWN_AT_MOST;
   return html`<article class="anomaly panel ${drawn ? "drawn" : ""}">
     <header><h3>${title} <code>${name}</code></h3>${count > 1 && html`<span class="quiet-text small">${t("found {count} times", { count: number(count) })}</span>`}
-      <button type="button" class="button small" aria-pressed=${shown ? "true" : "false"} aria-label=${t("Show {what}", { what: title })} onClick=${toggle}>${t("Show in time")}</button></header>
+      <button type="button" class="button small" aria-pressed=${shown ? "true" : "false"} aria-label=${t("Show {what}", { what: title })} onClick=${toggle}>${t("Show on timeline")}</button></header>
     <p>${said}</p>
     ${drawn && html`<figure><${CycleDrawing} transactions=${transactions} steps=${steps} />
-      ${steps.length > 1 && html`<figcaption>${t("An arrow leads to a transaction that must come later.")}</figcaption>`}</figure>`}
+      ${steps.length > 1 && html`<figcaption>${t("Each arrow points to a transaction that must come later.")}</figcaption>`}</figure>`}
     <div class="anomaly-words">
       ${steps.length > 1 && html`<ol>${steps.map((step, number_) => html`<li key=${number_}>${step.said}</li>`)}</ol>`}
       ${!smallest && html`<p class="quiet-text small">${t("There may be a smaller cycle.")}</p>`}

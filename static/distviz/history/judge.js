@@ -25,7 +25,7 @@ function Judge({ data }) {
     setFile(chosen);
     setSaid(told);
     setHistories(null);
-    if (chosen.size > data.bytes_at_most) return setWrong(t("{name} is too large: at most {size} MB can be checked.", { name: chosen.name, size: number(data.bytes_at_most / 2 ** 20) }));
+    if (chosen.size > data.bytes_at_most) return setWrong(t("{name} is too large to check: the limit is {size} MB.", { name: chosen.name, size: number(data.bytes_at_most / 2 ** 20) }));
     setWrong(null);
     start(t("Checking {name}", { name: chosen.name }), async (tools) => {
       const form = new FormData();
@@ -57,11 +57,11 @@ function Judged({ histories, said, say }) {
     <div class="row" role="group" aria-label=${t("History")}>
       ${histories.length > 1 && html`<label class="judged-choice"><span>${t("{count} histories", { count: number(histories.length) })}</span>
         <select class="select" onChange=${(event) => setPlace(Number(event.target.value))}>${histories.map((one, number_) => html`<option key=${number_} value=${number_} selected=${number_ === place}>${optionWords(one, number_)}</option>`)}</select></label>`}
-      <p role="status">${history.isolation ? t("{transactions} transactions of {clients} clients.", { transactions: number(history.operations.length), clients: number(clients) })
-        : t("{operations} operations of {clients} clients.", { operations: number(history.operations.length), clients: number(clients) })}
-        ${!history.timed && ` ${t("The file has no times: each entry is drawn one millisecond after the last.")}`}
-        ${history.guessed && ` ${t("The register must have held {value} at the start: no other value fits.", { value: JSON.stringify(history.initial) })}`}
-        ${history.expected && ` ${history.expected === first.verdict ? t("The file itself says the same about linearizability.") : t("The file itself says otherwise about linearizability.")}`}</p>
+      <p role="status">${history.isolation ? t("Transactions: {transactions}. Clients: {clients}.", { transactions: number(history.operations.length), clients: number(clients) })
+        : t("Operations: {operations}. Clients: {clients}.", { operations: number(history.operations.length), clients: number(clients) })}
+        ${!history.timed && ` ${t("The file has no timestamps, so entries are drawn one millisecond apart.")}`}
+        ${history.guessed && ` ${t("The register's initial value is inferred to be {value}: no other value fits.", { value: JSON.stringify(history.initial) })}`}
+        ${history.expected && ` ${history.expected === first.verdict ? t("This matches the linearizability verdict recorded in the file.") : t("This differs from the linearizability verdict recorded in the file.")}`}</p>
     </div>
     ${history.isolation ? html`<${Isolation} key=${`isolation-${place}`} history=${history} marked=${desk.state.marked} />`
       : html`<${Said} history=${history} said=${said} say=${say} />`}
@@ -73,8 +73,8 @@ function Judged({ histories, said, say }) {
 function Said({ history, said, say }) {
   const objects = objectWords();
   const initial = (event) => event.target.value !== said.initial && say({ ...said, initial: event.target.value });
-  return html`<div class="row judged-said" role="group" aria-label=${t("What the file does not say")}>
-    <label><span>${t("Check it as")}</span>
+  return html`<div class="row judged-said" role="group" aria-label=${t("Settings not given in the file")}>
+    <label><span>${t("Data type")}</span>
       <select class="select" onChange=${(event) => say({ ...said, object: event.target.value })}>${Object.entries(objects).map(([key, words]) => html`<option key=${key} value=${key} selected=${key === history.object}>${words}</option>`)}</select></label>
     ${!["lock", "log"].includes(history.object) && html`<label><span>${t("Initial value")}</span>
       <input class="input" value=${said.initial} placeholder=${history.object === "register" ? JSON.stringify(history.initial) : ""} onChange=${initial} /></label>`}
@@ -83,8 +83,8 @@ function Said({ history, said, say }) {
 
 function objectWords() {
   return {
-    register: t("Register"), text: t("Text with appends"), lock: t("Lock"), set: t("Set"), counter: t("Counter"),
-    queue: t("Queue, first in, first out"), "unordered-queue": t("Queue without order"), log: t("Log with partitions"),
+    register: t("Register"), text: t("Append-only string"), lock: t("Lock"), set: t("Set"), counter: t("Counter"),
+    queue: t("FIFO queue"), "unordered-queue": t("Unordered queue"), log: t("Partitioned log"),
   };
 }
 
@@ -101,8 +101,8 @@ function Drop({ choose, file, may, small }) {
     <div class="row"><label class="button ${file ? "" : "primary"}">${file ? t("Choose another file") : t("Choose a file")}
       <input class="visually-hidden" type="file" id="file" accept=".edn,.json,.jsonl,.ndjson,.txt,.log,.zip,.gz,.tgz,.tar,.bz2,.xz" onChange=${pick} /></label>
       <button type="button" class="button" onClick=${() => choose(example())}>${t("Show an example")}</button>
-      <button type="button" class="button" onClick=${() => choose(transactionExample())}>${t("An example with transactions")}</button></div>
-    ${!small && html`<p class="quiet-text small">${t("Jepsen's history.edn, history.txt or jepsen.log, an archive of a folder of its store, the same as JSON, an export of a run here, or lines of events. The file is read on this server, and nothing is kept.")}</p>`}
+      <button type="button" class="button" onClick=${() => choose(transactionExample())}>${t("Show a transaction example")}</button></div>
+    ${!small && html`<p class="quiet-text small">${t("Accepts Jepsen's history.edn, history.txt or jepsen.log, an archive of a Jepsen store directory, the JSON equivalent, a distviz run export, or one event per line. The file is processed on this server and is not stored.")}</p>`}
   </div>`;
 }
 

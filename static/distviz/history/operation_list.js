@@ -20,12 +20,12 @@ export function HistoryList({ desk, operations, all, choose }) {
   const shown = Math.min(page, pages - 1);
   useEffect(() => setPage(Math.floor(Math.max(0, current) / PAGE)), [current]);
   const chosen = desk.selection.value?.operation;
-  if (all === 0) return html`<p class="quiet-text history-none">${t("No client has begun an operation so far.")}</p>`;
-  if (operations.length === 0) return html`<p class="quiet-text history-none">${t("No operation fits this filter.")}</p>`;
+  if (all === 0) return html`<p class="quiet-text history-none">${t("No client has invoked an operation yet.")}</p>`;
+  if (operations.length === 0) return html`<p class="quiet-text history-none">${t("No operations match this filter.")}</p>`;
   const duration = desk.duration_ns;
   return html`<div class="history-list">
     <${Pane}><table class="table">
-      <thead><tr><th scope="col">${t("Begun")}</th><th scope="col">${t("Client")}</th><th scope="col">${t("Operation")}</th><th scope="col">${t("Key")}</th><th scope="col">${t("Value")}</th>
+      <thead><tr><th scope="col">${t("Invoked")}</th><th scope="col">${t("Client")}</th><th scope="col">${t("Operation")}</th><th scope="col">${t("Key")}</th><th scope="col">${t("Value")}</th>
         <th scope="col">${t("Outcome")}</th><th scope="col">${t("Result")}</th><th scope="col" class="number">${t("Latency")}</th></tr></thead>
       <tbody>${operations.slice(shown * PAGE, (shown + 1) * PAGE).map((operation, place) => html`<${Row} key=${operation.id} operation=${operation} duration=${duration}
         now=${shown * PAGE + place === current} chosen=${operation.id === chosen} choose=${choose} />`)}</tbody>

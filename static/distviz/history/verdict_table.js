@@ -19,8 +19,8 @@ export function Verdicts({ answer, marked, children }) {
     marked.value = marked.value?.key === key ? null : { key, title, places: new Map(ids.map((id, place) => [id, String(place + 1)])) };
   };
   return html`<section class="verdicts" aria-label=${t("Verdicts")}>${children}
-    <div class="table-wrap verdict-rows" tabindex="0" role="region" aria-label=${t("What each consistency model says")}><table class="table">
-      <thead><tr><th scope="col">${t("Model")}</th><th scope="col">${t("Verdict")}</th><th scope="col">${t("Why")}</th><th scope="col">${t("Shown")}</th></tr></thead>
+    <div class="table-wrap verdict-rows" tabindex="0" role="region" aria-label=${t("Verdict for each consistency model")}><table class="table">
+      <thead><tr><th scope="col">${t("Model")}</th><th scope="col">${t("Verdict")}</th><th scope="col">${t("Why")}</th><th scope="col">${t("Evidence")}</th></tr></thead>
       <tbody>${answer.verdicts.map((row) => html`<${Row} key=${row.model} row=${row} open=${marked.value?.key} toggle=${toggle} />`)}</tbody>
     </table></div>
     ${COUNTED.includes(answer.object ?? "register") && answer.verdicts.some(({ model }) => !isLevel(model) && !OF_LOGS.includes(model)) && html`<${Anomalies} anomalies=${answer.anomalies} open=${marked.value?.key} toggle=${toggle} />`}
@@ -37,19 +37,19 @@ function Row({ row, open, toggle }) {
   const { model, title, verdict, said, conflict, witness, smallest } = row;
   const ids = conflict ?? witness ?? [];
   const shown = open === model;
-  const label = conflict ? t("Smallest part ({count})", { count: number(ids.length) }) : t("Order ({count})", { count: number(ids.length) });
-  const head = conflict ? t("{title}: the smallest part that cannot be explained", { title }) : t("{title}: an order that explains it", { title });
+  const label = conflict ? t("Counterexample ({count})", { count: number(ids.length) }) : t("Valid order ({count})", { count: number(ids.length) });
+  const head = conflict ? t("{title}: minimal counterexample", { title }) : t("{title}: a valid order", { title });
   return html`<tr><th scope="row">${title}<small>${meaning(model)}</small></th>
     <td><span class="tag ${TONES[verdict]}">${verdictWords(verdict)}</span></td>
-    <td>${said}${conflict && !smallest && html` <span class="quiet-text">${t("A smaller part may also do.")}</span>`}</td>
+    <td>${said}${conflict && !smallest && html` <span class="quiet-text">${t("A smaller counterexample may exist.")}</span>`}</td>
     <td>${ids.length > 0 && html`<button type="button" class="button small" aria-label=${`${title}: ${label}`} aria-pressed=${shown ? "true" : "false"} onClick=${() => toggle(model, head, ids)}>${label}</button>`}</td></tr>`;
 }
 
 function Anomalies({ anomalies, open, toggle }) {
   const kinds = [
-    ["stale", t("Stale reads"), t("of values overwritten before the read began")],
+    ["stale", t("Stale reads"), t("returned a value overwritten before the read began")],
     ["lost", t("Lost writes"), t("acknowledged, but never seen again")],
-    ["duplicated", t("Duplicated writes"), t("back again after a newer value had been seen")],
+    ["duplicated", t("Duplicated writes"), t("reappeared after a newer value had been read")],
   ];
   return html`<ul class="verdict-counts">${kinds.map(([key, title, meant]) => html`<li key=${key}><span>${title}: <b>${number(anomalies[key].length)}</b><small>${meant}</small></span>${anomalies[key].length > 0 && html`
     <button type="button" class="button small" aria-label=${t("Show {what}", { what: title })} aria-pressed=${open === key ? "true" : "false"} onClick=${() => toggle(key, title, anomalies[key])}>${t("Show")}</button>`}</li>`)}</ul>`;
@@ -75,13 +75,13 @@ function Marked({ marked, operations, choose, duration, close }) {
 /** One operation in words: who asked for what, when, and what came back. */
 function lineOf(operation, duration) {
   const { client, f, outcome, result, invoked_ns } = operation;
-  const answer = outcome !== "ok" ? outcomeWords(outcome) : ANSWERED.includes(f) ? t("got {value}", { value: JSON.stringify(result) }) : outcomeWords(outcome);
+  const answer = outcome !== "ok" ? outcomeWords(outcome) : ANSWERED.includes(f) ? t("returned {value}", { value: JSON.stringify(result) }) : outcomeWords(outcome);
   const who = /^\d+$/.test(client) ? t("process {number}", { number: client }) : client;
-  return t("{client}: {operation}, {answer}, begun at {time}", { client: who, operation: operationWords(operation), answer, time: moment(invoked_ns, duration) });
+  return t("{client}: {operation}, {answer}, invoked at {time}", { client: who, operation: operationWords(operation), answer, time: moment(invoked_ns, duration) });
 }
 
 export function verdictWords(verdict) {
-  return { yes: t("holds"), no: t("broken"), unknown: t("undecided") }[verdict];
+  return { yes: t("holds"), no: t("violated"), unknown: t("undecided") }[verdict];
 }
 
 /** Whether a model is one of transactions. */
@@ -92,23 +92,23 @@ export function isLevel(model) {
 /** What a model promises. */
 function meaning(model) {
   return {
-    linearizable: t("As if there were one copy, at every moment."),
-    sequential: t("As if there were one copy; each client in its own order."),
-    causal: t("Whoever sees an effect sees its causes."),
-    read_your_writes: t("Each client sees what it wrote."),
-    monotonic_reads: t("No client goes back in time."),
-    monotonic_writes: t("Writes of one client are seen in order."),
-    writes_follow_reads: t("Whoever sees a write has also seen what its writer had read."),
-    convergence: t("In the end all clients read the same values."),
-    exactly_once: t("Every acknowledged record is read, and none is read again."),
+    linearizable: t("Behaves like a single copy, in real-time order."),
+    sequential: t("Behaves like a single copy, in each client's program order."),
+    causal: t("A client that sees a write also sees its dependencies."),
+    read_your_writes: t("Each client sees its own writes."),
+    monotonic_reads: t("A client never reads older data than it has already read."),
+    monotonic_writes: t("Each client's writes are seen in order."),
+    writes_follow_reads: t("A write is seen only after the values its writer had read."),
+    convergence: t("All clients eventually read the same values."),
+    exactly_once: t("Every acknowledged record is read, and none is read twice."),
     at_least_once: t("Every acknowledged record is read."),
     at_most_once: t("No record is read twice."),
     in_order: t("Records are read in the order in which they were sent."),
-    one_log: t("Everybody sees the same record at the same offset, and only committed ones."),
-    "strict-serializable": t("As if one transaction ran after the other, in real time."),
-    serializable: t("As if one transaction ran after the other."),
+    one_log: t("All clients see the same record at each offset, and only committed records."),
+    "strict-serializable": t("Equivalent to a serial execution in real-time order."),
+    serializable: t("Equivalent to running the transactions one at a time."),
     "snapshot-isolation": t("Each transaction reads a snapshot; none overwrites a value it has not seen."),
-    "repeatable-read": t("What a transaction has read does not change."),
+    "repeatable-read": t("Values that a transaction has read do not change while it runs."),
     "read-committed": t("Only committed values are read."),
     "read-uncommitted": t("Write dependencies form no cycle."),
   }[model];

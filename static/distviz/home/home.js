@@ -28,7 +28,7 @@ async function demonstrate(place, form) {
   const playback = await read(await fetch(place.dataset.playback));
   show(place, playback, {
     from_ns: FIRST_GLANCE_NS,
-    about: t("The same {count} requests on both sides. Click a server to crash it.", { count: number(playback.lanes[0].summary.sent) }),
+    about: t("Both sides get the same {count} requests. Click a server to crash it.", { count: number(playback.lanes[0].summary.sent) }),
     onServer(id, at_ns) {
       form.elements.server.value = id;
       form.elements.at_ns.value = Math.round(at_ns);

@@ -18,7 +18,7 @@ export function Balancer({ desk, id, t_ns }) {
     <${LaneTable} lanes=${lanes} rows=${now(views, desk.duration_ns)} caption=${id} />
     ${told?.balancer.in_flight !== undefined && html`<section><h3>${t("State at {time}", { time: moment(told.from_ns, desk.duration_ns) })}</h3>
       <${LaneTable} lanes=${lanes} rows=${before(views)} caption=${t("{node} at the start of this window", { node: id })} /></section>`}
-    ${told?.alone && html`<section><h3>${t("All together")}</h3><${Overview} desk=${desk} node="balancer" t_ns=${t_ns} /></section>`}`;
+    ${told?.alone && html`<section><h3>${t("Total")}</h3><${Overview} desk=${desk} node="balancer" t_ns=${t_ns} /></section>`}`;
 }
 
 /** What one lane knows of the balancer; null where it has none of that name. */
@@ -41,8 +41,8 @@ function now(views, duration_ns) {
   const window = views.find((view) => view?.around)?.around;
   return rowsOf(views, [
     [t("state"), ({ balancer }) => frontCondition(balancer)],
-    [t("requests it carries"), (view) => carriedText(view) || null],
-    ...(window ? [[t("answers from its cache, {from} to {until}", { from: moment(window.from_ns, duration_ns), until: moment(window.until_ns, duration_ns) }), ({ around }) => around && percent(around.share, 1)]] : []),
+    [t("requests in flight"), (view) => carriedText(view) || null],
+    ...(window ? [[t("cache hit rate, {from} to {until}", { from: moment(window.from_ns, duration_ns), until: moment(window.until_ns, duration_ns) }), ({ around }) => around && percent(around.share, 1)]] : []),
   ]);
 }
 
@@ -50,16 +50,16 @@ function before(views) {
   const connected = (view, value) => (view.kind === "ideal" ? null : value);
   const cached = (view, value) => (view.cached ? value : null);
   return rowsOf(views, [
-    [t("requests at its servers, by its own count"), ({ balancer }) => number(balancer.in_flight)],
-    [t("servers it may choose"), ({ balancer, servers }) => t("{count} of {all}", { count: number(balancer.may_choose), all: number(servers) })],
-    [t("requests it works on, or that wait for a core"), (view) => connected(view, number(view.balancer.inside))],
+    [t("upstream requests, by its own count"), ({ balancer }) => number(balancer.in_flight)],
+    [t("servers in rotation"), ({ balancer, servers }) => t("{count} of {all}", { count: number(balancer.may_choose), all: number(servers) })],
+    [t("requests running or queued for a core"), (view) => connected(view, number(view.balancer.inside))],
     [t("busy cores"), ({ balancer }) => (balancer.cores ? t("{busy} of {cores}", { busy: number(balancer.busy_cores), cores: number(balancer.cores) }) : null)],
-    [t("requests that wait for a connection to a server"), ({ balancer }) => (balancer.pending === undefined ? null : number(balancer.pending))],
-    [t("connections in its table"), (view) => connected(view, number(view.balancer.entries))],
-    [t("connections made since the start"), (view) => connected(view, number(view.balancer.made))],
-    [t("requests dropped since the start"), (view) => connected(view, number(view.balancer.dropped))],
-    [t("answers kept in its cache"), (view) => cached(view, number(view.balancer.held))],
-    [t("look-ups in its cache since the start"), (view) => cached(view, number(view.balancer.lookups))],
-    [t("of these found"), (view) => cached(view, view.balancer.lookups ? percent(view.balancer.hits / view.balancer.lookups, 1) : null)],
+    [t("requests queued for an upstream connection"), ({ balancer }) => (balancer.pending === undefined ? null : number(balancer.pending))],
+    [t("connection table entries"), (view) => connected(view, number(view.balancer.entries))],
+    [t("total connections opened"), (view) => connected(view, number(view.balancer.made))],
+    [t("total requests dropped"), (view) => connected(view, number(view.balancer.dropped))],
+    [t("cached responses"), (view) => cached(view, number(view.balancer.held))],
+    [t("total cache lookups"), (view) => cached(view, number(view.balancer.lookups))],
+    [t("overall hit rate"), (view) => cached(view, view.balancer.lookups ? percent(view.balancer.hits / view.balancer.lookups, 1) : null)],
   ]);
 }

@@ -13,14 +13,14 @@ export function Block({ desk, block }) {
   const held = desk.frames().map((frame) => frame && holdersOf(frame.nodes, block));
   const each = (name, value) => ({ name, values: held.map((holders) => holders && value(holders)) });
   const rows = [
-    each(t("good replicas"), (holders) => number(holders.filter(isGood).length)),
-    each(t("in racks"), (holders) => number(new Set(holders.filter(isGood).map(({ rack }) => rack)).size)),
-    each(t("corrupt ones"), (holders) => number(holders.filter(({ corrupt }) => corrupt).length)),
-    each(t("on their way"), (holders) => number(holders.filter(({ arriving }) => arriving).length)),
+    each(t("healthy replicas"), (holders) => number(holders.filter(isGood).length)),
+    each(t("racks"), (holders) => number(new Set(holders.filter(isGood).map(({ rack }) => rack)).size)),
+    each(t("corrupt replicas"), (holders) => number(holders.filter(({ corrupt }) => corrupt).length)),
+    each(t("in transit"), (holders) => number(holders.filter(({ arriving }) => arriving).length)),
   ];
   return html`<${LaneTable} lanes=${lanes} rows=${rows} caption=${t("Block {number}", { number: block })} />
-    ${held.map((holders, index) => holders && html`<section key=${index}><h3>${lanes.length > 1 ? t("{title}: {lane}", { title: t("Held by"), lane: lanes[index].title }) : t("Held by")}</h3>
-      ${holders.length === 0 && html`<p class="quiet-text small">${t("No node has it at this moment.")}</p>`}
+    ${held.map((holders, index) => holders && html`<section key=${index}><h3>${lanes.length > 1 ? t("{title}: {lane}", { title: t("Stored on"), lane: lanes[index].title }) : t("Stored on")}</h3>
+      ${holders.length === 0 && html`<p class="quiet-text small">${t("No node stores this block at this time.")}</p>`}
       <ul class="plain pick">${holders.map((one) => html`<li key=${one.id}><button type="button" class=${isGood(one) || one.arriving ? "" : "ill"} onClick=${() => desk.select({ node: one.id })}>
         <span>${one.id}</span><span class="quiet-text">${one.rack === null ? "" : t("Rack {number}", { number: one.rack })}</span><b>${wordsOf(one)}</b></button></li>`)}</ul></section>`)}`;
 }
@@ -31,6 +31,6 @@ function isGood({ state, corrupt, arriving }) {
 }
 
 function wordsOf({ state, live, corrupt, arriving }) {
-  const words = [corrupt && t("corrupt"), arriving && t("on its way"), state !== "up" && stateWord(state), liveWord(live)].filter(Boolean);
-  return words.join(t(", ")) || t("good");
+  const words = [corrupt && t("corrupt"), arriving && t("in transit"), state !== "up" && stateWord(state), liveWord(live)].filter(Boolean);
+  return words.join(t(", ")) || t("healthy");
 }

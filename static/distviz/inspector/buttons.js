@@ -5,7 +5,7 @@ import { t } from "../lib/text.js";
 import { openMenu } from "../stage/commands.js";
 
 /** Opens the menu of `target` (without one: of what is selected); `row`: in a line of its own. */
-export function Act({ desk, target, words = t("Act on it…"), row = false }) {
+export function Act({ desk, target, words = t("Actions…"), row = false }) {
   if (desk.readOnly) return null;
   const button = html`<button type="button" class="button small" onClick=${() => openMenu(desk, target)}>${words}</button>`;
   return row ? html`<div class="row">${button}</div>` : button;

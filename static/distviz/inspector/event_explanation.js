@@ -23,11 +23,11 @@ function Causes({ desk, why }) {
   return html`<section class="why" aria-labelledby="why-title">
     <header class="why-head"><h3 id="why-title">${t("Why?")}</h3>
       <button type="button" class="button quiet icon small" aria-label=${t("Close the explanation")} onClick=${() => (desk.why.value = null)}>${icon("close")}</button></header>
-    ${!told && html`<p class="quiet-text small" role="status">${t("Looking for the causes…")}</p>`}
+    ${!told && html`<p class="quiet-text small" role="status">${t("Tracing the causes…")}</p>`}
     ${told?.error && html`<p class="field-error" role="alert">${told.error}</p>`}
     ${told?.slice && html`<ol class="why-slice">${told.slice.map((step) => html`<${Step} key=${`${step.event}/${step.what}`} desk=${desk} step=${step} last=${step.event === told.event} lane=${why.lane ?? 0} />`)}</ol>
       ${told.broken_rule && html`<ol class="why-slice"><${Step} desk=${desk} step=${told.broken_rule} lane=${why.lane ?? 0} /></ol>`}
-      ${told.engine_version && told.engine_version !== run.engine_version && html`<p class="quiet-text small">${t("Engine {older} computed this run. Engine {version} has computed it again to explain it: both agree, event by event.", { older: run.engine_version, version: told.engine_version })}</p>`}
+      ${told.engine_version && told.engine_version !== run.engine_version && html`<p class="quiet-text small">${t("This run was computed by engine {older}. Engine {version} recomputed it for this explanation, and every event matches.", { older: run.engine_version, version: told.engine_version })}</p>`}
       <${Clocks} told=${told} />`}
   </section>`;
 }
@@ -46,6 +46,6 @@ function Step({ desk, step, last, lane }) {
 function Clocks({ told }) {
   if (told.lamport === undefined || told.lamport === null) return null;
   const vector = Object.entries(told.vector ?? {}).map(([node, count]) => `${node} ${count}`).join(", ");
-  return html`<dl class="why-clocks"><div><dt>${t("Lamport time")}</dt><dd>${told.lamport}</dd></div>
-    ${vector && html`<div><dt>${t("Vector time")}</dt><dd>${vector}</dd></div>`}</dl>`;
+  return html`<dl class="why-clocks"><div><dt>${t("Lamport clock")}</dt><dd>${told.lamport}</dd></div>
+    ${vector && html`<div><dt>${t("Vector clock")}</dt><dd>${vector}</dd></div>`}</dl>`;
 }

@@ -11,7 +11,7 @@ import { Value } from "./values.js";
 export function Message({ desk, id, chosen_ns, lane, t_ns }) {
   const { store } = desk.lanes.value[lane] ?? desk.lanes.value[0];
   const message = findMessage(store, id, chosen_ns);
-  if (!message) return html`<p class="quiet-text">${t("Details of this message are not kept for this moment.")}</p>`;
+  if (!message) return html`<p class="quiet-text">${t("Details of this message are not available at this point in the run.")}</p>`;
   const { sent_ns, arrive_ns, cause, src, dst, body } = message;
   const about = desk.system.messages[message.kind_index]?.about;
   const settled = arrive_ns <= t_ns;
@@ -26,10 +26,10 @@ export function Message({ desk, id, chosen_ns, lane, t_ns }) {
       <${Row} name=${t("sent")} value=${html`<${TimeLink} desk=${desk} at_ns=${sent_ns} />`} />
       <${Row} name=${settled || message.fate !== "in_flight" ? t("arrives") : t("due")} value=${html`<${TimeLink} desk=${desk} at_ns=${arrive_ns} />`} future=${!settled} />
       <${Row} name=${t("in flight for")} value=${span(Math.max(0, Math.min(t_ns, arrive_ns) - sent_ns))} />
-      <${Row} name=${t("fate")} value=${fateWords(message, t_ns)} future=${!settled} />
+      <${Row} name=${t("outcome")} value=${fateWords(message, t_ns)} future=${!settled} />
     </tbody></table>
     ${Object.keys(body).length > 0 && html`<section><h3>${t("Meaning")}</h3><dl class="node-fields">${Object.entries(body).map(([name, value]) => html`<div key=${name}><dt>${fieldWords(name)}</dt><dd><${Value} value=${value} name=${name} /></dd></div>`)}</dl></section>`}
-    <section><h3>${t("Why it was sent")}</h3><${Cause} desk=${desk} store=${store} cause=${cause} at_ns=${sent_ns} src=${src} lane=${lane} /></section>`;
+    <section><h3>${t("Cause")}</h3><${Cause} desk=${desk} store=${store} cause=${cause} at_ns=${sent_ns} src=${src} lane=${lane} /></section>`;
 }
 
 function Row({ name, value, future }) {
@@ -37,7 +37,7 @@ function Row({ name, value, future }) {
 }
 
 function NodeLink({ desk, id }) {
-  if (id === null) return t("outside");
+  if (id === null) return t("external");
   return html`<button type="button" class="link-button" onClick=${() => desk.select({ node: id })}>${id}</button>`;
 }
 
@@ -49,8 +49,8 @@ function TimeLink({ desk, at_ns }) {
 export function fateWords({ fate, arrive_ns, src, dst }, t_ns) {
   if (t_ns < arrive_ns && fate !== "waiting") return t("in flight");
   const words = {
-    in_flight: t("in flight"), delivered: t("delivered"), lost: t("lost by the network"), cut: t("lost: the link from {src} to {dst} was cut", { src, dst }),
-    down: t("lost: {dst} was down", { dst }), dropped: t("dropped by hand"), waiting: t("waits at {dst}", { dst }),
+    in_flight: t("in flight"), delivered: t("delivered"), lost: t("lost in the network"), cut: t("lost: the link from {src} to {dst} was down", { src, dst }),
+    down: t("lost: {dst} was down", { dst }), dropped: t("dropped manually"), waiting: t("queued at {dst}", { dst }),
   };
   return words[fate] ?? fate;
 }
@@ -59,7 +59,7 @@ export function fateWords({ fate, arrive_ns, src, dst }, t_ns) {
 function Cause({ desk, store, cause, at_ns, src, lane }) {
   const before = cause === null ? null : findMessage(store, cause, at_ns);
   return html`<p class="inspector-text">${before
-      ? html`<button type="button" class="link-button" onClick=${() => desk.select({ message: before.id, t_ns: at_ns, lane })}>${t("{kind} from {src} had arrived at {dst}", { kind: before.title, src: before.src ?? t("outside"), dst: before.dst })}</button>`
-      : cause === null ? t("What came before is not known.") : t("A timer, a start or an action at {node}.", { node: src ?? t("outside") })}
+      ? html`<button type="button" class="link-button" onClick=${() => desk.select({ message: before.id, t_ns: at_ns, lane })}>${t("{dst} received {kind} from {src}", { kind: before.title, src: before.src ?? t("external"), dst: before.dst })}</button>`
+      : cause === null ? t("Earlier causes are unknown.") : t("Triggered by a timer, startup or action on {node}.", { node: src ?? t("external") })}
     ${cause !== null && html` <${AskWhy} desk=${desk} of=${{ event: cause, at_ns, node: src, lane }} />`}</p>`;
 }

@@ -26,12 +26,12 @@ export function Node({ desk, id, t_ns }) {
   const frames = desk.frames();
   const nodes = frames.map((frame) => frame?.nodes[frame.index.get(id)] ?? null);
   const known = nodes.find(Boolean);
-  if (!known) return html`<p class="quiet-text">${t("This node is not there at this moment.")}</p>`;
+  if (!known) return html`<p class="quiet-text">${t("This node does not exist at this time.")}</p>`;
   const each = (name, value) => ({ name, values: nodes.map((node, index) => (node ? value(node, index) : null)) });
   const rows = [
     each(t("role"), ({ role }) => desk.system.roles[role] ?? role),
-    each(t("condition"), (node, index) => condition(node, illsOf(node, usualHealth(lanes[index].store).get(id)))),
-    ...(rackOf(known) === null ? [] : [each(t("counts as"), (_, index) => liveWord(livenessOf(frames[index].nodes)[id]) || t("alive"))]),
+    each(t("status"), (node, index) => condition(node, illsOf(node, usualHealth(lanes[index].store).get(id)))),
+    ...(rackOf(known) === null ? [] : [each(t("considered"), (_, index) => liveWord(livenessOf(frames[index].nodes)[id]) || t("alive"))]),
   ];
   return html`<${Act} desk=${desk} target=${{ node: id }} row />
     <${LaneTable} lanes=${lanes} rows=${rows} caption=${id} />
@@ -40,8 +40,8 @@ export function Node({ desk, id, t_ns }) {
 
 function InLane({ desk, id, t_ns, node, index, frame, lane, many }) {
   const heading = (text) => (many ? t("{title}: {lane}", { title: text, lane: lane.title }) : text);
-  return html`<${Blocks} desk=${desk} node=${node} /><${Fields} ...${{ desk, id, t_ns, node, index }} store=${lane.store} note=${frame.fields_note} title=${heading(t("What it knows"))} />
-    <${Waits} desk=${desk} id=${id} frame=${frame} index=${index} title=${heading(t("What it waits for"))} />
+  return html`<${Blocks} desk=${desk} node=${node} /><${Fields} ...${{ desk, id, t_ns, node, index }} store=${lane.store} note=${frame.fields_note} title=${heading(t("Local state"))} />
+    <${Waits} desk=${desk} id=${id} frame=${frame} index=${index} title=${heading(t("Waiting for"))} />
     <${Lately} ...${{ desk, id, t_ns, index }} store=${lane.store} title=${heading(t("Recent events"))} />`;
 }
 
@@ -55,7 +55,7 @@ function Fields({ desk, id, t_ns, node, index, store, note, title }) {
   const since = sinceWhen(store, id, t_ns, node.fields);
   return html`<section><h3>${title}</h3>
     ${note && html`<p class="quiet-text small">${note}</p>`}
-    ${gone && html`<p class="quiet-text small">${t("Its memory is lost; only what is on the disk is left.")}</p>`}
+    ${gone && html`<p class="quiet-text small">${t("In-memory state is lost; only the state on disk remains.")}</p>`}
     <dl class="node-fields">${names.map((name) => html`<${Field} key=${name} ...${{ desk, name, node, gone, index }} since=${since.get(name)} />`)}</dl></section>`;
 }
 
@@ -84,7 +84,7 @@ function Field({ desk, name, node, gone, index, since }) {
 function Parts({ desk, parts, of, since, index, node }) {
   return html`<ul class="plain node-parts">${parts.slice(-20).map(([name, part]) => html`<li key=${name}><b>${name}</b> ${partsOf(part) && !Array.isArray(part) ? html`<span class="flow"><${Flow} record=${part} name=${partOf(of, name)} /></span>` : html`<${Value} value=${part} name=${partOf(of, name)} depth=${1} />`}
     ${since?.parts.has(name) && html`<${Since} desk=${desk} since=${since.parts.get(name)} index=${index} node=${node} />`}</li>`)}
-    ${parts.length > 20 && html`<li class="quiet-text">${t("and {count} before them", { count: parts.length - 20 })}</li>`}</ul>`;
+    ${parts.length > 20 && html`<li class="quiet-text">${t("and {count} earlier", { count: parts.length - 20 })}</li>`}</ul>`;
 }
 
 function Since({ desk, since, index, node }) {
@@ -107,7 +107,7 @@ function Waits({ desk, id, frame, index, title }) {
         <span>${operationText(operation)}</span><b>${t("since {time}", { time: moment(operation.invoked_ns, desk.duration_ns) })}</b></button></li>`)}
       ${timers.slice(0, TIMERS).map((timer) => html`<li key=${`t${timer.id}`}><button type="button" onClick=${() => desk.seek(Math.min(desk.duration_ns, timer.due_ns))}>
         <span>${t("timer {name}", { name: timer.about === null ? timer.name : `${timer.name} (${fullText(timer.about)})` })}</span><b>${t("in {span}", { span: span(Math.max(0, timer.due_ns - frame.t_ns)) })}</b></button></li>`)}
-      ${every > 1 && html`<li class="quiet-text">${t("one timer in {count} is kept here", { count: every })}</li>`}
+      ${every > 1 && html`<li class="quiet-text">${t("timers are sampled: 1 in {count} is shown", { count: every })}</li>`}
       ${timers.length > TIMERS && html`<li class="quiet-text">${tn("and {count} more timer", "and {count} more timers", timers.length - TIMERS)}</li>`}
     </ul>
     <${MessageList} desk=${desk} messages=${coming} lane=${index} /></section>`;

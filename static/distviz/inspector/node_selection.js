@@ -9,10 +9,10 @@ import { Act } from "./buttons.js";
 
 export function Nodes({ desk, ids }) {
   const frame = desk.frame();
-  return html`<${Act} desk=${desk} words=${t("Act on them…")} row />
+  return html`<${Act} desk=${desk} words=${t("Group actions…")} row />
     <ul class="plain pick">${ids.map((id) => html`<li key=${id}><button type="button" onClick=${() => desk.select({ node: id })}>
       <span>${id}</span><b>${stateOf(frame, id)}</b></button></li>`)}</ul>
-    <p class="quiet-text small">${t("Shift-click adds or removes a node. P cuts the selected nodes off from all others.")}</p>`;
+    <p class="quiet-text small">${t("Shift-click to add or remove a node. Press P to partition the selected nodes from the rest.")}</p>`;
 }
 
 function stateOf(frame, id) {

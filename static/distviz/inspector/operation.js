@@ -9,16 +9,16 @@ import { Waterfall } from "./waterfall.js";
 export function Operation({ desk, id, lane, t_ns, version }) {
   const { store } = desk.lanes.value[lane] ?? desk.lanes.value[0];
   const operation = findOperation(store, id);
-  if (!operation) return html`<p class="quiet-text">${t("This operation has not been received yet.")}</p>`;
+  if (!operation) return html`<p class="quiet-text">${t("This operation has not been loaded yet.")}</p>`;
   const { client, f, key, value, invoked_ns: invoked, completed_ns: completed, outcome, result } = operation;
   const over = completed !== null && completed <= t_ns;
   const time = (at_ns) => html`<button type="button" class="link-button" onClick=${() => desk.seek(at_ns)}>${moment(at_ns, desk.duration_ns)}</button>`;
   const text = (part) => (part === null || part === undefined ? null : fullText(part));
   const rows = [
     [t("client"), html`<button type="button" class="link-button" onClick=${() => desk.select({ node: client })}>${client}</button>`],
-    [t("request"), f], [t("of"), text(key)], [t("value"), text(value)], [t("begun"), time(invoked)],
-    [t("over"), completed === null ? t("not yet") : time(completed)], [t("took"), span((over ? completed : t_ns) - invoked)],
-    [t("outcome"), over ? html`<span class=${`outcome ${outcome}`}>${outcomeWord(outcome)}</span>` : t("waiting")], [t("answer"), over ? text(result) : null],
+    [t("request"), f], [t("key"), text(key)], [t("value"), text(value)], [t("started"), time(invoked)],
+    [t("finished"), completed === null ? t("not yet") : time(completed)], [t("duration"), span((over ? completed : t_ns) - invoked)],
+    [t("outcome"), over ? html`<span class=${`outcome ${outcome}`}>${outcomeWord(outcome)}</span>` : t("waiting")], [t("response"), over ? text(result) : null],
   ];
   return html`<table class="facts"><caption class="visually-hidden">${t("Operation {number}", { number: id })}</caption><tbody>
     ${rows.filter(([, cell]) => cell !== null).map(([name, cell]) => html`<tr key=${name}><th scope="row">${name}</th><td>${cell}</td></tr>`)}

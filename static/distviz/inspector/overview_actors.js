@@ -24,12 +24,12 @@ export function Overview({ desk }) {
   const sampled = frames.find((frame) => frame && frame.gauges_ns < frame.t_ns);
   const titled = (text, lane) => (many ? t("{title}: {lane}", { title: text, lane: lane.title }) : text);
   return html`${desk.scenario && !desk.story.beats.length && html`<${Scenario} scenario=${desk.scenario} />`}
-    ${lanes.map((lane, index) => standing(lane, desk.system).length > 0 && html`<section key=${index}><h3>${titled(t("Promises"), lane)}</h3>
+    ${lanes.map((lane, index) => standing(lane, desk.system).length > 0 && html`<section key=${index}><h3>${titled(t("Invariants"), lane)}</h3>
       <${Promises} desk=${desk} lane=${lane} index=${index} /></section>`)}
-    <${LaneTable} lanes=${lanes} rows=${counters(desk, frames)} caption=${t("Counters at this moment")} />
-    <p class="quiet-text small counters-note">${sampled && t("Levels are those of the last sample, at {time}.", { time: moment(sampled.gauges_ns, desk.duration_ns) })}
+    <${LaneTable} lanes=${lanes} rows=${counters(desk, frames)} caption=${t("Current counters")} />
+    <p class="quiet-text small counters-note">${sampled && t("Gauges show the latest sample, taken at {time}.", { time: moment(sampled.gauges_ns, desk.duration_ns) })}
       ${" "}${t("Pale dots replay messages that have already arrived; they are not in flight.")}</p>
-    ${frames.map((frame, index) => frame && html`<${Waiting} key=${index} desk=${desk} frame=${frame} index=${index} title=${titled(t("Waiting for an answer"), lanes[index])} />`)}
+    ${frames.map((frame, index) => frame && html`<${Waiting} key=${index} desk=${desk} frame=${frame} index=${index} title=${titled(t("Awaiting a response"), lanes[index])} />`)}
     ${frames.map((frame, index) => frame && html`<${Nodes} key=${index} desk=${desk} frame=${frame} store=${lanes[index].store} title=${titled(t("Nodes"), lanes[index])} />`)}`;
 }
 
@@ -44,7 +44,7 @@ function Promises({ desk, lane, index }) {
 }
 
 function tally(count, state) {
-  if (state === "held") return t("{count} held", { count: number(count) });
+  if (state === "held") return t("{count} holding", { count: number(count) });
   return state === "reached" ? t("{count} reached", { count: number(count) }) : t("{count} not reached", { count: number(count) });
 }
 
@@ -63,7 +63,7 @@ function counters(desk, frames) {
     each(t("messages in flight"), ({ in_flight: count, exact }) => about(number(count), exact)),
     each(t("messages sent"), ({ totals, exact }) => about(number(totals.sent), exact)),
     each(t("delivered"), ({ totals, exact }) => about(number(totals.delivered), exact)),
-    each(t("lost on the way"), ({ totals, exact }) => about(number(lostOf(totals)), exact)),
+    each(t("lost in transit"), ({ totals, exact }) => about(number(lostOf(totals)), exact)),
     each(t("nodes up"), up),
   ];
 }

@@ -24,7 +24,7 @@ export function Overview({ desk, node }) {
     each(t("slots in use"), (one) => about(percent(one.busy_total / slotsOf(one)).replace(" ", "\u00a0"), one.steady)),
     each(t("arrivals"), (one) => t("{rate}/s", { rate: three(one.rate_per_s) })),
   ];
-  return html`<${LaneTable} lanes=${lanes} rows=${rows} caption=${t("Counters at this moment")} />
+  return html`<${LaneTable} lanes=${lanes} rows=${rows} caption=${t("Current counters")} />
     ${node === "balancer" && html`<${Strategy} lanes=${lanes} />`}
     ${node === "balancer" && lanes.map((lane, index) => frames[index]?.balancers.length > 1 && html`<${Balancers} key=${index} desk=${desk} lane=${lane} frame=${frames[index]} many=${lanes.length > 1} />`)}
     ${node === null && desk.scenario && !desk.story.beats.length && html`<${Scenario} scenario=${desk.scenario} />`}
@@ -59,8 +59,8 @@ function StandingOut({ desk, lane, frame, many }) {
   const rank = frame.servers.map((server, index) => ({ server, queue: frame.queue[index], ill: server.state !== "up" || slowness(server) > 1 ? 1 : 0 }))
     .filter(({ server }) => server.state !== "removed");
   const shown = rank.sort((a, b) => b.ill - a.ill || b.queue - a.queue).slice(0, STANDING_OUT);
-  const title = shown.length === rank.length ? t("Servers") : t("Servers that stand out");
+  const title = shown.length === rank.length ? t("Servers") : t("Notable servers");
   return html`<section><h3>${many ? t("{title}: {lane}", { title, lane: lane.title }) : title}</h3>
     <ul class="plain pick">${shown.map(({ server, queue }) => html`<li key=${server.id}><button type="button" onClick=${() => desk.select({ node: server.id })}>
-      <span>${server.id}</span><span class="quiet-text">${condition(server)}</span><b>${t("{count} waiting", { count: number(Math.round(queue)) })}</b></button></li>`)}</ul></section>`;
+      <span>${server.id}</span><span class="quiet-text">${condition(server)}</span><b>${t("{count} queued", { count: number(Math.round(queue)) })}</b></button></li>`)}</ul></section>`;
 }

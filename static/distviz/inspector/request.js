@@ -12,11 +12,11 @@ export function Request({ desk, k, chosen_ns: chosen, t_ns }) {
   const lanes = desk.lanes.value;
   const lives = useLives(lanes, k, chosen);
   const known = lives.find(Boolean);
-  if (!known) return html`<p class="quiet-text">${t("Details of this request are not kept for this moment.")}</p>`;
+  if (!known) return html`<p class="quiet-text">${t("No details are available for this request at this point in time.")}</p>`;
   const sent = known.sent_ns;
   const fronts = Math.max(...desk.frames().map((frame) => frame?.balancers.length ?? 1));
   const steps = [
-    [t("reached the balancer"), "at_balancer"], [t("reached its server"), "at_server"], [t("went into service"), "start"],
+    [t("reached the balancer"), "at_balancer"], [t("reached its server"), "at_server"], [t("started processing"), "start"],
     [t("left the server"), "depart"], [t("back at the balancer"), "back"], [t("back at the client"), "done"],
   ];
   const rows = [
@@ -28,9 +28,9 @@ export function Request({ desk, k, chosen_ns: chosen, t_ns }) {
       future: lives.every((life) => !life || life[key] === null || life.sent_ns + life[key] > t_ns),
     })),
   ];
-  return html`<div class="row"><button type="button" class="button small" onClick=${() => desk.seek(sent)}>${t("Go to the start")}</button>
+  return html`<div class="row"><button type="button" class="button small" onClick=${() => desk.seek(sent)}>${t("Go to its start")}</button>
       ${known.done !== null && html`<button type="button" class="button small" onClick=${() => desk.seek(Math.min(desk.duration_ns, sent + known.done))}>${t("Go to the end")}</button>`}</div>
-    <${LaneTable} lanes=${lanes} rows=${rows} caption=${t("Legs of the request")} />
+    <${LaneTable} lanes=${lanes} rows=${rows} caption=${t("Request timeline")} />
     ${lives.map((life, index) => life?.attempts.length > 0 && html`<${Attempts} key=${index} life=${life} lane=${lanes[index]} many=${lanes.length > 1} />`)}
     ${lives.map((life, index) => life && html`<${Ending} key=${index} life=${life} lane=${lanes[index]} index=${index} many=${lanes.length > 1} />`)}`;
 }
@@ -39,18 +39,18 @@ export function Request({ desk, k, chosen_ns: chosen, t_ns }) {
 function Attempts({ life, lane, many }) {
   return html`<section><h3>${many ? t("Attempts: {lane}", { lane: lane.title }) : t("Attempts")}</h3>
     <ol class="plain">${[life, ...life.attempts].map((one) => html`<li key=${one.attempt}>
-      <span>${one.attempt === 0 ? t("at once") : `+${span(one.sent_ns - life.sent_ns)}`}</span>
+      <span>${one.attempt === 0 ? t("immediately") : `+${span(one.sent_ns - life.sent_ns)}`}</span>
       <span class="quiet-text">${one.server === null ? t("none") : `server-${one.server}`}</span>
       <b>${brought(one)}</b></li>`)}</ol></section>`;
 }
 
 function brought({ answer, outcome }) {
-  if (answer === "in_system") return outcome === "timeout" ? t("given up") : t("no answer yet");
+  if (answer === "in_system") return outcome === "timeout" ? t("abandoned") : t("no response yet");
   return answer === "ok" ? t("ok") : outcomeTitle(answer);
 }
 
 function Ending({ life, lane, many }) {
-  return html`<section class=${`ending ${life.outcome}`}><h3>${many ? t("Why: {lane}", { lane: lane.title }) : t("Why")}</h3>
+  return html`<section class=${`ending ${life.outcome}`}><h3>${many ? t("Explanation: {lane}", { lane: lane.title }) : t("Why")}</h3>
     <p><span class=${`sign ${life.outcome}`} aria-hidden="true"></span> ${why(life, lane.store)}</p></section>`;
 }
 

@@ -11,59 +11,59 @@ export function why(life, store) {
 }
 
 function answered({ done, server, start, at_server: there, depart }) {
-  if (server === null) return t("Answered after {whole} by the balancer itself, from its cache.", { whole: span(done) });
-  return t("Answered after {whole}: {waited} in the queue, {served} in service.", { whole: span(done), waited: span(start - there), served: span(depart - start) });
+  if (server === null) return t("Served from the balancer's cache in {whole}.", { whole: span(done) });
+  return t("Completed in {whole}: {waited} queued, {served} in service.", { whole: span(done), waited: span(start - there), served: span(depart - start) });
 }
 
 function gaveUp(life, server) {
-  return t("The client gave up after {whole}: the request was {place}.", { whole: span(life.done), place: placeOf(life, life.done, server) });
+  return t("The client timed out after {whole}, while the request was {place}.", { whole: span(life.done), place: placeOf(life, life.done, server) });
 }
 
 function crashed(life, server, store) {
   const crash = lastChange(store, life, "down") ?? lastChange(store, life, "removed");
   const left = crash ?? life.sent_ns + life.done;
-  const place = life.start !== null && life.sent_ns + life.start <= left ? t("in service") : t("in its queue");
-  return t("Failed on {server} when it went away at {time}: the request was {place}.", { server, time: moment(left, store.duration_ns), place });
+  const place = life.start !== null && life.sent_ns + life.start <= left ? t("in service") : t("in the queue");
+  return t("Failed when {server} went down at {time}, while the request was {place}.", { server, time: moment(left, store.duration_ns), place });
 }
 
 function refused(life, server) {
-  return t("{server} was down when the request reached it; the balancer had not noticed yet.", { server });
+  return t("{server} was down when the request arrived; the balancer had not detected the failure yet.", { server });
 }
 
 function rejected(life, server) {
-  return t("{server} sent it back: its queue was full.", { server });
+  return t("Rejected by {server}: its queue was full.", { server });
 }
 
 function noServer() {
-  return t("The balancer knew of no server that accepts requests.");
+  return t("The balancer had no available server.");
 }
 
 function overflow() {
-  return t("The balancer turned it away: too many requests were in flight.");
+  return t("Rejected by the balancer: too many requests were in flight.");
 }
 
 function limited() {
-  return t("The balancer turned it away: its bucket of tokens was empty.");
+  return t("Rate limited by the balancer: its token bucket was empty.");
 }
 
 function shed(life, server) {
-  return t("{server} dropped it when its turn came: it had waited too long.", { server });
+  return t("Shed by {server}: the request had been queued too long.", { server });
 }
 
 function dropped({ balancer }) {
-  return t("{balancer} dropped it: it had reached its limit, or its connection table was full.", { balancer: `balancer-${balancer}` });
+  return t("Dropped by {balancer}: a throughput limit was reached or its connection table was full.", { balancer: `balancer-${balancer}` });
 }
 
 function lost({ balancer }) {
-  return t("{balancer} was down when the request reached it, or crashed and forgot it.", { balancer: `balancer-${balancer}` });
+  return t("{balancer} was down when the request arrived, or crashed while it was in flight.", { balancer: `balancer-${balancer}` });
 }
 
 function cancelled() {
-  return t("Given up in favour of another attempt, which then failed.");
+  return t("Cancelled in favour of another attempt, which then failed.");
 }
 
 function unfinished() {
-  return t("Not finished in the part of the trace received so far.");
+  return t("Still in flight at the end of the trace received so far.");
 }
 
 /** Where a request was, `offset` ns after it was sent. */
@@ -71,7 +71,7 @@ function placeOf({ at_balancer: balancer, at_server: there, start, depart }, off
   const passed = (at) => at !== null && at <= offset;
   if (passed(depart)) return t("on its way back from {server}", { server });
   if (passed(start)) return t("in service on {server}", { server });
-  if (passed(there)) return t("in the queue of {server}", { server });
+  if (passed(there)) return t("queued at {server}", { server });
   return passed(balancer) ? t("on its way to {server}", { server }) : t("on its way to the balancer");
 }
 

@@ -21,8 +21,8 @@ export function Server({ desk, id, t_ns }) {
     each(t("waiting"), ({ queue, server }) => (server.queue_limit === null ? number(queue) : t("{queue} of {limit}", { queue: number(queue), limit: number(server.queue_limit) }))),
     each(t("in service"), ({ busy, server }) => t("{busy} of {slots}", { busy: number(busy), slots: number(server.slots) })),
     each(t("in flight, by the balancer's count"), ({ flying }) => number(flying)),
-    each(t("recently busy"), ({ recent }) => percent(recent.utilisation)),
-    each(t("recent mean queue"), ({ recent }) => number(recent.mean, 1)),
+    each(t("recent utilisation"), ({ recent }) => percent(recent.utilisation)),
+    each(t("recent mean queue length"), ({ recent }) => number(recent.mean, 1)),
     each(t("speed"), ({ server }) => number(server.speed / (server.slow || 1), 3)),
   ];
   return html`<${Act} desk=${desk} target=${{ node: id }} row />
@@ -48,8 +48,8 @@ function Lately({ lane, view, many, index }) {
   if (queues.length < 2) return null;
   const most = Math.max(4, ...queues);
   const points = queues.map((queue, at) => `${((200 * at) / (queues.length - 1)).toFixed(1)},${(38 - (36 * queue) / most).toFixed(1)}`);
-  const title = many ? t("{lane}: queue over the last {span}", { lane: lane.title, span: span(length) }) : t("Queue over the last {span}", { span: span(length) });
-  return html`<figure class="lately"><figcaption>${title} <b>${t("at most {count}", { count: number(Math.max(...queues)) })}</b></figcaption>
+  const title = many ? t("{lane}: queue length over the last {span}", { lane: lane.title, span: span(length) }) : t("Queue length over the last {span}", { span: span(length) });
+  return html`<figure class="lately"><figcaption>${title} <b>${t("max {count}", { count: number(Math.max(...queues)) })}</b></figcaption>
     <svg viewBox="0 0 200 40" preserveAspectRatio="none" class=${`lane-line-${index + 1}`} role="img" aria-label=${title}>
       <polygon points=${`0,38 ${points.join(" ")} 200,38`} /><polyline points=${points.join(" ")} /></svg></figure>`;
 }
@@ -71,6 +71,6 @@ export function statusOf({ outcome, leg }) {
     overflow: t("breaker open"), limited: t("rate limited"), shed: t("shed"), cancelled: t("cancelled"),
     dropped: t("dropped"), lost: t("lost"),
   };
-  const going = { TO_BALANCER: t("on its way"), TO_SERVER: t("on its way"), QUEUED: t("waiting"), IN_SERVICE: t("in service"), TO_CLIENTS: t("coming back") };
+  const going = { TO_BALANCER: t("in transit"), TO_SERVER: t("in transit"), QUEUED: t("waiting"), IN_SERVICE: t("in service"), TO_CLIENTS: t("returning") };
   return ended[outcome] ?? going[leg] ?? t("in the system");
 }

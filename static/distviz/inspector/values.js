@@ -21,7 +21,7 @@ export function fullText(value, name = "") {
   if (typeof value === "number") return fieldNumber(value, name);
   if (typeof value === "string") return ENCODED.test(value) ? `${value.slice(0, 24)}…` : value;
   if (Array.isArray(value)) return value.length ? value.map((one) => fullText(one, name)).join(t(", ")) : t("nothing");
-  if (isBallot(value)) return t("{number} of {node}", { number: number(value.number), node: value.node });
+  if (isBallot(value)) return t("{number} from {node}", { number: number(value.number), node: value.node });
   const entries = Object.entries(value);
   if (entries.length && entries.every(([, one]) => one === true)) return entries.map(([name]) => name).join(t(", ")); // a set
   return entries.length ? entries.map(([key, one]) => `${fieldWords(key)}: ${fullText(one, partOf(name, key))}`).join(t(", ")) : t("nothing");
@@ -33,7 +33,7 @@ export function Value({ value, name = "", depth = 0 }) {
   const text = fullText(value, name);
   if (!parts || depth >= DEEPEST || text.length <= INLINE_AT_MOST) return html`<span class="value">${text}</span>`;
   return html`<dl class="value-parts">${parts.slice(-ROWS_AT_MOST).map(([key, part]) => html`<div key=${key}><dt>${fieldWords(key)}</dt><dd><${Value} value=${part} name=${partOf(name, key)} depth=${depth + 1} /></dd></div>`)}
-    ${parts.length > ROWS_AT_MOST && html`<div><dt>…</dt><dd>${t("{count} earlier ones", { count: number(parts.length - ROWS_AT_MOST) })}</dd></div>`}</dl>`;
+    ${parts.length > ROWS_AT_MOST && html`<div><dt>…</dt><dd>${t("{count} earlier", { count: number(parts.length - ROWS_AT_MOST) })}</dd></div>`}</dl>`;
 }
 
 /** A log: the newest entries first, each in a few words; older ones on demand. */
@@ -41,7 +41,7 @@ export function Records({ list }) {
   const newest = list.map((record, index) => ({ record, index })).reverse();
   const rows = (some) => html`<ol class="records">${some.map(({ record, index }) => html`<${Record} key=${index} index=${index} record=${record} />`)}</ol>`;
   return html`${rows(newest.slice(0, RECORDS_SHOWN))}
-    ${list.length > RECORDS_SHOWN && html`<details class="small"><summary>${t("{count} earlier ones", { count: number(list.length - RECORDS_SHOWN) })}</summary>
+    ${list.length > RECORDS_SHOWN && html`<details class="small"><summary>${t("{count} earlier", { count: number(list.length - RECORDS_SHOWN) })}</summary>
       ${rows(newest.slice(RECORDS_SHOWN, RECORDS_SHOWN + RECORDS_AT_MOST))}</details>`}`;
 }
 
@@ -73,7 +73,7 @@ export function partsOf(value) {
 
 /** A sentence of the Trace, {template, values}, in the page's language. */
 export function say(template, values = {}) {
-  if (template === "removes {count} entries that the leader does not have" && values.count === 1) return t("removes an entry that the leader does not have");
+  if (template === "truncates {count} entries that are not in the leader's log" && values.count === 1) return t("removes an entry that the leader does not have");
   const translated = globalThis.django?.gettext ? globalThis.django.gettext(template) : template;
   return fill(translated, Object.fromEntries(Object.entries(values).map(([name, value]) => [name, fullText(value, name)])));
 }

@@ -13,7 +13,7 @@ export function Waterfall({ desk, store, request, from_ns, until_ns, version }) 
   if (!calls.length) return null;
   const slowest = slowestOf(calls, until_ns);
   return html`<section class="waterfall"><h3>${t("Calls")}</h3>
-    ${slowest?.part && html`<p class="inspector-text">${t("Most of the time went on {part}: {span}.", { part: slowest.part.replaceAll("_", " "), span: span(slowest.ns) })}</p>`}
+    ${slowest?.part && html`<p class="inspector-text">${t("Bottleneck: {part} ({span}).", { part: slowest.part.replaceAll("_", " "), span: span(slowest.ns) })}</p>`}
     <ol>${calls.slice(0, AT_MOST).map((call) => html`<${Row} key=${call.id} ...${{ desk, call, from_ns, until_ns }} />`)}</ol>
     ${calls.length > AT_MOST && html`<p class="quiet-text">${t("{count} more", { count: calls.length - AT_MOST })}</p>`}
   </section>`;
@@ -25,7 +25,7 @@ function Row({ desk, call, from_ns, until_ns }) {
   const piece = (begin, end) => ({ left: `${place(begin)}%`, width: `max(2px, ${place(end) - place(begin)}%)` });
   const failed = outcome !== null && outcome !== "ok";
   const end_ns = done_ns ?? until_ns;
-  const more = [attempt > 1 && t("attempt {number}", { number: attempt }), failed && outcome.replaceAll("_", " "), critical && t("waited for")].filter(Boolean);
+  const more = [attempt > 1 && t("attempt {number}", { number: attempt }), failed && outcome.replaceAll("_", " "), critical && t("critical path")].filter(Boolean);
   return html`<li class=${`${critical ? "critical" : ""} ${failed ? "failed" : ""}`}>
     <button type="button" style=${{ paddingLeft: `${Math.min(depth, 8) * 10}px` }} title=${[`${at} ${endpoint}`, ...more].join(", ")} onClick=${() => desk.seek(sent_ns)}>
       <b>${at}</b> ${endpoint}${more.length > 0 && html`<span class="visually-hidden">, ${more.join(", ")}</span>`}</button>

@@ -9,7 +9,7 @@ export function spelled(code) {
 
 /** How many follow, as the teacher reads it. */
 export function followed(count) {
-  return count ? tn("{count} follows you", "{count} follow you", count) : t("Nobody follows you yet");
+  return count ? tn("{count} follower", "{count} followers", count) : t("No followers yet");
 }
 
 /** The address that leads to it. */

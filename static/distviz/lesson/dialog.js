@@ -26,15 +26,15 @@ function Open({ desk, state: { lesson, followers } }) {
     <div class="lesson-way">
       <${Picture} text=${link} />
       <div>
-        <p class="quiet-text">${t("Scan the picture, or open")}</p>
+        <p class="quiet-text">${t("Scan the QR code, or open")}</p>
         <p class="lesson-link" translate="no">${place}</p>
-        <p class="quiet-text">${t("and type")}</p>
+        <p class="quiet-text">${t("and enter")}</p>
         <p class="lesson-large" translate="no">${spelled(lesson)}</p>
-        <div class="row"><${Copy} text=${() => link} label=${t("Copy the link")} /><span class="quiet-text">${followed(followers)}</span></div>
+        <div class="row"><${Copy} text=${() => link} label=${t("Copy link")} /><span class="quiet-text">${followed(followers)}</span></div>
       </div>
     </div>
-    ${desk.loopback && html`<p class="note warning">${t("Only this machine can open this address. To teach a class, open distviz under a name that the others can reach.")}</p>`}
-    <p class="small">${t("Whoever has the link sees what you show in this window, until you end the lesson. The runs that you show become readable by their own links, too.")}</p>
+    ${desk.loopback && html`<p class="note warning">${t("This address only works on this machine. To teach a class, open distviz at a hostname that your students can reach.")}</p>`}
+    <p class="small">${t("Anyone with the link can see what you show in this window until you end the lesson. The runs you show also become viewable through their own links.")}</p>
   </dialog>`;
 }
 

@@ -64,7 +64,7 @@ export class Follower {
     if (state === "over") return remember(null);
     const away_ms = this.lost_ms === null ? 0 : Date.now() - this.lost_ms;
     this.lost_ms = null;
-    if (away_ms > NOTICED_MS && !this.alone) this.desk.toast(t("You are back with your teacher, after {seconds} s without a connection.", { seconds: Math.round(away_ms / 1000) }));
+    if (away_ms > NOTICED_MS && !this.alone) this.desk.toast(t("Reconnected to your teacher after {seconds} s offline.", { seconds: Math.round(away_ms / 1000) }));
     if (!this.alone) this.#look();
   }
 

@@ -47,7 +47,7 @@ export class Leader {
 
   /** The connection is lost. */
   lost() {
-    this.lesson.state.value = { ...this.lesson.state.peek(), trouble: t("No connection: your class goes on without you, and you lead again as soon as it is back.") };
+    this.lesson.state.value = { ...this.lesson.state.peek(), trouble: t("Connection lost. Your class continues without you, and you will lead again as soon as you reconnect.") };
   }
 
   end() {
@@ -82,7 +82,7 @@ export class Leader {
     if (state.peek().elsewhere && !this.take) return;
     const time_ms = now();
     if (!this.answered && !document.hidden && time_ms - this.asked_ms < ANSWER_MS) return; // a page that closes says at once that it stands still
-    if (time_ms - this.heard_ms > KEPT_MS) return this.refused({ error: t("The lesson has ended: you were away for too long."), field: "lesson" });
+    if (time_ms - this.heard_ms > KEPT_MS) return this.refused({ error: t("The lesson ended because you were away for too long."), field: "lesson" });
     const shown = this.#readable();
     if (!shown) return;
     const news = !this.said || looks(shown) !== looks(this.said) || this.#astray(shown);
@@ -120,7 +120,7 @@ export class Leader {
   }
 
   get trouble() {
-    return isPrivate(this.desk) ? t("Your class does not see this run: it has stayed private.") : "";
+    return isPrivate(this.desk) ? t("Your class cannot see this run because it is still private.") : "";
   }
 
   /** Make what is on the stage readable by link, after the usual question; whether it is. */

@@ -56,7 +56,7 @@ export class Lesson {
     if (!leader.end()) return this.desk.toast(t("This needs a live connection to the server: try again in a moment."), { bad: true });
     this.finish();
     const also = leader.opened.length ? { title: t("Make them private again"), run: () => leader.close() } : null;
-    this.desk.toast(also ? t("The lesson is over. The runs that you showed can still be opened by their links.") : t("The lesson is over."), { also });
+    this.desk.toast(also ? t("The lesson has ended. The runs you showed are still accessible through their links.") : t("The lesson has ended."), { also });
   }
 
   /** This window has no lesson any more. */

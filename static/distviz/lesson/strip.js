@@ -11,7 +11,7 @@ export function LessonStrip({ desk }) {
   const [tone, words] = !shown ? ["", ""] : state.role === "leads" ? [state.trouble ? "troubled" : "live", state.trouble] : standing(state);
   // A screen reader announces only what changes in a place that was there before.
   return html`<p class="visually-hidden" role="status">${words}</p>
-    ${shown && html`<div class=${`lesson-strip ${tone}`} role="group" aria-label=${state.role === "leads" ? t("Your lesson") : t("The lesson you follow")}>
+    ${shown && html`<div class=${`lesson-strip ${tone}`} role="group" aria-label=${state.role === "leads" ? t("Your lesson") : t("The lesson you are following")}>
       <span class="lesson-sign" aria-hidden="true"></span>
       ${state.role === "leads" ? html`<${Leads} desk=${desk} state=${state} />` : html`<p aria-hidden="true">${words}</p><${Follows} desk=${desk} state=${state} />`}
     </div>`}`;
@@ -19,26 +19,26 @@ export function LessonStrip({ desk }) {
 
 function Leads({ desk, state: { lesson, followers, trouble, elsewhere } }) {
   return html`<p><b>${followed(followers)}</b> <span aria-hidden="true">${trouble}</span></p>
-    ${elsewhere && html`<button type="button" class="button small" onClick=${() => desk.lesson.take()}>${t("Lead from here")}</button>`}
+    ${elsewhere && html`<button type="button" class="button small" onClick=${() => desk.lesson.take()}>${t("Lead from this window")}</button>`}
     <button type="button" class="button small lesson-code" title=${t("Show the link")} aria-label=${t("Show the link, code {code}", { code: spelled(lesson) })} onClick=${() => (desk.dialog.value = "lesson")}>${spelled(lesson)}</button>
     <button type="button" class="button small" aria-label=${t("End the lesson")} onClick=${() => desk.lesson.dismiss()}>${t("End")}</button>`;
 }
 
 function Follows({ desk, state: { state, alone } }) {
   const label = state === "over" ? t("Close") : t("Leave the lesson");
-  return html`${alone && state !== "over" && html`<button type="button" class="button primary small" onClick=${() => desk.lesson.end.back()}>${t("Back to the teacher")}</button>`}
+  return html`${alone && state !== "over" && html`<button type="button" class="button primary small" onClick=${() => desk.lesson.end.back()}>${t("Rejoin the teacher")}</button>`}
     <button type="button" class="button quiet icon small" aria-label=${label} title=${label} onClick=${() => desk.lesson.finish()}>${icon("close")}</button>`;
 }
 
 /** [tone, sentence] for a follower. */
 function standing({ state, alone }) {
-  if (state === "over") return ["", t("The lesson is over. The stage is yours.")];
-  if (alone) return ["", t("You are on your own.")];
+  if (state === "over") return ["", t("The lesson has ended. You can now explore on your own.")];
+  if (alone) return ["", t("You are exploring on your own.")];
   return {
     joining: ["", t("Joining the lesson…")],
-    led: ["live", t("You follow your teacher.")],
-    away: ["troubled", t("Your teacher is away for the moment.")],
-    silent: ["troubled", t("Nothing is heard of your teacher at the moment. It goes on by itself.")],
-    lost: ["troubled", t("No connection. You will be back with your teacher as soon as there is one.")],
+    led: ["live", t("You are following your teacher.")],
+    away: ["troubled", t("Your teacher is currently away.")],
+    silent: ["troubled", t("No updates from your teacher at the moment. The lesson will resume automatically.")],
+    lost: ["troubled", t("Connection lost. You will rejoin your teacher as soon as you reconnect.")],
   }[state];
 }

@@ -15,5 +15,5 @@ export async function copied(text) {
 
 /** Copy it; the sentence that says how that went. */
 export async function copy(text) {
-  return (await copied(text)) ? t("Copied.") : t("The browser did not allow copying: {text}", { text });
+  return (await copied(text)) ? t("Copied.") : t("The browser blocked clipboard access. Copy this manually: {text}", { text });
 }

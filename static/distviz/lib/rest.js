@@ -72,13 +72,13 @@ export function upload(url, form, { signal, progress = () => {} } = {}) {
 }
 
 function unreachable() {
-  return new Refusal(t("The server could not be reached. Nothing you typed is lost: try again in a moment."));
+  return new Refusal(t("The server could not be reached. Your input has been kept; try again in a moment."));
 }
 
 function understood(status, text) {
   const answer = parsed(text);
   if (status >= 200 && status < 300) return answer;
-  throw new Refusal(answer?.error ?? t("The server answered with error {status}.", { status }), answer?.field ?? "", status);
+  throw new Refusal(answer?.error ?? t("The server returned error {status}.", { status }), answer?.field ?? "", status);
 }
 
 function parsed(text) {

@@ -3,5 +3,5 @@
 import { t } from "./text.js";
 
 export function unattended() {
-  return t("No worker answers at the moment. This goes on by itself as soon as one does.");
+  return t("No worker is responding. This will resume automatically when one becomes available.");
 }

@@ -29,7 +29,7 @@ export function ageKey(fleet, { grades }, bounds, theme) {
     { words: t("not connected"), count: fleet.all - fleet.connected, colour: theme.stopped, sign: { grade: 0, hollow: true } },
     { words: t("no reading yet"), count: grades[AWAITED], colour: theme.stopped, sign: { grade: AWAITED } },
   ];
-  return { title: t("Devices by the age of their data"), short: t("Age of data"), rows: [...rows, ...more.filter(({ count }) => count > 0)], all: fleet.all };
+  return { title: t("Devices by data age"), short: t("Data age"), rows: [...rows, ...more.filter(({ count }) => count > 0)], all: fleet.all };
 }
 
 /** The legend of an update where there is one, else that of tasks; null without either. */
@@ -38,7 +38,7 @@ export function otherKey(fleet, theme) {
   if (rollout || fleet.updated || fleet.broken) {
     const counts = { ...fleet, updated: Math.max(0, fleet.updated - fleet.broken) };
     const row = (update, words, colour) => ({ words, count: counts[update], colour, sign: { grade: 0, update } });
-    const rows = [row("installing", t("installing"), theme.hues[2]), row("updated", t("updated"), theme.hues[2]), row("broken", t("out of order"), theme.ink)];
+    const rows = [row("installing", t("installing"), theme.hues[2]), row("updated", t("updated"), theme.hues[2]), row("broken", t("broken"), theme.ink)];
     return { title: rollout ? t("Firmware {version}", { version: rollout.version }) : t("Firmware"), rows, all: fleet.all, rollout };
   }
   const rows = PLACES.map((place) => ({ words: placeText(place), count: sum(fleet.devices, ({ fields }) => Number(fields.place === place)), colour: theme.hues[7], place }));

@@ -19,7 +19,7 @@ export function rateText(kb_s) {
 
 /** The state of an uplink: see `uplinkOf`. */
 export function uplinkText(state) {
-  return { up: t("connected"), cut: t("cut"), unnoticed: t("cut, unnoticed"), down: t("not connected") }[state];
+  return { up: t("connected"), cut: t("link down"), unnoticed: t("down, undetected"), down: t("not connected") }[state];
 }
 
 export function placeText(place) {
@@ -27,7 +27,7 @@ export function placeText(place) {
 }
 
 export function knockingText(count) {
-  return tn("{count} CONNECT waits", "{count} CONNECTs wait", count, { count: number(count) });
+  return tn("{count} CONNECT queued", "{count} CONNECTs queued", count, { count: number(count) });
 }
 
 export function devicesText(count) {
@@ -36,7 +36,7 @@ export function devicesText(count) {
 
 export function waveText({ wave, waves, phase }) {
   const told = { wave: number(wave), waves: number(waves) };
-  if (phase === "done") return t("all waves done");
+  if (phase === "done") return t("rollout complete");
   return phase === "halted" ? t("halted in wave {wave} of {waves}", told) : t("wave {wave} of {waves}", told);
 }
 
@@ -53,10 +53,10 @@ export function notesOf(node) {
     counted(dropped, (told) => tn("{count} message dropped", "{count} messages dropped", dropped, told), "bad", "−"),
     values.length > 1 && { text: t("conflict: {values}", { values: values.join(" ≠ ") }), short: values.join("≠"), tone: "warn" },
     values.length === 1 && { text: t("value {value}", { value: values[0] }), short: `=${values[0]}`, tone: "value" },
-    counted(again, (told) => t("{count} arrived twice", told), "warn"),
-    counted(offline, (told) => t("{count} believed dead", told), "warn"),
-    counted(computing, (told) => tn("runs {count} task", "runs {count} tasks", computing, told), "task", ""),
-    counted(wills, (told) => tn("{count} will", "{count} wills", wills, told), "warn"),
+    counted(again, (told) => t("{count} duplicated", told), "warn"),
+    counted(offline, (told) => t("{count} marked offline", told), "warn"),
+    counted(computing, (told) => tn("{count} task running", "{count} tasks running", computing, told), "task", ""),
+    counted(wills, (told) => tn("{count} will message", "{count} will messages", wills, told), "warn"),
     node.role !== "site" && counted(queued, (told) => t("{count} queued", told)),
     clients !== undefined && { text: tn("{count} client", "{count} clients", clients, { count: number(clients) }), short: "", tone: "" },
     counted(alarms, (told) => tn("{count} alarm", "{count} alarms", alarms, told)),

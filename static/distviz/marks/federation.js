@@ -117,7 +117,7 @@ const SIGNS = {
 function drawTrouble(context, { x, y, width, height }, state, colour, theme) {
   new CanvasPen(context, theme).rect(x, y, width, height, colour, 1, 7);
   context.fillRect(x, y, width, height / 2);
-  const word = state === "lying" ? t("lying") : activityWord(state);
+  const word = state === "lying" ? t("poisoning") : activityWord(state);
   const style = [15, 13, 11].map((size) => ({ size, weight: 700, colour: theme.surface, align: "center", room: width - 4 }))
     .find((one) => one.size < height - 3 && fits(context, word, theme, one));
   if (style) caption(context, word, x + width / 2, y + height / 2 - 1, theme, style);
@@ -199,9 +199,9 @@ export function drawTraffic(context, { x, y, width, height }, { traffic, energy 
 export function drawPrivacy(context, { x, y, width, height }, { epsilon = 0, phase }, { privacy, secure } = {}, theme) {
   const counted = privacy?.protection === "noise";
   const colour = phase === "spent" ? theme.unknown : theme.accent;
-  caption(context, counted ? t("privacy spent") : t("privacy"), x, y + 8, theme, { colour: theme.ink3, room: width });
+  caption(context, counted ? t("privacy budget used") : t("privacy"), x, y + 8, theme, { colour: theme.ink3, room: width });
   const masked = { size: 14, weight: 560, colour: secure?.enabled ? theme.accent : theme.ink3, room: width };
-  if (!counted) return void caption(context, secure?.enabled ? t("hidden by masks") : t("no guarantee"), x, y + height / 2, theme, masked);
+  if (!counted) return void caption(context, secure?.enabled ? t("masked") : t("no guarantee"), x, y + height / 2, theme, masked);
   caption(context, `ε ${privacyWords(epsilon, privacy.budget)}`, x, y + height / 2, theme, { size: 20, weight: 700, colour: theme.ink, room: width });
   if (!privacy.budget) return undefined;
   const pen = new CanvasPen(context, theme);

@@ -7,15 +7,15 @@ import { mainDigits } from "../trace/federation.js";
 /** See `activityOf` in trace/federation.js. */
 export function activityWord(activity) {
   return {
-    down: () => t("crashed"), paused: () => t("paused"), removed: () => t("removed"), dropped: () => t("gave up"), late: () => t("late"),
+    down: () => t("crashed"), paused: () => t("paused"), removed: () => t("removed"), dropped: () => t("dropped out"), late: () => t("late"),
     keys: () => t("key setup"), training: () => t("training"), sending: () => t("sending"), answered: () => t("delivered"), ignored: () => t("ignored"),
-    asked: () => t("picked"), idle: () => t("idle"),
+    asked: () => t("selected"), idle: () => t("idle"),
   }[activity]();
 }
 
 /** What a client does, and whether it lies. */
 export function clientState({ activity, lies }) {
-  return lies ? [t("lying"), activityWord(activity)].join(t(", ")) : activityWord(activity);
+  return lies ? [t("poisoning"), activityWord(activity)].join(t(", ")) : activityWord(activity);
 }
 
 /** How many examples a client holds, and of which digits. */
@@ -23,23 +23,23 @@ export function holdingWords({ labels = [] }) {
   const count = number(labels.reduce((sum, one) => sum + one, 0));
   const main = mainDigits(labels);
   const digits = (main.length ? main : labels.flatMap((held, digit) => (held ? [digit] : []))).join(t(", "));
-  if (main.length) return t("{count} examples, mostly of {digits}", { count, digits });
+  if (main.length) return t("{count} examples, mostly {digits}", { count, digits });
   return labels.every(Boolean) ? t("{count} examples of all digits", { count }) : t("{count} examples of {digits}", { count, digits });
 }
 
 /** Where an update pointed, and what came of it. */
 export function updateWords({ x, y, norm, weight }) {
   const angle = number((Math.abs(Math.atan2(y, x)) * 180) / Math.PI);
-  return t("length {length}, {angle}° from the majority, {share} of the step", { length: three(norm), angle, share: percent(weight) });
+  return t("norm {length}, {angle}° from the majority, {share} of the step", { length: three(norm), angle, share: percent(weight) });
 }
 
 /** What the server is doing. */
 export function serverState({ server, held: { phase, picked, answered } }) {
   if (server.state !== "up") return activityWord(server.state);
   const words = {
-    keys: () => t("key exchange"), shares: () => t("key exchange"), unmasking: () => t("unmasking"), done: () => t("done"), spent: () => t("budget spent"),
+    keys: () => t("key exchange"), shares: () => t("key exchange"), unmasking: () => t("unmasking"), done: () => t("done"), spent: () => t("budget exhausted"),
   };
-  return words[phase]?.() ?? (picked.length ? t("{answered} of {picked} in", { answered: number(answered.length), picked: number(picked.length) }) : t("idle"));
+  return words[phase]?.() ?? (picked.length ? t("{answered} of {picked} received", { answered: number(answered.length), picked: number(picked.length) }) : t("idle"));
 }
 
 /** The round that is under way, else the last one. */

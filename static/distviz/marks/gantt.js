@@ -41,7 +41,7 @@ export function drawScale(context, { chart, rows }, span, theme) {
 
 /** What the colours mean, at the foot of a chart. */
 export function drawKey(context, { chart }, theme) {
-  const words = [[theme.lane1, t("map")], [theme.lane3, t("reducer")], [theme.stopped, t("not needed any more")]];
+  const words = [[theme.lane1, t("map")], [theme.lane3, t("reducer")], [theme.stopped, t("no longer needed")]];
   let x = chart.x;
   const y = chart.y + chart.height + 13;
   context.font = `400 11px ${theme.font}`;
@@ -151,12 +151,12 @@ export function drawHead(context, box, { node, ills, lost, selected, hovered }, 
 
 /** How a worker is, in a few words. */
 export function headWords(node, ills, lost) {
-  if (lost) return t("counted as lost");
+  if (lost) return t("marked as lost");
   if (ills.length) return condition(node, ills);
   const { slowness = 1, ailment, outputs = [] } = node.fields;
-  if (ailment) return ailment === "hang" ? t("its tasks hang") : t("its tasks fail");
-  if (slowness > 1) return t("{factor} times as slow", { factor: number(slowness, 1) });
-  return t("maps kept: {count}", { count: number(outputs.length) });
+  if (ailment) return ailment === "hang" ? t("tasks hang") : t("tasks fail");
+  if (slowness > 1) return t("{factor}× slower", { factor: number(slowness, 1) });
+  return t("map outputs: {count}", { count: number(outputs.length) });
 }
 
 /** A worker among very many, in the colour of what it is doing: the upper half for its maps, the lower one for its reducers. */

@@ -54,7 +54,7 @@ function drawWork(context, { x, y, width, height }, { node, busy, waiting, taken
     context.font = `500 10px ${theme.font}`;
     context.textBaseline = "middle";
     context.fillStyle = (hasLimit ? busy >= node.fields.limit : taken >= node.fields.threads) ? theme.failed : theme.ink3;
-    const words = hasLimit ? t("{busy} busy, limit {limit}", { busy: number(busy), limit: number(node.fields.limit) }) : t("{taken} of {all} taken", { taken: number(taken), all: number(node.fields.threads) });
+    const words = hasLimit ? t("{busy} busy, limit {limit}", { busy: number(busy), limit: number(node.fields.limit) }) : t("{taken} of {all} in use", { taken: number(taken), all: number(node.fields.threads) });
     context.fillText(fitText(context, words, room.width), room.x, room.y + 6);
     Object.assign(room, { y: room.y + 13, height: room.height - 13 });
   }

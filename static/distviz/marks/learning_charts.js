@@ -131,13 +131,13 @@ export function fanOf(updates, plot) {
 
 /** The updates of the last round as arrows, and the step that the server made of them. `marked`: ids of clients to be pointed out. */
 export function drawDirections(context, box, { held: { step }, last, clients }, marked, theme) {
-  const plot = titled(context, box, [t("Updates of round {round}", { round: number(last.round) }), t("Updates")].slice(last.round ? 0 : 1), theme);
+  const plot = titled(context, box, [t("Updates in round {round}", { round: number(last.round) }), t("Updates")].slice(last.round ? 0 : 1), theme);
   roundRect(context, plot.x, plot.y, plot.width, plot.height, 6);
   context.fillStyle = theme.ground;
   context.fill();
   const sent = clients.filter(({ update }) => update).sort((a, b) => a.lies - b.lies);
   const middle = [plot.x + plot.width / 2, plot.y + plot.height / 2];
-  if (!sent.length) return void caption(context, last.round ? t("hidden by masks") : t("none yet"), ...middle, theme, { colour: theme.ink3, align: "center", room: plot.width - 4 });
+  if (!sent.length) return void caption(context, last.round ? t("masked") : t("none yet"), ...middle, theme, { colour: theme.ink3, align: "center", room: plot.width - 4 });
   const pen = new CanvasPen(context, theme);
   const { origin, reach } = fanOf([...sent.map(({ update }) => update), ...(step ? [step] : [])], { x: plot.x + 10, y: plot.y + 8, width: plot.width - 20, height: plot.height - 16 });
   const one = (client, width, alpha) => drawArrow(pen, origin, reach(client.update), updateColour(client, theme), width, { dashed: !client.update.kept, alpha });
@@ -152,7 +152,7 @@ function drawDirectionsKey(pen, plot, lying) {
   const { context, theme } = pen;
   const y = plot.y + plot.height + 11;
   let { x } = plot;
-  for (const [word, colour, width] of [[t("server"), theme.ink, 3], lying && [t("liar"), theme.failed, 2], [t("client"), theme.ok, 1.5]].filter(Boolean)) {
+  for (const [word, colour, width] of [[t("server"), theme.ink, 3], lying && [t("attacker"), theme.failed, 2], [t("client"), theme.ok, 1.5]].filter(Boolean)) {
     if (!fits(context, word, theme, { size: 11, room: plot.x + plot.width - x - 17 })) return;
     drawArrow(pen, [x, y], [14, 0], colour, width);
     x += 24 + caption(context, word, x + 17, y, theme, { size: 11, colour: theme.ink2 });

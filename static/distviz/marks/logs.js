@@ -99,7 +99,7 @@ function drawHead(context, { index, from, until, differs }, box, { theme }) {
   context.font = `${differs ? 700 : 500} ${Math.max(11, Math.min(15, height * 0.55))}px ${theme.font}`;
   context.fillStyle = differs ? theme.failed : theme.ink3;
   const left = number(until - from + 1);
-  const words = index === undefined ? [t("{count} left out", { count: left }), `… ${left}`] : differs ? [`≠ ${index}`, "≠"] : [String(index), ""];
+  const words = index === undefined ? [t("{count} omitted", { count: left }), `… ${left}`] : differs ? [`≠ ${index}`, "≠"] : [String(index), ""];
   context.fillText(textWidth(context, words[0]) <= width - 2 ? words[0] : words[1], x + width / 2, y + height / 2);
 }
 
@@ -217,7 +217,7 @@ function drawMeaning(context, { x, y, width, height, foot, label }, { names: [na
   context.textBaseline = "middle";
   context.textAlign = "left";
   context.fillStyle = theme.ink3;
-  const words = t("Number and colour: the {term}. Full: committed. Broken edge: not on the disk yet. ≠: logs differ.", { term: plainWord(name) });
+  const words = t("Number and colour: {term}. Filled: committed. Dashed: not yet on disk. ≠: logs diverge.", { term: plainWord(name) });
   context.fillText(fitText(context, words, width - label), x + label, y + height - 8);
 }
 
@@ -233,6 +233,6 @@ export function entryWords(log, index) {
 /** A log in a sentence, for who does not see it. */
 export function logWords({ node, compacted, last, list, committed }) {
   const decided = Math.min(committed, Array.isArray(list) ? last : Math.max(compacted, ...Object.keys(list).map(Number)));
-  const words = t("{node}: the last entry is {last}, committed up to {committed}", { node: node.id, last, committed: decided });
+  const words = t("{node}: last entry {last}, committed up to {committed}", { node: node.id, last, committed: decided });
   return compacted ? `${words}${t(", ")}${t("snapshot up to {index}", { index: compacted })}` : words;
 }

@@ -163,7 +163,7 @@ function drawCard(context, box, view, theme) {
   if (node.state !== "down") return;
   context.font = `400 11px ${theme.font}`;
   context.fillStyle = theme.ink3;
-  context.fillText(fitText(context, t("nothing on its disk"), area.width), left, top + 7);
+  context.fillText(fitText(context, t("empty disk"), area.width), left, top + 7);
 }
 
 function shorten(area, by) {

@@ -133,17 +133,17 @@ function drawMeaning(context, { x, y, width, height, foot }, left, theme) {
   context.font = `400 11px ${theme.font}`;
   context.textAlign = "left";
   context.fillStyle = theme.ink3;
-  const signs = t("Circles: full leads, firm is in sync, broken may lead. Line: high watermark. Triangle: a consumer. Heap: still to be read.");
-  const words = left ? `${t("{count} more partitions.", { count: number(left) })} ${signs}` : signs;
+  const signs = t("Filled: leader; solid ring: ISR; dashed: ELR. Line: high watermark. Triangle: consumer. Pile: consumer lag.");
+  const words = left ? `${t("Partitions not shown: {count}.", { count: number(left) })} ${signs}` : signs;
   context.fillText(fitText(context, words, width), x, y + height - 7);
 }
 
 /** A partition in a line, for the pointer. */
 export function partitionWords({ name, leader, epoch, isr, elr, end, mark, lag }) {
-  const values = { name, leader, epoch: number(epoch), isr: isr.join(t(", ")) || t("nobody"), elr: elr.join(t(", ")), end: number(end), mark: number(mark), lag: number(lag) };
+  const values = { name, leader, epoch: number(epoch), isr: isr.join(t(", ")) || t("none"), elr: elr.join(t(", ")), end: number(end), mark: number(mark), lag: number(lag) };
   const parts = [
-    leader === null ? t("{name}: nobody leads", values) : t("{name}: broker {leader} leads epoch {epoch}", values), t("in sync: {isr}", values),
-    elr.length && t("eligible: {elr}", values), t("{end} records, high watermark {mark}", values), lag > 0 && t("{lag} still to be read", values),
+    leader === null ? t("{name}: no leader", values) : t("{name}: leader is broker {leader}, epoch {epoch}", values), t("ISR: {isr}", values),
+    elr.length && t("ELR: {elr}", values), t("log end offset {end}, high watermark {mark}", values), lag > 0 && t("consumer lag {lag}", values),
   ];
   return parts.filter(Boolean).join(t("; "));
 }

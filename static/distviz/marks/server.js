@@ -14,12 +14,12 @@ export function slowness({ slow, speed = 1 }) {
 /** The condition of a server in words: "up", "crashed", "slow, 5×", ... */
 export function condition({ state, slow, speed, known_down: noticed }) {
   const words = [];
-  if (state === "down") words.push(noticed ? t("crashed") : t("crashed, not noticed yet"));
+  if (state === "down") words.push(noticed ? t("crashed") : t("crashed, not yet detected"));
   else if (state === "paused") words.push(t("paused"));
   else if (state === "draining") words.push(t("draining"));
   else if (state === "removed") words.push(t("removed"));
   else if (state === "starting") words.push(t("starting"));
-  else if (noticed) words.push(t("up, not used yet"));
+  else if (noticed) words.push(t("up, no traffic yet"));
   const factor = slowness({ slow, speed });
   if (factor > 1) words.push(t("{factor}× slower", { factor: number(factor, 1) }));
   if (slow < 1) words.push(t("{factor}× faster", { factor: number(1 / slow, 1) }));

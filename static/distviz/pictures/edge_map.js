@@ -136,7 +136,7 @@ export class Picture extends Cards {
     const all = sum(this.fleet.at.get(site.id), sizeOf);
     const age = ageText(oldest_ns);
     const told = { late: number(late), all: number(all), age };
-    const choices = late ? [all > 1 && t("{late} of {all} late, up to {age}", told), all > 1 ? t("up to {age} old", told) : t("{age} old", told), `≤ ${age}`, age, age.replace(" ", "")] : [devicesText(all), number(all)];
+    const choices = late ? [all > 1 && t("{late} of {all} stale, up to {age}", told), all > 1 ? t("up to {age} old", told) : t("{age} old", told), `≤ ${age}`, age, age.replace(" ", "")] : [devicesText(all), number(all)];
     const look = { size: (late && width > 90 ? 13 : 11) * scale, weight: late && width > 60 ? 700 : 450, colour: late ? this.theme.ink : this.theme.ink3, align: "center" };
     const words = choices.find((text) => text && widthOf(pen, text, look.size, look.weight) <= width - 2);
     if (words) pen.text(x + width / 2, y + height - grid.caption / 2, words, look);

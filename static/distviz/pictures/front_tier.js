@@ -67,7 +67,7 @@ function onlyHub(shown, run, front) {
   const { balancer, hits } = front;
   const down = balancer.state === "down";
   const own = [];
-  const condition = down && run.config?.balancers?.kind?.standby ? t("crashed, standby takes over") : frontCondition(balancer);
+  const condition = down && run.config?.balancers?.kind?.standby ? t("crashed, failing over") : frontCondition(balancer);
   if (balancer.cores) own.push(fact(t("busy cores"), t("{busy} of {cores}", { busy: number(balancer.busy_cores), cores: number(balancer.cores) })));
   if (hits !== null) own.push(fact(t("from cache"), percent(hits)));
   const rows = rowsOf(shown).slice(0, own.length ? 2 : 3);

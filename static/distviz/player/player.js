@@ -36,7 +36,7 @@ function Player({ playback: { lanes, until_ns }, at, playing, theme, about, chos
   return html`<div class="player">
     <div class="player-lanes">${lanes.map((lane, place) => html`<${Lane} key=${place} ...${{ lane, at, theme, chosen, choose }} first=${place === 0} />`)}</div>
     <div class="player-foot">
-      <p role="status">${chosen.value ? t("{name} crashes. Opening the real run…", { name: chosen.value }) : about}</p>
+      <p role="status">${chosen.value ? t("Crashing {name}. Opening the live run…", { name: chosen.value }) : about}</p>
       <button type="button" class="button icon quiet" aria-label=${playing.value ? t("Pause") : t("Play")} onClick=${() => (playing.value = !playing.value)}>${icon(playing.value ? "pause" : "play")}</button>
       <${Scrubber} ...${{ at, until_ns }} />
     </div>
@@ -80,7 +80,7 @@ function Target({ spot, id, chosen, choose, first }) {
 
 /** How the lane fares: a percentile where its queues do not grow, who waits where they do. */
 function tell(place, { stable, latency_ms: latency }, queued) {
-  const text = stable ? t("99 % within {time}", { time: span(latency.p99 * 1e6) }) : t("{count} waiting, and rising", { count: number(queued) });
+  const text = stable ? t("p99 {time}", { time: span(latency.p99 * 1e6) }) : t("{count} queued and rising", { count: number(queued) });
   if (place.textContent === text) return;
   place.textContent = text;
   place.className = stable ? "ok" : "failed";

@@ -149,5 +149,5 @@ function heap(context, { waiting, spot, spots: { heap: left, dot: pitch }, width
   context.font = `650 12px ${theme.font}`;
   context.textAlign = "left";
   context.textBaseline = "alphabetic";
-  context.fillText(t("{count} wait here", { count: waiting }), left, middle - (ROWS / 2) * pitch - 5);
+  context.fillText(t("{count} queued", { count: waiting }), left, middle - (ROWS / 2) * pitch - 5);
 }

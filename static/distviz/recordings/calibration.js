@@ -9,8 +9,8 @@ const HEIGHT = 200;
 const MARGIN = { left: 44, right: 12, top: 10, bottom: 26 };
 const SHARES = [0, 0.25, 0.5, 0.75, 1];
 const CURVES = [
-  { key: "log", title: () => t("The log"), colour: "--lane-1", dash: "none" },
-  { key: "replay", title: () => t("Its replay"), colour: "--lane-2", dash: "7 4" },
+  { key: "log", title: () => t("Original log"), colour: "--lane-1", dash: "none" },
+  { key: "replay", title: () => t("Replay"), colour: "--lane-2", dash: "7 4" },
 ];
 
 /** `calibration`: {sentence, trusted, shares, log, replay}, the last two with their mean, percentiles, and times at `shares`. */
@@ -18,9 +18,9 @@ export function Calibration({ calibration }) {
   const [box, width] = useWidth(200, 560);
   const scale = scaleOf(calibration, width);
   return html`<figure class="histogram calibration">
-    <figcaption class="chart-caption"><span class="chart-title">${t("Calibration: share answered within")}</span></figcaption>
+    <figcaption class="chart-caption"><span class="chart-title">${t("Calibration: latency CDF")}</span></figcaption>
     <p class="note ${calibration.trusted ? "success" : "warning"}">${calibration.sentence}</p>
-    <div class="histogram-box" ref=${box}><svg width=${width} height=${HEIGHT} role="img" aria-label=${t("Share of the requests that were answered within a time, in the log and in its replay")}>
+    <div class="histogram-box" ref=${box}><svg width=${width} height=${HEIGHT} role="img" aria-label=${t("Cumulative latency distribution of the log and of its replay")}>
       <g class="histogram-axes">
         ${SHARES.map((share) => html`<g key=${share}><line x1=${MARGIN.left} x2=${width - MARGIN.right} y1=${scale.y(share)} y2=${scale.y(share)} />
           <text x=${MARGIN.left - 6} y=${scale.y(share) + 4} text-anchor="end">${percent(share)}</text></g>`)}

@@ -7,11 +7,11 @@ import { same } from "../lib/schema.js";
 const CALM_MS = 350; // a person who types on is not interrupted
 
 export const UNITS = { s: t("seconds"), ms: t("milliseconds"), us: t("microseconds"), ns: t("nanoseconds") };
-const TIMES = { auto: t("detected automatically"), iso: t("date and time"), ...UNITS, dmy: t("date, day first: 31/12/2026"), mdy: t("date, month first: 12/31/2026") };
+const TIMES = { auto: t("auto-detect"), iso: t("date and time"), ...UNITS, dmy: t("date, day first: 31/12/2026"), mdy: t("date, month first: 12/31/2026") };
 export const SECONDS = { s: 1, ms: 1e-3, us: 1e-6, ns: 1e-9 };
-const MOMENTS = { start: t("start of a request"), end: t("end of a request") };
+const MOMENTS = { start: t("start of the request"), end: t("end of the request") };
 const OWN = ["csv", "jsonl", "pattern"]; // what a person can say of a file that is known by another name, or by none
-const DELIMITERS = { ",": t("comma"), ";": t("semicolon"), "\t": t("tab"), "|": t("bar"), " ": t("space") };
+const DELIMITERS = { ",": t("comma"), ";": t("semicolon"), "\t": t("tab"), "|": t("pipe"), " ": t("space") };
 const SETTLED_BY = { time: ["time_unit", "time_is"], duration: ["duration_factor"] }; // said of one column, wrong for another
 
 /** `preview(mapping, servers)` is called a moment after a change; `keep(mapping, name, servers)` at the end. `titles`: of formats. */
@@ -44,18 +44,18 @@ export function MappingForm({ look, file, titles, wrong, busy, preview, keep }) 
   };
   const shared = { look, mapping, change, wrongAt: (field) => wrong?.field === `mapping.${field}` && wrong.message };
   return html`<form class="panel stack" noValidate onSubmit=${submit} aria-labelledby="mapping-title">
-    <h2 id="mapping-title">${t("How to read it")}</h2>
+    <h2 id="mapping-title">${t("Import settings")}</h2>
     <${Form} ...${shared} titles=${titles} ask=${setMapping} />
-    <${Select} id="time_is" label=${t("The log's time is the")} value=${mapping.time_is ?? "start"} options=${MOMENTS} wrong=${shared.wrongAt("time_is")} pick=${(time_is) => change({ time_is })} />
-    <div class="field"><label for="mapping-servers">${t("Servers that answer these requests today")}</label>
-      <input class="input" id="mapping-servers" inputmode="numeric" autocomplete="off" placeholder=${t("not known")} value=${servers} onInput=${(event) => setServers(event.target.value.trim())}
+    <${Select} id="time_is" label=${t("Timestamps mark the")} value=${mapping.time_is ?? "start"} options=${MOMENTS} wrong=${shared.wrongAt("time_is")} pick=${(time_is) => change({ time_is })} />
+    <div class="field"><label for="mapping-servers">${t("Current number of servers")}</label>
+      <input class="input" id="mapping-servers" inputmode="numeric" autocomplete="off" placeholder=${t("unknown")} value=${servers} onInput=${(event) => setServers(event.target.value.trim())}
         aria-invalid=${wrong?.field === "servers" ? "true" : undefined} aria-describedby="mapping-servers-help" />
       ${wrong?.field === "servers" && html`<p class="field-error" role="alert">${wrong.message}</p>`}
-      <p class="field-help" id="mapping-servers-help">${t("This separates the work of a request from its waiting. A server that handles several requests at once counts as several.")}</p></div>
+      <p class="field-help" id="mapping-servers-help">${t("Used to separate service time from queueing. If a server handles several requests concurrently, count each of its workers.")}</p></div>
     <${Columns} ...${shared} />
     <div class="field"><label for="mapping-name">${t("Name")}</label><input class="input" id="mapping-name" maxlength="200" value=${name} onInput=${(event) => setName(event.target.value)} /></div>
     <button type="submit" class="button primary" disabled=${busy || stale}>${t("Import")}</button>
-    ${stale && !wrong && html`<p class="field-help" role="status">${t("Reading it again with these columns…")}</p>`}
+    ${stale && !wrong && html`<p class="field-help" role="status">${t("Re-reading the file with these columns…")}</p>`}
   </form>`;
 }
 
@@ -66,14 +66,14 @@ function Form({ mapping, change, wrongAt, titles, ask }) {
   const pattern = draft ?? mapping.pattern ?? "";
   const pick = (format) => (format === "pattern" ? setDraft(mapping.pattern ?? "") : (setDraft(null), ask({ format })));
   return html`<${Select} id="format" label=${t("Format")} value=${draft === null ? mapping.format : "pattern"} options=${Object.fromEntries(known.map((key) => [key, titles?.[key] ?? key]))} wrong=${wrongAt("format")} pick=${pick} />
-    ${mapping.format === "csv" && draft === null && html`<${Select} id="delimiter" label=${t("Between columns")} value=${mapping.delimiter} options=${DELIMITERS} wrong=${wrongAt("delimiter")} pick=${(delimiter) => ask({ format: "csv", delimiter })} />
-      <label class="check"><input type="checkbox" checked=${mapping.header} onChange=${(event) => change({ header: event.target.checked })} />${t("The first line has the column names")}</label>`}
-    ${(draft !== null || mapping.pattern) && html`<div class="field"><label for="mapping-pattern">${t("Pattern of the lines")}</label>
+    ${mapping.format === "csv" && draft === null && html`<${Select} id="delimiter" label=${t("Column delimiter")} value=${mapping.delimiter} options=${DELIMITERS} wrong=${wrongAt("delimiter")} pick=${(delimiter) => ask({ format: "csv", delimiter })} />
+      <label class="check"><input type="checkbox" checked=${mapping.header} onChange=${(event) => change({ header: event.target.checked })} />${t("First line contains column names")}</label>`}
+    ${(draft !== null || mapping.pattern) && html`<div class="field"><label for="mapping-pattern">${t("Log format string")}</label>
       <textarea class="input mono" id="mapping-pattern" rows="4" spellcheck=${false} value=${pattern} aria-invalid=${wrongAt("pattern") ? "true" : undefined} aria-describedby="mapping-pattern-help"
         onInput=${(event) => setDraft(event.target.value)}></textarea>
       ${wrongAt("pattern") && html`<p class="field-error" role="alert">${wrongAt("pattern")}</p>`}
-      <p class="field-help" id="mapping-pattern-help">${t("NGINX's log_format, Apache's LogFormat or Envoy's format string, as it is in the configuration.")}</p>
-      ${draft !== null && draft !== (mapping.pattern ?? "") && html`<button type="button" class="button small" onClick=${() => { ask({ pattern: draft }); setDraft(null); }}>${t("Read it by this pattern")}</button>`}</div>`}`;
+      <p class="field-help" id="mapping-pattern-help">${t("NGINX's log_format, Apache's LogFormat or Envoy's format string, copied from your configuration.")}</p>
+      ${draft !== null && draft !== (mapping.pattern ?? "") && html`<button type="button" class="button small" onClick=${() => { ask({ pattern: draft }); setDraft(null); }}>${t("Apply this format")}</button>`}</div>`}`;
 }
 
 /** Which column is what. */
@@ -90,20 +90,20 @@ function Columns({ look, mapping, change, wrongAt }) {
   const none = t("not in the log");
   return html`<details open=${["csv", "jsonl"].includes(mapping.format)}><summary>${t("Columns")}</summary><div class="stack">
     ${columnOf("time", t("Time"))}
-    <${Select} id="time_unit" label=${t("Unit of the time")} value=${mapping.time_unit ?? "auto"} options=${TIMES} wrong=${wrongAt("time_unit")} pick=${(time_unit) => change({ time_unit })} />
-    ${columnOf("duration", t("Duration of a request"), none)}
-    ${(mapping.duration || mapping.upstream) && html`<${Select} id="duration_factor" label=${t("Unit of the duration")} value=${unit} options=${{ "": t("detected automatically"), ...UNITS }} wrong=${wrongAt("duration_factor")}
+    <${Select} id="time_unit" label=${t("Timestamp unit")} value=${mapping.time_unit ?? "auto"} options=${TIMES} wrong=${wrongAt("time_unit")} pick=${(time_unit) => change({ time_unit })} />
+    ${columnOf("duration", t("Request duration"), none)}
+    ${(mapping.duration || mapping.upstream) && html`<${Select} id="duration_factor" label=${t("Duration unit")} value=${unit} options=${{ "": t("auto-detect"), ...UNITS }} wrong=${wrongAt("duration_factor")}
       pick=${(each) => change({ duration_factor: SECONDS[each] ?? null })} />`}
-    ${columnOf("upstream", t("Time spent behind a proxy"), none)}
-    ${columnOf("demand", t("Work of a request"), mapping.duration || mapping.upstream ? t("estimated from how long requests took") : t("from a distribution, chosen in the scenario"))}
-    ${mapping.demand && html`<div class="field"><label for="mapping-demand_factor">${t("Seconds of work per unit in that column")}</label>
+    ${columnOf("upstream", t("Upstream response time"), none)}
+    ${columnOf("demand", t("Service time"), mapping.duration || mapping.upstream ? t("estimated from request durations") : t("sampled from the scenario's distribution"))}
+    ${mapping.demand && html`<div class="field"><label for="mapping-demand_factor">${t("Seconds of service time per unit")}</label>
       <input class="input" id="mapping-demand_factor" inputmode="decimal" autocomplete="off" value=${factor} aria-invalid=${wrongAt("demand_factor") ? "true" : undefined}
         aria-describedby="mapping-demand_factor-help" onInput=${(event) => type(event.target.value)} />
       ${wrongAt("demand_factor") && html`<p class="field-error" role="alert">${wrongAt("demand_factor")}</p>`}
       <p class="field-help" id="mapping-demand_factor-help">${example(look, mapping)}</p></div>`}
-    ${columnOf("path", t("Path, or the whole request"), none)}
+    ${columnOf("path", t("Path or request line"), none)}
     ${columnOf("status", t("Status code"), none)}
-    ${columnOf("key", t("Key for caches"), mapping.path ? t("the path with its query") : none)}
+    ${columnOf("key", t("Cache key"), mapping.path ? t("path and query string") : none)}
   </div></details>`;
 }
 
@@ -115,7 +115,7 @@ function names(look, chosen) {
 function example(look, mapping) {
   const text = look.columns.find((column) => column.name === mapping.demand)?.examples[0];
   if (text === undefined || !Number.isFinite(Number(text))) return t("0.001 for milliseconds, 1 for seconds.");
-  return t("{value} becomes {seconds} s of work on a server of speed 1.", { value: text, seconds: Number((Number(text) * mapping.demand_factor).toPrecision(6)) });
+  return t("{value} means {seconds} s of service time on a server with speed 1.", { value: text, seconds: Number((Number(text) * mapping.demand_factor).toPrecision(6)) });
 }
 
 function Select({ id, label, value, options, wrong, pick }) {

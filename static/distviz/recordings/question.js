@@ -5,7 +5,7 @@ import { t } from "../lib/text.js";
 import { SECONDS, UNITS } from "./column_mapping.js";
 
 const CHOICES = {
-  "mapping.time_unit": () => [["dmy", t("The day comes first")], ["mdy", t("The month comes first")]],
+  "mapping.time_unit": () => [["dmy", t("Day first")], ["mdy", t("Month first")]],
   "mapping.duration_factor": () => Object.entries(UNITS).map(([unit, title]) => [SECONDS[unit], title]),
 };
 
@@ -13,7 +13,7 @@ const CHOICES = {
 export function Question({ wrong, answer }) {
   const choices = CHOICES[wrong.field]?.();
   const field = wrong.field.replace("mapping.", "");
-  return html`<section class="panel stack" aria-label=${t("A question about this file")}>
+  return html`<section class="panel stack" aria-label=${t("More information needed")}>
     <p class="note warning" role="alert">${wrong.message}</p>
     ${choices ? html`<div class="row">${choices.map(([value, title]) => html`<button type="button" key=${title} class="button" onClick=${() => answer({ [field]: value })}>${title}</button>`)}</div>`
       : html`<${PatternOfOnesOwn} answer=${answer} />`}
@@ -27,7 +27,7 @@ function PatternOfOnesOwn({ answer }) {
     event.preventDefault();
     answer({ pattern });
   };
-  return html`<form class="field" onSubmit=${submit}><label for="question-pattern">${t("Is it a log? Then paste the format of its lines: NGINX's log_format, Apache's LogFormat or Envoy's format string.")}</label>
+  return html`<form class="field" onSubmit=${submit}><label for="question-pattern">${t("If this is a log, paste its format: NGINX's log_format, Apache's LogFormat or Envoy's format string.")}</label>
     <textarea class="input mono" id="question-pattern" rows="3" spellcheck=${false} value=${pattern} onInput=${(event) => setPattern(event.target.value)}></textarea>
-    <p><button type="submit" class="button" disabled=${!pattern.trim()}>${t("Read it by this pattern")}</button></p></form>`;
+    <p><button type="submit" class="button" disabled=${!pattern.trim()}>${t("Apply this format")}</button></p></form>`;
 }

@@ -65,7 +65,7 @@ export function RatePlot({ rate }) {
 function said({ bin_ns, counts }) {
   const seconds = bin_ns / 1e9;
   const most = counts.indexOf(Math.max(...counts));
-  return t("Requests per second over time: most at {when} s with {rate} requests/s, in bins of {bin} s.", {
+  return t("Request rate over time, in bins of {bin} s. The peak is {rate} requests/s at {when} s.", {
     when: number(most * seconds), rate: three(counts[most] / seconds), bin: number(seconds, 3),
   });
 }

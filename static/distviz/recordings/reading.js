@@ -10,7 +10,7 @@ export function Reading({ reading, warned = false }) {
   if (!reading) return null;
   const warnings = warned ? [] : reading.warnings.filter((sentence) => sentence !== reading.work);
   return html`<section class="panel reading">
-    <h2>${t("How the log was read")}</h2>
+    <h2>${t("Log import details")}</h2>
     <dl class="pairs">${facts(reading, warned).map(([name, text]) => html`<div key=${name}><dt>${name}</dt><dd>${text}</dd></div>`)}</dl>
     ${reading.work && html`<p class="field-help">${reading.work}</p>`}
     ${warnings.length > 0 && html`<ul class="notes">${warnings.map((sentence) => html`<li key=${sentence} class="note warning">${sentence}</li>`)}</ul>`}
@@ -22,19 +22,19 @@ export function Reading({ reading, warned = false }) {
 function facts(reading, warned) {
   return [
     [t("Format"), reading.format_title],
-    [t("Requests"), reading.refused && !warned ? t("{rows}, and {refused} refused rows", { rows: number(reading.rows), refused: number(reading.refused) }) : number(reading.rows)],
-    [t("The log's time"), reading.format && (reading.time_is === "end" ? t("the end of a request; its duration was subtracted") : t("the start of a request"))],
-    [t("Clock"), reading.tick_s > 0 && t("steps of {tick}", { tick: span(reading.tick_s * 1e9) })],
-    [t("Mean duration as logged"), reading.mean_duration_s !== null && span(reading.mean_duration_s * 1e9)],
-    [t("Mean work that is replayed"), reading.mean_demand_s !== null && span(reading.mean_demand_s * 1e9)],
+    [t("Requests"), reading.refused && !warned ? t("{rows} (rejected rows: {refused})", { rows: number(reading.rows), refused: number(reading.refused) }) : number(reading.rows)],
+    [t("Log timestamps mark"), reading.format && (reading.time_is === "end" ? t("the end of a request (its duration was subtracted)") : t("the start of a request"))],
+    [t("Timestamp resolution"), reading.tick_s > 0 && t("increments of {tick}", { tick: span(reading.tick_s * 1e9) })],
+    [t("Mean logged duration"), reading.mean_duration_s !== null && span(reading.mean_duration_s * 1e9)],
+    [t("Mean replayed service time"), reading.mean_demand_s !== null && span(reading.mean_demand_s * 1e9)],
   ].filter(([, text]) => text);
 }
 
 function Endpoints({ endpoints }) {
   const all = endpoints.reduce((sum, each) => sum + each.requests, 0);
-  return html`<details><summary>${t("What was asked for")}</summary>
-    <div class="table-wrap" tabindex="0" role="region" aria-label=${t("What was asked for")}><table class="table compact">
-      <thead><tr><th scope="col">${t("Endpoint")}</th>${[t("Requests"), t("Share"), t("Server errors"), t("Mean duration"), "p99", t("Mean work")].map((title) => html`<th key=${title} scope="col" class="number">${title}</th>`)}</tr></thead>
+  return html`<details><summary>${t("Requests by endpoint")}</summary>
+    <div class="table-wrap" tabindex="0" role="region" aria-label=${t("Requests by endpoint")}><table class="table compact">
+      <thead><tr><th scope="col">${t("Endpoint")}</th>${[t("Requests"), t("Share"), t("Server errors"), t("Mean duration"), "p99", t("Mean service time")].map((title) => html`<th key=${title} scope="col" class="number">${title}</th>`)}</tr></thead>
       <tbody>${endpoints.map((each) => html`<tr key=${each.name}><th scope="row" class="mono">${each.name}</th>
         <td class="number">${number(each.requests)}</td><td class="number">${percent(each.requests / all, 1)}</td><td class="number">${number(each.failed)}</td>
         ${["mean_duration_ms", "p99_duration_ms", "mean_demand_ms"].map((key) => html`<td key=${key} class="number">${each[key] === null ? "–" : span(each[key] * 1e6)}</td>`)}</tr>`)}</tbody>

@@ -10,5 +10,5 @@ export function ReadingNote({ reading }) {
   if (!reading) return null;
   const doubtful = reading.calibration && !reading.calibration.trusted;
   return html`<details class="reading-note"><summary>${t("Traffic: {rows} requests from a log", { rows: number(reading.rows) })}${reading.format_title && ` (${reading.format_title})`}
-    ${doubtful && html` <span class="tag unknown">${t("latencies not to be trusted")}</span>`}</summary><${Reading} reading=${reading} /></details>`;
+    ${doubtful && html` <span class="tag unknown">${t("unreliable latencies")}</span>`}</summary><${Reading} reading=${reading} /></details>`;
 }

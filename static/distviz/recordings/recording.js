@@ -10,7 +10,7 @@ import { dressCards } from "../gallery/gallery.js";
 function OneRecording({ recording }) {
   const [wrong, setWrong] = useState("");
   const remove = async () => {
-    if (!window.confirm(t("Delete “{title}” for good?", { title: recording.name }))) return;
+    if (!window.confirm(t("Permanently delete “{title}”?", { title: recording.name }))) return;
     try {
       if (await askSure("DELETE", `/api/recordings/${recording.key}/`)) window.location.assign("/recordings/");
     } catch (error) {

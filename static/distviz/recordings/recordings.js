@@ -49,7 +49,7 @@ function Import({ data }) {
     if (!chosen) return;
     setFile(chosen);
     setLook(null);
-    if (chosen.size > data.upload_bytes_at_most) return setWrong({ field: "file", message: t("{name} is too large: at most {size} can be uploaded.", { name: chosen.name, size: sized(data.upload_bytes_at_most) }) });
+    if (chosen.size > data.upload_bytes_at_most) return setWrong({ field: "file", message: t("{name} is too large. The upload limit is {size}.", { name: chosen.name, size: sized(data.upload_bytes_at_most) }) });
     preview(chosen);
   };
   const keep = (mapping, name, servers) => guarded(t("Importing {name}", { name }), async (tools) => {
@@ -83,8 +83,8 @@ function Drop({ choose, file, may, most, small }) {
     <div>${file ? html`<strong>${file.name}</strong> <span class="quiet-text small">${sized(file.size)}</span>` : html`<strong>${t("Drop a log here")}</strong>`}</div>
     <label class="button ${file ? "" : "primary"}">${file ? t("Choose another file") : t("Choose a file")}
       <input class="visually-hidden" type="file" id="file" accept=".csv,.tsv,.txt,.log,.json,.jsonl,.ndjson,.jtl,.xml,.yml,.yaml,.gz" onChange=${pick} /></label>
-    ${!small && html`<p class="quiet-text small">${t("The log of a web server, proxy, load balancer or load test, CSV or JSON lines, plain or .gz, up to {size}. The file is read on this server. Only the times, durations, status codes and paths of its requests are kept, no addresses.", { size: sized(most) })}</p>
-    <p class="quiet-text small">${t("Traces exported from Jaeger, Zipkin or OpenTelemetry as JSON, and compose files, become an architecture that you can run and change.")}</p>`}
+    ${!small && html`<p class="quiet-text small">${t("Logs from a web server, proxy, load balancer or load test, or CSV or JSON Lines files; plain text or .gz, up to {size}. The file is parsed on this server. Only request timestamps, durations, status codes and paths are stored, never IP addresses.", { size: sized(most) })}</p>
+    <p class="quiet-text small">${t("JSON traces from Jaeger, Zipkin or OpenTelemetry and Compose files are converted into a diagram that you can run and edit.")}</p>`}
   </div>`;
 }
 
@@ -97,14 +97,14 @@ function FirstRows({ look }) {
 }
 
 function mark(name, mapping) {
-  const roles = [["time", t("time")], ["duration", t("duration")], ["upstream", t("behind a proxy")], ["demand", t("work")], ["path", t("path")], ["status", t("status")], ["key", t("key")]];
+  const roles = [["time", t("time")], ["duration", t("duration")], ["upstream", t("upstream time")], ["demand", t("service time")], ["path", t("path")], ["status", t("status")], ["key", t("key")]];
   return roles.filter(([role]) => mapping[role]?.split(/ [+-] /).includes(name)).map(([role, title]) => html` <span key=${role} class="tag plain ok">${title}</span>`);
 }
 
 function List({ recordings }) {
-  if (!recordings.length) return html`<p class="quiet-text">${t("None yet. What you import stays here and can be used in any scenario.")}</p>`;
+  if (!recordings.length) return html`<p class="quiet-text">${t("No recordings yet. Imported logs are listed here and can be used in any scenario.")}</p>`;
   return html`<div class="table-wrap"><table class="table"><thead><tr><th scope="col">${t("Name")}</th><th scope="col" class="number">${t("Requests")}</th>
-      <th scope="col" class="number">${t("Span")}</th><th scope="col">${t("Work")}</th><th scope="col">${t("Imported")}</th></tr></thead>
+      <th scope="col" class="number">${t("Time span")}</th><th scope="col">${t("Work")}</th><th scope="col">${t("Imported")}</th></tr></thead>
     <tbody>${recordings.map((each) => html`<tr><th scope="row"><a href=${each.url}>${each.name}</a></th><td class="number">${number(each.rows)}</td>
       <td class="number">${span(each.span_ns)}</td><td><span class="tag plain">${each.demand ? t("from the log") : t("from a distribution")}</span></td><td><time datetime=${each.created}>${ago(each.created)}</time></td></tr>`)}</tbody></table></div>`;
 }

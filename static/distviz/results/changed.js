@@ -10,20 +10,20 @@ import { MeasureTable } from "./measure_table.js";
 export function Changed({ lanes, most = Infinity }) {
   const branches = lanes.filter(({ run }) => Number.isInteger(run.branch_at_ns) && (run.change || isGoing(run)));
   if (!branches.length) return null;
-  return html`<section class="action-change"><h3>${t("What the action changed")}</h3>
+  return html`<section class="action-change"><h3>${t("Impact of the action")}</h3>
     ${branches.map(({ run, title }) => html`<${Lane} key=${run.id} run=${run} title=${lanes.length > 1 ? title : ""} most=${most} />`)}</section>`;
 }
 
 function Lane({ run, title, most }) {
   const { change } = run;
   const head = title && html`<h4>${title}</h4>`;
-  if (!change) return html`${head}<p class="quiet-text">${t("The numbers follow when the run is done.")}</p>`;
+  if (!change) return html`${head}<p class="quiet-text">${t("Results appear when the run has finished.")}</p>`;
   const time = moment(change.from_ns, run.duration_ns);
   const rows = change.measures.filter(({ before, after }) => before !== after);
-  if (!rows.length) return html`${head}<p>${t("From {time} on, all numbers are the same with and without it.", { time })}</p>`;
+  if (!rows.length) return html`${head}<p>${t("From {time} onwards, all metrics are the same with and without the action.", { time })}</p>`;
   const shown = rows.length > most + 1 ? rows.slice(0, most) : rows; // one more takes no more room than to say so
-  return html`${head}<${MeasureTable} rows=${shown} head=${t("from {time} on", { time })} before=${t("without it")} after=${t("with it")}
-      caption=${t("What the action changed")} />
+  return html`${head}<${MeasureTable} rows=${shown} head=${t("from {time} onwards", { time })} before=${t("without action")} after=${t("with action")}
+      caption=${t("Impact of the action")} />
     ${rows.length > shown.length && html`<p class="quiet-text">${t("{count} more under Results.", { count: rows.length - shown.length })}</p>`}
     <${Requests} requests=${change.requests ?? []} />
     ${change.disturbed && html`<p>${recovery(change)}</p>`}`;
@@ -32,10 +32,10 @@ function Lane({ run, title, most }) {
 /** What it cost each kind of request; nothing where all are alike. */
 function Requests({ requests }) {
   if (!requests.length) return null;
-  const caption = t("What it cost each kind of request");
+  const caption = t("Impact by request type");
   return html`<div class="table-wrap" tabindex="0" role="region" aria-label=${caption}><table class="table measure-table">
     <caption class="visually-hidden">${caption}</caption>
-    <thead><tr><th scope="col">${t("p99 by request")}</th><th scope="col" class="number">${t("without it")}</th><th scope="col" class="number">${t("with it")}</th></tr></thead>
+    <thead><tr><th scope="col">${t("p99 by request type")}</th><th scope="col" class="number">${t("without action")}</th><th scope="col" class="number">${t("with action")}</th></tr></thead>
     <tbody>${requests.map(({ name, before, after }) => html`<tr key=${name}><th scope="row">${name.replaceAll("_", " ")}</th>
       ${[before, after].map((side, place) => html`<td class="number" key=${place}>${ended(side)}</td>`)}</tr>`)}</tbody>
   </table></div>`;
@@ -48,6 +48,6 @@ function ended({ ok, fail, latency_ms: latency }) {
 }
 
 function recovery({ recovered_ns: after_ns }) {
-  if (after_ns === null) return t("It had not recovered by the end: more requests wait or fail than at any time without it.");
-  return t("Time to recover: {time}. After that, requests waiting or failing never exceed the worst moment without it.", { time: span(after_ns) });
+  if (after_ns === null) return t("The system had not recovered by the end of the run: more requests are waiting or failing than at any time without the action.");
+  return t("Time to recovery: {time}. After that, waiting or failing requests never exceed their peak without the action.", { time: span(after_ns) });
 }

@@ -40,14 +40,14 @@ export function Charts({ lanes, cursor, seek: given, kernel, system, readout, fr
 function note(list, { series, version }) {
   if (version.value === 0) return waiting(list[0].run);
   if (series.some((one) => one.sampled)) {
-    return t("Percentiles of busy windows come from an even sample of their requests; counts are exact.");
+    return t("Percentiles for busy windows are estimated from a uniform sample of requests; counts are exact.");
   }
-  return t("Click or drag in a chart to go to that moment.");
+  return t("Click or drag in a chart to jump to that time.");
 }
 
 function waiting(run) {
-  if (run.state === "queued") return t("The run waits for a free worker.");
-  if (run.state === "failed") return t("The run failed before there was anything to show.");
+  if (run.state === "queued") return t("The run is waiting for a free worker.");
+  if (run.state === "failed") return t("The run failed before producing any data.");
   return t("Waiting for the first samples…");
 }
 
@@ -91,7 +91,7 @@ function speak(title, lines, { time, values }) {
 
 function Choice({ metric, title, choice, setChoice }) {
   if (metric.choices.length < 2) return null;
-  return html`<select class="chart-choice" aria-label=${t("{title}: choose a line", { title })} value=${choice} onChange=${(event) => setChoice(event.target.value)}>
+  return html`<select class="chart-choice" aria-label=${t("{title}: choose a series", { title })} value=${choice} onChange=${(event) => setChoice(event.target.value)}>
     ${metric.choices.map((one) => html`<option key=${one.key} value=${one.key}>${one.label()}</option>`)}
   </select>`;
 }
@@ -124,7 +124,7 @@ function Canvas({ metric, list, lines, folded, log, cursor, hovered_ns, seek, ti
       aria-valuemin="0" aria-valuemax=${duration_ns / 1e9} aria-valuenow=${(cursor.peek() / 1e9).toFixed(3)}
       onKeyDown=${(event) => step(event, cursor.peek(), sample_ns, duration_ns, seek)}>
     <div class="chart-canvas" ref=${host}></div>
-    ${blank && html`<p class="chart-blank">${list.every(({ run, store }) => run.state === "done" && store.contiguous + 1 >= store.count) ? t("Unknown: there was nothing to measure.") : waiting(list[0].run)}</p>`}
+    ${blank && html`<p class="chart-blank">${list.every(({ run, store }) => run.state === "done" && store.contiguous + 1 >= store.count) ? t("No data: there was nothing to measure.") : waiting(list[0].run)}</p>`}
   </div>`;
 }
 

@@ -19,11 +19,11 @@ export function Comparison({ lanes, cursor, kernel, system }) {
   const sentence = concluded(lanes, { kernel, system })?.words ?? "";
   const drawn = lanes.map(({ run, title, colour }) => ({ title, colour, histogram: kernel.histogram(run.summary) }));
   return html`<div class="comparison">
-    <p class="comparison-verdict" role="status">${unbroken(sentence) || t("The summary appears when every lane is done.")}</p>
+    <p class="comparison-verdict" role="status">${unbroken(sentence) || t("The summary appears when all lanes have finished.")}</p>
     <div class="table-wrap" tabindex="0" role="region" aria-label=${t("Differences between the lanes")}>
       <table class="table comparison-table">
         <caption class="visually-hidden">${t("Differences between the lanes; percentages are relative to the first lane.")}</caption>
-        <thead><tr><th scope="col">${t("measure")}</th>${lanes.map((lane, i) => html`<${LaneHead} key=${lane.run.id} lane=${lane} place=${i} />`)}</tr></thead>
+        <thead><tr><th scope="col">${t("metric")}</th>${lanes.map((lane, i) => html`<${LaneHead} key=${lane.run.id} lane=${lane} place=${i} />`)}</tr></thead>
         <tbody>${differences(measures, told.map((lane) => lane.summary)).map(({ measure, cells }) => html`<tr key=${measure.key}>
           <th scope="row">${measure.label()}</th>
           ${cells.map((cell, i) => html`<${Cell} key=${i} cell=${cell} />`)}

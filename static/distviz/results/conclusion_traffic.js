@@ -24,7 +24,7 @@ const p99 = (lane) => lane.summary.latency_ms.p99;
 
 function opening(lanes) {
   const sent = lanes.map((lane) => lane.summary.sent);
-  if (sent.every((count) => count === sent[0])) return t("On the same {count} requests", { count: number(sent[0]) });
+  if (sent.every((count) => count === sent[0])) return t("For the same {count} requests", { count: number(sent[0]) });
   return t("With {least} to {most} requests", { least: number(Math.min(...sent)), most: number(Math.max(...sent)) });
 }
 
@@ -34,29 +34,29 @@ function ranking(able) {
   const same = others.filter((lane) => p99(lane) <= p99(best) * (1 + SAME));
   const later = others.filter((lane) => !same.includes(lane));
   const parts = [same.length === 0
-    ? t("{name} answered 99 % within {time}", { name: quoted([best]), time })
-    : t("{names} answered 99 % within almost the same time, {time}", { names: quoted([best, ...same]), time })];
+    ? t("{name} had a p99 of {time}", { name: quoted([best]), time })
+    : t("{names} had almost the same p99, {time}", { names: quoted([best, ...same]), time })];
   if (later.length > 0) parts.push(later.map((lane) => sooner(best, lane)).join(t(", ")));
   return parts.join(t(", "));
 }
 
 function sooner(best, lane) {
-  return t("{share} sooner than {name}", { share: percent(1 - p99(best) / p99(lane)), name: quoted([lane]) });
+  return t("{share} lower than {name}", { share: percent(1 - p99(best) / p99(lane)), name: quoted([lane]) });
 }
 
 /** Who left too many requests without an answer: their latencies are out of the race. */
 function unserved(failing, all) {
   if (failing.length === 0) return "";
   const shares = failing.map(({ title, summary }) => t("{name} ({share})", { name: quoted([{ title }]), share: percent(summary.failed / Math.max(1, summary.ok + summary.failed), 2) }));
-  return failing.length === all ? t("No lane served the load. Requests that failed: {lanes}.", { lanes: shares.join(t(", ")) }) : t("The load was not served by {lanes}: too many requests failed.", { lanes: listed(shares) });
+  return failing.length === all ? t("No lane served the load. Failed requests: {lanes}.", { lanes: shares.join(t(", ")) }) : t("{lanes} could not serve the load: too many requests failed.", { lanes: listed(shares) });
 }
 
 /** Who meets the objective, where there is one. */
 function promise(lanes) {
   if (!lanes.every(({ summary }) => summary.objective)) return "";
   const met = lanes.filter(({ summary }) => summary.objective.met);
-  if (met.length === lanes.length) return t("All meet the objective.");
-  return met.length === 0 ? t("None meets the objective.") : t("The objective is met by {names}.", { names: quoted(met) });
+  if (met.length === lanes.length) return t("All lanes meet the SLO.");
+  return met.length === 0 ? t("No lane meets the SLO.") : t("The SLO is met by {names}.", { names: quoted(met) });
 }
 
 function overload(unable, all) {
@@ -68,6 +68,6 @@ function overload(unable, all) {
 function lost(lanes) {
   const failed = lanes.map((lane) => lane.summary.failed);
   if (failed.every((count) => count === 0)) return t("No request failed.");
-  if (failed.every((count) => count === failed[0])) return tn("{count} request failed in each.", "{count} requests failed in each.", failed[0], { count: number(failed[0]) });
+  if (failed.every((count) => count === failed[0])) return tn("{count} request failed in each lane.", "{count} requests failed in each lane.", failed[0], { count: number(failed[0]) });
   return byLane(t("Failed requests"), lanes, (_, place) => number(failed[place]));
 }

@@ -18,12 +18,12 @@ export function Histogram({ lanes }) {
   const [at, setAt] = useState(null);
   const [box, width] = useWidth(200, 600);
   const curves = useMemo(() => curvesOf(lanes), [JSON.stringify(lanes.map((lane) => [lane.title, lane.histogram]))]);
-  if (curves.length === 0) return html`<p class="results-quiet">${t("No request was answered, so there is no distribution of latency.")}</p>`;
+  if (curves.length === 0) return html`<p class="results-quiet">${t("No request succeeded, so there is no latency distribution.")}</p>`;
   const scale = scaleOf(curves, width, tail);
   const point = (event) => setAt(scale.ms(event.clientX - event.currentTarget.getBoundingClientRect().left));
   return html`<figure class="histogram">
     <figcaption class="chart-caption">
-      <span class="chart-title">${tail ? t("Share of answers slower than") : t("Distribution of latency")}</span>
+      <span class="chart-title">${tail ? t("Fraction of responses slower than") : t("Latency distribution")}</span>
       <label class="chart-switch"><input type="checkbox" checked=${tail} onChange=${() => setTail(!tail)} /> ${t("Show the tail (log scales)")}</label>
     </figcaption>
     <div class="histogram-box" ref=${box}>
@@ -109,7 +109,7 @@ function Curve({ curve, scale, tail, alone }) {
 
 function Readout({ curves, at }) {
   return html`<ul class="chart-legend">
-    <li class="chart-time">${at === null ? t("Point at the chart to read it.") : t("within {time}", { time: span(at * 1e6) })}</li>
+    <li class="chart-time">${at === null ? t("Hover over the chart to see values.") : t("within {time}", { time: span(at * 1e6) })}</li>
     ${curves.map((curve) => html`<li key=${curve.title}>
       <${Sample} colour=${curve.colour} dash=${curve.dash} /> <span>${curve.title}</span>
       ${at !== null && html`<b>${percent(1 - shareBeyond(curve.dist, at), 2)}</b>`}
@@ -122,5 +122,5 @@ function described(curves) {
     const [first, last] = [dist.bins[0], dist.bins[dist.bins.length - 1]];
     return t("{title}: from {least} to {most}", { title, least: span(first.from * 1e6), most: span(last.until * 1e6) });
   });
-  return t("Distribution of latency. {ranges}", { ranges: parts.join(t("; ")) });
+  return t("Latency distribution. {ranges}", { ranges: parts.join(t("; ")) });
 }

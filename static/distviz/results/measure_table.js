@@ -23,7 +23,7 @@ function shown(rows, row, side) {
 }
 
 /** `before`, `after`: what the two columns are called; `caption`: what the table is about, for a screen reader; `head`: over the measures. */
-export function MeasureTable({ rows, before, after, caption, head = t("measure") }) {
+export function MeasureTable({ rows, before, after, caption, head = t("metric") }) {
   return html`<div class="table-wrap" tabindex="0" role="region" aria-label=${caption}><table class="table measure-table">
     <caption class="visually-hidden">${caption}</caption>
     <thead><tr><th scope="col">${head}</th><th scope="col" class="number">${before}</th><th scope="col" class="number">${after}</th></tr></thead>

@@ -10,14 +10,14 @@ const latency = (key, label) => ({
 const counted = (key, label, better, read) => ({ key, label, better, read, say: (value) => number(value) });
 
 const USUAL = [
-  counted("breaches", () => t("promises broken"), -1, ({ breaches }) => breaches.length),
-  counted("ok", () => t("operations answered"), 1, ({ operations }) => operations.ok),
-  counted("fail", () => t("operations failed"), -1, ({ operations }) => operations.fail),
+  counted("breaches", () => t("invariants violated"), -1, ({ breaches }) => breaches.length),
+  counted("ok", () => t("successful operations"), 1, ({ operations }) => operations.ok),
+  counted("fail", () => t("failed operations"), -1, ({ operations }) => operations.fail),
   counted("info", () => t("operations with unknown outcome"), -1, ({ operations }) => operations.info),
-  counted("open", () => t("still waiting at the end"), -1, ({ operations }) => operations.open),
+  counted("open", () => t("still pending at the end"), -1, ({ operations }) => operations.open),
   latency("mean", () => t("mean latency")),
-  latency("p50", () => t("p50: half within")),
-  latency("p99", () => t("p99: 99 % within")),
+  latency("p50", () => t("p50 latency")),
+  latency("p99", () => t("p99 latency")),
   { key: "throughput_per_s", label: () => t("throughput"), better: 1, read: (summary) => summary.throughput_per_s, say: (value) => t("{rate}/s", { rate: three(value) }) },
   counted("messages_sent", () => t("messages sent"), 0, ({ messages }) => messages.sent),
   counted("messages_lost", () => t("messages lost"), 0, ({ messages }) => messages.lost + messages.cut + messages.down + messages.dropped),

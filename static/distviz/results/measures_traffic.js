@@ -27,19 +27,19 @@ const budget = (key, label) => ({ key, label, better: -1, read: (summary) => sum
 
 /** Of runs that have an objective. */
 const PROMISED = [
-  yes("objective", () => t("objective met"), (summary) => summary.objective && Number(summary.objective.met)),
-  { key: "timely_share", label: () => t("answered in time"), better: 1, read: (summary) => summary.objective?.timely_share, say: (value) => percent(value, 2), plain: true },
-  budget("late_budget", () => t("error budget: late")),
-  budget("failure_budget", () => t("error budget: failed")),
+  yes("objective", () => t("SLO met"), (summary) => summary.objective && Number(summary.objective.met)),
+  { key: "timely_share", label: () => t("served on time"), better: 1, read: (summary) => summary.objective?.timely_share, say: (value) => percent(value, 2), plain: true },
+  budget("late_budget", () => t("error budget: latency")),
+  budget("failure_budget", () => t("error budget: errors")),
 ];
 
 const OTHERS = [
   latency("mean", () => t("mean latency")),
-  latency("p50", () => t("p50: half within")),
-  latency("p90", () => t("p90: 90 % within")),
-  latency("p99", () => t("p99: 99 % within")),
-  latency("p99_9", () => t("p99.9: 99.9 % within")),
-  latency("max", () => t("slowest answer")),
+  latency("p50", () => t("p50 latency")),
+  latency("p90", () => t("p90 latency")),
+  latency("p99", () => t("p99 latency")),
+  latency("p99_9", () => t("p99.9 latency")),
+  latency("max", () => t("maximum latency")),
   {
     key: "throughput_per_s",
     label: () => t("throughput"),
@@ -59,15 +59,15 @@ export function measuresOf(summaries = []) {
 const OUTCOMES = {
   timeout: () => t("timed out at the client"),
   crashed: () => t("lost in a crash"),
-  refused: () => t("reached a dead server"),
-  rejected: () => t("found the queue full"),
-  no_server: () => t("no server to choose"),
-  overflow: () => t("beyond the limit of requests in flight"),
+  refused: () => t("sent to a crashed server"),
+  rejected: () => t("rejected (queue full)"),
+  no_server: () => t("with no server available"),
+  overflow: () => t("over the concurrency limit"),
   limited: () => t("over the rate limit"),
-  shed: () => t("shed by its server"),
-  cancelled: () => t("given up for another attempt"),
-  dropped: () => t("dropped by its balancer"),
-  lost: () => t("lost with its balancer"),
+  shed: () => t("shed by a server"),
+  cancelled: () => t("cancelled for another attempt"),
+  dropped: () => t("dropped by a balancer"),
+  lost: () => t("lost in a balancer crash"),
 };
 
 /** How a request failed, in words. */

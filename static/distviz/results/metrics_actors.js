@@ -14,7 +14,7 @@ const USUAL = [
     title: () => t("Operations"),
     unit: () => t("per second"),
     choices: [
-      { key: "ok", label: () => t("answered"), colour: "--ok" },
+      { key: "ok", label: () => t("succeeded"), colour: "--ok" },
       { key: "failed", label: () => t("failed"), colour: "--failed", dash: 1 },
       { key: "unknown", label: () => t("unknown"), colour: "--unknown", dash: 2 },
     ],
@@ -22,7 +22,7 @@ const USUAL = [
   },
   {
     key: "latency",
-    title: () => t("Latency of operations"),
+    title: () => t("Operation latency"),
     unit: () => t("milliseconds"),
     choices: [{ key: "mean_ms", label: () => t("mean"), colour: "--ok" }, { key: "p99_ms", label: () => t("p99"), colour: "--failed", dash: 1 }],
     log: true,
@@ -41,9 +41,9 @@ const USUAL = [
   },
   {
     key: "in_flight",
-    title: () => t("Messages under way"),
+    title: () => t("Messages in flight"),
     unit: () => t("messages"),
-    choices: [{ key: "in_flight", label: () => t("under way"), colour: "--accent" }],
+    choices: [{ key: "in_flight", label: () => t("in flight"), colour: "--accent" }],
     say: said(three),
     read: (frame) => frame.in_flight,
   },

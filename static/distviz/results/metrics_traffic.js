@@ -14,7 +14,7 @@ export const METRICS = [
     title: () => t("Requests"),
     unit: () => t("per second"),
     choices: [
-      { key: "ok", label: () => t("answered"), colour: "--ok" },
+      { key: "ok", label: () => t("succeeded"), colour: "--ok" },
       { key: "sent", label: () => t("sent"), colour: "--ink-2", dash: 2 },
       { key: "failed", label: () => t("failed"), colour: "--failed", dash: 1 },
     ],
@@ -38,7 +38,7 @@ export const METRICS = [
   {
     key: "queues",
     fold: "queues",
-    title: () => t("Waiting in queues"),
+    title: () => t("Queued requests"),
     unit: () => t("requests"),
     choices: [
       { key: "queued", label: () => t("all queues, mean"), colour: "--accent" },
@@ -51,11 +51,11 @@ export const METRICS = [
     key: "utilisation",
     fold: "utilisation",
     title: () => t("Utilisation"),
-    unit: () => t("share of slots in use"),
+    unit: () => t("fraction of slots in use"),
     choices: [
       { key: "mean", label: () => t("all servers"), colour: "--accent" },
       { key: "most", label: () => t("busiest"), colour: "--ink-2", dash: 1 },
-      { key: "least", label: () => t("idlest"), colour: "--ink-3", dash: 2 },
+      { key: "least", label: () => t("least busy"), colour: "--ink-3", dash: 2 },
     ],
     band: ["most", "least"],
     ceiling: 1.04,

@@ -11,14 +11,14 @@ const HEIGHT = 180;
 const BOX = { left: 52, right: 14, top: 10, bottom: 26 };
 
 const BUDGETS = [
-  { key: "late", used: "late_budget", colour: "--accent", dash: [], title: () => t("late or unanswered") },
-  { key: "failures", used: "failure_budget", colour: "--failed", dash: [7, 4], title: () => t("unanswered") },
+  { key: "late", used: "late_budget", colour: "--accent", dash: [], title: () => t("too slow or failed") },
+  { key: "failures", used: "failure_budget", colour: "--failed", dash: [7, 4], title: () => t("unsuccessful") },
 ];
 
 export function Objective({ run, objective }) {
   const shown = BUDGETS.filter(({ used }) => objective[used] !== null);
-  return html`<section class="objective" aria-label=${t("Objective")}>
-    <h3>${t("Objective: {promise}", { promise: promiseWords(objective) })}</h3>
+  return html`<section class="objective" aria-label=${t("SLO")}>
+    <h3>${t("SLO: {promise}", { promise: promiseWords(objective) })}</h3>
     <p class=${`note ${objective.met ? "success" : "warning"}`}>${objective.sentence}</p>
     ${shown.length > 0 && html`<${Budget} run=${run} objective=${objective} budgets=${shown} />`}
   </section>`;
@@ -41,7 +41,7 @@ function Budget({ run, objective, budgets }) {
   if (spent.t_ns.length === 0) return null;
   const words = budgets.map(({ key, title }) => `${title()} ${used(spent[key][place])}`).join(t(", "));
   return html`<figure class="histogram">
-    <figcaption class="chart-caption"><span class="chart-title">${t("Error budget used")}</span> <span class="chart-unit">${t("share of what may go wrong in this run")}</span></figcaption>
+    <figcaption class="chart-caption"><span class="chart-title">${t("Error budget used")}</span> <span class="chart-unit">${t("fraction of this run's error budget")}</span></figcaption>
     <div class="histogram-box" ref=${box} role="slider" tabindex="0" aria-label=${t("Error budget used")} aria-valuemin="0" aria-valuemax=${spent.t_ns.length - 1} aria-valuenow=${place}
         aria-valuetext=${`${moment(spent.t_ns[place], run.duration_ns)}: ${words}`} onKeyDown=${walk}>
       <svg width=${width} height=${HEIGHT} aria-hidden="true" onPointerMove=${pointed} onPointerLeave=${() => setAt(null)}>

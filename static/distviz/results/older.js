@@ -8,25 +8,25 @@ import { MeasureTable } from "./measure_table.js";
 /** What is old, what is new, and whether they agree, as {short, words, tone}; null for a run that only today's engine knows. */
 export function enginesOf({ older, outdated, engine_version: version }) {
   if (outdated && version.includes("+")) { // what follows stands for code in a folder of somebody's own
-    return { tone: "plain", short: t("earlier code"),
-      words: t("The code of this system has changed since it computed this run. It plays as it did then. Branches use the code as it is now.") };
+    return { tone: "plain", short: t("older code"),
+      words: t("This system's code has changed since the run was computed. Playback shows the original result; branches use the current code.") };
   }
   if (outdated) {
     return { tone: "plain", short: t("engine {version}", { version }),
-      words: t("Engine {version} computed this run. It plays as it did then, with its original numbers and digest. A newer engine computes its branches, and exports of single requests or messages.", { version }) };
+      words: t("This run was computed by engine {version}. Playback shows its original results and digest. Branches and exports of individual requests or messages are computed by a newer engine.", { version }) };
   }
   if (!older) return null;
   const engines = { older: older.engine_version, version };
   if (!older.digest) {
-    return { tone: "plain", short: t("computed again"),
-      words: t("The run that this one branched from was computed by engine {older}. Engine {version} has computed this one from the start, so its past may differ.", engines) };
+    return { tone: "plain", short: t("recomputed"),
+      words: t("The parent run was computed by engine {older}. Engine {version} recomputed this branch from the start, so events before the branch point may differ.", engines) };
   }
-  const both = t("Engine {older} computed this run first. Engine {version} has computed it again, from the beginning.", engines);
-  if (older.same === null) return { tone: "plain", short: t("computed again"), words: both };
-  return older.same ? { tone: "ok", short: t("agrees with engine {older}", engines),
-    words: `${both} ${t("They agree: the traces are the same, event by event. The digests differ only because each includes its engine's version.")}` }
+  const both = t("This run was first computed by engine {older}. Engine {version} has recomputed it from the start.", engines);
+  if (older.same === null) return { tone: "plain", short: t("recomputed"), words: both };
+  return older.same ? { tone: "ok", short: t("matches engine {older}", engines),
+    words: `${both} ${t("The traces match event for event. The digests differ only because each includes its engine version.")}` }
     : { tone: "unknown", short: t("differs from engine {older}", engines),
-      words: `${both} ${t("They differ: this is another trace. The new numbers are the valid ones.")}` };
+      words: `${both} ${t("The traces differ. The new results supersede the old ones.")}` };
 }
 
 /** The same as a part of the results; nothing where there is nothing to tell. */
@@ -37,8 +37,8 @@ export function Engines({ run }) {
   return html`<section class="results-engines" id="engines" tabindex="-1"><h3>${t("Engines")}</h3>
     <p>${told.words}</p>
     ${run.outdated && run.can_act && html`<${Anew} run=${run} />`}
-    ${older?.digest && html`<p class="results-digest"><span>${t("Digest by engine {older}", { older: older.engine_version })}</span> <code>${older.digest}</code></p>`}
-    ${older?.measures.length > 0 && html`<${MeasureTable} rows=${older.measures} caption=${t("Numbers by engine")}
+    ${older?.digest && html`<p class="results-digest"><span>${t("Digest from engine {older}", { older: older.engine_version })}</span> <code>${older.digest}</code></p>`}
+    ${older?.measures.length > 0 && html`<${MeasureTable} rows=${older.measures} caption=${t("Results by engine")}
       before=${t("engine {version}", { version: older.engine_version })} after=${t("engine {version}", { version })} />`}
   </section>`;
 }
@@ -47,6 +47,6 @@ export function Engines({ run }) {
 function Anew({ run }) {
   const [refused, setRefused] = useState("");
   const anew = () => ask("POST", `/api/runs/${run.id}/anew/`).then((made) => location.assign(made.url), (error) => setRefused(error.message));
-  return html`<p><button type="button" class="button small" onClick=${anew}>${t("Compute it again and compare")}</button>
+  return html`<p><button type="button" class="button small" onClick=${anew}>${t("Recompute and compare")}</button>
     ${refused && html`<span class="field-error" role="alert">${refused}</span>`}</p>`;
 }

@@ -43,26 +43,26 @@ function Numbers({ summary }) {
   return html`<div class="figures-groups">
     <dl class="figures" aria-label=${t("Requests")}>
       <${Figure} name=${t("sent")} value=${number(summary.sent)} />
-      <${Figure} name=${t("answered")} value=${number(summary.ok)} more=${[share(summary.ok)]} />
+      <${Figure} name=${t("succeeded")} value=${number(summary.ok)} more=${[share(summary.ok)]} />
       <${Figure} name=${t("failed")} value=${number(summary.failed)} tone=${summary.failed > 0 ? "failed" : ""}
         more=${[share(summary.failed), ...failures(summary).map((one) => t("{count} {reason}", { count: number(one.count), reason: one.label }))]} />
-      <${Figure} name=${t("still in the system")} value=${number(summary.in_system)} />
+      <${Figure} name=${t("still in flight")} value=${number(summary.in_system)} />
     </dl>
     ${summary.stable ? html`<dl class="figures" aria-label=${t("Latency")}>
       <${Figure} name=${t("mean")} value=${time(latency.mean)} />
-      <${Figure} name="p50" value=${time(latency.p50)} more=${[t("half within")]} />
-      <${Figure} name="p90" value=${time(latency.p90)} more=${[t("90 % within")]} />
-      <${Figure} name="p99" value=${time(latency.p99)} more=${[t("99 % within")]} strong />
-      <${Figure} name="p99.9" value=${time(latency.p99_9)} more=${[t("99.9 % within")]} />
-      <${Figure} name=${t("slowest")} value=${time(latency.max)} />
+      <${Figure} name="p50" value=${time(latency.p50)} more=${[t("median")]} />
+      <${Figure} name="p90" value=${time(latency.p90)} more=${[t("90th percentile")]} />
+      <${Figure} name="p99" value=${time(latency.p99)} more=${[t("99th percentile")]} strong />
+      <${Figure} name="p99.9" value=${time(latency.p99_9)} more=${[t("99.9th percentile")]} />
+      <${Figure} name=${t("maximum")} value=${time(latency.max)} />
     </dl>` : html`<dl class="figures" aria-label=${t("Latency")}>
       <${Figure} name=${t("latency")} value=${t("unstable")} tone="unknown"
-        more=${[t("no percentile: the queues never stop growing")]} strong />
+        more=${[t("no percentiles: the queues grow without bound")]} strong />
     </dl>`}
     <dl class="figures" aria-label=${t("Servers")}>
       <${Figure} name=${t("throughput")} value=${t("{rate}/s", { rate: three(summary.throughput_per_s) })} />
-      <${Figure} name=${t("utilisation")} value=${percent(summary.utilisation, 1)} more=${[t("of all slots, on average")]} />
-      <${Figure} name=${t("fairness (Jain)")} value=${number(summary.fairness, 3)} more=${[t("1 means that every server did its share")]} />
+      <${Figure} name=${t("utilisation")} value=${percent(summary.utilisation, 1)} more=${[t("mean across all slots")]} />
+      <${Figure} name=${t("fairness (Jain)")} value=${number(summary.fairness, 3)} more=${[t("1 means a perfectly even load")]} />
     </dl>
   </div>`;
 }
@@ -70,7 +70,7 @@ function Numbers({ summary }) {
 function Proof({ run, summary }) {
   const { little } = summary;
   const values = { span: span(summary.span_s * 1e9), warm_up: span(summary.warm_up_s * 1e9), count: number(summary.latency_ms.count) };
-  const measured = summary.warm_up_s ? t("Measured over {span} after a warm-up of {warm_up}, from {count} answers.", values) : t("Measured over {span}, from {count} answers.", values);
+  const measured = summary.warm_up_s ? t("Measured over {span} after a warm-up of {warm_up}, from {count} responses.", values) : t("Measured over {span}, from {count} responses.", values);
   const balance = little?.lambda_per_s > 0
     ? t("Little's law: {l} requests in the system = {rate}/s × {wait}; the two sides differ by {error}.", {
       l: three(little.l), rate: three(little.lambda_per_s), wait: span(little.w_s * 1e9), error: percent(little.error, 2),

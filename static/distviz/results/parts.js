@@ -17,8 +17,8 @@ export function ServedLoad({ run, summary }) {
 }
 
 const FAILURES = {
-  timeout: () => t("timed out"), late: () => t("missed the deadline"), crashed: () => t("lost in a crash"), refused: () => t("reached a dead server"),
-  no_instance: () => t("no server to choose"), rejected: () => t("found the queue full"), limited: () => t("throttled"), failed: () => t("got an error"),
+  timeout: () => t("timed out"), late: () => t("missed the deadline"), crashed: () => t("lost in a crash"), refused: () => t("sent to a crashed server"),
+  no_instance: () => t("with no server available"), rejected: () => t("rejected (queue full)"), limited: () => t("throttled"), failed: () => t("returned an error"),
 };
 
 /** Why the requests of an architecture failed, the most frequent reason first. */
@@ -28,7 +28,7 @@ export function failureReasons({ outcomes = {} }) {
 }
 
 const KINDS = [
-  { key: "ok", label: () => t("answered"), say: ({ ok }) => number(ok) },
+  { key: "ok", label: () => t("succeeded"), say: ({ ok }) => number(ok) },
   { key: "failed", label: () => t("failed"), say: ({ ok, failed }) => (failed ? `${number(failed)} (${percent(failed / (ok + failed), 1)})` : number(0)) },
 ];
 const LATENCIES = ["mean", "p50", "p99"].map((name) => ({ key: name, label: () => (name === "mean" ? t("mean") : name), say: ({ latency_ms: latency }) => time(latency[name]) }));
@@ -36,15 +36,15 @@ const LATENCIES = ["mean", "p50", "p99"].map((name) => ({ key: name, label: () =
 const PARTS = [
   { key: "instances", label: () => t("instances"), say: ({ instances }) => number(instances) },
   { key: "utilisation", label: () => t("utilisation"), say: ({ utilisation }) => percent(utilisation, 1) },
-  { key: "share", label: () => t("share of the time"), say: ({ share }) => percent(share, 1) },
+  { key: "share", label: () => t("share of latency"), say: ({ share }) => percent(share, 1) },
   { key: "waited", label: () => t("waiting"), say: ({ waited_ms }) => time(waited_ms) },
   { key: "worked", label: () => t("working"), say: ({ worked_ms }) => time(worked_ms) },
-  { key: "travelled", label: () => t("on the way"), say: ({ travelled_ms }) => time(travelled_ms) },
+  { key: "travelled", label: () => t("network time"), say: ({ travelled_ms }) => time(travelled_ms) },
   { key: "in_vain", label: () => t("failed attempts"), say: ({ in_vain_ms }) => time(in_vain_ms) },
   { key: "queue", label: () => t("longest queue"), say: ({ longest_queue }) => number(longest_queue) },
 ];
 
-const QUEUES = [["accepted", () => t("accepted")], ["processed", () => t("processed")], ["dead_letters", () => t("dead letters")], ["lost", () => t("lost")], ["pending", () => t("not yet processed")]]
+const QUEUES = [["accepted", () => t("accepted")], ["processed", () => t("processed")], ["dead_letters", () => t("dead letters")], ["lost", () => t("lost")], ["pending", () => t("unprocessed")]]
   .map(([key, label]) => ({ key, label, say: (queue) => number(queue[key]) }));
 
 /** Older engines, whose summaries have no `queues`, reported 0 for what they could not measure. */
@@ -58,9 +58,9 @@ export function PartTables({ summary }) {
   const { parts, requests } = summary;
   if (!parts || !requests) return null;
   const drawn = parts.filter(({ kind }) => kind !== "clients").map((part) => measured(part, summary));
-  const columns = parts.some(({ cost }) => cost > 0) ? [...PARTS, { key: "cost", label: () => t("cost an hour"), say: ({ cost }) => three((cost / summary.span_s) * 3600) }] : PARTS;
-  return html`${requests.length > 1 && html`<${Rows} title=${t("Request by request")} head=${t("request")} rows=${requests} columns=${summary.stable === false ? KINDS : [...KINDS, ...LATENCIES]} />`}
-    <${Rows} title=${t("Part by part")} head=${t("part")} rows=${drawn} columns=${columns} note=${t("Times are averages over the answered requests. Queue lengths count every attempt, including retries and those that have timed out.")} />
+  const columns = parts.some(({ cost }) => cost > 0) ? [...PARTS, { key: "cost", label: () => t("cost per hour"), say: ({ cost }) => three((cost / summary.span_s) * 3600) }] : PARTS;
+  return html`${requests.length > 1 && html`<${Rows} title=${t("By request type")} head=${t("request")} rows=${requests} columns=${summary.stable === false ? KINDS : [...KINDS, ...LATENCIES]} />`}
+    <${Rows} title=${t("By component")} head=${t("component")} rows=${drawn} columns=${columns} note=${t("Times are averages over successful requests. Queue lengths count every attempt, including retries and attempts that have timed out.")} />
     ${summary.queues?.length > 0 && html`<${Rows} title=${t("Messages by queue")} head=${t("queue")} rows=${summary.queues} columns=${QUEUES} />`}`;
 }
 

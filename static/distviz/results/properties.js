@@ -36,14 +36,14 @@ export function Properties({ lane, system, open, seek, only = ["broken", "held",
     <span class="promise-sign" aria-hidden="true"></span>
     <div><p><b>${stateWords(one, going, lane.run.duration_ns)}</b> ${one.sentence}</p>
       ${one.breach && html`<p class="promise-how">${say(one.breach.template, one.breach.values)}
-        ${open && html` <button type="button" class="link-button" onClick=${() => open(one.breach)}>${t("Show the moment, and why")}</button>`}</p>`}
-      ${one.state === "reached" && seek && html`<p class="promise-how"><button type="button" class="link-button" onClick=${() => seek(one.at_ns)}>${t("Show the moment")}</button></p>`}</div></li>`)}</ul>`;
+        ${open && html` <button type="button" class="link-button" onClick=${() => open(one.breach)}>${t("Jump there and explain")}</button>`}</p>`}
+      ${one.state === "reached" && seek && html`<p class="promise-how"><button type="button" class="link-button" onClick=${() => seek(one.at_ns)}>${t("Jump to this time")}</button></p>`}</div></li>`)}</ul>`;
 }
 
 function stateWords({ state, at_ns, always }, going, duration_ns) {
-  if (state === "broken") return t("Broken at {time}:", { time: moment(at_ns, duration_ns) });
+  if (state === "broken") return t("Violated at {time}:", { time: moment(at_ns, duration_ns) });
   if (state === "reached") return t("Reached at {time}:", { time: moment(at_ns, duration_ns) });
-  if (always) return going ? t("Held so far:") : t("Held:");
+  if (always) return going ? t("Holds so far:") : t("Holds:");
   return going ? t("Not reached yet:") : t("Not reached:");
 }
 

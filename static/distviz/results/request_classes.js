@@ -9,8 +9,8 @@ import { failures } from "./measures_traffic.js";
 /** Nothing where all requests were alike. */
 export function ClassTable({ summary }) {
   if (!summary.classes?.length) return null;
-  const title = t("Class by class");
-  const heads = [t("sent"), t("answered"), t("failed"), t("mean"), "p50", "p99"];
+  const title = t("By request class");
+  const heads = [t("sent"), t("succeeded"), t("failed"), t("mean"), "p50", "p99"];
   return html`<div class="servers"><h2>${title}</h2>
     <div class="table-wrap" tabindex="0" role="region" aria-label=${title}><table class="table request-classes">
       <thead><tr><th scope="col">${t("class")}</th>${heads.map((head) => html`<th scope="col" class="number" key=${head}>${head}</th>`)}</tr></thead>
@@ -23,7 +23,7 @@ export function ClassTable({ summary }) {
 /** Clients over throughput, less the time they think: nothing where requests do not wait for answers. */
 export function ClosedBalance({ summary }) {
   const { closed } = summary;
-  return closed ? html`<p>${t("{clients} closed clients: {clients} / ({rate}/s) - {think} of thinking = {response} of waiting.", {
+  return closed ? html`<p>${t("{clients} closed-loop clients: {clients} / ({rate}/s) - {think} think time = {response} response time.", {
     clients: number(closed.clients), rate: three(closed.throughput_per_s), think: time(closed.think_ms), response: time(closed.response_ms),
   })}</p>` : null;
 }

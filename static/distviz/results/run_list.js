@@ -98,7 +98,7 @@ async function cancel(button) {
 async function remove(button) {
   const row = button.closest("tr");
   const title = row.querySelector("th a").textContent;
-  if (!window.confirm(t("Delete “{title}” for good? Links to it will stop working.", { title }))) return;
+  if (!window.confirm(t("Permanently delete “{title}”? Links to it will stop working.", { title }))) return;
   button.disabled = true;
   try {
     if (await askSure("DELETE", `/api/${button.dataset.delete}/${row.dataset.id}/`)) window.location.reload();

@@ -9,10 +9,10 @@ const SHOWN = 50;
 const COLUMNS = [
   { key: "id", label: () => t("server"), say: (value) => value },
   { key: "sent", label: () => t("sent"), say: (value) => number(value) },
-  { key: "ok", label: () => t("answered"), say: (value) => number(value) },
+  { key: "ok", label: () => t("succeeded"), say: (value) => number(value) },
   { key: "failed", label: () => t("failed"), say: (value) => number(value) },
   { key: "utilisation", label: () => t("utilisation"), say: (value) => percent(value, 1) },
-  { key: "mean_queue", label: () => t("mean queue"), say: (value) => number(value, 2) },
+  { key: "mean_queue", label: () => t("mean queue length"), say: (value) => number(value, 2) },
   { key: "max_queue", label: () => t("longest queue"), say: (value) => number(value) },
 ];
 
@@ -23,8 +23,8 @@ export function ServerTable({ servers }) {
   const rows = sorted(servers, order);
   const turn = (key) => setOrder({ key, down: order.key === key ? !order.down : key !== "id" });
   return html`<div class="servers">
-    <h2>${t("Server by server")}</h2>
-    <div class="table-wrap servers-wrap" tabindex="0" role="region" aria-label=${t("Server by server")}>
+    <h2>${t("By server")}</h2>
+    <div class="table-wrap servers-wrap" tabindex="0" role="region" aria-label=${t("By server")}>
       <table class="table">
         <thead><tr>${COLUMNS.map((column) => html`<th key=${column.key} scope="col" class=${column.key === "id" ? "" : "number"} aria-sort=${sortOf(order, column.key)}>
           <button type="button" class="servers-sort" onClick=${() => turn(column.key)}>${column.label()}<span aria-hidden="true">${arrow(order, column.key)}</span></button>

@@ -25,10 +25,10 @@ function gracefulStop(stop) {
   const values = { count: number(stop.in_flight), limit: number(stop.limit_s), unfinished: number(stop.unfinished) };
   return stop.unfinished
     ? t("In flight at the end of the timeline: {count}. Still unfinished after the graceful stop of {limit} s: {unfinished}.", values)
-    : t("In flight at the end of the timeline: {count}. All finished during the graceful stop and count in the outcomes and latencies.", values);
+    : t("In flight at the end of the timeline: {count}. All finished during the graceful stop and are included in the outcomes and latencies.", values);
 }
 
 function olderWords({ stable, stability, ok, failed }, served) {
   if (served || !stable) return stability;
-  return tn("Not served: {count} request ({share}) was not answered.", "Not served: {count} requests ({share}) were not answered.", failed, { count: number(failed), share: percent(failed / Math.max(1, ok + failed), 2) });
+  return tn("Load not served: {count} request ({share}) did not succeed.", "Load not served: {count} requests ({share}) did not succeed.", failed, { count: number(failed), share: percent(failed / Math.max(1, ok + failed), 2) });
 }

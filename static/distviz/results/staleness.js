@@ -28,9 +28,9 @@ function Staleness({ lane, named }) {
     event.stopPropagation();
     setAt(Math.min(told.bins.length - 1, Math.max(0, at === null ? 0 : at + step)));
   };
-  const words = at === null ? t("Point at the chart, or use the arrow keys, to read it.") : binWords(told.bins[at]);
+  const words = at === null ? t("Hover over the chart or use the arrow keys to read values.") : binWords(told.bins[at]);
   return html`<figure class="chart staleness">
-    <figcaption class="chart-caption"><span class="chart-title">${title}</span> <span class="chart-unit">${t("share of reads")}</span></figcaption>
+    <figcaption class="chart-caption"><span class="chart-title">${title}</span> <span class="chart-unit">${t("fraction of reads")}</span></figcaption>
     <div class="staleness-box" ref=${box} role="slider" tabindex="0" aria-label=${title} aria-valuemin="0" aria-valuemax=${told.bins.length - 1} aria-valuenow=${at ?? 0} aria-valuetext=${words} onKeyDown=${walk}>
       <svg width=${width} height=${HEIGHT} aria-hidden="true" onPointerMove=${pointed} onPointerLeave=${() => setAt(null)}>
         <${Axes} scale=${scale} width=${width} />
@@ -39,7 +39,7 @@ function Staleness({ lane, named }) {
       </svg>
     </div>
     <p class="chart-legend staleness-said"><span>${at === null ? t("{missed} of {reads} reads were stale; theory predicts {predicted}.", { missed: number(told.missed), reads: number(told.reads), predicted: number(told.predicted, 1) }) : words}</span></p>
-    <p class="quiet-text small">${t("Dots: measured, with 95 % intervals. Dashed: the WARS model, computed from the delays of the four legs alone (Bailis et al., 2012). Newer writes under way make reads fresher than it predicts.")}</p>
+    <p class="quiet-text small">${t("Dots: measured values with 95 % confidence intervals. Dashed: the WARS model (Bailis et al., 2012), computed only from the four message delays. Newer writes in flight make reads fresher than the model predicts.")}</p>
   </figure>`;
 }
 
@@ -56,7 +56,7 @@ function Axes({ scale, width }) {
       <text x=${MARGIN.left - 6} y=${scale.y(share) + 4} text-anchor="end">${percent(share, share > 0 && scale.shares[1] < 0.01 ? 1 : 0)}</text></g>`)}
     ${scale.times.map((ms) => html`<g key=${ms}><line x1=${scale.x(ms)} x2=${scale.x(ms)} y1=${bottom} y2=${bottom + 4} />
       <text x=${scale.x(ms)} y=${bottom + 17} text-anchor="middle">${span(ms * 1e6)}</text></g>`)}
-    <text x=${(MARGIN.left + width - MARGIN.right) / 2} y=${HEIGHT - 6} text-anchor="middle">${t("time since the newest write was acknowledged")}</text></g>`;
+    <text x=${(MARGIN.left + width - MARGIN.right) / 2} y=${HEIGHT - 6} text-anchor="middle">${t("time since the latest write was acknowledged")}</text></g>`;
 }
 
 function scaleOf({ bins, curve, until_ms }, width) {
@@ -82,6 +82,6 @@ function binAt({ bins }, ms) {
 
 function binWords({ from_ms, until_ms, reads, missed, share, predicted }) {
   const when = t("{from} to {until}", { from: span(from_ms * 1e6), until: span(until_ms * 1e6) });
-  if (reads === 0) return t("{when}: no read", { when });
+  if (reads === 0) return t("{when}: no reads", { when });
   return t("{when}: {missed} of {reads} reads were stale, {share}; theory predicts {predicted}", { when, missed: number(missed), reads: number(reads), share: percent(share, 1), predicted: percent(predicted, 1) });
 }

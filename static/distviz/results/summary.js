@@ -15,14 +15,14 @@ import { isGoing } from "../stage/run_progress.js";
 export function Results({ lanes, cursor, kernel, system, open, experiment = null, readOnly = false }) {
   const list = lanes.value;
   const [chosen, setChosen] = useState(0);
-  if (list.length === 0) return html`<p class="results-quiet">${t("There is no result yet.")}</p>`;
+  if (list.length === 0) return html`<p class="results-quiet">${t("No results yet.")}</p>`;
   const lane = list[Math.min(chosen, list.length - 1)];
   return html`<section class="results" aria-label=${t("Results")}>
     ${list.length > 1 && html`<${Comparison} lanes=${list} cursor=${cursor} kernel=${kernel} system=${system} />
-      <div class="results-lanes" role="group" aria-label=${t("Details of one lane")}>
+      <div class="results-lanes" role="group" aria-label=${t("Lane details")}>
         ${list.map((one, i) => html`<button type="button" class="button small" key=${one.run.id} aria-pressed=${one === lane} onClick=${() => setChosen(i)}>${one.title}</button>`)}
       </div>`}
-    ${experiment && html`<p class="results-quiet">${t("This is a single run: the result may be luck.")} <a href=${experiment}>${t("Try many seeds in an experiment")}</a></p>`}
+    ${experiment && html`<p class="results-quiet">${t("This is a single run, so the result may be due to random variation.")} <a href=${experiment}>${t("Run an experiment with many seeds")}</a></p>`}
     <${Changed} lanes=${list} />
     <${kernel.Verdict} lane=${lane} kernel=${kernel} system=${system} open=${open} />
     <${Ending} key=${lane.run.id} ...${{ lane, cursor, kernel, system, open, readOnly }} alone=${list.length === 1} />
@@ -31,7 +31,7 @@ export function Results({ lanes, cursor, kernel, system, open, experiment = null
 
 function Ending({ lane, cursor, kernel, system, open, readOnly, alone }) {
   const { run } = lane;
-  if (!run.summary && isGoing(run)) return alone && html`<p class="results-quiet" role="status">${t("The numbers follow when the run is done.")}</p>`;
+  if (!run.summary && isGoing(run)) return alone && html`<p class="results-quiet" role="status">${t("Results appear when the run has finished.")}</p>`;
   if (!run.summary) return html`<p class="note warning">${ended(run)}</p>`;
   return html`<div class="results-one">
     ${run.state !== "done" && html`<p class="note warning">${ended(run)}</p>`}
@@ -54,6 +54,6 @@ function Takeaway({ run, cursor, files }) {
   return html`<div class="results-files">
     <span>${t("Export")}</span>
     ${all.map(([url, label]) => html`<a key=${url} class="button small" href=${url} download>${label}</a>`)}
-    <${Copy} text=${link} label=${t("Copy the link")} />
+    <${Copy} text=${link} label=${t("Copy link")} />
   </div>`;
 }

@@ -26,9 +26,9 @@ export function actionProblems(document, specs) {
 export function problemsOfOne(document, action, specs, path) {
   const spec = specs.find((other) => other.kind === action.kind);
   const found = [];
-  if (typeof action.at_ns !== "number") found.push({ path: `${path}.at_ns`, sentence: t("This must be a number.") });
-  else if (action.at_ns < 0 || action.at_ns >= document.duration_s * SECOND) found.push({ path: `${path}.at_ns`, sentence: t("This must be from 0 to before the end of the run.") });
-  if (spec?.role && !action.target) found.push({ path: `${path}.target`, sentence: t("Choose which one.") });
+  if (typeof action.at_ns !== "number") found.push({ path: `${path}.at_ns`, sentence: t("Enter a number.") });
+  else if (action.at_ns < 0 || action.at_ns >= document.duration_s * SECOND) found.push({ path: `${path}.at_ns`, sentence: t("This must be at least 0 and before the end of the run.") });
+  if (spec?.role && !action.target) found.push({ path: `${path}.target`, sentence: t("Choose a target.") });
   return [...found, ...(spec?.params ?? []).flatMap((param) => paramProblems(param, action, path))];
 }
 
@@ -42,7 +42,7 @@ function paramProblems(param, action, path) {
 
 function textProblems(param, value, path) {
   if (param.choices?.length) return param.choices.includes(value) ? [] : [{ path, sentence: t("Choose one.") }];
-  return fitsPattern(param, value) ? [] : [{ path, sentence: param.example ? t("This must be a text such as “{example}”.", { example: param.example }) : t("This text does not have the right form.") }];
+  return fitsPattern(param, value) ? [] : [{ path, sentence: param.example ? t("Enter a value such as “{example}”.", { example: param.example }) : t("This value has an invalid format.") }];
 }
 
 /** Rows of Actions, and a strip of the run's time on which they stand. */
@@ -60,7 +60,7 @@ export function ActionsEditor({ form, specs, targets }) {
     </div>
     ${form.errorAt("actions") && html`<p class="field-error" role="alert">${form.errorAt("actions")}</p>`}
     <${Strip} actions=${actions} specs=${specs} duration_s=${duration_s} warm_up_s=${warm_up_s} />
-    ${actions.length === 0 && html`<p class="field-help">${t("Nothing happens by itself. You can still act by hand while you watch: every action creates a branch.")}</p>`}
+    ${actions.length === 0 && html`<p class="field-help">${t("No actions are scheduled. You can still apply actions manually during playback; each one creates a branch.")}</p>`}
     <ol class="action-rows">
       ${actions.map((action, index) => html`<${ActionRow} key=${index} ...${{ form, specs, targets, action, index }} remove=${() => remove(index)} />`)}
     </ol>
@@ -91,12 +91,12 @@ export function ActionRow({ form, specs, targets, action, index, remove, path = 
   };
   return html`<li class="action-row" data-path=${path}>
     <${TimeField} form=${form} path="${path}.at_ns" value=${action.at_ns} label=${say(t("At"))} />
-    <${Field} form=${form} path="${path}.kind" value=${action.kind} bare label=${say(t("What happens"))} node=${{ title: t("What happens") }}>
+    <${Field} form=${form} path="${path}.kind" value=${action.kind} bare label=${say(t("Action type"))} node=${{ title: t("Action type") }}>
       <select class="select" id=${idOf(`${path}.kind`)} value=${action.kind} onChange=${become}>
         ${specs.map((other) => html`<option value=${other.kind} selected=${other === spec}>${other.title}</option>`)}
       </select>
     </${Field}>
-    ${spec?.role ? html`<${Field} form=${form} path="${path}.target" value=${action.target} bare label=${say(t("Applied to"))} node=${{ title: t("Applied to") }}>
+    ${spec?.role ? html`<${Field} form=${form} path="${path}.target" value=${action.target} bare label=${say(t("Target"))} node=${{ title: t("Target") }}>
       <datalist id=${`action-targets-${index}`}>${targets(spec).map((target) => html`<option value=${target} />`)}</datalist>
       <input class="input" id=${idOf(`${path}.target`)} list=${`action-targets-${index}`} value=${action.target} autocomplete="off" spellcheck=${false}
         aria-invalid=${form.errorAt(`${path}.target`) ? "true" : undefined}

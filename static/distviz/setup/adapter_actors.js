@@ -15,7 +15,7 @@ export function sections({ properties }) {
   const keys = Object.keys(properties);
   return [
     { title: "", keys: keys.filter((key) => !WORLD.includes(key)) },
-    { title: t("The environment: network, disks, clocks, random faults"), keys: keys.filter((key) => WORLD.includes(key)) },
+    { title: t("Environment: network, disks, clocks, random faults"), keys: keys.filter((key) => WORLD.includes(key)) },
   ];
 }
 

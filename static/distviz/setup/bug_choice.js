@@ -15,13 +15,13 @@ export function BugChoice({ form, node, path, value }) {
     form.set(path, (others.length ? others : bugs)[Math.floor(Math.random() * Math.max(1, others.length))]);
   };
   const title = (bug) => (bug === none || told ? valueTitle(node, bug) : t("Bug {number}", { number: bugs.indexOf(bug) + 1 }));
-  return html`<${Field} form=${form} node=${{ ...node, title: t("Bug to find") }} path=${path} value=${value}>
+  return html`<${Field} form=${form} node=${{ ...node, title: t("Planted bug") }} path=${path} value=${value}>
     <div class="bug-choice">
       <select class="select" id=${idOf(path)} onChange=${(event) => form.set(path, event.target.value)}>
         ${node.enum.map((bug) => html`<option key=${bug} value=${bug} selected=${bug === value}>${title(bug)}</option>`)}
       </select>
-      <div class="row"><button type="button" class="button small" onClick=${byChance}>${t("A random one")}</button>
-        <label class="check small"><input type="checkbox" checked=${told} onChange=${() => setTold(!told)} /> ${t("Show what they are")}</label></div>
+      <div class="row"><button type="button" class="button small" onClick=${byChance}>${t("Pick at random")}</button>
+        <label class="check small"><input type="checkbox" checked=${told} onChange=${() => setTold(!told)} /> ${t("Reveal the bugs")}</label></div>
     </div>
   </${Field}>`;
 }

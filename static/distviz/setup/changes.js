@@ -15,7 +15,7 @@ const WORDS = { title: t("Title"), text: t("Text"), watch_for: t("What to look f
 export function differences(before, now, system) {
   const frame = Object.entries(FRAME).filter(([key]) => !same(before[key], now[key])).map(([key, node]) => ({ path: key, titles: [node.title], node, before: before[key], after: now[key] }));
   const actions = same(before.actions, now.actions) ? [] : [{ path: "actions", titles: [t("Actions")], before: before.actions, after: now.actions }];
-  const promised = same(before.objective, now.objective) ? [] : [{ path: "objective", titles: [t("Objective")], before: before.objective, after: now.objective }];
+  const promised = same(before.objective, now.objective) ? [] : [{ path: "objective", titles: [t("SLO")], before: before.objective, after: now.objective }];
   const words = Object.entries(WORDS).filter(([key]) => !same(before[key], now[key])).map(([key, title]) => ({ path: key, titles: [title], before: before[key], after: now[key] }));
   return [...words, ...toldOtherwise(before.beats ?? [], now.beats ?? []), ...frame, ...promised, ...changes(system.schema, system.schema, before.config, now.config, "config"), ...actions];
 }
@@ -24,7 +24,7 @@ function told(change, system, value) {
   if (change.path in WORDS || change.path.startsWith("beats.")) return short(value);
   if (change.path === "objective") return value ? promiseWords(value) : t("none");
   if (change.path !== "actions") return said(change.node, system.schema, value);
-  return value.length === 1 ? t("one action") : t("{count} actions", { count: value.length });
+  return value.length === 1 ? t("1 action") : t("{count} actions", { count: value.length });
 }
 
 /** The moments of the story that differ, each by the first thing in which it does. */
@@ -33,7 +33,7 @@ function toldOtherwise(before, now) {
   return Array.from({ length: Math.max(before.length, now.length) }, (ignored, index) => {
     const [old, own] = [before[index], now[index]];
     const key = Object.keys(said).find((each) => !same(old?.[each], own?.[each]));
-    return key && { path: `beats.${index}`, titles: [t("Story"), t("moment {number}", { number: index + 1 })], before: old && said[key](old), after: own && said[key](own) };
+    return key && { path: `beats.${index}`, titles: [t("Story"), t("beat {number}", { number: index + 1 })], before: old && said[key](old), after: own && said[key](own) };
   }).filter(Boolean);
 }
 
@@ -62,9 +62,9 @@ export function ChangeList({ list, system, name = ({ titles }) => titles.join(" 
 export function Changes({ form, system }) {
   const list = differences(form.base.value, form.document.value, system);
   const link = ({ path, titles }) => html`<button type="button" class="link-button" onClick=${() => focusField(path)}>${titles.join(" › ")}</button>`;
-  if (!list.length) return html`<p class="small quiet-text changes-none">${t("No changes: it runs as the scenario says.")}</p>`;
+  if (!list.length) return html`<p class="small quiet-text changes-none">${t("No changes: the scenario runs with its default settings.")}</p>`;
   return html`<div class="changes"><details>
-    <summary>${list.length === 1 ? t("One change") : t("{count} changes", { count: list.length })}</summary>
+    <summary>${list.length === 1 ? t("1 change") : t("{count} changes", { count: list.length })}</summary>
     <${ChangeList} list=${list} system=${system} name=${link} />
   </details><button type="button" class="link-button small" onClick=${() => form.replace(form.base.value)}>${t("Undo all")}</button></div>`;
 }

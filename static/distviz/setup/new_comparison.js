@@ -57,7 +57,7 @@ function NewComparison({ data, form }) {
     });
   };
   return html`<form class="stack" noValidate onSubmit=${submit}>
-    <section class="panel" aria-labelledby="shared-title"><h2 id="shared-title">${t("The same for every lane")}</h2>
+    <section class="panel" aria-labelledby="shared-title"><h2 id="shared-title">${t("Shared by all lanes")}</h2>
       <div class="fields">${Object.entries(FRAME).map(([key, node]) => html`<${Field} key=${key} form=${form} node=${node} path=${key} value=${form.get(key)} />`)}</div>
       ${system.objective && html`<${ObjectiveFields} form=${form} />`}
     </section>
@@ -92,10 +92,10 @@ function Lane({ form, system, lane, index, remove }) {
     ${form.errorAt(`${path}.title`) && html`<p class="field-error" role="alert">${form.errorAt(`${path}.title`)}</p>`}
     ${lane.differs.map((key) => html`<div class="differs" key=${key}>
       <${Options} form=${form} node=${system.schema} path="${path}.config" only=${[key]} />
-      ${lane.differs.length > 1 && html`<button type="button" class="link-button small" onClick=${() => agree(key)}>${t("Back to the scenario's value: {title}", { title: unwrap(system.schema.properties[key], system.schema).node.title })}</button>`}
+      ${lane.differs.length > 1 && html`<button type="button" class="link-button small" onClick=${() => agree(key)}>${t("Reset to the scenario's value: {title}", { title: unwrap(system.schema.properties[key], system.schema).node.title })}</button>`}
     </div>`)}
-    ${rest.length > 0 && html`<label class="field"><span class="visually-hidden">${t("Change something else")}</span>
-      <select class="select" value="" onChange=${differ}><option value="" selected>${t("Change something else…")}</option>
+    ${rest.length > 0 && html`<label class="field"><span class="visually-hidden">${t("Change another option")}</span>
+      <select class="select" value="" onChange=${differ}><option value="" selected>${t("Change another option…")}</option>
         ${rest.map((key) => html`<option value=${key}>${unwrap(system.schema.properties[key], system.schema).node.title}</option>`)}</select></label>`}
   </section>`;
 }
@@ -122,7 +122,7 @@ function withDrawn(key, { schema }, lane, shared) {
 function check({ lanes, ...document }, system) {
   const inside = lanes.flatMap((lane, index) => problems(system.schema, system.schema, lane.config, `lanes.${index}.config`));
   const twins = lanes.findIndex((lane, index) => lanes.some((other, before) => before < index && same(other.config, lane.config)));
-  const alike = twins < 0 ? [] : [{ path: `lanes.${twins}.title`, sentence: t("This lane is the same as another: change something in it.") }];
+  const alike = twins < 0 ? [] : [{ path: `lanes.${twins}.title`, sentence: t("This lane is identical to another one. Change at least one option.") }];
   return [...frameProblems(document), ...promiseProblems(document.objective, "objective"), ...inside, ...alike];
 }
 

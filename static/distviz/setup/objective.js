@@ -10,7 +10,7 @@ const SHARES = [0.5, 0.9, 0.95, 0.99, 0.999];
 const FAILURES = [0, 0.0001, 0.001, 0.01, 0.05];
 const FIRST = { percentile: 0.99, below_ms: 300, failure_share: 0.001 };
 
-const BELOW = { type: "number", title: t("Answered within"), unit: "ms", exclusiveMinimum: 0, maximum: 86400000, default: FIRST.below_ms, description: t("The longest time between request and answer that the clients accept.") };
+const BELOW = { type: "number", title: t("Latency threshold"), unit: "ms", exclusiveMinimum: 0, maximum: 86400000, default: FIRST.below_ms, description: t("The latency threshold: the longest response time that clients accept.") };
 
 /** A choice of shares in per cent; one that is not in the list is added to it. */
 function shares(usual, own, more) {
@@ -21,9 +21,9 @@ function shares(usual, own, more) {
 /** The fields of a promise, by name; the same in every form. */
 export function promiseNodes({ percentile, failure_share }) {
   return {
-    percentile: shares(SHARES, percentile, { title: t("Answered in time"), default: FIRST.percentile, description: t("Share of all requests; a failed one does not count as answered in time. 99 % means all but one in a hundred.") }),
+    percentile: shares(SHARES, percentile, { title: t("Percentile"), default: FIRST.percentile, description: t("The percentage of all requests that must meet the latency threshold; 99 % means p99. Failed requests count as misses.") }),
     below_ms: BELOW,
-    failure_share: shares(FAILURES, failure_share, { title: t("At most failed"), default: FIRST.failure_share, description: t("The share of the requests that may fail before the load counts as not served.") }),
+    failure_share: shares(FAILURES, failure_share, { title: t("Maximum error rate"), default: FIRST.failure_share, description: t("The highest error rate at which the load still counts as served.") }),
   };
 }
 
@@ -39,8 +39,8 @@ export function ObjectiveFields({ form }) {
     const { objective: _objective, ...rest } = form.document.value;
     form.document.value = objective ? rest : { ...rest, objective: { ...FIRST } };
   };
-  return html`<div class="objective-fields" role="group" aria-label=${t("Objective")}>
-    <label class="check"><input type="checkbox" checked=${Boolean(objective)} onChange=${turn} /> <span>${t("Objective: what the clients are promised, such as 99 % within 300 ms")}</span></label>
+  return html`<div class="objective-fields" role="group" aria-label=${t("SLO")}>
+    <label class="check"><input type="checkbox" checked=${Boolean(objective)} onChange=${turn} /> <span>${t("SLO (service-level objective), such as p99 ≤ 300 ms")}</span></label>
     ${objective && html`<div class="fields">${Object.entries(promiseNodes(objective)).map(([key, node]) => html`<${Field} key=${key} form=${form} node=${node} path=${`objective.${key}`} value=${objective[key]} />`)}</div>`}
   </div>`;
 }

@@ -12,8 +12,8 @@ export function Load({ config, recordings }) {
   const { share, rate_per_s, mean_ms, capacity, slowest } = load;
   const tone = share >= 1 ? "failed" : share > 0.9 || slowest > 1 ? "unknown" : "ok";
   const why = t("{rate} requests/s × {mean} ms each, on the equivalent of {capacity} servers.", { rate: three(rate_per_s), mean: three(mean_ms), capacity: number(capacity, 2) });
-  const warning = share >= 1 ? t("More than they can handle: the queues grow for as long as this lasts.")
-    : slowest > 1 ? t("With equal shares, the slowest server would get {times} times what it can handle.", { times: three(slowest) }) : "";
+  const warning = share >= 1 ? t("This exceeds their capacity: queues will keep growing while the load lasts.")
+    : slowest > 1 ? t("With an even split, the slowest server would receive {times} times its capacity.", { times: three(slowest) }) : "";
   return html`<div class="load">
     <span>${t("Offered load")}</span>
     <div class="load-bar ${tone}" aria-hidden="true"><span style=${{ width: `${Math.min(100, 100 * share)}%` }}></span></div>

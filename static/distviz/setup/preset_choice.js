@@ -17,10 +17,10 @@ export function PresetChoice({ form, system, presets }) {
   return html`<section class="group wide" aria-label=${t("Presets")}><div class="fields"><div class="field">
     <div class="field-head"><label for="preset">${t("Strategy and resilience")}</label></div>
     <select class="select" id="preset" aria-describedby="preset-about" onChange=${pick}>
-      <option value="" selected=${!current}>${t("as set below")}</option>
+      <option value="" selected=${!current}>${t("custom (as set below)")}</option>
       ${presets.map(({ key, title }) => html`<option key=${key} value=${key} selected=${current?.key === key}>${title}</option>`)}
     </select>
-    <p class="field-help" id="preset-about">${current?.about ?? t("A product's defaults set many options below at once; the fidelity sheet says where each comes from.")}</p>
+    <p class="field-help" id="preset-about">${current?.about ?? t("A preset applies a product's defaults to many of the options below. The fidelity sheet gives the source of each value.")}</p>
   </div></div></section>`;
 }
 
@@ -36,11 +36,11 @@ export function PartPreset({ form, node, at }) {
   };
   const id = `${idOf(at)}-preset`;
   return html`<div class="fields"><div class="field">
-    <div class="field-head"><label for=${id}>${t("As with")}</label></div>
+    <div class="field-head"><label for=${id}>${t("Preset")}</label></div>
     <select class="select" id=${id} aria-describedby="${id}-about" onChange=${pick}>
-      <option value="" selected=${!current}>${t("as set below")}</option>
+      <option value="" selected=${!current}>${t("custom (as set below)")}</option>
       ${node.presets.map(({ key, title }) => html`<option key=${key} value=${key} selected=${current?.key === key}>${title}</option>`)}
     </select>
-    <p class="field-help" id="${id}-about">${current?.about ?? t("The limits of a provider set many options below at once.")}</p>
+    <p class="field-help" id="${id}-about">${current?.about ?? t("A preset applies a provider's limits to many of the options below.")}</p>
   </div></div>`;
 }

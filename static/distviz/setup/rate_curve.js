@@ -30,7 +30,7 @@ export function RateCurve({ form, node, path }) {
     ${drawable ? html`<${CurvePlot} ...${{ id, arrivals, end_s, capacity, history }} />
       <p class="field-help curve-said">${sum(arrivals, end_s, capacity)}</p>
       <p class="field-help">${t("Drag to draw. Click to add a point, drag a point to move it, double-click it to remove it. With the keyboard: arrows move a point, Page Up and Page Down select another one, Insert adds one, Delete removes it.")}</p>`
-    : html`<p class="note">${t("These numbers do not form a curve: each point must be later than the one before it, and no rate may be below 0.")}</p>`}
+    : html`<p class="note">${t("Invalid curve: each point must be later than the previous one, and rates must not be negative.")}</p>`}
     ${error && html`<p class="field-error" id="${id}-error" role="alert">${error}</p>`}
     <${Numbers} ...${{ form, node, path, arrivals, history }} />
   </div>`;
@@ -87,7 +87,7 @@ function meanRate(arrivals, end_s) {
 
 function sum(arrivals, end_s, capacity) {
   const most = Math.max(...arrivals.points.map(([, rate]) => rate));
-  const said = t("About {count} requests in {seconds} s: {mean}/s on average, {most}/s at most.", {
+  const said = t("About {count} requests in {seconds} s: {mean}/s on average, {most}/s at peak.", {
     count: number(Math.round(expected(arrivals, end_s))), seconds: number(end_s, 1), mean: three(expected(arrivals, end_s) / end_s), most: three(most),
   });
   return capacity ? `${said} ${t("The servers can handle {capacity}/s.", { capacity: three(capacity) })}` : said;
@@ -95,8 +95,8 @@ function sum(arrivals, end_s, capacity) {
 
 function Shapes({ end_s, rate, take }) {
   const made = shapes(end_s, rate);
-  const titles = { diurnal: t("A day"), flash: t("Flash crowd"), ramp: t("Ramp"), step: t("Step"), attack: t("Attack") };
-  return html`<div class="curve-shapes" role="group" aria-label=${t("Ready-made shapes")}>
+  const titles = { diurnal: t("Daily cycle"), flash: t("Flash crowd"), ramp: t("Ramp"), step: t("Step"), attack: t("Attack") };
+  return html`<div class="curve-shapes" role="group" aria-label=${t("Preset shapes")}>
     ${Object.entries(titles).map(([key, title]) => html`<button type="button" class="button small" key=${key} onClick=${() => take(made[key])}>${title}</button>`)}
   </div>`;
 }
@@ -107,7 +107,7 @@ function Numbers({ form, node, path, arrivals, history }) {
   const [time, rate] = [{ type: "number", title: t("Time"), unit: "s", minimum: 0 }, { type: "number", title: t("Rate"), unit: "1/s", minimum: 0 }];
   const put = (next) => history.change({ ...arrivals, points: next });
   const add = () => put([...points, after(points)]);
-  return html`<details class="curve-numbers"><summary>${t("Points as numbers ({count})", { count: points.length })}</summary>
+  return html`<details class="curve-numbers"><summary>${t("Edit points numerically ({count})", { count: points.length })}</summary>
     <table><thead><tr><th scope="col">${t("Time")}</th><th scope="col">${t("Rate")}</th><th></th></tr></thead><tbody>
       ${points.map((point, index) => html`<tr key=${index}>
         <td><${Field} form=${form} node=${time} path="${path}.${index}.0" value=${point[0]} bare label=${t("Time of point {number}", { number: index + 1 })} /></td>

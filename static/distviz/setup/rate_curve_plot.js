@@ -50,7 +50,7 @@ export function CurvePlot({ id, arrivals, end_s, capacity, history }) {
     <svg width=${width} height=${HEIGHT} class=${held ? "held" : ""} role="group" aria-labelledby="${id}-title" ...${hands} onKeyDown=${keys}>
       <${Axes} scale=${scale} />
       ${capacity && capacity <= scale.top && html`<g class="curve-capacity"><line x1=${PAD.left} x2=${width - PAD.right} y1=${scale.y(capacity)} y2=${scale.y(capacity)} />
-        <text x=${width - PAD.right - 4} y=${scale.y(capacity) - 4}>${t("what the servers can handle")}</text></g>`}
+        <text x=${width - PAD.right - 4} y=${scale.y(capacity) - 4}>${t("server capacity")}</text></g>`}
       <${Line} arrivals=${arrivals} scale=${scale} />
       ${hover && !held && html`<g class="curve-hover"><line x1=${hover.x} x2=${hover.x} y1=${PAD.top} y2=${scale.low} />
         <text x=${hover.x > width / 2 ? hover.x - 6 : hover.x + 6} y=${PAD.top + 10} text-anchor=${hover.x > width / 2 ? "end" : "start"}>${hover.said}</text></g>`}

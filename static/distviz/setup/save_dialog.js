@@ -8,7 +8,7 @@ import { Busy, useTask } from "../controls/progress_button.js";
 /** Saves `document` under a title of its own; `fail` gets a refusal of anything but the title and text. */
 export function SaveDialog({ url, document, scenario, close, fail }) {
   const dialog = useRef(null);
-  const [title, setTitle] = useState(t("{title}, mine", { title: scenario.title }));
+  const [title, setTitle] = useState(t("{title} (my copy)", { title: scenario.title }));
   const [text, setText] = useState(scenario.text ?? "");
   const [visibility, setVisibility] = useState("private");
   const [wrong, setWrong] = useState(null);
@@ -42,9 +42,9 @@ export function SaveDialog({ url, document, scenario, close, fail }) {
         <input class="input" id="save-title" maxlength="200" value=${title} aria-invalid=${wrong?.field.endsWith("title") ? "true" : undefined} onInput=${(event) => setTitle(event.target.value)} />${sentence("title")}</div>
       <div class="field"><label for="save-text">${t("What to look for, in your own words")}</label>
         <textarea class="textarea" id="save-text" rows="4" value=${text} onInput=${(event) => setText(event.target.value)}></textarea>${sentence("text")}</div>
-      <div class="field"><label for="save-visibility">${t("Who may see it")}</label>
+      <div class="field"><label for="save-visibility">${t("Visibility")}</label>
         <select class="select" id="save-visibility" value=${visibility} onChange=${(event) => setVisibility(event.target.value)}>
-          <option value="private">${t("only me")}</option><option value="unlisted">${t("anyone with the link")}</option><option value="public">${t("everybody")}</option>
+          <option value="private">${t("only me")}</option><option value="unlisted">${t("anyone with the link")}</option><option value="public">${t("everyone")}</option>
         </select></div>
       <${Busy} task=${task} />
       <div class="row"><button type="submit" class="button primary" disabled=${Boolean(task)}>${t("Save")}</button>

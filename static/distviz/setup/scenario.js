@@ -49,7 +49,7 @@ function deeds({ data, form, tools }) {
     }),
     upload: async (file) => {
       const [document, sentence] = await readJson(file);
-      const other = document && document.system !== system.key && t("This file is not a scenario of {system}.", { system: system.title });
+      const other = document && document.system !== system.key && t("This file is not a scenario for {system}.", { system: system.title });
       tools.setRefusal(sentence || other || "");
       if (document && !other) form.replace(whole(document, system));
     },
@@ -88,13 +88,13 @@ function Buttons({ data, form, does, tools, save }) {
   return html`<div class="row">
     <button type="submit" class="button primary" disabled=${!may || Boolean(tools.task)}>${icon("play")}${t("Run")}</button>
     <button type="button" class="button" disabled=${!may} onClick=${does.compare}>${t("Compare…")}</button>
-    ${data.scenario.experiment_url && html`<button type="button" class="button" disabled=${!may} onClick=${does.experiment} title=${t("Run many choices with many seeds, and see what differs and how sure that is")}>${t("Experiment…")}</button>`}
-    ${data.scenario.hunt_url && html`<a class="button" href=${huntOf(data, form)} title=${t("Try many seeds of this scenario with random faults, until a promise breaks")}>${t("Hunt…")}</a>`}
+    ${data.scenario.experiment_url && html`<button type="button" class="button" disabled=${!may} onClick=${does.experiment} title=${t("Compare many configurations over many seeds, with confidence intervals")}>${t("Experiment…")}</button>`}
+    ${data.scenario.hunt_url && html`<a class="button" href=${huntOf(data, form)} title=${t("Run this scenario with many seeds and random faults to find an invariant violation")}>${t("Hunt…")}</a>`}
     ${data.scenario.mine && !data.scenario.builtin && html`<button type="button" class="button" disabled=${unchanged(form)} onClick=${does.keep}>${t("Save")}</button>`}
     <button type="button" class="button" disabled=${!may} onClick=${save}>${t("Save as scenario…")}</button>
     <button type="button" class="button quiet" onClick=${() => download(`${data.scenario.key}.json`, form.document.value)}>${t("Download JSON")}</button>
     <label class="button quiet">${t("Upload JSON")}<input class="visually-hidden" type="file" accept=".json,application/json" onChange=${pick} /></label>
-    ${!may && html`<a class="small" href="/accounts/login/?next=${encodeURIComponent(window.location.pathname)}">${t("Sign in to run and to save")}</a>`}
+    ${!may && html`<a class="small" href="/accounts/login/?next=${encodeURIComponent(window.location.pathname)}">${t("Sign in to run and save")}</a>`}
   </div>`;
 }
 

@@ -21,14 +21,14 @@ export function OwnScenario({ scenario, url }) {
     if (await askSure("PATCH", url, { visibility: wanted })) setVisibility(wanted);
     else select.value = visibility;
   });
-  const remove = () => window.confirm(t("Delete “{title}” for good? Its runs are kept.", { title: scenario.title })) && guarded(async () => {
+  const remove = () => window.confirm(t("Permanently delete “{title}”? Its runs are kept.", { title: scenario.title })) && guarded(async () => {
     await ask("DELETE", url);
     window.location.assign("/");
   });
   return html`<div class="own-scenario">
-    <div class="field"><label for="own-visibility">${t("Who may see it")}</label>
+    <div class="field"><label for="own-visibility">${t("Visibility")}</label>
       <select class="select" id="own-visibility" value=${visibility} onChange=${(event) => show(event.target)}>
-        <option value="private">${t("only me")}</option><option value="unlisted">${t("anyone with the link")}</option><option value="public">${t("everybody")}</option>
+        <option value="private">${t("only me")}</option><option value="unlisted">${t("anyone with the link")}</option><option value="public">${t("everyone")}</option>
       </select></div>
     <button type="button" class="button quiet danger" onClick=${remove}>${t("Delete this scenario")}</button>
     ${wrong && html`<p class="field-error" role="alert">${wrong}</p>`}

@@ -27,8 +27,8 @@ export function filmOf({ from_ns, until_ns, speed }) {
 /** The stretch as a Blob (image/gif). progress(share) is called meanwhile, from 0 to 1; `signal` stops it. Errors are sentences for people. */
 export async function animate(desk, { from_ns, until_ns, speed = 1, width = 800, progress = () => {}, signal = null }) {
   const { seconds, frames, hundredths } = filmOf({ from_ns, until_ns, speed });
-  if (!(seconds > 0)) throw new RangeError(t("The end must be later than the beginning."));
-  if (seconds > SECONDS_AT_MOST) throw new RangeError(t("This would last {seconds} s: choose a shorter stretch or a higher speed, for {most} s at most.", { seconds: Math.round(seconds), most: SECONDS_AT_MOST }));
+  if (!(seconds > 0)) throw new RangeError(t("The end time must be after the start time."));
+  if (seconds > SECONDS_AT_MOST) throw new RangeError(t("The clip would last {seconds} s, but the limit is {most} s. Choose a shorter range or a higher speed.", { seconds: Math.round(seconds), most: SECONDS_AT_MOST }));
   const film = new Film(desk, Math.min(width, WIDTHS.at(-1)), speed * 1e9);
   const timeOf = (frame) => from_ns + ((until_ns - from_ns) * frame) / (frames - 1);
   const samples = [];
@@ -38,7 +38,7 @@ export async function animate(desk, { from_ns, until_ns, speed = 1, width = 800,
   let breath = performance.now();
   for (let frame = 0; frame < frames; frame += 1) {
     gif.add(palette.placesOf(await film.picture(timeOf(frame), signal)), frame === frames - 1 ? Math.round(100 * LAST_S) : hundredths);
-    if (gif.size > BYTES_AT_MOST) throw new RangeError(t("The file would be larger than {most} MB: choose a smaller picture or a shorter stretch.", { most: BYTES_AT_MOST / 1e6 }));
+    if (gif.size > BYTES_AT_MOST) throw new RangeError(t("The file would exceed {most} MB. Choose a smaller width or a shorter range.", { most: BYTES_AT_MOST / 1e6 }));
     if (performance.now() - breath < BREATH_MS) continue;
     progress((frame + 1) / frames);
     await new Promise((done) => setTimeout(done));
@@ -76,7 +76,7 @@ class Film {
     const until = performance.now() + PATIENCE_MS;
     store.requests(store.shownAt(t_ns)); // what is near this moment is kept
     while (!(await store.requestsLater(store.shownAt(t_ns)))) {
-      if (store.numberAt(t_ns) >= run.segments || performance.now() > until) throw new RangeError(t("A part of this stretch has not been received yet."));
+      if (store.numberAt(t_ns) >= run.segments || performance.now() > until) throw new RangeError(t("Some of this range has not been loaded yet."));
       this.desk.feed?.need(run.id, store.numberAt(t_ns));
       await new Promise((done) => setTimeout(done, 100));
       signal?.throwIfAborted();

@@ -38,7 +38,7 @@ function Open({ desk }) {
   const make = (event) => {
     event.preventDefault();
     setRefused("");
-    start(t("The animation is being drawn…"), async (hands) => {
+    start(t("Rendering the clip…"), async (hands) => {
       try {
         saveBlob(fileName(desk, wanted.from_ns, "gif"), await animate(desk, { ...wanted, ...hands }));
         close();
@@ -49,7 +49,7 @@ function Open({ desk }) {
     });
   };
   return html`<dialog class="help animation" ref=${dialog} onClose=${close} aria-labelledby="animation-title">
-    <header class="row apart"><h2 id="animation-title">${t("Save as an animation")}</h2>
+    <header class="row apart"><h2 id="animation-title">${t("Export a clip")}</h2>
       <button type="button" class="button quiet icon" aria-label=${t("Close")} onClick=${close}>${icon("close")}</button></header>
     <form class="stack" onSubmit=${make}>
       <div class="animation-fields">
@@ -74,7 +74,7 @@ function Seconds({ label, value, desk, change }) {
 
 function Length({ wanted, desk }) {
   const { seconds, frames } = filmOf(wanted);
-  if (!(seconds > 0)) return html`<p class="quiet-text small">${t("The end must be later than the beginning.")}</p>`;
+  if (!(seconds > 0)) return html`<p class="quiet-text small">${t("The end time must be after the start time.")}</p>`;
   const facts = { seconds: number(seconds, 1), frames: number(frames), from: moment(wanted.from_ns, desk.duration_ns), until: moment(wanted.until_ns, desk.duration_ns), most: SECONDS_AT_MOST };
-  return html`<p class="quiet-text small">${seconds > SECONDS_AT_MOST ? t("It would last {seconds} s; {most} s is the most.", facts) : t("{from} to {until}: it lasts {seconds} s, in {frames} pictures.", facts)}</p>`;
+  return html`<p class="quiet-text small">${seconds > SECONDS_AT_MOST ? t("The clip would last {seconds} s; the limit is {most} s.", facts) : t("{from} to {until}: {seconds} s, {frames} frames.", facts)}</p>`;
 }

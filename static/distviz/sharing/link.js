@@ -53,7 +53,7 @@ export async function share(desk) {
   if (!(await done)) return;
   if (!shown) return sayCopied(desk);
   const also = { title: t("Make it private again"), run: () => hide(desk) };
-  desk.toast(t("Anyone with the link can now see this run. The link to this moment is on the clipboard."), { also });
+  desk.toast(t("Anyone with the link can now view this run. A link to this moment has been copied."), { also });
 }
 
 /** Only its owner sees it again. */
@@ -70,15 +70,15 @@ export async function copyLink(desk) {
 async function copy(desk) {
   const link = String(desk.address());
   const done = await copied(link);
-  if (!done) desk.toast(t("The browser does not allow copying. The link is: {link}", { link }));
+  if (!done) desk.toast(t("The browser blocked clipboard access. The link is: {link}", { link }));
   return done;
 }
 
 /** Says that the link is copied; where nobody else could open it, offers to change that. */
 function sayCopied(desk) {
-  if (visibilityOf(desk) !== "private" || !isOwn(desk)) return desk.toast(t("The link to this moment is on the clipboard."));
-  const also = { title: t("Let anyone with the link see it"), run: () => unlist(desk) };
-  desk.toast(t("The link to this moment is on the clipboard. So far only you can open it."), { also });
+  if (visibilityOf(desk) !== "private" || !isOwn(desk)) return desk.toast(t("A link to this moment has been copied."));
+  const also = { title: t("Share with anyone who has the link"), run: () => unlist(desk) };
+  desk.toast(t("A link to this moment has been copied. Currently only you can open it."), { also });
 }
 
 async function unlist(desk) {

@@ -23,7 +23,7 @@ export function Original({ desk, look, words }) {
     wanted.searchParams.set("t", urlSeconds(desk.cursor.peek()));
     link.href = wanted;
   };
-  return html`<a class=${`button ${look}`} href=${address} target="_blank" rel="noopener" title=${t("Open it in distviz, where it can be changed")}
+  return html`<a class=${`button ${look}`} href=${address} target="_blank" rel="noopener" title=${t("Open this run in distviz to modify it")}
     onPointerDown=${lead} onClick=${lead}>${words} ${icon("away")}</a>`;
 }
 
@@ -41,7 +41,7 @@ function Languages({ all, current }) {
 function Colours() {
   const [dark, setDark] = useState(isDark);
   useEffect(() => onThemeChange(() => setDark(isDark())), []);
-  const words = dark ? t("Light colours") : t("Dark colours");
+  const words = dark ? t("Light theme") : t("Dark theme");
   return html`<label class="button quiet icon" title=${words}><input class="visually-hidden" type="checkbox" name="theme" value=${dark ? "light" : "dark"} checked=${false} aria-label=${words} />${icon("halves")}</label>`;
 }
 

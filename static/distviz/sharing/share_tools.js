@@ -14,9 +14,9 @@ import { apiOf, hide, isOwn, share, show, visibilityOf } from "./link.js";
 /** What can be saved, in this order: {key, title, about, save(desk), early: whether also while the run is computed}. save() resolves to a sentence that says
  *  why nothing came of it, or to "". */
 const FILES = [
-  { key: "html", title: () => t("Save as one HTML file"), about: () => t("Plays in any browser, without a server and without a network."), save: (desk) => savePage(`${apiOf(desk)}file.html`), early: false },
-  { key: "svg", title: () => t("Save this moment as a picture (SVG)"), about: () => t("Sharp at every size, for papers and slides."), save: (desk) => picture(desk, "moment"), early: true },
-  { key: "gif", title: () => t("Save a stretch as an animation (GIF)…"), about: () => t("Plays in slides, chats and course pages."), save: (desk) => picture(desk, "animation"), early: true },
+  { key: "html", title: () => t("Save as a single HTML file"), about: () => t("Plays offline in any browser, without a server."), save: (desk) => savePage(`${apiOf(desk)}file.html`), early: false },
+  { key: "svg", title: () => t("Save this moment as an image (SVG)"), about: () => t("Vector graphics for papers and slides."), save: (desk) => picture(desk, "moment"), early: true },
+  { key: "gif", title: () => t("Export a clip (GIF)…"), about: () => t("Plays in slides, chats and course pages."), save: (desk) => picture(desk, "animation"), early: true },
 ];
 
 async function picture(desk, wanted) {
@@ -43,7 +43,7 @@ function OpenDialog({ desk }) {
   return html`<dialog class="share-dialog" ref=${dialog} onClose=${close} onClick=${(event) => event.target === dialog.current && close()} aria-labelledby="share-title">
     <header class="row apart"><h2 id="share-title">${t("Share this")}</h2>
       <button type="button" class="button quiet icon" aria-label=${t("Close")} onClick=${close}>${icon("close")}</button></header>
-    ${desk.loopback && html`<p class="note">${t("Only this computer can reach this server, so a link would open nowhere else. A file plays everywhere.")}</p>`}
+    ${desk.loopback && html`<p class="note">${t("This server is only reachable from this computer, so a link will not work elsewhere. An exported file works anywhere.")}</p>`}
     ${desk.loopback ? parts.slice(2) : parts}
   </dialog>`;
 }
@@ -53,16 +53,16 @@ function LinkPart({ desk }) {
   const address = String(desk.address());
   return html`<section><h3>${t("Link to this moment")}</h3>
     <div class="row share-text"><input class="input" readonly value=${address} aria-label=${t("Link to this moment")} onFocus=${(event) => event.target.select()} /><${Copy} text=${() => address} label=${t("Copy")} /></div>
-    <p class="row small quiet-text"><span>${hidden ? t("So far only you can open it.") : t("Anyone with the link can open it.")}</span>
-      ${isOwn(desk) && (hidden ? html`<button type="button" class="link-button" onClick=${() => show(desk, "unlisted")}>${t("Let anyone with the link see it")}</button>`
+    <p class="row small quiet-text"><span>${hidden ? t("Currently only you can open it.") : t("Anyone with the link can open it.")}</span>
+      ${isOwn(desk) && (hidden ? html`<button type="button" class="link-button" onClick=${() => show(desk, "unlisted")}>${t("Share with anyone who has the link")}</button>`
     : html`<button type="button" class="link-button" onClick=${() => hide(desk)}>${t("Make it private again")}</button>`)}</p></section>`;
 }
 
 function FramePart({ desk }) {
   const code = frameCode(desk);
-  return html`<section><h3>${t("On a page or a slide")}</h3>
-    <div class="row share-text"><textarea class="textarea" readonly rows="3" spellcheck="false" aria-label=${t("HTML of the frame")} onFocus=${(event) => event.target.select()}>${code}</textarea><${Copy} text=${() => code} label=${t("Copy")} /></div>
-    <p class="small quiet-text">${visibilityOf(desk) === "private" ? t("The frame stays empty as long as the run is private.") : t("The frame shows the run and lets nobody change it.")}</p></section>`;
+  return html`<section><h3>${t("Embed in a page or slide")}</h3>
+    <div class="row share-text"><textarea class="textarea" readonly rows="3" spellcheck="false" aria-label=${t("Embed code")} onFocus=${(event) => event.target.select()}>${code}</textarea><${Copy} text=${() => code} label=${t("Copy")} /></div>
+    <p class="small quiet-text">${visibilityOf(desk) === "private" ? t("The embed stays empty while the run is private.") : t("The embed shows the run read-only.")}</p></section>`;
 }
 
 /** The HTML that frames this moment elsewhere, at the speed that was chosen. */
@@ -94,6 +94,6 @@ function Saver({ desk, file, early }) {
     }
   };
   return html`<div class="row share-file"><button type="button" class="button" disabled=${busy || early} onClick=${save}>${icon("save")} ${file.title()}</button>
-    <span class="small quiet-text" role="status">${busy ? t("Being made…") : early ? t("Can be saved once the run is done.") : file.about()}</span>
+    <span class="small quiet-text" role="status">${busy ? t("Generating…") : early ? t("Available after the run has finished.") : file.about()}</span>
     ${said && html`<p class="field-error" role="alert">${said}</p>`}</div>`;
 }

@@ -80,7 +80,7 @@ export class Sheet {
   }
 
   #missing(context, { x, y, width, height }) {
-    write(context, t("This moment has not been received yet."), x + width / 2, y + height / 2, `400 13px ${this.theme.font}`, this.theme.ink3, "center");
+    write(context, t("Data for this time has not loaded yet."), x + width / 2, y + height / 2, `400 13px ${this.theme.font}`, this.theme.ink3, "center");
   }
 }
 

@@ -22,12 +22,12 @@ export function bodyWords(system, { kind, body }) {
 /** What became of a message, and why. */
 export function fateWords({ fate, src, dst }, lanes) {
   const there = lanes[dst]?.id ?? "";
-  if (fate === IN_FLIGHT) return t("on its way");
+  if (fate === IN_FLIGHT) return t("in transit");
   if (fate === DELIVERED) return "";
-  if (fate === LOST) return t("lost by the network");
-  if (fate === CUT) return t("lost: the link from {src} to {dst} was cut", { src: lanes[src]?.id ?? t("outside"), dst: there });
+  if (fate === LOST) return t("lost in the network");
+  if (fate === CUT) return t("lost: the link from {src} to {dst} was down", { src: lanes[src]?.id ?? t("external"), dst: there });
   if (fate === DOWN) return t("lost: {dst} was down", { dst: there });
-  return fate === DROPPED ? t("dropped by hand") : t("waiting at {dst}", { dst: there });
+  return fate === DROPPED ? t("dropped manually") : t("queued at {dst}", { dst: there });
 }
 
 /** A message in a few lines: [title, route, fields, times, fate]; empty ones are left out. */
@@ -36,14 +36,14 @@ export function messageLines(message, { system, lanes, duration_ns }) {
   const grain = Math.max(1, came_ns - sent_ns) / 100;
   const [sent, came] = [tickWords(sent_ns, grain, duration_ns), tickWords(came_ns, grain, duration_ns)];
   const times = fate === DELIVERED ? t("sent {sent}, arrived {came}: {latency}", { sent, came, latency: span(came_ns - sent_ns) }) : t("sent {sent}", { sent });
-  const waited = fate === DELIVERED && arrive_ns > came_ns ? t("waited {length} to be handled", { length: span(arrive_ns - came_ns) }) : "";
-  const route = t("{src} to {dst}", { src: src === OUTSIDE ? t("outside") : lanes[src]?.id, dst: lanes[dst]?.id });
+  const waited = fate === DELIVERED && arrive_ns > came_ns ? t("queued for {length} before processing", { length: span(arrive_ns - came_ns) }) : "";
+  const route = t("{src} to {dst}", { src: src === OUTSIDE ? t("external") : lanes[src]?.id, dst: lanes[dst]?.id });
   return [kindWords(system, message.kind), route, bodyWords(system, message), times, waited, fateWords(message, lanes)].filter(Boolean);
 }
 
 /** A timer that went off. */
 export function timerLines({ kind, node, at_ns }, { system, lanes, duration_ns }) {
-  return [t("timer {name} of {node} went off", { name: system.timers[kind] ?? kind, node: lanes[node]?.id }), tickWords(at_ns, 1e5, duration_ns)];
+  return [t("timer {name} fired on {node}", { name: system.timers[kind] ?? kind, node: lanes[node]?.id }), tickWords(at_ns, 1e5, duration_ns)];
 }
 
 /** A changed field: "ballot = (3, 1)"; of a log, its newest entry. */
@@ -84,7 +84,7 @@ export function networkWords({ cut, links }, lanes) {
   const oneWay = cut.filter(([a, b]) => !both.has(`${b} ${a}`));
   const groups = groupsOf(lanes.map(({ id }) => id), both);
   if (oneWay.length === 0 && groups.length > 1) return t("partition: {groups}", { groups: groups.map((group) => few(group)).join(" | ") });
-  return t("cut: {links}", { links: few(cut.map(([a, b]) => `${a} → ${b}`)) });
+  return t("links down: {links}", { links: few(cut.map(([a, b]) => `${a} → ${b}`)) });
 }
 
 /** Nodes that can still reach each other; the largest group last. */

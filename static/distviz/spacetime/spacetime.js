@@ -42,9 +42,9 @@ export function Spacetime({ desk }) {
 function Count({ diagram, seen }) {
   seen.value; // drawn anew
   const { scene, look } = diagram;
-  if (!look || look.model.parts.length === 0) return html`<p class="lane-hint" role="status">${t("Waiting for the first moments of the run…")}</p>`;
+  if (!look || look.model.parts.length === 0) return html`<p class="lane-hint" role="status">${t("Waiting for the run's first data…")}</p>`;
   if (!scene.dense) return null;
-  return html`<p class="spacetime-count">${t("{count} messages here, drawn as densities: sent ones before the lane, received ones after it. Zoom in to see each one.", { count: number(scene.messages) })}</p>`;
+  return html`<p class="spacetime-count">${t("{count} messages in view, shown as density bands: sent before each process line, received after it. Zoom in to see individual messages.", { count: number(scene.messages) })}</p>`;
 }
 
 /** What is chosen, in words, for those who do not see the picture. */

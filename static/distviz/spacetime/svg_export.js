@@ -74,7 +74,7 @@ function said(t_ns, view) {
 function heading(words, scene, theme) {
   const pen = new SvgPen(theme);
   pen.text(MARGIN, 22, words, { size: 15, weight: 600, colour: theme.ink });
-  const more = scene.dense ? t("{count} messages, drawn as densities", { count: scene.messages }) : t("{count} messages over {length}", { count: scene.messages, length: span(scene.until_ns - scene.from_ns) });
+  const more = scene.dense ? t("{count} messages, shown as density bands", { count: scene.messages }) : t("{count} messages over {length}", { count: scene.messages, length: span(scene.until_ns - scene.from_ns) });
   pen.text(MARGIN, 38, more, { size: 10.5, colour: theme.ink3 });
   return pen.done();
 }

@@ -29,7 +29,7 @@ export function Tools({ desk, state, diagram, seen }) {
     <span class="spacetime-buttons">
       ${tool("minus", t("Zoom out"), zoom(1 / ZOOM))}${tool("plus", t("Zoom in"), zoom(ZOOM))}
       ${labelled("fit", t("Whole run"), fit)}
-      ${labelled("turn", t("Time to the right"), () => state.set({ vertical: !options.vertical }), options.vertical ? "false" : "true")}
+      ${labelled("turn", t("Horizontal time axis"), () => state.set({ vertical: !options.vertical }), options.vertical ? "false" : "true")}
       <${Follow} desk=${desk} state=${state} diagram=${diagram} />
       ${labelled("save", t("Save as SVG"), () => save(desk, state, diagram))}
     </span>
@@ -60,7 +60,7 @@ function Finder({ desk, state, diagram }) {
   const { search } = state.options.value;
   const go = (direction) => {
     if (!search.trim() || diagram.neighbour(direction)) return;
-    desk.toast(direction > 0 ? t("No later message contains these words.") : t("No earlier message contains these words."));
+    desk.toast(direction > 0 ? t("No later message matches.") : t("No earlier message matches."));
   };
   const keys = (event) => {
     if (event.key !== "Enter") return;
@@ -68,7 +68,7 @@ function Finder({ desk, state, diagram }) {
     go(event.shiftKey ? -1 : 1);
   };
   return html`<span class="spacetime-finder">
-    <input class="input" type="search" placeholder=${t("Find messages")} aria-label=${t("Find messages by kind, process or field")} value=${search}
+    <input class="input" type="search" placeholder=${t("Find messages")} aria-label=${t("Find messages by type, process or field")} value=${search}
       onInput=${(event) => state.set({ search: event.target.value })} onKeyDown=${keys} />
     ${search.trim() && html`${tool("back", t("Previous match"), () => go(-1))}${tool("forward", t("Next match"), () => go(1))}`}
   </span>`;

@@ -37,8 +37,8 @@ function linesOf(hit, model, desk) {
     },
     timer: () => timerLines(hit, given),
     change: () => [changeWords(hit), t("{node} at {time}", { node: model.lanes[hit.node]?.id, time: at(hit.at_ns) })],
-    breach: () => [t("Broken promise"), noteWords(hit), at(hit.at_ns)],
-    action: () => [deedWords(system, hit), hit.by === "nemesis" ? t("by the nemesis") : "", at(hit.at_ns)].filter(Boolean),
+    breach: () => [t("Invariant violation"), noteWords(hit), at(hit.at_ns)],
+    action: () => [deedWords(system, hit), hit.by === "nemesis" ? t("injected by the nemesis") : "", at(hit.at_ns)].filter(Boolean),
     operation: () => operationLines(hit.operation, duration_ns),
     band: () => [bandWords(hit.band.kind), t("{node}, from {from} to {until}", { node: hit.id, from: at(hit.band.from_ns), until: at(hit.band.until_ns) })],
     fault: () => [hit.fault.words, t("from {from} to {until}", { from: at(hit.fault.from_ns), until: at(hit.fault.until_ns) })],
@@ -57,7 +57,7 @@ export function operationLines(operation, duration_ns) {
 }
 
 function bandWords(kind) {
-  const words = { down: t("crashed"), removed: t("removed"), paused: t("paused"), slow: t("slow"), skewed: t("its clock is wrong"), slow_disk: t("its disk is slow") };
+  const words = { down: t("crashed"), removed: t("removed"), paused: t("paused"), slow: t("slow"), skewed: t("inaccurate clock"), slow_disk: t("slow disk") };
   return words[kind] ?? kind;
 }
 

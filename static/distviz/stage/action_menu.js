@@ -29,7 +29,7 @@ function OpenMenu({ desk, acting, target, x, y, kind }) {
       : html`<div role="menu" aria-labelledby="menu-title" onKeyDown=${walk}>
           ${entries.map((offer, at) => html`<${About} key=${`about ${offer.target} ${offer.spec.kind}`} offer=${offer} before=${entries[at - 1]} />
             <${Entry} key=${`${offer.target} ${offer.spec.kind}`} ...${offer} choose=${() => choose(offer)} />`)}
-          ${entries.length === 0 && html`<p class="menu-none">${t("Nothing can be done to this right now.")}</p>`}
+          ${entries.length === 0 && html`<p class="menu-none">${t("No actions are available right now.")}</p>`}
         </div>`}
   </div>`;
 }
@@ -59,14 +59,14 @@ function Params({ system, spec, run, back }) {
     event.preventDefault();
     const input = ({ name }) => form.current.elements[name];
     const wrong = spec.params.find((param) => param.pattern && !fitsPattern(param, input(param).value));
-    if (wrong) return complain(input(wrong), t("This text does not have the right form."));
+    if (wrong) return complain(input(wrong), t("This value has an invalid format."));
     const read = (param) => (isText(param) ? input(param).value : Number(input(param).value));
     run(Object.fromEntries(spec.params.map((param) => [param.name, read(param)])));
   };
   return html`<form class="menu-form" ref=${form} onSubmit=${submit} aria-label=${spec.title}>
     <strong>${spec.title}</strong>
     ${spec.params.map((param) => html`<label key=${param.name} class="field"><span>${param.title}${param.unit ? ` (${param.unit})` : ""}</span><${ParamInput} system=${system} param=${param} /></label>`)}
-    <div class="row"><button class="button primary small">${t("Do it")}</button>
+    <div class="row"><button class="button primary small">${t("Apply")}</button>
       <button type="button" class="button small" onClick=${back}>${t("Back")}</button></div>
   </form>`;
 }

@@ -24,11 +24,11 @@ export function nodesOf(desk, id) {
 /** Why nobody can act here at all; "" where acting is possible. */
 export function barred(desk) {
   const lanes = desk.lanes.value;
-  if (desk.readOnly) return t("You can look at this run, but not act on it.");
-  if (desk.cursor.peek() >= desk.duration_ns) return t("This is the end of the run: go back to an earlier moment.");
+  if (desk.readOnly) return t("This run is read-only: you cannot apply actions to it.");
+  if (desk.cursor.peek() >= desk.duration_ns) return t("This is the end of the run. Rewind to apply an action.");
   if (lanes.every(({ run }) => run.can_act)) return "";
-  if (!desk.who?.may_create) return t("Sign in to act on this run.");
-  return t("You can look at this run, but not act on it.");
+  if (!desk.who?.may_create) return t("Sign in to apply actions to this run.");
+  return t("This run is read-only: you cannot apply actions to it.");
 }
 
 /** Everything that can be asked of `target`, in the system's order: [{spec, target, about, reason}]; reason "" where
@@ -50,9 +50,9 @@ function refusal(spec, target, states) {
 export function stateWord(state) {
   const words = {
     up: t("up"), down: t("crashed"), paused: t("paused"), draining: t("draining"), removed: t("removed"), starting: t("starting"),
-    open: t("open"), cut: t("cut"), altered: t("changed"), "in flight": t("in flight"), settled: t("no longer in flight"),
+    open: t("open"), cut: t("link down"), altered: t("changed"), "in flight": t("in flight"), settled: t("no longer in flight"),
   };
-  return words[state] ?? state ?? t("not there yet");
+  return words[state] ?? state ?? t("not created yet");
 }
 
 /** An Action in words: "Crash server-3", "Slow down server-2 (5)". */

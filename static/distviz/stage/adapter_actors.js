@@ -47,7 +47,7 @@ export const actors = {
   marks,
   svg: (desk) => (desk.tab.peek() === "spacetime" ? shownSvg(desk) : null),
   stride: (segment) => segment.meta.messages?.stride ?? 1,
-  thinned: (count) => t("one message in {count} is drawn", { count: number(count) }),
+  thinned: (count) => t("showing 1 in {count} messages", { count: number(count) }),
   tip,
   titleOf,
   nodes: (desk) => present(desk).map(({ id }) => id),
@@ -86,28 +86,28 @@ export const actors = {
   findings,
   workload,
   figures,
-  note: () => t("★ best in its row; percentages are relative to the first lane. Seed, clients and actions are the same in all lanes. This is one run of each, so a small difference may be chance."),
+  note: () => t("★ marks the best value in each row; percentages are relative to the first lane. All lanes use the same seed, clients and actions. Each lane is a single run, so small differences may be noise."),
   signs: () => [
     ["out", t("a message in flight; its colour shows its ballot or term")],
-    ["failed", t("a message that was lost")],
+    ["failed", t("a lost message")],
     ["down", t("crashed")],
     ["paused", t("paused")],
-    ["slow", t("slow, or with a slow disk")],
+    ["slow", t("slow node or slow disk")],
   ],
   hands: () => ({
-    signs: [t("Messages too fast to see are shown slower than they were.")],
+    signs: [t("Messages that are too fast to see are slowed down for display.")],
     hands: [
-      t("Click: select a node, a message or a link. Shift and click: several nodes."),
-      t("Double-click: crash a node, or restart it."),
-      t("Right-click or long press: menu of everything that can be done."),
-      t("Draw a line across links or a loop around nodes to cut the network."),
+      t("Click: select a node, message or link. Shift-click: select several nodes."),
+      t("Double-click: crash or restart a node."),
+      t("Right-click or long press: open the action menu."),
+      t("Draw a line across links or a loop around nodes to partition the network."),
     ],
-    chosen: (title, role) => ({ link: t("{action} (the selected link)", { action: title }), message: t("{action} (the selected message)", { action: title }) })[role]
-      ?? t("{action} (the selected node)", { action: title }),
+    chosen: (title, role) => ({ link: t("{action} (selected link)", { action: title }), message: t("{action} (selected message)", { action: title }) })[role]
+      ?? t("{action} (selected node)", { action: title }),
     none: t("Select a node, a link or a message first: click one, or press N for a node."),
-    uncut: t("This system has no network that can be cut."),
+    uncut: t("This system does not support network partitions."),
     palette: t("Crash, partition, faster, charts…"),
-    quiet: t("Nothing of this kind has happened so far."),
+    quiet: t("No events of this type so far."),
   }),
 };
 
@@ -148,7 +148,7 @@ function titleOf(desk, { node, nodes, message, link, operation, event, block, ra
   if (event !== undefined) return t("Event {number}", { number: event });
   if (message === undefined) return t("Overview");
   const found = findMessage((desk.lanes.peek()[lane] ?? desk.lanes.peek()[0]).store, message, t_ns);
-  return found ? t("{kind}, {src} to {dst}", { kind: found.title, src: found.src ?? t("outside"), dst: found.dst }) : t("Message {number}", { number: message });
+  return found ? t("{kind}, {src} to {dst}", { kind: found.title, src: found.src ?? t("external"), dst: found.dst }) : t("Message {number}", { number: message });
 }
 
 function tip(entry, hit, desk) {
@@ -179,7 +179,7 @@ function conditionOf(desk, target) {
   const { node, nodes, link, message, rack, lane = 0, t_ns } = target;
   if (nodes?.length > 1 || rack !== undefined) return "";
   if (node !== undefined) return unique(desk.frames().map((frame, index) => nodeWords(frame, node, usualHealth(desk.lanes.peek()[index].store))));
-  if (link !== undefined) return unique(desk.frames().map((frame) => frame && { cut: t("cut"), altered: t("changed"), open: t("open") }[linkState(frame, ...link.split("->"))]));
+  if (link !== undefined) return unique(desk.frames().map((frame) => frame && { cut: t("link down"), altered: t("changed"), open: t("open") }[linkState(frame, ...link.split("->"))]));
   if (message === undefined) return "";
   const found = findMessage((desk.lanes.peek()[lane] ?? desk.lanes.peek()[0]).store, message, t_ns);
   return found ? fateWords(found, desk.readout.peek()) : "";
@@ -187,7 +187,7 @@ function conditionOf(desk, target) {
 
 function nodeWords(frame, id, usual) {
   const node = frame?.nodes[frame.index.get(id)];
-  return node ? condition(node, illsOf(node, usual.get(id))) : t("not there yet");
+  return node ? condition(node, illsOf(node, usual.get(id))) : t("not created yet");
 }
 
 function unique(words) {
@@ -225,15 +225,15 @@ function onRack(spec, rack) {
 /** Healing a network that is whole would change nothing. */
 function wholeReason(desk, { kind }) {
   if (kind !== "heal" || desk.frames().some((frame) => frame && (frame.cut.length || frame.links.length))) return "";
-  return t("No link is cut: there is nothing to heal.");
+  return t("No link is down: there is nothing to heal.");
 }
 
 function apart(desk, nodes) {
   const spec = desk.system.actions.find(({ kind }) => kind === "partition");
   const groups = spec && against(present(desk).map(({ id }) => id), nodes);
   if (!spec) return [];
-  const title = nodes.length > 1 ? t("Cut them off from all others") : t("Cut it off from all others");
-  return [{ spec, target: "", states: [], title, params: { groups: groups ? groupsText(groups) : "" }, reason: groups ? "" : t("There are no others.") }];
+  const title = nodes.length > 1 ? t("Partition these nodes from the rest") : t("Partition this node from the rest");
+  return [{ spec, target: "", states: [], title, params: { groups: groups ? groupsText(groups) : "" }, reason: groups ? "" : t("There are no other nodes.") }];
 }
 
 function doubleClick(desk, { node }) {

@@ -36,7 +36,7 @@ export const traffic = {
   pace: () => null,
   marks: (selection) => ({ selection: selection?.node ?? null, chosen: selection?.request }),
   stride: (segment) => segment.meta.requests?.stride ?? 1,
-  thinned: (count) => t("one request in {count} is drawn", { count: number(count) }),
+  thinned: (count) => t("showing 1 in {count} requests", { count: number(count) }),
   tip,
   titleOf,
   nodes,
@@ -73,31 +73,31 @@ export const traffic = {
   verdict,
   standing,
   figures,
-  note: () => t("★ best in its row; percentages are relative to the first lane. Seed, arrivals, service demands and actions are the same in all lanes. This is one run of each, so a small difference may be chance."),
+  note: () => t("★ best in its row; percentages are relative to the first lane. All lanes use the same seed, arrivals, service times and actions. Each lane is a single run, so small differences may be noise."),
   signs: () => [
-    ["out", t("a request on its way: its outcome is still open")],
-    ["home", t("an answer on its way back")],
+    ["out", t("a request in flight, outcome not yet known")],
+    ["home", t("a response on its way back")],
     ["failed", t("failed")],
     ["down", t("crashed")],
     ["paused", t("paused")],
-    ["slow", t("slower than its normal speed")],
+    ["slow", t("slower than normal")],
     ["draining", t("draining: accepts no new requests")],
   ],
   hands: () => ({
     signs: [
-      t("Requests too fast to see leave pale trails in slow motion; when there are too many, only every nth one does."),
-      t("All queues in a picture share one scale; when one gets long, it is a square-root scale."),
+      t("Requests that are too fast to see leave faint slow-motion trails. At high rates, only a sample of them is shown."),
+      t("All queues in a view share one scale, which switches to a square-root scale when a queue gets long."),
     ],
     hands: [
       t("Click: select a node or a request."),
       t("Double-click: crash a server or a balancer, or restart it."),
-      t("Right-click or long press: menu of everything that can be done."),
+      t("Right-click or long press: open the action menu."),
     ],
-    chosen: (title) => t("{action} (the selected node)", { action: title }),
+    chosen: (title) => t("{action} (selected node)", { action: title }),
     none: t("Select a server or a balancer first: click one, or press N."),
-    uncut: t("This system has no links to cut."),
+    uncut: t("This system does not model link failures."),
     palette: t("Crash server-3, faster, charts…"),
-    quiet: t("Nothing has happened to the system yet: no action, no fault."),
+    quiet: t("No actions or faults yet."),
   }),
 };
 
@@ -123,7 +123,7 @@ function tip(entry, hit) {
   const index = entry.shown.servers.findIndex((server) => server.id === hit.node);
   if (index < 0 || entry.picture.layout.grid.level === "card") return "";
   const queue = number(Math.round(entry.shown.queue[index]));
-  return t("{server}: {state}, {queue} waiting", { server: hit.node, state: condition(entry.shown.servers[index]), queue });
+  return t("{server}: {state}, {queue} queued", { server: hit.node, state: condition(entry.shown.servers[index]), queue });
 }
 
 function offers(desk, { node = null }) {
@@ -146,6 +146,6 @@ function log(store, system) {
 function wordsOf(row, system) {
   if (row.what === "action") return deedWords(system, row);
   const slow = row.slow > 1 ? t("{factor}× slower", { factor: number(row.slow, 2) }) : "";
-  const noticed = row.known_down ? t("the balancer does not choose it") : "";
+  const noticed = row.known_down ? t("out of rotation") : "";
   return [`${row.id}: ${stateWord(row.state)}`, slow, noticed].filter(Boolean).join(t(", "));
 }

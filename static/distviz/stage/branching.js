@@ -25,7 +25,7 @@ export class Acting {
   /** Do {kind, target, params} at the cursor: asks for a Branch of every lane. */
   act({ kind, target = "", params = {} }) {
     const { desk } = this;
-    const reason = desk.acting.peek() ? t("The last action is still being processed.") : barred(desk);
+    const reason = desk.acting.peek() ? t("The previous action is still being processed.") : barred(desk);
     if (reason) return desk.toast(reason, { bad: true });
     desk.touched();
     performance.mark("act");

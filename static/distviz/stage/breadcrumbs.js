@@ -31,11 +31,11 @@ function Engine({ desk, run }) {
 function Branch({ desk, acting, run }) {
   const last = run.journal.at(-1);
   const words = last ? actionAt(desk.system, last, desk.duration_ns) : t("Branch");
-  const more = run.journal.length > 1 ? t("and {count} before it", { count: run.journal.length - 1 }) : "";
+  const more = run.journal.length > 1 ? t("and {count} earlier", { count: run.journal.length - 1 }) : "";
   return html`<span class="branch-chip">
     ${icon("branch")}
-    <button type="button" class="link-button" title=${t("Go to the moment of the branch")} onClick=${() => desk.seek(run.branch_at_ns ?? 0)}>${words}</button>
+    <button type="button" class="link-button" title=${t("Go to the branch point")} onClick=${() => desk.seek(run.branch_at_ns ?? 0)}>${words}</button>
     ${more && html`<span class="quiet-text">${more}</span>`}
-    ${run.parent && html`<button type="button" class="button quiet small" onClick=${() => acting.toParent()}>${icon("undo")} <span class="branch-back">${t("To the parent run")}</span></button>`}
+    ${run.parent && html`<button type="button" class="button quiet small" onClick=${() => acting.toParent()}>${icon("undo")} <span class="branch-back">${t("Go to the parent run")}</span></button>`}
   </span>`;
 }

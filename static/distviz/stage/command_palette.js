@@ -42,7 +42,7 @@ function OpenPalette({ desk, acting }) {
     <ul id="palette-list" role="listbox" aria-label=${t("Commands")}>
       ${found.map((command, index) => html`<${Row} key=${command.key} id=${`palette-${index}`} command=${command} chosen=${index === at} run=${() => run(command)} point=${() => setAt(index)} />`)}
     </ul>
-    ${found.length === 0 && html`<p class="quiet-text palette-none">${t("No command is called that.")}</p>`}
+    ${found.length === 0 && html`<p class="quiet-text palette-none">${t("No matching commands.")}</p>`}
   </dialog>`;
 }
 

@@ -27,14 +27,14 @@ export function Log({ desk }) {
       <input class="input" type="search" placeholder=${t("Search the log")} aria-label=${t("Search the log")} value=${search} onInput=${(event) => setSearch(event.target.value)} />
       ${lanes.length > 1 && html`<select class="select" aria-label=${t("Lane")} onChange=${(event) => setIndex(Number(event.target.value))}>
         ${lanes.map((one, at) => html`<option key=${at} value=${at} selected=${at === index}>${one.title}</option>`)}</select>`}
-      ${kinds.length > 0 && html`<div class="log-kinds" role="group" aria-label=${t("What to show")}>${kinds.map(({ key, title }) => html`<button type="button" key=${key}
+      ${kinds.length > 0 && html`<div class="log-kinds" role="group" aria-label=${t("Filter")}>${kinds.map(({ key, title }) => html`<button type="button" key=${key}
         class=${`chip ${key}`} aria-pressed=${hidden.has(key) ? "false" : "true"} onClick=${() => turn(key)}>${title}</button>`)}</div>`}
     </div>
-    ${rows.length === 0 && html`<p class="quiet-text log-none">${search ? t("Nothing in the log contains these words.") : desk.kernel.hands().quiet}</p>`}
-    ${from > 0 && html`<p class="quiet-text small">${t("{count} earlier entries: go back in time, or search.", { count: number(from) })}</p>`}
+    ${rows.length === 0 && html`<p class="quiet-text log-none">${search ? t("No log entries match.") : desk.kernel.hands().quiet}</p>`}
+    ${from > 0 && html`<p class="quiet-text small">${t("Earlier entries: {count}. Rewind or search to see them.", { count: number(from) })}</p>`}
     <ol class="log-rows">${shown.map((row, at) => html`<${Row} key=${from + at} row=${row} now=${from + at === current} past=${row.at_ns <= now} duration=${run.duration_ns}
       go=${() => go(desk, row)} why=${desk.explains({ ...row, lane }) ? () => desk.explain({ ...row, node: row.target?.node, lane }) : null} />`)}</ol>
-    ${from + shown.length < rows.length && html`<p class="quiet-text small">${t("{count} later entries: go forward in time, or search.", { count: number(rows.length - from - shown.length) })}</p>`}
+    ${from + shown.length < rows.length && html`<p class="quiet-text small">${t("Later entries: {count}. Move forward or search to see them.", { count: number(rows.length - from - shown.length) })}</p>`}
   </section>`;
 }
 

@@ -12,7 +12,7 @@ const known = new WeakMap(); // Segment -> its rows: words are made when they ar
 /** The kinds of rows; `first`: shown from the start. */
 export function logKinds() {
   return [
-    { key: "action", title: t("Actions"), first: true }, { key: "note", title: t("Notes"), first: true }, { key: "breach", title: t("Promises"), first: true },
+    { key: "action", title: t("Actions"), first: true }, { key: "note", title: t("Notes"), first: true }, { key: "breach", title: t("Invariants"), first: true },
     { key: "health", title: t("Health"), first: true }, { key: "change", title: t("Fields"), first: false },
   ];
 }
@@ -54,7 +54,7 @@ function targetOf({ what, target }, id) {
 const WORDS = {
   action: (row, system) => deedWords(system, row),
   note: (row) => say(row.template, row.values),
-  breach: (row, system) => t("broken: {sentence} {how}", { sentence: sentenceOf(system, row.property), how: say(row.template, row.values) }),
+  breach: (row, system) => t("violated: {sentence} {how}", { sentence: sentenceOf(system, row.property), how: say(row.template, row.values) }),
   reached: (row, system) => t("reached: {sentence}", { sentence: sentenceOf(system, row.property) }),
   health: (row) => stateWord(row.state),
   joined: (row) => t("{node} joined", { node: row.node.id }),

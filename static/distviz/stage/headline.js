@@ -11,6 +11,6 @@ export function Headline({ desk, index }) {
     return frame ? desk.kernel.headline(frame, store) : [];
   }), [index]).value;
   if (!rows.length) return null;
-  return html`<dl class="lane-headline" aria-label=${t("Overall state")}>${rows.map(({ key, title, value, tone = "", hint }) => html`<div key=${key} class=${tone} title=${hint}>
+  return html`<dl class="lane-headline" aria-label=${t("Overall status")}>${rows.map(({ key, title, value, tone = "", hint }) => html`<div key=${key} class=${tone} title=${hint}>
     <dt>${title}</dt><dd>${value}</dd></div>`)}</dl>`;
 }

@@ -24,13 +24,13 @@ function OpenHelp({ desk, acting }) {
     <header class="row apart"><h2 id="help-title">${t("Help")}</h2>
       <button type="button" class="button quiet icon" aria-label=${t("Close")} onClick=${close}>${icon("close")}</button></header>
     <div class="help-columns">
-      <section><h3>${t("Symbols")}</h3>
+      <section><h3>${t("Legend")}</h3>
         <ul class="help-signs">${desk.kernel.signs().map(([name, meaning]) => html`<li><${Sign} name=${name} /><span>${meaning}</span></li>`)}</ul>
         ${words.signs.map((sentence) => html`<p class="small quiet-text" key=${sentence}>${sentence}</p>`)}
         <h3>${t("Mouse and touch")}</h3>
         <ul class="help-hands">
           ${words.hands.slice(0, desk.readOnly ? 1 : undefined).map((sentence) => html`<li key=${sentence}>${sentence}</li>`)}
-          ${!desk.readOnly && html`<li>${t("Each action creates a branch. The original run is kept: Undo leads back to it.")}</li>`}
+          ${!desk.readOnly && html`<li>${t("Each action creates a branch. The original run is kept, and Undo takes you back to it.")}</li>`}
         </ul></section>
       <section><h3>${t("Keys")}</h3>
         <dl class="help-keys">${keys.filter(({ keys: names }) => names[0]).map((command) => html`<div key=${command.key}>

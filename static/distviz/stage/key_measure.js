@@ -18,7 +18,7 @@ export function KeyValue({ desk }) {
   for (const { store } of lanes) store.revision.value;
   const { title, say, read } = desk.kernel.keyMeasure(lanes[0].store, desk.system);
   const values = desk.frames().map((frame) => say(frame && read(frame)));
-  return html`<p class="transport-key" id="transport-key" title=${t("The curve behind the time line: {title}", { title })}>
+  return html`<p class="transport-key" id="transport-key" title=${t("Metric shown on the timeline: {title}", { title })}>
     <span>${title}</span> ${values.map((value, lane) => html`<b key=${lane} title=${lanes.length > 1 ? lanes[lane].title : undefined}>
       ${lanes.length > 1 && html`<i class=${`lane-swatch lane-${lane + 1}`} aria-hidden="true"></i>`}${value}</b>`)}</p>`;
 }

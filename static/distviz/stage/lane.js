@@ -29,8 +29,8 @@ export function Lane({ desk, acting, index, pictures }) {
     ${lane.run.error && (lane.run.state !== "failed" || lane.run.segments > 0) && html`<p class="note warning lane-error" role="status">${lane.run.error}</p>`}
     <${Headline} desk=${desk} index=${index} />
     <div class=${`lane-canvas ${desk.cutting.value ? "cutting" : ""}`} ref=${wrap} role="application" tabindex="0" ...${hands}
-      aria-label=${desk.readOnly ? t("Topology of {lane}. N and Shift+N select the next and the previous node.", { lane: lane.title })
-        : t("Topology of {lane}. N and Shift+N select the next and the previous node, Enter opens its menu.", { lane: lane.title })}>
+      aria-label=${desk.readOnly ? t("Topology: {lane}. N and Shift+N select the next and previous node.", { lane: lane.title })
+        : t("Topology: {lane}. N and Shift+N select the next and previous node; Enter opens its menu.", { lane: lane.title })}>
       <canvas aria-hidden="true"></canvas><canvas aria-hidden="true"></canvas><canvas aria-hidden="true"></canvas>
       ${tip && html`<div class="lane-tip" style=${{ left: `${tip.x}px`, top: `${tip.y}px`, translate: `min(0px, ${tip.room}px - 100%)` }} aria-hidden="true">${tip.text}</div>`}
       <${Hint} desk=${desk} index=${index} />
@@ -59,7 +59,7 @@ function Hint({ desk, index }) {
   const { store, run } = desk.lanes.value[index];
   store.revision.value;
   if ((desk.pictured.value && store.segments().length > 0) || (run.state === "budget" && !run.segments)) return null;
-  const words = run.state === "failed" ? run.error || t("The run failed.") : run.unattended ? unattended() : t("Waiting for the first moments of the run…");
+  const words = run.state === "failed" ? run.error || t("The run failed.") : run.unattended ? unattended() : t("Waiting for the run's first data…");
   return html`<p class="lane-hint" role="status">${words}</p>`;
 }
 

@@ -63,7 +63,7 @@ export function partition(desk, acting, nodes) {
   const groups = frame && nodes.length ? against(present(frame), nodes) : null;
   if (groups) return cut(desk, acting, { groups });
   desk.cutting.value = !desk.cutting.peek();
-  if (desk.cutting.peek()) desk.toast(t("Draw a line across links or a loop around nodes to cut the network. Escape cancels."));
+  if (desk.cutting.peek()) desk.toast(t("Draw a line across links or a loop around nodes to partition the network. Press Escape to cancel."));
 }
 
 /** The stroke while it is being drawn, and what it would do. */
@@ -79,7 +79,7 @@ export function Stroke({ stroke }) {
 
 /** What a stroke would do: the groups where it parts the nodes, else the links one by one. */
 function strokeWords({ groups, pairs }) {
-  if (!groups) return pairs.length ? t("this cannot be done in one cut: draw a shorter line") : t("no link cut yet");
+  if (!groups) return pairs.length ? t("not a valid partition: draw a shorter line") : t("no links crossed yet");
   const named = groups.flat();
   return new Set(named).size === named.length ? said(groups) : linksWords(pairs.map(([a, b]) => ({ a, b, both: true })));
 }
@@ -113,7 +113,7 @@ export function CutChip({ desk, acting, index }) {
 function cutWords(frame) {
   if (!frame?.cut?.length) return "";
   const { groups, links } = partsOf(present(frame), frame.cut);
-  if (groups) return t("network cut: {groups}", { groups: said(groups) });
-  if (links.length > 3) return t("{count} links are cut", { count: number(links.length) });
-  return t("network cut: {links}", { links: linksWords(links) });
+  if (groups) return t("network partition: {groups}", { groups: said(groups) });
+  if (links.length > 3) return t("{count} links are down", { count: number(links.length) });
+  return t("link failure: {links}", { links: linksWords(links) });
 }

@@ -18,7 +18,7 @@ export function CutSlider({ desk, acting }) {
   const { count, at, words } = found;
   const reason = barred(desk);
   const set = (event) => cutTo(desk, acting, found.groups(Number(event.target.value)));
-  return html`<label class="cut-slider" title=${reason || t("Cut the network: how many {role} on each side", { role: found.role })}>
+  return html`<label class="cut-slider" title=${reason || t("Partition the network: number of {role} on each side", { role: found.role })}>
     <span>${t("Network")}</span>
     <input type="range" min="0" max=${count - 1} step="1" value=${at} aria-label=${t("Network")} aria-valuetext=${words}
       disabled=${reason !== "" || desk.acting.value !== null} onKeyDown=${(event) => event.stopPropagation()} onChange=${set} />
@@ -49,9 +49,9 @@ function standing(ids, cut, members) {
   const groups = cut.length ? partsOf(ids, cut).groups : [ids];
   const known = new Set(members);
   const sizes = groups?.map((group) => group.filter((id) => known.has(id)).length).sort((a, b) => b - a);
-  if (sizes?.length === 1) return { at: 0, words: t("whole") };
+  if (sizes?.length === 1) return { at: 0, words: t("healthy") };
   const plain = sizes?.length === 2 && sizes[0] + sizes[1] === members.length; // else there is a bridge, or there are more than two sides
-  return plain ? { at: sizes[1], words: sizes.join(" | ") } : { at: 0, words: t("cut in another way") };
+  return plain ? { at: sizes[1], words: sizes.join(" | ") } : { at: 0, words: t("custom partition") };
 }
 
 /** The role with most nodes, those who only ask left out: whose number decides. */

@@ -40,9 +40,9 @@ function standing(going) {
     const [done, whole] = ["progress_ns", "duration_ns"].map((name) => going.reduce((sum, run) => sum + run[name], 0) / going.length);
     return { label: t("Simulated {done} of {whole}", { done: span(done), whole: span(whole) }), share: done / whole };
   }
-  if (going.some((run) => run.unattended)) return { label: t("No worker answers"), share: null };
+  if (going.some((run) => run.unattended)) return { label: t("No worker is responding"), share: null };
   const awaiting = going.find((run) => typeof run.compiled === "number");
-  return awaiting ? { label: t("Compiling, once"), share: awaiting.compiled } : { label: t("Waiting for a free worker"), share: null };
+  return awaiting ? { label: t("Compiling (one-off)"), share: awaiting.compiled } : { label: t("Waiting for a free worker"), share: null };
 }
 
 function Stopped({ runs }) {

@@ -13,7 +13,7 @@ export function Mirror({ desk, index }) {
   const lane = desk.lanes.value[index];
   const status = statusAt([lane], frame.t_ns, desk);
   const playing = desk.playing.value; // the text is that of the last pause, and would contradict the picture
-  return html`${playing && html`<p class="visually-hidden">${t("Pause to get a description of the picture.")}</p>`}<div class="visually-hidden" hidden=${playing}><${desk.kernel.Told} desk=${desk} title=${lane.title} store=${lane.store} frame=${frame} status=${sentences(status?.words, status?.more)} /></div>`;
+  return html`${playing && html`<p class="visually-hidden">${t("Pause playback to get a text description of the stage.")}</p>`}<div class="visually-hidden" hidden=${playing}><${desk.kernel.Told} desk=${desk} title=${lane.title} store=${lane.store} frame=${frame} status=${sentences(status?.words, status?.more)} /></div>`;
 }
 
 /** The state at the cursor, once the cursor has come to rest and what is there has come in, and again when the past has. */

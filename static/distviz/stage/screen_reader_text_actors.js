@@ -13,7 +13,7 @@ import { fullText } from "../inspector/values.js";
 export function Told({ desk, title, status, frame }) {
   return html`<p aria-live="polite">${status} ${sentence(title, frame, desk.duration_ns)}</p>
     <table>
-      <caption>${t("Nodes of {lane} at {time}", { lane: title, time: moment(frame.t_ns, desk.duration_ns) })}</caption>
+      <caption>${t("Nodes at {time}: {lane}", { lane: title, time: moment(frame.t_ns, desk.duration_ns) })}</caption>
       <thead><tr>${[t("Node"), t("Role"), t("State"), t("Fields")].map((name) => html`<th scope="col">${name}</th>`)}</tr></thead>
       <tbody>${frame.nodes.map((node) => html`<tr key=${node.id}>
         <th scope="row">${node.id}</th><td>${desk.system.roles[node.role] ?? node.role}</td><td>${condition(node, illsOf(node))}</td><td>${fullText(node.fields)}</td>
@@ -26,11 +26,11 @@ function Logs({ logs }) {
   if (!logs.length) return null;
   const { parting } = extentOf(logs);
   return html`<ul aria-label=${t("Logs")}>${logs.map((log) => html`<li key=${log.node.id}>${logWords(log)}</li>`)}
-    ${parting && html`<li>${t("The logs differ from entry {index} on.", { index: parting[0] })}</li>`}</ul>`;
+    ${parting && html`<li>${t("The logs diverge at entry {index}.", { index: parting[0] })}</li>`}</ul>`;
 }
 
 function sentence(title, { t_ns, totals, in_flight, in_progress, nodes, cut }, duration_ns) {
-  const counts = t("{lane} at {time}: messages in flight {flying}, sent {sent}, lost {lost}; operations waiting {open}.", {
+  const counts = t("{lane} at {time}. Messages in flight: {flying}, sent: {sent}, lost: {lost}. Pending operations: {open}.", {
     lane: title, time: moment(t_ns, duration_ns), flying: number(in_flight), open: number(in_progress), sent: number(totals.sent),
     lost: number(totals.lost + totals.cut + totals.down + totals.dropped),
   });

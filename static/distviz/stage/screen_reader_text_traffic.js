@@ -13,7 +13,7 @@ export function Told({ desk, title, status, frame, store }) {
   return html`<p aria-live="polite">${status} ${sentence(title, frame, desk.duration_ns)}</p>
     <table>
       <caption>${t("Servers of {lane} at {time}", { lane: title, time: moment(frame.t_ns, desk.duration_ns) })}</caption>
-      <thead><tr>${[t("Server"), t("State"), t("Waiting"), t("In service"), t("In flight")].map((name) => html`<th scope="col">${name}</th>`)}</tr></thead>
+      <thead><tr>${[t("Server"), t("State"), t("Queued"), t("In service"), t("In flight")].map((name) => html`<th scope="col">${name}</th>`)}</tr></thead>
       <tbody>${servers.map((server, at) => html`<tr key=${server.id}>
         <th scope="row">${server.id}</th><td>${condition(server)}</td>
         ${[queue, busy, flying].map((column) => html`<td>${number(Math.round(column[at]))}</td>`)}
@@ -31,7 +31,7 @@ export function Told({ desk, title, status, frame, store }) {
 function sentence(title, { t_ns, totals, in_system: inside, queued, servers, balancers }, duration_ns) {
   const fronts = balancers.filter(({ state }) => state !== "up").map((balancer) => `${balancer.id} ${frontCondition(balancer)}`);
   const ill = [...fronts, ...servers.filter((server) => server.state !== "up" || slowness(server) > 1).map((server) => `${server.id} ${condition(server)}`)];
-  const counts = t("{lane} at {time}: {sent} sent, {ok} ok, {failed} failed, {inside} in the system, {queued} waiting.", {
+  const counts = t("{lane} at {time}: {sent} sent, {ok} succeeded, {failed} failed, {inside} in the system, {queued} queued.", {
     lane: title, time: moment(t_ns, duration_ns), sent: number(totals.sent), ok: number(totals.ok),
     failed: number(totals.failed), inside: number(inside), queued: number(queued),
   });

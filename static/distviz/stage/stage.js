@@ -170,13 +170,13 @@ function Tools({ desk, acting, inspecting }) {
   const [other] = trials(desk);
   const lone = desk.lanes.value.length === 1;
   return html`<div class="stage-tools" role="group" aria-label=${t("Tools")}>
-    ${other && html`<button type="button" class="button small stage-compare" title=${t("Compare with {choice}, side by side", { choice: other.title })} onClick=${() => tryOut(desk, other)}>${t("Compare")}</button>`}
+    ${other && html`<button type="button" class="button small stage-compare" title=${t("Compare side by side with: {choice}", { choice: other.title })} onClick=${() => tryOut(desk, other)}>${t("Compare")}</button>`}
     ${!other && lone && desk.scenario?.compare_url && html`<a class="button small stage-compare" href=${desk.scenario.compare_url}>${t("Compare")}</a>`}
-    ${hunt && html`<a class="button quiet icon" href=${hunt} aria-label=${t("Hunt: break a promise with other seeds")} title=${t("Hunt: break a promise with other seeds")}>${icon("target")}</a>`}
-    ${experiment && html`<a class="button quiet icon" href=${experiment} aria-label=${t("Experiment: many seeds of many choices")} title=${t("Experiment: many seeds of many choices")}>${icon("grid")}</a>`}
-    ${cutAllowed(desk) && tool("scissors", t("Cut the network by hand"), "P", () => partition(desk, acting, []), desk.cutting.value ? "true" : "false")}
+    ${hunt && html`<a class="button quiet icon" href=${hunt} aria-label=${t("Hunt: search other seeds for violations")} title=${t("Hunt: search other seeds for violations")}>${icon("target")}</a>`}
+    ${experiment && html`<a class="button quiet icon" href=${experiment} aria-label=${t("Experiment: compare configurations over many seeds")} title=${t("Experiment: compare configurations over many seeds")}>${icon("grid")}</a>`}
+    ${cutAllowed(desk) && tool("scissors", t("Draw a network partition"), "P", () => partition(desk, acting, []), desk.cutting.value ? "true" : "false")}
     ${desk.readOnly ? html`<${ReaderTools} desk=${desk} />` : html`<${ShareTools} desk=${desk} />`}
-    ${desk.lesson && desk.who?.may_create && desk.lesson.state.value?.role !== "follows" && tool("class", t("Follow me"), t("show this live to a class"), () => desk.lesson.lead(), desk.lesson.state.value?.role === "leads" ? "true" : null)}
+    ${desk.lesson && desk.who?.may_create && desk.lesson.state.value?.role !== "follows" && tool("class", t("Follow me"), t("present live to a class"), () => desk.lesson.lead(), desk.lesson.state.value?.role === "leads" ? "true" : null)}
     ${tool("search", t("Find a command"), "Ctrl+K", () => (desk.dialog.value = "palette"))}
     ${tool("help", t("Help"), "?", () => (desk.dialog.value = "help"))}
     ${tool("panel", t("Inspector"), "", () => (inspecting.value = !inspecting.value), inspecting.value ? "true" : "false")}

@@ -67,7 +67,7 @@ function flagged({ summary }, t_ns, duration_ns) {
     lost: [FAILED, t("Lost write"), t("a write acknowledged at {time} never appeared again", values)],
     duplicated: [FAILED, t("Duplicated write"), t("a write acknowledged at {time} came back after a newer one", values)],
   }[last.kind];
-  return finding(level, fact, { label, next: { title: t("Show it"), run: (desk) => openFlag(desk, last) } });
+  return finding(level, fact, { label, next: { title: t("Show"), run: (desk) => openFlag(desk, last) } });
 }
 
 /** Causes, each with its `kind`. */

@@ -25,7 +25,7 @@ export function standing(lane, t_ns, { duration_ns }) {
   const trouble = [...unavailable(now, byAction), ...serviceFindings(store, t_ns, progress, faults.length > 0, REQUESTS), backlog(store, now)].filter(Boolean);
   const status = statusOf([
     ...trouble, ...(trouble.length ? faultsOf(now, () => true) : faults),
-    finding(HEALTHY, t("{rate} requests a second, {count} queued", { rate: three(now.rate_per_s), count: number(now.queued) }), { ifHealthy: trouble.length > 0 }),
+    finding(HEALTHY, t("{rate} requests/s, {count} queued", { rate: three(now.rate_per_s), count: number(now.queued) }), { ifHealthy: trouble.length > 0 }),
     fewFailures(progress, REQUESTS),
   ]);
   if (t_ns < duration_ns || !summary || status.level > (isServed(summary) ? HEALTHY : FAILED)) return status;

@@ -60,7 +60,7 @@ function Marks({ desk }) {
         style=${at(action)} onClick=${() => desk.seek(action.at_ns)}></button>`;
     })}
     ${flags.map((flag, index) => html`<a class="timeline-flag" key=${`f${index}`} href=${desk.linkTo(flag.at_ns, { why: flag.event })}
-      aria-label=${t("Broken at {time}: {words}", { time: moment(flag.at_ns, desk.duration_ns), words: flag.words })} title=${flag.words} style=${at(flag)} onClick=${(event) => lead(event, desk, flag)}></a>`)}
+      aria-label=${t("Violated at {time}: {words}", { time: moment(flag.at_ns, desk.duration_ns), words: flag.words })} title=${flag.words} style=${at(flag)} onClick=${(event) => lead(event, desk, flag)}></a>`)}
     <${HistoryFlags} desk=${desk} run=${run} at=${at} seen=${seen} />
   </div>`;
 }
@@ -77,7 +77,7 @@ function HistoryFlags({ desk, run, at, seen }) {
     event.target[step]?.focus();
   };
   if (flags.length === 0) return null;
-  return html`<div role="group" aria-label=${t("Wrong answers that clients got")} onKeyDown=${walk}>${flags.map((flag, index) => {
+  return html`<div role="group" aria-label=${t("Incorrect responses to clients")} onKeyDown=${walk}>${flags.map((flag, index) => {
     const words = anomalies.flagWords(flag, moment(flag.at_ns, desk.duration_ns));
     return html`<a class="timeline-flag of-history" key=${index} href=${desk.linkTo(flag.at_ns, { flag: flag.operation })} tabindex=${index === 0 ? "0" : "-1"}
       aria-label=${words} title=${words} style=${at(flag)} onClick=${(event) => leadToHistory(event, desk, flag)}></a>`;

@@ -67,9 +67,9 @@ function isWhole({ span, duration_ns }) {
 /** As the list in commands.js has them: [key, keys, title, run]. */
 export function zoomCommands(desk) {
   return [
-    ["zoom-in", ["M"], t("Zoom in on the time line"), () => zoom(desk, STEP)],
-    ["zoom-out", ["Shift+M"], t("Zoom out of the time line"), () => zoom(desk, 1 / STEP)],
-    ["zoom-whole", ["0"], t("Time line: the whole run"), () => showWhole(desk)],
+    ["zoom-in", ["M"], t("Zoom in on the timeline"), () => zoom(desk, STEP)],
+    ["zoom-out", ["Shift+M"], t("Zoom out of the timeline"), () => zoom(desk, 1 / STEP)],
+    ["zoom-whole", ["0"], t("Timeline: show the whole run"), () => showWhole(desk)],
   ];
 }
 
@@ -86,10 +86,10 @@ export function ZoomButtons({ desk }) {
   const closest = (desk.span.value.until_ns - desk.span.value.from_ns) * CLOSEST <= desk.duration_ns * 1.001;
   const press = (name, label, hint, act, disabled) => html`<button type="button" class="button quiet icon" aria-label=${label} title=${`${label} (${hint})`}
     aria-disabled=${disabled ? "true" : undefined} onClick=${() => !disabled && act()}>${icon(name)}</button>`;
-  return html`<div class="transport-zoom" role="group" aria-label=${t("Time line")}>
-    ${press("less", t("Zoom out of the time line"), "Shift+M", () => zoom(desk, 1 / STEP), whole)}
-    ${press("closer", t("Zoom in on the time line"), "M", () => zoom(desk, STEP), closest)}
-    ${!whole && html`<button type="button" class="button small" title=${`${t("Time line: the whole run")} (0)`} onClick=${() => showWhole(desk)}>${icon("fit")}<span>${t("Whole run")}</span></button>`}
+  return html`<div class="transport-zoom" role="group" aria-label=${t("Timeline")}>
+    ${press("less", t("Zoom out of the timeline"), "Shift+M", () => zoom(desk, 1 / STEP), whole)}
+    ${press("closer", t("Zoom in on the timeline"), "M", () => zoom(desk, STEP), closest)}
+    ${!whole && html`<button type="button" class="button small" title=${`${t("Timeline: show the whole run")} (0)`} onClick=${() => showWhole(desk)}>${icon("fit")}<span>${t("Whole run")}</span></button>`}
   </div>`;
 }
 

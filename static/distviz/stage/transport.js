@@ -31,11 +31,11 @@ export function Transport({ desk, acting }) {
 function Buttons({ desk }) {
   const playing = desk.playing.value;
   return html`<div class="transport-buttons" role="group" aria-label=${t("Play and step")}>
-    <${Press} name="start" label=${t("To the start")} hint="Home" press=${() => desk.seek(0)} />
-    <${Press} name="back" label=${t("One sample back")} hint="←" press=${() => desk.step(-1)} />
+    <${Press} name="start" label=${t("Go to the start")} hint="Home" press=${() => desk.seek(0)} />
+    <${Press} name="back" label=${t("Previous sample")} hint="←" press=${() => desk.step(-1)} />
     <button type="button" class="button primary transport-play" onClick=${() => desk.toggle()} aria-keyshortcuts="Space"
       aria-label=${playing ? t("Pause") : t("Play")} title=${`${playing ? t("Pause") : t("Play")} (${t("Space")})`}>${icon(playing ? "pause" : "play")}</button>
-    <${Press} name="forward" label=${t("One sample forward")} hint="→" press=${() => desk.step(1)} />
+    <${Press} name="forward" label=${t("Next sample")} hint="→" press=${() => desk.step(1)} />
   </div>`;
 }
 
@@ -47,7 +47,7 @@ function Time({ desk, acting }) {
   const now = useMemo(() => computed(() => moment(desk.readout.value, desk.duration_ns)), []);
   const waiting = desk.acting.value ? t("branching…") : desk.waiting.value ? t("waiting for the simulation…") : "";
   return html`<div class="transport-time">
-    <output class="transport-now" aria-label=${t("Time shown")}>${now}</output>
+    <output class="transport-now" aria-label=${t("Playback position")}>${now}</output>
     <span class="quiet-text">/ ${moment(desk.duration_ns, desk.duration_ns)}</span>
     <span class="transport-waiting" role="status">${waiting}</span>
     ${desk.acting.value && html`<button type="button" class="button small transport-cancel" onClick=${() => acting.cancel()}>${t("Cancel")}</button>`}
@@ -72,7 +72,7 @@ function Connection({ desk }) {
   const { state } = desk.connection.value;
   const over = state === "live" && !desk.lanes.value.some(({ run }) => isGoing(run)); // nothing more is to come
   const words = {
-    connecting: t("connecting"), live: t("live"), reconnecting: t("reconnecting"), polling: t("no live connection, checking every second"),
+    connecting: t("connecting"), live: t("live"), reconnecting: t("reconnecting"), polling: t("no live connection, polling every second"),
   };
   const tone = { connecting: "unknown", live: "ok", reconnecting: "failed", polling: "unknown" };
   return html`<span class=${over ? "transport-connection" : `tag ${tone[state]} transport-connection`} role="status" data-state=${state}>${over ? "" : words[state]}</span>`;

@@ -19,7 +19,7 @@ export function trials(desk) {
 /** Start it, and go there. */
 export async function tryOut(desk, other) {
   const { config } = desk.lanes.peek()[0].run;
-  const own = desk.trial.lanes.find((lane) => within(lane.config, config)) ?? { title: t("As it was"), config: {} };
+  const own = desk.trial.lanes.find((lane) => within(lane.config, config)) ?? { title: t("Original setup"), config: {} };
   try {
     const made = await compared(desk, [own, other]);
     location.assign(`/compare/${made.id}/?t=${urlSeconds(desk.cursor.peek())}&play=1`);

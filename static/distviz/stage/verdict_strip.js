@@ -16,7 +16,7 @@ export function VerdictStrip({ desk, acting }) {
     return now_ns.value === null ? null : standingAt(desk, lanes, now_ns.value);
   }), []).value;
   const next = found && !found.loading && nextStep(desk, acting, found);
-  return html`<div class=${`verdict-strip ${found?.tone ?? ""}`} role="group" aria-label=${t("Current state")}>
+  return html`<div class=${`verdict-strip ${found?.tone ?? ""}`} role="group" aria-label=${t("Current status")}>
     <p title=${found && sentences(found.words, found.more)}>${found?.words}${found?.more && html` <span>${found.more}</span>`}</p>
     ${next && html`<button type="button" class="button small" onClick=${() => next.run(desk)}>${next.title}</button>`}
   </div>`;
@@ -31,7 +31,7 @@ function standingAt(desk, lanes, t_ns) {
 /** What explains it, else the other choice, else what undoes the fault, else something to break. */
 function nextStep(desk, acting, { next, remedy, leader, level }) {
   if (next) return next;
-  const results = desk.tab.value === "results" ? null : { title: t("See the numbers"), run: () => (desk.tab.value = "results") };
+  const results = desk.tab.value === "results" ? null : { title: t("View results"), run: () => (desk.tab.value = "results") };
   if (desk.lanes.value.length > 1) return results;
   const [other] = trials(desk);
   if (other) return { title: trialWords(other), run: () => tryOut(desk, other) };
@@ -39,10 +39,10 @@ function nextStep(desk, acting, { next, remedy, leader, level }) {
   if (remedy) return { title: remedy.title, run: () => acting.act(remedy.action) };
   if (level) return results;
   if (leader) return { title: t("Crash {node}", { node: leader }), run: () => acting.act({ kind: "crash", target: leader }) };
-  return { title: t("Break something…"), run: () => openMenu(desk) };
+  return { title: t("Inject a fault…"), run: () => openMenu(desk) };
 }
 
 function trialWords({ title, config }) {
   const choice = title.replace(/^.*?[:：]\s*/, ""); // "Available: Dynamo" is tried as "Dynamo"
-  return config.faulty === "none" ? t("Try it without the bug") : t("Compare with “{choice}”", { choice });
+  return config.faulty === "none" ? t("Compare without the bug") : t("Compare with: {choice}", { choice });
 }

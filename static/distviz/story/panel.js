@@ -11,12 +11,12 @@ export function StoryPanel({ desk, acting }) {
   const beats = story.told.value;
   const place = story.place.value;
   const own = beats.length < story.beats.length && !beats.at(-1)?.taken;
-  return html`<section class="story" aria-label=${t("What is going on")}>
-    <h2>${t("What is going on")}${place >= 0 && html` <span class="story-count">${t("{number} of {count}", { number: beats[place].number, count: story.beats.length })}</span>`}</h2>
+  return html`<section class="story" aria-label=${t("What is happening")}>
+    <h2>${t("What is happening")}${place >= 0 && html` <span class="story-count">${t("{number} of {count}", { number: beats[place].number, count: story.beats.length })}</span>`}</h2>
     <ol aria-live="polite" aria-relevant="additions">${beats.map((beat, index) => html`<li key=${index} aria-current=${index === place ? "step" : undefined}>
       <button type="button" class="story-title" onClick=${() => story.show(index)}><span class="story-number">${beat.number}</span>${beat.title}</button>
       ${index === place && html`<p>${beat.text}</p>`}</li>`)}</ol>
-    ${own && html`<p class="story-own">${t("From here on, the story is yours.")}</p>`}
+    ${own && html`<p class="story-own">${t("From here on, this branch no longer follows the story.")}</p>`}
     <${Steps} desk=${desk} acting=${acting} story=${story} beats=${beats} place=${place} own=${own} />
   </section>`;
 }

@@ -26,7 +26,7 @@ refinements.set("architecture", ({ t_ns, nodes }, trace) => {
   return {
     nodes: () => sampled,
     in_progress: () => sampled.reduce((sum, { fields }) => sum + (fields.kind === "clients" ? fields.waiting : 0), 0),
-    fields_note: () => t("Cores, threads, environments and queues are those of the last sample; all other fields are those of {time}.", { time: time() }),
+    fields_note: () => t("Cores, threads, environments and queues are from the latest sample; all other fields are as of {time}.", { time: time() }),
   };
 });
 
@@ -101,8 +101,8 @@ export class Picture extends Cards {
     if (place === undefined) return null;
     const { busy, waiting, cores, kind, environments } = shown.nodes[place].fields;
     if (kind === "function") return t("{node}: {busy} of {environments} environments busy, {waiting} queued", { node, busy: number(busy), environments: number(environments), waiting: number(waiting) });
-    return kind === "clients" ? t("{node}: {count} wait for an answer", { node, count: number(waiting) })
-      : t("{node}: {busy} of {cores} cores busy, {waiting} waiting", { node, busy: number(busy), cores: number(cores), waiting: number(waiting) });
+    return kind === "clients" ? t("{node}: {count} awaiting a response", { node, count: number(waiting) })
+      : t("{node}: {busy} of {cores} cores busy, {waiting} queued", { node, busy: number(busy), cores: number(cores), waiting: number(waiting) });
   }
 }
 
@@ -123,10 +123,10 @@ export function headline({ nodes, t_ns }, store) {
   const { ok, failed } = progressAt({ store, run: { config: store.config } }, workload, t_ns); // as the status line counts them
   const saturated = names[saturatedAt(store, t_ns)];
   const lines = [
-    failed / (ok + failed) > FEW && { key: "failing", title: t("requests that fail"), value: percent(failed / (ok + failed)), tone: "bad" },
+    failed / (ok + failed) > FEW && { key: "failing", title: t("failed requests"), value: percent(failed / (ok + failed)), tone: "bad" },
     saturated && { key: "bottleneck", title: t("bottleneck"), value: saturated.replaceAll("_", " "), tone: "warn", hint: t("The component that limits throughput.") },
   ].filter(Boolean);
   if (!first) return lines;
-  const why = [t("waiting there"), t("working"), t("on the way"), t("failed attempts")][first.most];
-  return [...lines, { key: "slowest", title: t("most of the time goes on"), value: `${names[first.part].replaceAll("_", " ")}, ${percent(first.share)}`, tone: first.most === 0 || first.most === 3 ? "warn" : "", hint: why }];
+  const why = [t("queueing"), t("working"), t("network time"), t("failed attempts")][first.most];
+  return [...lines, { key: "slowest", title: t("largest latency share"), value: `${names[first.part].replaceAll("_", " ")}, ${percent(first.share)}`, tone: first.most === 0 || first.most === 3 ? "warn" : "", hint: why }];
 }

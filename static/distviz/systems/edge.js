@@ -35,7 +35,7 @@ export function headline({ nodes, gauges }) {
   const { all } = fleetOf(nodes);
   const { connected, dropped } = gauges;
   return [
-    { key: "age", title: t("mean age"), value: Number.isFinite(gauges.age) ? writeAge(gauges.age) : t("unknown"), hint: t("How long ago the newest reading that the region has of a device was made.") },
+    { key: "age", title: t("mean age"), value: Number.isFinite(gauges.age) ? writeAge(gauges.age) : t("unknown"), hint: t("Time since the region's newest reading from a device was taken.") },
     { key: "connected", title: t("connected"), value: t("{done} of {all}", { done: number(connected), all: number(all) }), tone: connected < all ? "warn" : "" },
     { key: "dropped", title: t("readings dropped"), value: number(dropped), tone: dropped > 0 ? "bad" : "" },
   ];
@@ -51,9 +51,9 @@ export function adapt(kernel) {
     cutWords,
     signs: () => [...signs(), ...kernel.signs().slice(1)],
     hands: () => ({ ...kernel.hands(), signs: [
-      t("The age of data is how long ago the newest reading that the region has of a device was made. A reading on its way has the sign of its own age."),
-      t("Where there are many devices, one node stands for a batch of them, and their ages are estimated from a sample."),
-      t("The thicker an uplink, the faster it is."), ...kernel.hands().signs,
+      t("Data age is the time since the region's newest reading from a device was taken. A reading in flight is marked with its own age."),
+      t("With many devices, each node represents a batch, and data ages are estimated from a sample."),
+      t("A thicker uplink has more bandwidth."), ...kernel.hands().signs,
     ] }),
     metrics: (system) => kernel.metrics(system, { age: writeAge, oldest: writeAge }).map((metric) => (["operations", "latency"].includes(metric.key) ? { ...metric, in: hasTasks } : metric)),
     measures: (summaries, system) => ranked(kernel.measures(summaries, system), summaries),
@@ -75,10 +75,10 @@ function hasTasks(store) {
 function signs() {
   const sign = (look) => (context, theme) => drawSign(context, 10, 10, 18, look, theme);
   return [
-    [sign({ grade: 0 }), t("a device whose data is fresh")], [sign({ grade: 1 }), t("its data is late")], [sign({ grade: 2 }), t("its data is old")],
-    [sign({ grade: 3 }), t("its data is very old")], [sign({ grade: 0, hollow: true }), t("not connected")], [sign({ grade: 0, update: "installing" }), t("installing")],
+    [sign({ grade: 0 }), t("device with fresh data")], [sign({ grade: 1 }), t("slightly stale data")], [sign({ grade: 2 }), t("stale data")],
+    [sign({ grade: 3 }), t("very stale data")], [sign({ grade: 0, hollow: true }), t("not connected")], [sign({ grade: 0, update: "installing" }), t("installing")],
     [sign({ grade: 0, update: "updated" }), t("updated")], [sign({ grade: 0, update: "broken" }), t("broken by the update")],
-    [(context, theme) => drawPlace(new CanvasPen(context, theme), 10, 10, 8, "edge"), t("where its last task ran: a bar on the device, one chevron at the edge, two in the cloud")],
+    [(context, theme) => drawPlace(new CanvasPen(context, theme), 10, 10, 8, "edge"), t("where the last task ran: bar for the device, one chevron for the edge, two for the cloud")],
   ];
 }
 

@@ -127,18 +127,18 @@ export function headline({ nodes, gauges }) {
   return [
     { key: "round", title: t("round"), value: t("{done} of {all}", { done: number(roundShown(federation)), all: number(held.rounds) }) },
     { key: "traffic", title: t("sent"), value: Number.isFinite(gauges.traffic) ? trafficWords(gauges.traffic) : t("unknown") },
-    held.epsilon > 0 && { key: "epsilon", title: t("privacy spent"), value: `ε ${three(held.epsilon)}` },
-    some("lying", t("lying"), clients.filter(({ lies }) => lies).length, "bad"),
+    held.epsilon > 0 && { key: "epsilon", title: t("privacy budget used"), value: `ε ${three(held.epsilon)}` },
+    some("lying", t("poisoning"), clients.filter(({ lies }) => lies).length, "bad"),
     some("late", t("late"), countOf(federation, "late"), "warn"),
-    some("dropped", t("gave up"), countOf(federation, "dropped"), "warn"),
+    some("dropped", t("dropped out"), countOf(federation, "dropped"), "warn"),
   ].filter(Boolean);
 }
 
 /** What else of the stage speaks of learning; see stage/adapters.js. */
 export function adapt(kernel) {
   const hands = () => ({ ...kernel.hands(), signs: [
-    t("The bars of a client are its examples of the digits 0 to 9. The ten patterns of the server show where ink speaks for each digit."),
-    t("An arrow is an update, seen in a plane in which most clients point to the right. It is as long as the root of the update's length, and dashed where the server ignored it."),
+    t("The bars on a client show its examples of each digit from 0 to 9. The ten images on the server show which pixels count in favour of each digit."),
+    t("Each arrow is an update, projected onto a plane in which most updates point right. Its length is the square root of the update's norm. Dashed arrows are updates that the server ignored."),
     ...kernel.hands().signs,
   ] });
   const signs = () => [[(context, theme) => disc(context, 10, 10, 5, theme.ok, "", theme), t("a message in flight")], ...kernel.signs().slice(1)];

@@ -127,7 +127,7 @@ export class Picture extends Cards {
 }
 
 function howWords(how) {
-  const words = { done: () => t("done"), killed: () => t("stopped, another one was first"), failed: () => t("failed"), lost: () => t("lost") };
+  const words = { done: () => t("done"), killed: () => t("killed, another attempt finished first"), failed: () => t("failed"), lost: () => t("lost") };
   return words[how]?.() ?? t("running");
 }
 
@@ -158,8 +158,8 @@ export function headline({ nodes, t_ns, gauges }) {
   return [
     { key: "maps", title: t("maps"), value: share(gauges.maps_done, fields.maps) },
     { key: "reducers", title: t("reducers"), value: share(gauges.reduces_done, fields.reduces) },
-    copies > 0 && { key: "copies", title: t("backup copies"), value: number(copies) },
-    late.length > 0 && late.length < 4 && { key: "late", title: t("late"), value: late.map((attempt) => nameOf(attempt).task).join(t(", ")), tone: "warn", hint: t("These tasks take much longer than others did.") },
+    copies > 0 && { key: "copies", title: t("speculative attempts"), value: number(copies) },
+    late.length > 0 && late.length < 4 && { key: "late", title: t("late"), value: late.map((attempt) => nameOf(attempt).task).join(t(", ")), tone: "warn", hint: t("These tasks are taking much longer than the others did.") },
     fields.phase === "done" && { key: "job", title: t("job"), value: t("done"), tone: "busy" },
     fields.phase === "failed" && { key: "job", title: t("job"), value: t("failed"), tone: "bad" },
     master.state !== "up" && { key: "master", title: t("master"), value: t("none running"), tone: "bad" },

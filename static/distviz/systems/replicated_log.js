@@ -89,12 +89,12 @@ export function headline({ nodes, gauges }) {
   if (!partitionsOf(nodes).length) return [];
   const counted = (key, title, tone, least = 0) => (Number.isFinite(gauges[key]) ? [{ key, title, value: number(gauges[key]), tone: gauges[key] > least ? tone : "" }] : []);
   return [
-    ...counted("offline", t("offline partitions"), "bad").map((line) => ({ ...line, hint: t("As the controller sees it: a crashed leader counts once it is fenced.") })),
+    ...counted("offline", t("offline partitions"), "bad").map((line) => ({ ...line, hint: t("As seen by the controller: a crashed leader is counted only once it is fenced.") })),
     ...counted("under_replicated", t("under-replicated"), "warn"),
-    ...counted("lag", t("still to be read"), "warn", LONG),
+    ...counted("lag", t("consumer lag"), "warn", LONG),
     ...(gauges.lag > LONG && gauges.lag_gone_in !== 0 ? [{ key: "lag_gone_in", title: t("caught up"), value: prospect(gauges.lag_gone_in), tone: "" }] : []),
     ...groupsOf(nodes).filter(({ phase }) => phase !== "Stable").map(({ name, phase }) => ({ key: name, title: name, value: phase, tone: "warn" })),
   ];
 }
 
-const prospect = (seconds) => (seconds > 0 ? t("in {count} s", { count: three(seconds) }) : t("never at this pace"));
+const prospect = (seconds) => (seconds > 0 ? t("in {count} s", { count: three(seconds) }) : t("never at this rate"));

@@ -35,9 +35,9 @@ export function headline({ nodes, gauges: { divergent } }) {
   const keys = divergent > NAMED_AT_MOST ? [] : divergentKeys(nodes, divergent);
   const hints = [...copies.values()].reduce((sum, one) => sum + one.hints, 0);
   return [
-    { key: "differ", title: t("keys on which replicas disagree"), tone: divergent > 0 ? "bad" : "", hint: t("Among the replicas that are running."),
+    { key: "differ", title: t("divergent keys"), tone: divergent > 0 ? "bad" : "", hint: t("Counts running replicas only."),
       value: keys.length ? t("{count} ({keys})", { count: number(divergent), keys: keys.join(t(", ")) }) : Number.isFinite(divergent) ? number(divergent) : t("unknown") },
-    ...(hints || nodes.some(({ fields }) => "hints" in fields) ? [{ key: "hints", title: t("hints kept for other replicas"), value: number(hints), tone: hints ? "warn" : "" }] : []),
+    ...(hints || nodes.some(({ fields }) => "hints" in fields) ? [{ key: "hints", title: t("hints held for other replicas"), value: number(hints), tone: hints ? "warn" : "" }] : []),
   ];
 }
 

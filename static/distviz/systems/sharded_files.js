@@ -175,8 +175,8 @@ export function headline(frame, store) {
   const lines = [
     counted("under_replicated", t("under-replicated"), "warn"), counted("lost", t("lost"), "bad"), counted("replicating", t("being replicated"), "busy"),
     ...movedLine(frame, store),
-    head?.fields.safe_mode && { key: "safe_mode", title: t("safe mode"), value: t("on"), tone: "warn", hint: t("The name node is waiting for block reports and accepts no changes.") },
-    !head && frame.nodes.some(({ fields }) => fields.liveness) && { key: "headless", title: t("name node"), value: t("none running"), tone: "bad" },
+    head?.fields.safe_mode && { key: "safe_mode", title: t("safe mode"), value: t("on"), tone: "warn", hint: t("The NameNode is waiting for block reports and rejects writes.") },
+    !head && frame.nodes.some(({ fields }) => fields.liveness) && { key: "headless", title: t("NameNode"), value: t("none running"), tone: "bad" },
   ];
   return lines.filter(Boolean);
 }
@@ -189,8 +189,8 @@ function movedLine(frame, store) {
   if (told === null) return gauge ? [{ key: "moved", title: t("moved so far"), value: number(gauge) }] : [];
   if (gauge === null && !told.count) return [];
   const value = t("{count} ({share})", { count: number(told.count), share: percent(told.share, 1) });
-  return [{ key: "moved", title: t("moved"), value, tone: "moved", hint: t("Blocks with a marked corner have moved since the last change of the nodes.") },
-    ...(gauge === null || told.least === null ? [] : [{ key: "least", title: t("least possible"), value: percent(told.least, 1), hint: t("The smallest share that must move to give all nodes the same load.") }])];
+  return [{ key: "moved", title: t("moved"), value, tone: "moved", hint: t("Blocks with a marked corner have moved since the last membership change.") },
+    ...(gauge === null || told.least === null ? [] : [{ key: "least", title: t("minimum"), value: percent(told.least, 1), hint: t("The smallest fraction that must move to balance the nodes.") }])];
 }
 
 function finite(value) {

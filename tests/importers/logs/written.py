@@ -268,7 +268,7 @@ KINDS: dict[str, Written] = {
         before="Date;Time;Latency (ms)\n"),
     "CSV with start and end": Written("csv", row(lambda one: iso(one.start), lambda one: iso(one.end), lambda one: one.path),
                                       before="started_at,finished_at,endpoint\n"),
-    "JSON lines": Written("jsonl", named(
+    "JSON Lines": Written("jsonl", named(
         start=lambda one: one.start, latency_ms=lambda one: one.took, status_code=lambda one: one.status, path=lambda one: one.path,
         method=lambda one: one.method)),
     "JSON lines of a program": Written("jsonl", named(

@@ -82,7 +82,7 @@ def test_a_last_line_that_was_still_being_written_is_left_out_and_told():
     lines = otlp(PIECES)
     found = read(lines + lines[:200])
     assert found.spans == read(lines).spans
-    assert found.remarks == ("The last line is cut off and was left out.",)
+    assert found.remarks == ("The last line is truncated and was skipped.",)
 
 
 def test_a_span_without_a_time_is_left_out_and_told():

@@ -101,7 +101,7 @@ def test_what_is_no_history_gets_one_sentence_with_the_line(text, said):
 def test_a_read_of_what_nobody_wrote_is_told_as_one():
     text = '{"type": "invoke", "process": 0, "f": "read"}\n{"type": "ok", "process": 0, "f": "read", "value": 7}'
     for found in judge(only(text))[:2]:
-        assert found.conflict == (0,) and found.template.format(**found.values) == "Nothing that was written explains the answer of this operation."
+        assert found.conflict == (0,) and found.template.format(**found.values) == "No write explains the result of this operation."
 
 
 def test_null_is_a_value_that_was_read():

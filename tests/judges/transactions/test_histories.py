@@ -34,7 +34,7 @@ def names(found):
 
 def test_an_anomaly_is_told_in_sentences():
     skew, = judged("r x null, w y 1", "r y null, w x 1").anomalies
-    assert skew.template == "At least two of these transactions in a row each missed a write of the next, and none of them can come first."
+    assert skew.template == "At least two consecutive transactions in this cycle each missed a write by the next, so no serial order exists."
     assert [link.template.format(**link.values) for link in skew.links] == [
         "T0 read null from x and did not see 1, which T1 wrote.", "T1 read null from y and did not see 1, which T0 wrote."]
 
@@ -69,8 +69,8 @@ def test_what_was_written_twice_is_judged_as_far_as_it_goes():
 
 
 @pytest.mark.parametrize(("line", "said"), [
-    ("w x 1, append x 2", "{key} is written and appended to, which cannot be judged."),
-    ("inc x 1, r x 1", "Operations of these kinds cannot be judged: {kinds}."),
+    ("w x 1, append x 2", "{key} cannot be checked, because it has both writes and appends."),
+    ("inc x 1, r x 1", "These operation types cannot be checked: {kinds}."),
 ])
 def test_what_is_no_register_and_no_list_is_not_judged(line, said):
     assert {verdict.template for verdict in judged(line).verdicts} == {said}

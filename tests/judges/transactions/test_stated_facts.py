@@ -49,50 +49,50 @@ def same_read(read, text):
 
 
 FACTS = {
-    "{one} had ended before {other} began.": lambda one, other, **_: one.precedes(other),
-    "{other} read {value} from {key}, which {one} wrote.":
+    "{one} completed before {other} began.": lambda one, other, **_: one.precedes(other),
+    "{other} read {value} from {key}, written by {one}.":
         lambda one, other, key, value, **_: other.saw(key, value) and value in one.wrote(key),
     "{one} read {old} from {key} and did not see {value}, which {other} wrote.":
         lambda one, other, key, value, text, **_:
             value in other.wrote(key) and any(same_read(read, text) and value not in read for read in one.reads(key)),
-    "In {key}, {value} of {other} follows {old} of {one}.":
+    "In {key}, {value} (written by {other}) follows {old} (written by {one}).":
         lambda one, other, key, value, old, everybody, **_:
             old in one.wrote(key) and value in other.wrote(key) and shown_before(everybody, key, old, value),
-    "In {key}, {value} of {other} follows {old} of {one}: no read shows that, but the other order is impossible too.":
+    "In {key}, {value} (written by {other}) follows {old} (written by {one}). No read shows this, but the opposite order is impossible too.":
         lambda one, other, key, value, old, everybody, **_: old in one.wrote(key) and value in other.wrote(key) and not any(
             old in read and value in read for raw in everybody for read in raw.reads(key) if raw not in (one, other)),
-    "{one} read {key} without seeing {value} of {other} and wrote {old}, which comes first unless an update was lost.":
+    "{one} read {key} without seeing {value} (written by {other}) and then wrote {old}, which must come first unless an update was lost.":
         lambda one, other, key, value, old, **_:
             old in one.wrote(key) and value in other.wrote(key) and any(value not in read for read in one.reads(key)),
-    "{reader} read {value} from {key}, which nobody wrote.":
+    "{reader} read {value} from {key}, but that value was never written.":
         lambda reader, key, value, everybody, **_: reader.saw(key, value) and all(value not in raw.wrote(key) for raw in everybody),
-    "{reader} read {value} from {key}, which {writer} wrote before it was aborted.":
+    "{reader} read {value} from {key}, written by {writer}, which aborted.":
         lambda reader, writer, key, value, **_: reader.saw(key, value) and value in writer.wrote(key) and writer.outcome == "fail",
-    "{reader} read {value} from {key} in the middle of {writer}, which went on to write {last}.":
+    "{reader} read the intermediate value {value} from {key}; {writer} went on to write {last}.":
         lambda reader, writer, key, value, last, **_:
             any(read[-1:] == [value] or reader.wrote(key) for read in reader.reads(key) if value in read and last not in read)
             and value in writer.wrote(key)[:-1] and last == writer.wrote(key)[-1],
-    "{reader} read a state of {key} that ends with {value}, but the last append of {writer} was {last}.":
+    "{reader} read a state of {key} that ends with {value}, but the last append by {writer} was {last}.":
         lambda reader, writer, key, value, last, **_:
             any(read[-1:] == [value] or reader.wrote(key) for read in reader.reads(key) if value in read)
             and value in writer.wrote(key)[:-1] and last == writer.wrote(key)[-1],
-    "{reader} read {value} from {key} before writing it itself.":
+    "{reader} read {value} from {key}, a value that it only wrote later.":
         lambda reader, key, value, **_: reader.saw(key, value) and value in reader.wrote(key),
     "{reader} found {value} twice in {key}, but {writer} appended it once.":
         lambda reader, writer, key, value, **_:
             any(read.count(value) > 1 for read in reader.reads(key)) and writer.wrote(key).count(value) == 1,
-    "{reader} read {value} after {before} from {key}, but {writer} appended them the other way round.":
+    "{reader} read {value} after {before} in {key}, but {writer} appended them in the opposite order.":
         lambda reader, writer, key, value, before, **_:
             shown_before([reader], key, before, value) and writer.wrote(key).index(value) < writer.wrote(key).index(before),
-    "{reader} read {value} from {key} without {before}, which {writer} had appended before it.":
+    "{reader} read {value} from {key} but not {before}, which {writer} had appended earlier.":
         lambda reader, writer, key, value, before, **_:
             any(value in read and before not in read for read in reader.reads(key))
             and writer.wrote(key).index(before) < writer.wrote(key).index(value),
-    "{one} and {other} read lists from {key}, of which neither is the beginning of the other.":
+    "{one} and {other} read incompatible lists from {key}: neither is a prefix of the other.":
         lambda one, other, key, **_: any(a[:len(b)] != b and b[:len(a)] != a for a in one.reads(key) for b in other.reads(key)),
-    "{who} read {value} from {key}, without what it had written there itself.":
+    "{who} read {value} from {key}, which does not reflect its own earlier write.":
         lambda who, key, value, **_: who.wrote(key) and ["r", key, value] in who.steps,
-    "{who} read {key} twice and got something else the second time: {value}.":
+    "{who} read {key} twice, and the second read returned a different value: {value}.":
         lambda who, key, value, **_: len({str(read) for read in who.reads(key)}) > 1 and ["r", key, value] in who.steps,
     "{who} read {key} twice, and its own appends do not explain the second result: {value}.":
         lambda who, key, value, **_: len(who.reads(key)) > 1 and who.wrote(key) and ["r", key, value] in who.steps,
@@ -167,7 +167,7 @@ def test_what_an_explanation_states_is_true_of_the_history(lists, tried):
     assert {"G1a", "G1b", "G-single-item", "G2-item", "lost-update", "G-single-item-realtime"} <= set(found)
 
 
-@pytest.mark.parametrize(("place", "name"), [(0, "Read skew against real time"), (2, "G-single-item-realtime")])
+@pytest.mark.parametrize(("place", "name"), [(0, "Real-time read skew"), (2, "G-single-item-realtime")])
 def test_a_read_is_stale_only_if_it_began_after_the_write_that_it_missed(place, name):
     entries = [{"type": kind, "process": process, "f": "txn", "value": [step]}
                for process, step in ((1, ["w", "a", 7]), (2, ["w", "b", 8])) for kind in ("invoke", "ok")]

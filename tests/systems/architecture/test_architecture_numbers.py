@@ -121,7 +121,7 @@ def test_clients_that_wait_for_answers_send_as_often_as_thinking_and_waiting_all
     run = go(built({"parts": [clients_, service("app", at_rate(250))], "links": []}, seconds=200), 200)
     found = run.summary()
     assert found["throughput_per_s"] == pytest.approx(20 / (0.1 + found["latency_ms"]["mean"] / 1000), rel=0.01)
-    with pytest.raises(ActionRefused, match="Closed clients"):
+    with pytest.raises(ActionRefused, match="Closed-loop clients"):
         run.apply(Action(run.now_ns, "rate", "", {"factor": 2.0}))
 
 

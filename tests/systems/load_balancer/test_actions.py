@@ -208,7 +208,7 @@ def test_a_wrong_action_names_its_field(kind, target, params, field):
 
 def test_a_thousand_servers_are_the_most():
     run = balancer(LINE | {"servers": [{"count": 1000}]}, 1000 * MS)
-    assert do(run, 0, "add_server") == "There may be at most 1,000 servers in all."
+    assert do(run, 0, "add_server") == "The total number of servers is limited to 1,000."
 
 
 def test_changes_actions_and_rates_are_in_the_tables():

@@ -53,7 +53,7 @@ def test_a_judge_that_took_work_for_waiting_would_fail_here(monkeypatch):
 @pytest.mark.parametrize("tried", seeds(3, 60))
 @pytest.mark.parametrize("more", [
     {}, {"strategy": {"name": "round_robin"}}, {"timeout_ms": 60_000.0, "balancers": {"kind": {"name": "layer_7"}}},
-], ids=["as it comes", "round robin", "behind a proxy"])
+], ids=["as it comes", "round robin", "upstream time"])
 def test_a_replay_is_beyond_the_servers_from_100_percent_on(more, tried):
     for seed in tried:
         over, under = replayed(1.03, seed, **more), replayed(0.9, seed, **more)

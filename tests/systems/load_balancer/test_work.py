@@ -165,8 +165,8 @@ def test_closed_clients_wait_as_long_as_mean_value_analysis_says(clients, think_
 
 def test_closed_clients_refuse_a_change_of_the_rate():
     run = balancer({"arrivals": {"law": "closed", "clients": 3}})
-    assert "Closed clients" in do(run, S, "rate", factor=2.0)
-    assert [reason for kind, _, reason in run.actions() if kind == "rate"][0].startswith("Closed clients")
+    assert "Closed-loop clients" in do(run, S, "rate", factor=2.0)
+    assert [reason for kind, _, reason in run.actions() if kind == "rate"][0].startswith("Closed-loop clients")
 
 
 def test_a_stopped_server_stops_closed_clients_but_not_open_ones():

@@ -74,7 +74,7 @@ CHOICES = (
 """Strategies with options worth a comparison of their own."""
 STRATEGIES = (*CHOICES, *({"name": name} for name in strategies() if name not in {choice["name"] for choice in CHOICES}))
 """Every strategy there is, at least as its defaults have it."""
-BY_SOURCE = tuple(name for name, strategy in strategies().items() if strategy.family == "By client")
+BY_SOURCE = tuple(name for name, strategy in strategies().items() if strategy.family == "Client affinity")
 BALANCERS = (
     {},
     {"balancers": {"count": 3}},

@@ -44,7 +44,7 @@ def test_promises_are_broken_where_a_rule_or_a_clock_is_and_nowhere_else(key):
 
 @pytest.mark.proof
 def test_split_votes_are_rare_where_timeouts_are_spread():
-    assert metrics(lane("split-vote", "150 to 156 ms"))["contested"] > 10 > metrics(lane("split-vote", "150 to 300 ms"))["contested"] + 8
+    assert metrics(lane("split-vote", "Timeouts of 150 to 156 ms"))["contested"] > 10 > metrics(lane("split-vote", "Timeouts of 150 to 300 ms"))["contested"] + 8
 
 
 @pytest.mark.proof
@@ -63,15 +63,15 @@ def test_the_history_of_figure_8_without_the_rule_shows_what_was_lost():
 
 
 def test_figure_8_loses_nothing_with_the_rule():
-    assert not lane("figure-8", "With the rule")["breaches"]
-    assert lane("figure-8", "Without it")["breaches"]
+    assert not lane("figure-8", "With the commit rule")["breaches"]
+    assert lane("figure-8", "Correct implementation")["breaches"]
 
 
 @pytest.mark.proof
 def test_membership_changes_end_with_a_new_leader():
     said = [(node, template) for at, node, template in notes("membership") if at > 7]
     assert ("server-0", "is no longer in the configuration and steps down") in said
-    assert said[-1][1] == "is the leader of term {term}" and said[-1][0] != "server-0"
+    assert said[-1][1] == "becomes leader for term {term}" and said[-1][0] != "server-0"
 
 
 @pytest.mark.proof
@@ -81,7 +81,7 @@ def test_a_lagging_follower_gets_a_snapshot():
 
 @pytest.mark.proof
 def test_pre_vote_spares_an_election():
-    assert metrics(lane("one-way", "Without pre-vote"))["leaders"] == 2
+    assert metrics(lane("one-way", "No pre-vote"))["leaders"] == 2
     assert metrics(lane("one-way", "Pre-vote"))["leaders"] == 1
 
 
@@ -90,6 +90,6 @@ def test_no_leader_is_deposed_through_a_bridge():
     assert [round(at) for at, _node, template in notes("bridge") if template.startswith("is the leader")] == [0, 4]
 
 
-@pytest.mark.parametrize("title", ["Read index", "Through the log"])
+@pytest.mark.parametrize("title", ["Read index", "Reads through the log"])
 def test_other_ways_of_reading_do_not_count_on_clocks(title):
     assert not lane("lease-and-clock", title)["breaches"]

@@ -84,12 +84,12 @@ def test_the_smallest_part_that_is_not_sequential_has_two_clients_a_side():
 
 
 def test_consistency_costs_round_trips_when_nothing_is_wrong():
-    mean = {lane: lived("store-pacelc", lane).summary["latency_ms"]["mean"] for lane in ("ABD quorums", "A log", "Dynamo, R = W = 2", "Dynamo, R = W = 1")}
-    assert mean["Dynamo, R = W = 1"] < 50 < mean["ABD quorums"] and mean["Dynamo, R = W = 1"] < mean["Dynamo, R = W = 2"] < mean["ABD quorums"] < mean["A log"]
+    mean = {lane: lived("store-pacelc", lane).summary["latency_ms"]["mean"] for lane in ("ABD quorums", "Consensus log", "Dynamo, R = W = 2", "Dynamo, R = W = 1")}
+    assert mean["Dynamo, R = W = 1"] < 50 < mean["ABD quorums"] and mean["Dynamo, R = W = 1"] < mean["Dynamo, R = W = 2"] < mean["ABD quorums"] < mean["Consensus log"]
 
 
 def test_a_failover_without_waiting_loses_what_was_acknowledged_and_waiting_costs_time():
-    lanes = {lane: lived("store-failover", lane) for lane in ("Asynchronous", "One backup has it, too", "Every backup has it")}
+    lanes = {lane: lived("store-failover", lane) for lane in ("Asynchronous", "Semi-synchronous", "Synchronous")}
     assert [found.metrics["lost"] > 0 for found in lanes.values()] == [True, False, False]
     assert lived("store-failover").verdicts()["linearizable"] == "no"
     mean = [found.summary["latency_ms"]["mean"] for found in lanes.values()]
@@ -108,7 +108,7 @@ def test_slower_writes_are_stale_longer_and_quorums_that_meet_never():
 
 
 def test_nines_are_measured_beside_the_computed_ones_and_repair_buys_as_many_as_copies():
-    metrics = {lane: lived("store-nines", lane).metrics for lane in ("Three replicas", "Five replicas", "Repaired in 20 s", "One replica")}
-    computed = [metrics[lane]["majority_computed"] for lane in ("One replica", "Three replicas", "Five replicas", "Repaired in 20 s")]
+    metrics = {lane: lived("store-nines", lane).metrics for lane in ("Three replicas", "Five replicas", "20 s repair time", "One replica")}
+    computed = [metrics[lane]["majority_computed"] for lane in ("One replica", "Three replicas", "Five replicas", "20 s repair time")]
     assert computed == sorted(computed) and round(metrics["Three replicas"]["majority_computed"], 3) == 0.992
     assert all(abs(found["majority_up"] - found["majority_computed"]) < 0.04 for found in metrics.values())

@@ -7,7 +7,7 @@ from simulator.engine.words import N_
 Order = list[tuple[int, int]]
 """(moment, id of an operation) in an order that explains them; moments are places in the order of begins and ends."""
 
-NO_ORDER = N_("No order of these {count} operations explains their answers and respects real time, whatever the others did.")
+NO_ORDER = N_("These {count} operations cannot be linearized, regardless of the other operations.")
 
 
 class Answer(NamedTuple):

@@ -12,7 +12,7 @@ from simulator.engine.words import N_
 from simulator.judges.consistency.history import Operation
 from simulator.judges.consistency.objects.answer import Answer
 
-OUTSIDE = N_("{value} was read, but it must have been from {least} to {most}.")
+OUTSIDE = N_("A read returned {value}, outside the possible range of {least} to {most}.")
 
 
 class Sums:

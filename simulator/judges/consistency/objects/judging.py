@@ -25,11 +25,12 @@ SHRINKING_STEPS = 15_000
 """Steps of the search and operations made ready for it, to make a conflict smaller."""
 FEW = 50
 """Of more operations that are out of bounds together, none is taken away."""
-EXPLAINED = N_("One order explains every answer and respects real time: an operation that had ended comes before any that began later.")
-UNDECIDED = N_("Undecided: after {steps:,} steps there was neither an order nor a proof that there is none.")
+EXPLAINED = N_("A single order explains every result and respects real time: each operation comes before all those invoked after it "
+               "completed.")
+UNDECIDED = N_("Undecided: after {steps:,} steps, the checker had neither found a valid order nor ruled one out.")
 WITH_KEY = N_("{key}: {sentence}")
-UNANSWERED = N_("Undecided: a queue was seen empty, and nobody knows which element an unanswered dequeue took.")
-ALONE = N_("Nothing that was done explains the answer of this operation.")
+UNANSWERED = N_("Undecided: the queue was observed empty, and it is unknown which element a dequeue without a response removed.")
+ALONE = N_("No sequence of the other operations explains the result of this operation.")
 
 
 def strange(history: History, kind: str) -> list[str]:

@@ -11,7 +11,7 @@ from simulator.judges.consistency.history import Operation
 from simulator.judges.consistency.objects.answer import Answer
 from simulator.judges.consistency.specification import Step
 
-BOTH = N_("{client} acquired it while {other} held it.")
+BOTH = N_("{client} acquired the lock while {other} held it.")
 FEW = 4
 
 

@@ -15,11 +15,11 @@ from simulator.engine.words import N_
 from simulator.judges.consistency.history import Operation, named
 from simulator.judges.consistency.objects.answer import Answer, Order
 
-NOWHERE = N_("{value} was dequeued, but nobody had enqueued it.")
+NOWHERE = N_("{value} was dequeued but never enqueued.")
 TWICE = N_("{value} was dequeued more often than it was enqueued.")
 OVERTAKEN = N_("{value} was enqueued first, but {other} was dequeued before it.")
 NEVER = N_("{value} was enqueued first and never dequeued, but {other} was.")
-NOT_EMPTY = N_("The queue was seen empty, but {value} or another element was always in it.")
+NOT_EMPTY = N_("The queue was observed empty, but it always contained {value} or another element.")
 NEVER_ENDS = float("inf")
 NULL = "null"
 

@@ -14,11 +14,11 @@ from simulator.engine.words import N_
 from simulator.judges.consistency.history import Operation, named
 from simulator.judges.consistency.objects.answer import Answer, Order
 
-TWICE = N_("{value} appeared twice in one answer.")
-NOWHERE = N_("{value} was read, but nobody had added it.")
-NOT_NESTED = N_("Two answers contradict each other: one has only {value}, the other only {other}.")
-LOST = N_("{value} was missing although it had been added.")
-SHRUNK = N_("{value} was missing although it had been read before.")
+TWICE = N_("{value} appeared twice in one read.")
+NOWHERE = N_("{value} was read but never added.")
+NOT_NESTED = N_("Two reads are incompatible: {value} appears only in one, and {other} only in the other.")
+LOST = N_("{value} was added but is missing from a later read.")
+SHRUNK = N_("{value} was read earlier but is missing from a later read.")
 
 
 class Read(NamedTuple):

@@ -19,20 +19,20 @@ class BoundedRingHash(Ring):
         150.0, N_("Balance factor"), "%", ge=100.0, le=10_000.0,
         source="HAProxy 3.0, hash-balance-factor; Envoy 1.31, ConsistentHashingLbConfig.hash_balance_factor (both off by default, "
                "both explain 150)",
-        about=N_("A server gets no request that would give it more than this part of its share of all requests in flight."))
+        about=N_("Caps a server's in-flight requests at this percentage of its fair share."))
     then: Literal["clockwise", "jump"] = quantity(
-        "clockwise", N_("Who is next"), labels={"clockwise": N_("The next on the ring"), "jump": N_("Anywhere on the ring")},
+        "clockwise", N_("Overflow target"), labels={"clockwise": N_("Next server on the ring"), "jump": N_("Anywhere on the ring")},
         source=MIRROKNI,
-        about=N_("Where a request goes when its server is full: further along the ring (the paper, HAProxy), which may fill the next "
-                 "server as well, or to places chosen by the source's hash (Envoy)."))
+        about=N_("Where a request goes when its server is full: further along the ring (the original paper, HAProxy), which can "
+                 "overflow the next server too, or to positions derived from the client's hash (Envoy)."))
 
 
 @strategy(
     config=BoundedRingHash,
     title=N_("Bounded-load ring hash"),
-    family=N_("By client"),
-    description=N_("Ring hash, but a server whose requests in flight have reached its bound is skipped. Popular sources spill over; the "
-                   "others stay where they were."),
+    family=N_("Client affinity"),
+    description=N_("Consistent hashing with bounded loads: a server that has reached its limit of in-flight requests is skipped. Hot "
+                   "clients spill over to other servers; the rest keep theirs."),
     source=MIRROKNI,
     build=build,
     params=lambda config: (config.points, config.minimum_ring, config.maximum_ring, config.balance_factor / 100.0,

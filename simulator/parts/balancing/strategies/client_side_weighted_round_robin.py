@@ -18,15 +18,15 @@ HEAVIEST, OFFSET = 65_535, 32_767
 class ClientSideWeightedRoundRobin(Option):
     name: Literal["client_side_weighted_round_robin"] = "client_side_weighted_round_robin"
     blackout_s: float = quantity(10.0, N_("Blackout period"), "s", ge=0.0, le=86_400.0, source=A58,
-                                 about=N_("A server must have reported for this long before its weight is used."))
+                                 about=N_("How long a server must have been sending load reports before its weight is used."))
     expiration_s: float = quantity(180.0, N_("Weight expiration period"), "s", ge=0.001, le=86_400.0, source=A58,
-                                   about=N_("A weight that has not been reported for this long is no longer used."))
+                                   about=N_("A weight expires after this time without a load report."))
     update_s: float = quantity(1.0, N_("Weight update period"), "s", ge=0.1, le=86_400.0, source=A58,
-                               about=N_("How often the turns are recalculated."))
+                               about=N_("How often the weights are recomputed."))
     error_penalty: float = quantity(1.0, N_("Error utilisation penalty"), ge=0.0, le=1000.0, source=A58,
-                                    about=N_("The share of failed requests, times this, counts as utilisation."))
-    report_ms: float = quantity(1000.0, N_("Servers measure over"), "ms", ge=1.0, le=3_600_000.0, source=CHOSEN,
-                                about=N_("The window in which a server counts its requests and its busy time."))
+                                    about=N_("The error rate is multiplied by this factor and added to the utilisation."))
+    report_ms: float = quantity(1000.0, N_("Measurement window"), "ms", ge=1.0, le=3_600_000.0, source=CHOSEN,
+                                about=N_("The window over which a server measures its request rate and busy time."))
 
 
 def served(server, now_ns, sojourn_ns, load, outcome, truth, memory, params, key):
@@ -93,9 +93,9 @@ def build(servers, weight, params, key):
 @strategy(
     config=ClientSideWeightedRoundRobin,
     title=N_("Client-side weighted round robin"),
-    family=N_("By latency and reports"),
-    description=N_("With their answers, servers report requests a second and utilisation; a server's weight is the first divided by the "
-                   "second, and turns follow the weights. Slow to see a change, and blind to queues."),
+    family=N_("Latency and load reports"),
+    description=N_("Servers report their request rate and utilisation with each response, and weighted round robin uses the ratio of "
+                   "the two as the weight. Reacts slowly to changes and ignores queue length."),
     source=A58,
     observe=observe,
     served=served,

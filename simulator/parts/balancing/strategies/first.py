@@ -11,16 +11,17 @@ HAPROXY = "HAProxy 3.0, balance first"
 
 class First(Option):
     name: Literal["first"] = "first"
-    maxconn: int | None = quantity(None, N_("Requests at a server"), ge=1, le=1_000_000, source=HAPROXY,
-                                   about=N_("How many requests a server gets before the next one is used. Empty: as many as it has slots."))
+    maxconn: int | None = quantity(None, N_("Requests per server"), ge=1, le=1_000_000, source=HAPROXY,
+                                   about=N_("How many in-flight requests a server takes before the next server is used. Empty: its "
+                                            "number of slots."))
 
 
 @strategy(
     config=First,
-    title=N_("First (pack)"),
-    family=N_("By load"),
-    description=N_("The first server that is not full, so that as few as possible are in use and the rest can be switched off. When all "
-                   "are full, the one with the fewest requests for its size."),
+    title=N_("First available"),
+    family=N_("Load-based"),
+    description=N_("Picks the first server that is not full, so that as few servers as possible are in use and the rest can be shut "
+                   "down. If all are full, picks the server with the fewest requests relative to its size."),
     source=HAPROXY,
     truthful=True,
     params=lambda config: (config.maxconn or 0,),

@@ -33,9 +33,10 @@ def served(server, now_ns, sojourn_ns, load, outcome, truth, memory, params, key
 @strategy(
     config=JoinIdleQueue,
     title=N_("Join idle queue"),
-    family=N_("By load"),
-    description=N_("A server that becomes idle joins a balancer's list. The balancer takes the one that has waited longest, or a random "
-                   "server when its list is empty. No server is asked while a request waits. Reports arrive at once."),
+    family=N_("Load-based"),
+    description=N_("A server that becomes idle registers in a balancer's idle queue. The balancer picks the server that has been idle "
+                   "longest, or a random server if the idle queue is empty. No probing is needed on the request path. Idle reports "
+                   "arrive instantly."),
     source="Y. Lu et al., Join-Idle-Queue: a novel load balancing algorithm for dynamically scalable web services, "
            "Performance Evaluation 68(11), 2011: JIQ-Random",
     served=served,

@@ -13,18 +13,18 @@ TIES = ("lowest", "random", "rotating")
 class LeastConnections(Option):
     name: Literal["least_connections"] = "least_connections"
     tie: Literal["lowest", "random", "rotating"] = quantity(
-        "random", N_("Among equals"), labels={"lowest": N_("Lowest index"), "random": N_("Random"), "rotating": N_("The next one")},
-        about=N_("Which of several servers with equally few requests is chosen: the one with the lowest index, a random one, or the next "
-                 "one after the last choice."),
+        "random", N_("Tie-breaking"), labels={"lowest": N_("Lowest index"), "random": N_("Random"), "rotating": N_("Next in rotation")},
+        about=N_("How to choose among servers tied for the fewest requests: the lowest index, at random, or the next server after the "
+                 "previous pick."),
     )
 
 
 @strategy(
     config=LeastConnections,
     title=N_("Least connections"),
-    family=N_("By load"),
-    description=N_("The server with the fewest requests in flight, as the balancer counts them: "
-                   "join the shortest queue. It looks at every server for every request."),
+    family=N_("Load-based"),
+    description=N_("Picks the server with the fewest in-flight requests, as counted by the balancer (join the shortest queue). Scans "
+                   "all servers for every request."),
     source="W. Winston, Optimality of the shortest line discipline, J. Appl. Prob. 14, 1977",
     params=lambda config: (TIES.index(config.tie),),
 )

@@ -15,12 +15,12 @@ CLOCK, ORDERS = range(2)  # of `shared`
 class LeastRequest(Option):
     name: Literal["least_request"] = "least_request"
     choice_count: int = quantity(2, N_("Choices"), ge=2, le=64, source=ENVOY,
-                                 about=N_("How many random servers are compared where all have the same weight. "
-                                          "The same one may be drawn twice."))
+                                 about=N_("How many random servers are compared when all weights are equal. The same server can be "
+                                          "sampled twice."))
     active_request_bias: float = quantity(
-        1.0, N_("Bias of active requests"), ge=0.0, le=100.0, source=ENVOY,
-        about=N_("Where weights differ, a server's share of the turns is proportional to weight / (requests in flight + 1) ^ this. 0: "
-                 "requests in flight do not count."))
+        1.0, N_("Active request bias"), ge=0.0, le=100.0, source=ENVOY,
+        about=N_("When weights differ, a server's effective weight is weight / (in-flight requests + 1) ^ bias. 0: in-flight requests "
+                 "are ignored."))
 
 
 def build(servers, weight, params, key):
@@ -48,9 +48,9 @@ def wait(weight, active, bias):
 @strategy(
     config=LeastRequest,
     title=N_("Least request (Envoy)"),
-    family=N_("By load"),
-    description=N_("Equal weights: of two random servers, the one with fewer requests in flight. Different weights: servers take turns, "
-                   "more often the larger their weight is for their requests in flight."),
+    family=N_("Load-based"),
+    description=N_("With equal weights, samples two random servers and picks the one with fewer in-flight requests. Otherwise uses "
+                   "weighted round robin, lowering each weight as in-flight requests rise."),
     source=ENVOY,
     build=build,
     params=lambda config: (config.choice_count, config.active_request_bias),

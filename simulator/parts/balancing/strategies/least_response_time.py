@@ -14,7 +14,7 @@ UNKNOWN = 1e18  # the cost of a busy server that has not answered yet: one probe
 class LeastResponseTime(Option):
     name: Literal["least_response_time"] = "least_response_time"
     decay_ms: float = quantity(10_000.0, N_("Decay time"), "ms", ge=1.0, le=3_600_000.0, source=CHOSEN,
-                               about=N_("How long an answer counts in the average: its weight falls to 1/e after this time."))
+                               about=N_("Time constant of the moving average: a sample's weight decays to 1/e after this time."))
 
 
 def observe(server, now_ns, latency_ns, outcome, in_flight, truth, memory, shared, params):
@@ -27,9 +27,9 @@ def observe(server, now_ns, latency_ns, outcome, in_flight, truth, memory, share
 @strategy(
     config=LeastResponseTime,
     title=N_("Least response time"),
-    family=N_("By latency and reports"),
-    description=N_("The server with the lowest average response time, times the requests it would have. It looks at all servers, and it "
-                   "remembers: a server that was slow once is avoided until the others are busy."),
+    family=N_("Latency and load reports"),
+    description=N_("Scans all servers and picks the lowest product of average response time and in-flight requests, counting the new "
+                   "request. A server that was once slow is avoided until the others are busy."),
     source="NGINX Plus R32, ngx_http_upstream_module, least_time last_byte (least average response time and least number of "
            "active connections)",
     observe=observe,

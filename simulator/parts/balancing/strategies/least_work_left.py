@@ -15,8 +15,9 @@ class LeastWorkLeft(Option):
     config=LeastWorkLeft,
     title=N_("Least work left"),
     family=N_("Reference"),
-    description=N_("The server where the request would wait least, computed from the demands of all requests there: as good as one "
-                   "central queue. No real balancer can know this; it is the baseline for the others."),
+    description=N_("Picks the server with the shortest queueing delay, computed from the service times of all its requests. Equivalent "
+                   "to a single central queue. No real balancer has this information, so it serves as a baseline for the other "
+                   "strategies."),
     source="M. Harchol-Balter, Performance Modeling and Design of Computer Systems, 2013, section 24.1",
     truthful=True,
 )

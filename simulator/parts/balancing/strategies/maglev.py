@@ -16,15 +16,15 @@ EISENBUD = "D. Eisenbud et al., Maglev: a fast and reliable software network loa
 class Maglev(Option):
     name: Literal["maglev"] = "maglev"
     table_size: int = quantity(
-        65_537, N_("Places in the table"), ge=3, le=5_000_011,
+        65_537, N_("Table size"), ge=3, le=5_000_011,
         source="Envoy 1.31, extensions.load_balancing_policies.maglev.v3.Maglev: table_size; Maglev itself: 65537",
-        about=N_("A prime. The larger, the more equal the shares, and the fewer sources move between servers that stay."))
+        about=N_("Must be prime. A larger table spreads the load more evenly and remaps fewer clients between the remaining servers."))
 
     @field_validator("table_size")
     @classmethod
     def _is_prime(cls, size: int) -> int:
         if any(size % divisor == 0 for divisor in range(2, int(size**0.5) + 1)):
-            raise ValueError(N_("The number of places must be a prime: only then does every server's order reach them all."))
+            raise ValueError(N_("The table size must be prime, so that every server's permutation covers all entries."))
         return size
 
 
@@ -36,9 +36,9 @@ def build(servers, weight, params, key):
 @strategy(
     config=Maglev,
     title=N_("Maglev"),
-    family=N_("By client"),
-    description=N_("A hash of the client's address is a place in a table, which the servers have filled in turns: shares as equal as can "
-                   "be. A change of the servers moves few other sources."),
+    family=N_("Client affinity"),
+    description=N_("Consistent hashing with a lookup table: the hash of the client address selects an entry. Servers fill the table in "
+                   "turn, so their shares are nearly equal. Adding or removing a server remaps few other clients."),
     source=EISENBUD,
     build=build,
     params=lambda config: (config.table_size,),

@@ -15,10 +15,9 @@ UNKNOWN = 1e18  # the cost of a busy server that has not answered yet: one probe
 class PeakEwma(Option):
     name: Literal["peak_ewma"] = "peak_ewma"
     decay_ms: float = quantity(10_000.0, N_("Decay time"), "ms", ge=1.0, le=3_600_000.0, source=FINAGLE,
-                               about=N_("How long a measured latency is remembered: its weight falls to 1/e "
-                                        "after this time."))
+                               about=N_("Time constant of the EWMA: a latency sample's weight decays to 1/e after this time."))
     choices: int = quantity(2, N_("Choices"), ge=1, le=16, source=FINAGLE,
-                            about=N_("How many different random servers are compared for each request."))
+                            about=N_("How many distinct random servers are compared for each request."))
 
 
 def observe(server, now_ns, latency_ns, outcome, in_flight, truth, memory, shared, params):
@@ -34,9 +33,9 @@ def observe(server, now_ns, latency_ns, outcome, in_flight, truth, memory, share
 @strategy(
     config=PeakEwma,
     title=N_("Peak EWMA"),
-    family=N_("By latency and reports"),
-    description=N_("Compares random servers by a moving average of their latency, quick to rise and slow to fall, "
-                   "times the requests in flight. It avoids slow servers, and for a while those that were slow."),
+    family=N_("Latency and load reports"),
+    description=N_("Compares random servers by their in-flight requests multiplied by a moving average of latency that rises quickly "
+                   "and decays slowly. Avoids servers that are slow or were slow recently."),
     source=FINAGLE,
     observe=observe,
     params=lambda config: (config.decay_ms * 1e6, config.choices),

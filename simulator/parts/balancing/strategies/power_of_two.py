@@ -17,16 +17,16 @@ class PowerOfTwo(Option):
                             about=N_("How many random servers are compared for each request."))
     replacement: bool = quantity(
         False, N_("With replacement"),
-        about=N_("On: the same server may be drawn twice. Off: the choices are different servers."),
+        about=N_("On: the same server can be sampled twice. Off: the sampled servers are distinct."),
     )
 
 
 @strategy(
     config=PowerOfTwo,
     title=N_("Power of two choices"),
-    family=N_("By load"),
-    description=N_("Draws two servers at random and takes the one with fewer requests in flight. "
-                   "Almost as good as looking at all of them."),
+    family=N_("Load-based"),
+    description=N_("Samples two servers at random and picks the one with fewer in-flight requests. Almost as good as scanning all "
+                   "servers."),
     source=MITZENMACHER,
     params=lambda config: (config.choices, config.replacement),
 )

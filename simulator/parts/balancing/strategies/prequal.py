@@ -24,17 +24,18 @@ SIZE_WANTED, RATE, REMOVALS, QUANTILE, AGE, DELTA = range(6)  # of `params`
 class Prequal(Option):
     name: Literal["prequal"] = "prequal"
     pool: int = quantity(16, N_("Probe pool"), ge=2, le=POOL_AT_MOST, source=WYDROWSKI,
-                         about=N_("How many answers of probes a balancer keeps."))
-    probe_rate: float = quantity(3.0, N_("Probes for a request"), ge=0.0, le=16.0, source=WYDROWSKI,
-                                 about=N_("Sent to different random servers; later requests use the answers."))
-    remove_rate: float = quantity(1.0, N_("Removals for a request"), ge=0.0, le=16.0, source=WYDROWSKI,
-                                  about=N_("Answers dropped for each request, in turn the oldest and the worst."))
-    q_rif: float = quantity(0.8408964152537145, N_("Quantile of hot"), ge=0.0, le=1.0, source=WYDROWSKI,
-                            about=N_("A server is hot if it has more requests in flight than this part of the servers probed lately. "
-                                     "0: only the load counts; 1: only the latency. Default: 2 ^ -0.25."))
-    age_ms: float = quantity(1000.0, N_("Longest age of an answer"), "ms", ge=0.001, le=3_600_000.0, source=WYDROWSKI)
-    delta: float = quantity(1.0, N_("Net rate of growth"), ge=0.0, le=100.0, source=WYDROWSKI,
-                            about=N_("An answer may be used (1 + this) / ((1 - pool / servers) x probes - removals) times."))
+                         about=N_("How many probe responses a balancer keeps."))
+    probe_rate: float = quantity(3.0, N_("Probes per request"), ge=0.0, le=16.0, source=WYDROWSKI,
+                                 about=N_("Probes go to distinct random servers; later requests use the responses."))
+    remove_rate: float = quantity(1.0, N_("Removals per request"), ge=0.0, le=16.0, source=WYDROWSKI,
+                                  about=N_("Probe responses removed from the pool per request, alternating between the oldest and the "
+                                           "worst."))
+    q_rif: float = quantity(0.8408964152537145, N_("Hot quantile"), ge=0.0, le=1.0, source=WYDROWSKI,
+                            about=N_("A server is hot if its in-flight requests exceed this quantile of recently probed servers. 0: "
+                                     "choose by load only; 1: by latency only. Default: 2 ^ -0.25."))
+    age_ms: float = quantity(1000.0, N_("Maximum probe age"), "ms", ge=0.001, le=3_600_000.0, source=WYDROWSKI)
+    delta: float = quantity(1.0, N_("Net pool growth rate"), ge=0.0, le=100.0, source=WYDROWSKI,
+                            about=N_("A probe response can be used (1 + rate) / ((1 - pool / servers) x probes - removals) times."))
 
 
 def step_of(load):
@@ -196,9 +197,10 @@ def take(shared, hot):
 @strategy(
     config=Prequal,
     title=N_("Prequal"),
-    family=N_("By latency and reports"),
-    description=N_("With each request a few servers are probed for their requests in flight and their expected latency. The next requests "
-                   "choose among the answers: the fastest server that is not hot, or else the least loaded one. Answers to probes arrive at once."),
+    family=N_("Latency and load reports"),
+    description=N_("Each request triggers probes of a few servers for their in-flight requests and estimated latency. Later requests go "
+                   "to the fastest probed server that is not hot, or to the least loaded if all are hot. Probe responses arrive "
+                   "instantly."),
     source=WYDROWSKI,
     served=served,
     params=lambda config: (config.pool, config.probe_rate, config.remove_rate, config.q_rif, config.age_ms * MS, config.delta),

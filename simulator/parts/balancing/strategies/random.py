@@ -15,8 +15,8 @@ class Random(Option):
 @strategy(
     config=Random,
     title=N_("Random"),
-    family=N_("At random or in turn"),
-    description=N_("Every server is equally likely, whatever it is doing. Knows nothing, costs nothing."),
+    family=N_("Random or round robin"),
+    description=N_("Picks a server uniformly at random, regardless of load. Needs no state and has no overhead."),
     source="",
 )
 def pick(k, now_ns, source, servers, count, in_flight, weight, truth, table, memory, shared, params, key):

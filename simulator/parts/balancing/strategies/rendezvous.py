@@ -16,9 +16,9 @@ class Rendezvous(Option):
 @strategy(
     config=Rendezvous,
     title=N_("Rendezvous hash"),
-    family=N_("By client"),
-    description=N_("Each pair of a source and a server has a score, and the highest wins (by weight). It needs no table, and only the "
-                   "sources of a server that leaves are reassigned. It looks at every server for every request."),
+    family=N_("Client affinity"),
+    description=N_("Computes a weighted score for each client and server pair and picks the highest. Needs no table, and removing a "
+                   "server remaps only its own clients. Scans all servers for every request."),
     source="D. Thaler, C. Ravishankar, Using name-based mappings to increase hit rates, IEEE/ACM ToN 6(1), 1998",
 )
 def pick(k, now_ns, source, servers, count, in_flight, weight, truth, table, memory, shared, params, key):

@@ -17,13 +17,13 @@ KETAMA = "libketama 0.1 (R. Jones, 2007): 40 hashes of 4 points a server"
 class Ring(Option):
     """What the strategies with a ring have in common."""
 
-    points: int = quantity(160, N_("Points per server"), ge=1, le=100_000, source=KETAMA,
-                           about=N_("For a server of weight 1. The more points, the more even the shares."))
+    points: int = quantity(160, N_("Virtual nodes per server"), ge=1, le=100_000, source=KETAMA,
+                           about=N_("Applies to a server of weight 1. More virtual nodes spread the load more evenly."))
     minimum_ring: int = quantity(
-        1024, N_("Smallest ring"), ge=1, le=8_388_608, source=ENVOY,
-        about=N_("When all points together are fewer, each server gets more; a change of servers then moves a few sources between the "
-                 "others, too."))
-    maximum_ring: int = quantity(8_388_608, N_("Largest ring"), ge=1, le=8_388_608, source=ENVOY)
+        1024, N_("Minimum ring size"), ge=1, le=8_388_608, source=ENVOY,
+        about=N_("If the ring would be smaller, each server gets more virtual nodes. Adding or removing a server then also remaps a few "
+                 "clients between the other servers."))
+    maximum_ring: int = quantity(8_388_608, N_("Maximum ring size"), ge=1, le=8_388_608, source=ENVOY)
 
 
 class RingHash(Ring):
@@ -40,9 +40,9 @@ def build(servers, weight, params, key):
 @strategy(
     config=RingHash,
     title=N_("Ring hash"),
-    family=N_("By client"),
-    description=N_("Each server has many points on a circle; the hash of the client's address is a place on it, and the next point "
-                   "decides. A server that joins or leaves moves only its own share of the sources."),
+    family=N_("Client affinity"),
+    description=N_("Consistent hashing: each server has many virtual nodes on a ring, and a request goes to the first virtual node "
+                   "after the hash of the client address. Adding or removing a server remaps only its own share of clients."),
     source=ENVOY,
     build=build,
     params=lambda config: (config.points, config.minimum_ring, config.maximum_ring),

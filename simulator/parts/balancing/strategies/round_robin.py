@@ -14,8 +14,8 @@ class RoundRobin(Option):
 @strategy(
     config=RoundRobin,
     title=N_("Round robin"),
-    family=N_("At random or in turn"),
-    description=N_("One server after the other, in order. Blind to slow servers and long queues."),
+    family=N_("Random or round robin"),
+    description=N_("Cycles through the servers in order, regardless of their speed or queue length."),
     source="",
 )
 def pick(k, now_ns, source, servers, count, in_flight, weight, truth, table, memory, shared, params, key):

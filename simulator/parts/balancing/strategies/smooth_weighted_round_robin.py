@@ -14,9 +14,9 @@ class SmoothWeightedRoundRobin(Option):
 @strategy(
     config=SmoothWeightedRoundRobin,
     title=N_("Smooth weighted round robin"),
-    family=N_("At random or in turn"),
-    description=N_("One server after the other, each as often as its weight says (speed times slots, unless it is set), spread evenly: "
-                   "weights 5, 1, 1 give a a b a c a a. Blind to what happens while it runs."),
+    family=N_("Random or round robin"),
+    description=N_("Cycles through the servers in proportion to their weights (by default, speed times slots), interleaved evenly: "
+                   "weights 5, 1, 1 give a a b a c a a. Does not react to the current load."),
     source="NGINX 1.27, ngx_http_upstream_module, round robin with weight (ngx_http_upstream_get_peer)",
 )
 def pick(k, now_ns, source, servers, count, in_flight, weight, truth, table, memory, shared, params, key):

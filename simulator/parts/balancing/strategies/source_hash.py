@@ -24,9 +24,9 @@ def build(servers, weight, params, key):
 @strategy(
     config=SourceHash,
     title=N_("Source hash"),
-    family=N_("By client"),
-    description=N_("A hash of the client's address modulo the number of servers (by weight): a source always meets the "
-                   "same server, until their number changes; then nearly all sources move."),
+    family=N_("Client affinity"),
+    description=N_("Hashes the client address modulo the number of servers (weighted). A client always reaches the same server until "
+                   "the number of servers changes, which remaps nearly all clients."),
     source="HAProxy 3.0, balance source with hash-type map-based (the default)",
     build=build,
 )

@@ -13,9 +13,9 @@ FIRST = ("round_robin", "random", "least_connections")
 class StickyCookie(Option):
     name: Literal["sticky_cookie"] = "sticky_cookie"
     first: Literal["round_robin", "random", "least_connections"] = quantity(
-        "round_robin", N_("First choice"), source="HAProxy 3.0, balance: roundrobin",
+        "round_robin", N_("Initial strategy"), source="HAProxy 3.0, balance: roundrobin",
         labels={"round_robin": N_("Round robin"), "random": N_("Random"), "least_connections": N_("Least connections")},
-        about=N_("How a source without a cookie, or whose server may not be chosen, gets one."))
+        about=N_("How a server is chosen for a client that has no cookie or whose server is unavailable."))
 
 
 def is_there(servers, count, wanted):
@@ -51,9 +51,9 @@ def first_choice(k, servers, count, in_flight, shared, how, key):
 @strategy(
     config=StickyCookie,
     title=N_("Sticky cookie"),
-    family=N_("By client"),
-    description=N_("A source carries a cookie that names its first server, and returns there as long as that server may be chosen. All "
-                   "balancers honour it. It needs sources that come back: see the number of sources."),
+    family=N_("Client affinity"),
+    description=N_("Sticky sessions: a cookie pins a client to its first server while that server is available. All balancers honour "
+                   "the cookie. Only has an effect with returning clients; see “Number of sources”."),
     source="HAProxy 3.0, cookie <name> insert indirect, with option redispatch",
     cookies=True,
     params=lambda config: (FIRST.index(config.first),),

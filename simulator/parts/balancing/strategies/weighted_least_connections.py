@@ -14,9 +14,9 @@ class WeightedLeastConnections(Option):
 @strategy(
     config=WeightedLeastConnections,
     title=N_("Weighted least connections"),
-    family=N_("By load"),
-    description=N_("The server with the fewest requests in flight for its weight (speed times slots, unless it is set). "
-                   "Among equals, smooth weighted round robin decides."),
+    family=N_("Load-based"),
+    description=N_("Picks the server with the fewest in-flight requests relative to its weight (by default, speed times slots). Ties "
+                   "are broken by smooth weighted round robin."),
     source="NGINX 1.27, ngx_http_upstream_module, least_conn",
 )
 def pick(k, now_ns, source, servers, count, in_flight, weight, truth, table, memory, shared, params, key):

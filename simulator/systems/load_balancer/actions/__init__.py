@@ -8,35 +8,35 @@ STATES = ("up", "down", "paused", "draining", "removed", "starting")
 UP, DOWN, PAUSED, DRAINING, REMOVED, STARTING = range(6)
 
 _ALIVE = ("up", "paused", "draining")
-_GONE_OR_DOWN = N_("{target} is {state}: there is nothing to stop.")
+_GONE_OR_DOWN = N_("{target} is {state}, so it cannot be stopped.")
 
 ACTIONS = (
     ActionSpec("crash", N_("Crash"), "server|balancer", _ALIVE, _GONE_OR_DOWN, shortcut="c",
                done=N_("crashed {target}; requests failed: {count}")),
     ActionSpec("restart", N_("Restart"), "server|balancer", ("down",),
-               N_("{target} is {state}: only a crashed node restarts."), shortcut="r", done=N_("restarted {target}")),
+               N_("{target} is {state}: only a crashed node can be restarted."), shortcut="r", done=N_("restarted {target}")),
     ActionSpec("slow", N_("Slow down"), "server", ("up", "down", "paused", "draining"),
-               N_("{target} is {state}: it cannot be slowed."), shortcut="s",
+               N_("{target} is {state} and cannot be slowed down."), shortcut="s",
                params=(Param("factor", N_("Slowdown factor"), 5.0, 0.01, 1000.0),),
-               done=N_("{target} is now {factor} times slower than its speed")),
-    ActionSpec("pause", N_("Pause"), "server", ("up",), N_("{target} is {state}: only a server that is up can pause."),
-               shortcut="z", done=N_("paused {target}; requests waiting there: {count}")),
-    ActionSpec("resume", N_("Resume"), "server", ("paused",), N_("{target} is {state}: only a paused server resumes."),
+               done=N_("{target} is now {factor} times slower than normal")),
+    ActionSpec("pause", N_("Pause"), "server", ("up",), N_("{target} is {state}: only a running server can be paused."),
+               shortcut="z", done=N_("paused {target}; requests queued: {count}")),
+    ActionSpec("resume", N_("Resume"), "server", ("paused",), N_("{target} is {state}: only a paused server can be resumed."),
                shortcut="z", done=N_("resumed {target}")),
-    ActionSpec("drain", N_("Drain"), "server", ("up",), N_("{target} is {state}: only a server that is up drains."),
-               shortcut="d", done=N_("draining {target}; requests left to finish: {count}")),
-    ActionSpec("undrain", N_("End draining"), "server", ("draining",), N_("{target} is {state}: it is not draining."),
-               shortcut="d", done=N_("{target} takes requests again")),
+    ActionSpec("drain", N_("Drain"), "server", ("up",), N_("{target} is {state}: only a running server can be drained."),
+               shortcut="d", done=N_("draining {target}; requests remaining: {count}")),
+    ActionSpec("undrain", N_("Stop draining"), "server", ("draining",), N_("{target} is {state}, not draining."),
+               shortcut="d", done=N_("{target} accepts requests again")),
     ActionSpec("remove", N_("Remove"), "server", ("up", "down", "paused", "draining", "starting"),
-               N_("{target} is already removed."), shortcut="Delete", done=N_("removed {target}; requests failed: {count}")),
-    ActionSpec("resize", N_("Change its size"), "server", ("up", "down", "paused", "draining"),
-               N_("{target} is {state}: it cannot be resized."), shortcut="g",
-               params=(Param("speed", N_("New speed"), 2.0, 0.001, 64.0), Param("downtime_s", N_("Downtime in s"), 30.0, 0.0, 86_400.0)),
-               done=N_("{target} comes back after {downtime_s} s with speed {speed}; requests failed: {count}")),
+               N_("{target} has already been removed."), shortcut="Delete", done=N_("removed {target}; requests failed: {count}")),
+    ActionSpec("resize", N_("Resize"), "server", ("up", "down", "paused", "draining"),
+               N_("{target} is {state} and cannot be resized."), shortcut="g",
+               params=(Param("speed", N_("New speed"), 2.0, 0.001, 64.0), Param("downtime_s", N_("Downtime (s)"), 30.0, 0.0, 86_400.0)),
+               done=N_("{target} restarts after {downtime_s} s with speed {speed}; requests failed: {count}")),
     ActionSpec("add_server", N_("Add a server"), shortcut="a", done=N_("added {target}"),
                params=(Param("speed", N_("Speed"), 1.0, 0.001, 1000.0),
                        Param("slots", N_("Slots"), 1, 1, 1000, integer=True))),
-    ActionSpec("rate", N_("Change the load"), shortcut="l", done=N_("requests now arrive at {factor} times their rate"),
+    ActionSpec("rate", N_("Change the load"), shortcut="l", done=N_("requests now arrive at {factor} times the base rate"),
                params=(Param("factor", N_("Load factor"), 2.0, 0.0, 1000.0),)),
 )
 BY_KIND = {spec.kind: spec for spec in ACTIONS}

@@ -11,7 +11,7 @@ import numpy as np
 
 from simulator.engine.action import Action, ActionRefused, ActionSpec, check_params
 from simulator.engine.clock import MS, NEVER, S
-from simulator.engine.recorded_words import recorded
+from simulator.engine.recorded_words import sentence
 from simulator.engine.words import N_
 from simulator.parts.balancing.strategies import NOTES
 from simulator.parts.load import laws
@@ -40,7 +40,7 @@ def perform(run, action: Action) -> None:
     values = {"target": action.target} | params | (_effects[action.kind](run, server, params) or {})
     values = {name: f"{value:g}" if isinstance(value, float) else value for name, value in values.items()}
     run.trace.row("actions", {"at_ns": run.now_ns, "kind": action.kind, "target": action.target, "params": params,
-                              "said": recorded(spec.done).format(**values), "values": values})
+                              "said": sentence(spec.done, values), "values": values})
     run.kernel(run.now_ns)
 
 
@@ -52,7 +52,7 @@ def check(action: Action, server_states: list[str], balancer_states: list[str]) 
     spec = BY_KIND.get(action.kind)
     if spec is None:
         kinds = ", ".join(BY_KIND)
-        raise ActionRefused("kind", N_("There is no Action {kind}; there are: {kinds}."), kind=action.kind, kinds=kinds)
+        raise ActionRefused("kind", N_("Unknown action {kind}. Available actions: {kinds}."), kind=action.kind, kinds=kinds)
     server = _target(spec, action.target, server_states, balancer_states)
     return spec, server, check_params(spec, action.params)
 
@@ -66,11 +66,11 @@ def _target(spec: ActionSpec, target: str, server_states: list[str], balancer_st
     if spec.suits("balancer") and re.fullmatch(r"balancer-(0|[1-9]\d{0,5})", target):
         b = int(target[9:])
         if b >= len(balancer_states):
-            sentence = N_("There is no balancer called “{target}”; there are balancer-0 to balancer-{last}.")
+            sentence = N_("Unknown balancer “{target}”. Use balancer-0 to balancer-{last}.")
             raise ActionRefused("target", sentence, target=target, last=len(balancer_states) - 1)
         return _unless_refused(spec, target, balancer_states[b], BALANCER_FROM + b)
     if not re.fullmatch(r"server-(0|[1-9]\d{0,5})", target) or int(target[7:]) >= len(server_states):
-        sentence = N_("There is no server called “{target}”; there are server-0 to server-{last}.")
+        sentence = N_("Unknown server “{target}”. Use server-0 to server-{last}.")
         raise ActionRefused("target", sentence, target=target, last=len(server_states) - 1)
     return _unless_refused(spec, target, server_states[int(target[7:])], int(target[7:]))
 
@@ -245,9 +245,9 @@ def _resize(run, server: int, params: dict) -> dict:
 def _add_server(run, _server: int, params: dict) -> dict:
     count = len(run.state.nodes)
     if count >= SERVERS_AT_MOST:
-        raise ActionRefused("kind", N_("There may be at most {most:,} servers in all."), most=SERVERS_AT_MOST)
+        raise ActionRefused("kind", N_("The total number of servers is limited to {most:,}."), most=SERVERS_AT_MOST)
     if len(run.state.slots) + params["slots"] > SLOTS_AT_MOST:
-        raise ActionRefused("params.slots", N_("There may be at most {most:,} slots in all."), most=SLOTS_AT_MOST)
+        raise ActionRefused("params.slots", N_("The total number of slots is limited to {most:,}."), most=SLOTS_AT_MOST)
     run.state = states.with_servers(run.state, [(params["speed"], params["slots"], None, 0)], run.now_ns)
     run.deed(BEGIN_LIFE, count)
     _changed(run, count)

@@ -26,75 +26,75 @@ SLOTS_AT_MOST = 100_000
 class ServerGroup(Option, title=N_("Servers")):
     __doc__ = N_("A group of identical servers.")
 
-    count: int = quantity(1, N_("Number"), ge=1, le=SERVERS_AT_MOST)
+    count: int = quantity(1, N_("Count"), ge=1, le=SERVERS_AT_MOST)
     speed: float = quantity(1.0, N_("Speed"), ge=0.001, le=1000,
-                            about=N_("A server of speed 2 does the same work in half the time."))
+                            about=N_("A server with speed 2 does the same work in half the time."))
     slots: int = quantity(1, N_("Slots"), ge=1, le=1000,
-                          about=N_("How many requests a server works on at once, each at its full speed."))
+                          about=N_("How many requests a server processes concurrently, each at full speed."))
     weight: float | None = quantity(
         None, N_("Weight"), ge=0.001, le=1_000_000, source=WEIGHTS, only_set=True,
-        about=N_("The weight of each of these servers, for strategies that use weights. Empty: its capacity, speed times slots."))
+        about=N_("The weight of each server in this group, for weighted strategies. Empty: its capacity (speed times slots)."))
     queue_limit: int | None = quantity(None, N_("Queue limit"), ge=0, le=1_000_000_000,
-                                       about=N_("Requests that may wait at a server; one more is rejected. "
-                                                "Empty: no limit."))
-    zone: int = quantity(1, N_("Zone"), ge=1, le=16, about=N_("The zone that they are in; the first zone is 1."))
+                                       about=N_("Maximum queue length per server; further requests are rejected. Empty: no limit."))
+    zone: int = quantity(1, N_("Zone"), ge=1, le=16, about=N_("The zone of these servers, numbered from 1."))
     discipline: Literal["fifo", "sharing", "priority"] = quantity(
-        "fifo", N_("Order of service"), labels=DISCIPLINES,
-        about=N_("Processor sharing: all requests there are worked on at once, each slot's speed shared evenly. By priority: "
-                 "the highest first among those that wait; what has begun is not interrupted."),
+        "fifo", N_("Queue discipline"), labels=DISCIPLINES,
+        about=N_("Processor sharing: all requests are processed concurrently and share the slots equally. By priority: the queued "
+                 "request with the highest priority goes first, without preemption."),
         source="L. Kleinrock, Queueing Systems, volume 2, 1976")
-    stops: Stops = quantity(Stops(), N_("Stops"))
-    slowness: Slowness = quantity(Slowness(), N_("Episodes of slowness"))
+    stops: Stops = quantity(Stops(), N_("GC pauses"))
+    slowness: Slowness = quantity(Slowness(), N_("Correlated slowdowns"))
     warm_up: WarmUp = quantity(WarmUp(), N_("Warm-up"))
 
 
 class Retries(Option, title=N_("Retries")):
-    __doc__ = N_("What happens when an attempt has failed.")
+    __doc__ = N_("How failed attempts are retried.")
 
     retries: int = quantity(0, N_("Retries"), ge=0, le=10, source=ENVOY_ROUTER,
-                            about=N_("Largest number of further attempts. 0: none."))
+                            about=N_("Maximum number of retries per request. 0: no retries."))
     retrier: Literal["balancer", "client"] = quantity(
-        "balancer", N_("Who retries"), labels={"balancer": N_("The balancer"), "client": N_("The client")})
+        "balancer", N_("Retried by"), labels={"balancer": N_("Balancer"), "client": N_("Client")})
     retry_on: list[Literal["timeout", "crashed", "refused", "rejected", "no_server", "overflow", "limited", "dropped",
                            "lost"]] = quantity(
         ["timeout", "crashed", "refused", "rejected"], N_("Retry on"), max_length=9,
         about=N_("Which failures are retried."))
     try_timeout_ms: float | None = quantity(
-        None, N_("Time limit of an attempt"), "ms", ge=0.001, le=86_400_000, source=ENVOY_ROUTER,
-        about=N_("An attempt that takes longer counts as failed; its server is not told. Empty: no limit."))
-    backoff_ms: float = quantity(25.0, N_("Back-off"), "ms", ge=0, le=3_600_000, source=ENVOY_ROUTER,
-                                 about=N_("The wait before retry n is a random part of (2^n - 1) times this."))
-    backoff_most_ms: float = quantity(250.0, N_("Longest back-off"), "ms", ge=0, le=3_600_000, source=ENVOY_ROUTER)
+        None, N_("Per-attempt timeout"), "ms", ge=0.001, le=86_400_000, source=ENVOY_ROUTER,
+        about=N_("An attempt that takes longer counts as failed; the server is not notified. Empty: no timeout."))
+    backoff_ms: float = quantity(25.0, N_("Backoff"), "ms", ge=0, le=3_600_000, source=ENVOY_ROUTER,
+                                 about=N_("Exponential backoff with jitter: retry n waits a random time of up to (2^n - 1) times this "
+                                          "value."))
+    backoff_most_ms: float = quantity(250.0, N_("Max backoff"), "ms", ge=0, le=3_600_000, source=ENVOY_ROUTER)
     budget: float | None = quantity(
         None, N_("Retry budget"), ge=0, le=1, source=f"{ENVOY_BREAKERS}.RetryBudget, budget_percent",
-        about=N_("Largest number of retries under way, as a share of the requests in the system; Envoy's default is 0.2 once this is "
-                 "switched on. Empty: no budget."))
-    concurrent_at_least: int = quantity(3, N_("Retries always allowed"), ge=0, le=1_000_000,
+        about=N_("Maximum concurrent retries, as a fraction of the requests in the system. When enabled, Envoy's default is 0.2. Empty: "
+                 "no retry budget."))
+    concurrent_at_least: int = quantity(3, N_("Minimum retry concurrency"), ge=0, le=1_000_000,
                                         source=f"{ENVOY_BREAKERS}.RetryBudget, min_retry_concurrency",
-                                        about=N_("This many retries may be under way, whatever the budget says."))
+                                        about=N_("This many concurrent retries are always allowed, regardless of the retry budget."))
     bucket: float | None = quantity(
         None, N_("Tokens per request"), ge=0, le=10, source=FINAGLE_BUDGET,
-        about=N_("A retry takes a token from a bucket; without a token there is no retry. Each request adds this fraction of a token. "
-                 "Finagle: 0.2. Empty: no bucket."))
-    bucket_rate_per_s: float = quantity(10.0, N_("Tokens each second"), "1/s", ge=0, le=1_000_000, source=FINAGLE_BUDGET,
-                                        about=N_("Tokens added each second, whatever the load."))
-    bucket_most: float = quantity(100.0, N_("Bucket"), ge=1, le=1_000_000_000, source=FINAGLE_BUDGET,
-                                  about=N_("Size of the bucket, which starts full: the tokens of 10 s."))
+        about=N_("Each retry takes a token from a token bucket and is skipped if the bucket is empty. Each request adds this fraction "
+                 "of a token. Finagle: 0.2. Empty: no token bucket."))
+    bucket_rate_per_s: float = quantity(10.0, N_("Tokens per second"), "1/s", ge=0, le=1_000_000, source=FINAGLE_BUDGET,
+                                        about=N_("Tokens added per second, regardless of load."))
+    bucket_most: float = quantity(100.0, N_("Bucket size"), ge=1, le=1_000_000_000, source=FINAGLE_BUDGET,
+                                  about=N_("Capacity of the token bucket, which starts full. The default holds 10 s of tokens."))
 
 
 class Hedging(Option, title=N_("Hedging")):
-    __doc__ = N_("One more attempt while the first is still under way; the first good answer counts.")
+    __doc__ = N_("Sends another attempt while the first is still in flight and uses the first successful response.")
 
     after_ms: float | None = quantity(
-        None, N_("Hedge after"), "ms", ge=0, le=3_600_000, source="J. Dean, L. A. Barroso, The tail at scale, Comm. ACM 56(2), 2013",
-        about=N_("How long to wait for the answer before the first hedge, and then before each further one. Empty: no hedges."))
+        None, N_("Hedging delay"), "ms", ge=0, le=3_600_000, source="J. Dean, L. A. Barroso, The tail at scale, Comm. ACM 56(2), 2013",
+        about=N_("How long to wait for a response before sending each hedged request. Empty: no hedging."))
     cancel: Literal["never", "on_answer", "on_start"] = quantity(
-        "never", N_("Cancel the others"),
-        labels={"never": N_("Never"), "on_answer": N_("With the answer"), "on_start": N_("When one begins (tied requests)")},
+        "never", N_("Cancel other attempts"),
+        labels={"never": N_("Never"), "on_answer": N_("On the first response"), "on_start": N_("When one starts (tied requests)")},
         source="J. Dean, L. A. Barroso, The tail at scale, Comm. ACM 56(2), 2013",
-        about=N_("When servers learn that the other attempts need not begin; those that have begun continue. Only where the balancer "
-                 "makes the attempts."))
-    hedges: int = quantity(1, N_("Hedges"), ge=1, le=10, about=N_("Largest number of further attempts."))
+        about=N_("When the other attempts are cancelled. Attempts already in service continue. Applies only when the balancer sends the "
+                 "attempts."))
+    hedges: int = quantity(1, N_("Hedges"), ge=1, le=10, about=N_("Maximum number of additional attempts."))
 
 
 @chooses
@@ -102,9 +102,9 @@ class Config(Option, title=N_("Load balancer")):
     __doc__ = N_("A load balancer and its servers.")
 
     arrivals: Arrivals = quantity(Poisson(), N_("Arrivals"), about=N_("When requests are sent."))
-    service: Service = quantity(Exponential(), N_("Service"), about=N_("How much work each request needs."))
+    service: Service = quantity(Exponential(), N_("Service"), about=N_("The service time of each request."))
     servers: list[ServerGroup] = quantity([ServerGroup(count=10)], N_("Servers"), min_length=1, max_length=100,
-                                          about=N_("Groups of identical servers, at most 1,000 servers in all."))
+                                          about=N_("Groups of identical servers, up to 1,000 servers in total."))
     strategy: Balancing = quantity(strategies()["power_of_two"].config(), N_("Strategy"),
                                    about=N_("How the balancer chooses a server."))
     balancers: Balancers = quantity(Balancers(), N_("Balancers"))
@@ -116,49 +116,50 @@ class Config(Option, title=N_("Load balancer")):
     outliers: Outliers = quantity(Outliers(), N_("Outlier ejection"))
     panic_share: float = quantity(
         0.0, N_("Panic threshold"), ge=0, le=1, source=ENVOY_PANIC,
-        about=N_("While the share of servers that may be chosen is below this, a balancer uses all of them, because the few left would be "
-                 "overwhelmed. Envoy: 0.5. 0: never."))
+        about=N_("When the fraction of healthy servers falls below this threshold, the balancer routes to all servers so that the "
+                 "remaining ones are not overwhelmed. Envoy: 0.5. 0: disabled."))
     slow_start: SlowStart = quantity(SlowStart(), N_("Slow start"))
     breakers: Breakers = quantity(Breakers(), N_("Circuit breakers"))
     rate_limit: RateLimit = quantity(RateLimit(), N_("Rate limit"))
     shedding: Shedding = quantity(Shedding(), N_("Load shedding"))
     classes: list[RequestClass] = quantity(
-        [], N_("Classes of requests"), max_length=CLASSES_AT_MOST,
-        about=N_("Requests that differ in their work, priority or servers. None: all requests are alike."))
+        [], N_("Request classes"), max_length=CLASSES_AT_MOST,
+        about=N_("Classes can differ in service time, priority or server group. Without classes, all requests are treated alike."))
     attacks: list[Attack] = quantity([], N_("Attacks"), max_length=ATTACKS_AT_MOST,
-                                     about=N_("Requests on top of all others, each attack with its own time, rate and sources."))
-    fan_out: int = quantity(1, N_("Parts of a request"), ge=1, le=FAN_OUT_AT_MOST,
+                                     about=N_("Extra requests on top of the normal load. Each attack has its own timing, rate and "
+                                              "sources."))
+    fan_out: int = quantity(1, N_("Fan-out"), ge=1, le=FAN_OUT_AT_MOST,
                             source="J. Dean, L. A. Barroso, The tail at scale, Comm. ACM 56(2), 2013",
-                            about=N_("The balancer splits each request into this many parts and chooses a server for each; the request is "
-                                     "over when all have answered."))
+                            about=N_("The balancer splits each request into this many sub-requests and picks a server for each. The "
+                                     "request completes when all of them have returned."))
     scaling: Scaling = quantity(Scaling(), N_("Autoscaler"))
-    client_delay: Delay = quantity(NoDelay(), N_("Delay between client and balancer"), about=N_("Each way."))
-    server_delay: Delay = quantity(NoDelay(), N_("Delay between balancer and server"), about=N_("Each way."))
+    client_delay: Delay = quantity(NoDelay(), N_("Delay between client and balancer"), about=N_("In each direction."))
+    server_delay: Delay = quantity(NoDelay(), N_("Delay between balancer and server"), about=N_("In each direction."))
     timeout_ms: float | None = quantity(
         None, N_("Timeout"), "ms", ge=0.001, le=86_400_000,
-        about=N_("The client gives up this long after sending. The server is not told and finishes the work anyway. Empty: it waits for "
-                 "ever."))
+        about=N_("The client times out this long after sending a request. The server is not notified and still completes the work. "
+                 "Empty: no timeout."))
     drain_limit_ms: float | None = quantity(
-        None, N_("Draining limit"), "ms", ge=1, le=86_400_000,
+        None, N_("Drain timeout"), "ms", ge=1, le=86_400_000,
         source="AWS Elastic Load Balancing, Application Load Balancers, User Guide 2024, deregistration_delay.timeout_seconds",
-        about=N_("Requests still left on a draining server after this time fail: its connections are closed. AWS: 300 s. Empty: no limit."))
+        about=N_("After this time, a draining server's connections are closed and its remaining requests fail. AWS: 300 s. Empty: no "
+                 "limit."))
     graceful_stop_s: float | None = quantity(
         None, N_("Graceful stop"), "s", ge=0, le=86_400, source="Grafana k6, Scenarios, Graceful stop, gracefulStop", only_set=True,
-        about=N_("When the duration is over, no new request is sent, and requests in flight get at most this long to finish. Outcomes and "
-                 "latencies include them; rates, utilisation and stability cover the duration only. No effect with closed clients or while "
-                 "an attack lasts. Empty: they stay unfinished."))
+        about=N_("At the end of the run, no new requests are sent and in-flight requests get up to this long to finish. They count "
+                 "towards outcomes and latencies; rates, utilisation and stability cover only the run's duration. Has no effect with "
+                 "closed-loop clients or during an attack. Empty: they remain unfinished."))
     detection_ms: float = quantity(
         500.0, N_("Detection time"), "ms", ge=0, le=3_600_000, source=CHOSEN,
-        about=N_("How long after a crash the balancer stops choosing the server, and how long after a restart "
-                 "it starts again."))
+        about=N_("How long the balancer takes to remove a crashed server from rotation, and to add it back after a restart."))
 
     @field_validator("servers")
     @classmethod
     def _not_too_many(cls, groups: list[ServerGroup]) -> list[ServerGroup]:
         if sum(group.count for group in groups) > SERVERS_AT_MOST:
-            raise ValueError(N_("There may be at most 1,000 servers in all."))
+            raise ValueError(N_("The total number of servers is limited to 1,000."))
         if sum(group.count * group.slots for group in groups) > SLOTS_AT_MOST:
-            raise ValueError(N_("There may be at most 100,000 slots in all."))
+            raise ValueError(N_("The total number of slots is limited to 100,000."))
         return groups
 
     @field_validator("classes")
@@ -168,14 +169,15 @@ class Config(Option, title=N_("Load balancer")):
         if by_chance and not any(one.share > 0 for one in by_chance):
             raise ValueError(N_("At least one class must have a share above 0."))
         if endpoints and "arrivals" in info.data and info.data["arrivals"].law != "recorded":
-            raise ValueError(N_("Only recorded arrivals have endpoints."))
+            raise ValueError(N_("Endpoints require recorded arrivals."))
         if len(set(endpoints)) < len(endpoints):
             raise ValueError(N_("Two classes have the same endpoint."))
         if any(one.group is not None and one.group > len(info.data.get("servers", [])) for one in classes):
-            raise ValueError(N_("A class names a group of servers that is not there."))
+            raise ValueError(N_("A request class refers to a server group that does not exist."))
         strategy = info.data.get("strategy")
         if any(one.group is not None for one in classes) and strategy and strategies()[strategy.name].build:
-            raise ValueError(N_("This strategy keeps one table of all servers, so no class can have its own group of servers."))
+            raise ValueError(N_("This strategy uses a single lookup table for all servers, so request classes cannot have their own "
+                                "server groups."))
         return classes
 
     @field_validator("fan_out")
@@ -184,10 +186,10 @@ class Config(Option, title=N_("Load balancer")):
         retries, hedging = info.data.get("retries"), info.data.get("hedging")
         tried = retries and hedging and (retries.retries or retries.try_timeout_ms is not None or hedging.after_ms is not None)
         if fan_out > 1 and "balancers" in info.data and info.data["balancers"].cache.on:
-            raise ValueError(N_("A cache cannot keep the parts of a request."))
+            raise ValueError(N_("The response cache cannot be combined with fan-out."))
         if fan_out > 1 and tried:
-            raise ValueError(N_("The parts of a request are tried only once: they allow no retries, no hedges and no time limit of an "
-                                "attempt."))
+            raise ValueError(N_("Fan-out cannot be combined with retries, hedging or a per-attempt timeout: each sub-request is sent "
+                                "only once."))
         return fan_out
 
     @field_validator("service")
@@ -195,5 +197,5 @@ class Config(Option, title=N_("Load balancer")):
     def _demands_are_recorded(cls, service: Service, info) -> Service:
         arrivals = info.data.get("arrivals")
         if service.law == "recorded" and arrivals is not None and arrivals.law != "recorded":
-            raise ValueError(N_("Recorded service needs recorded arrivals."))
+            raise ValueError(N_("Recorded service times require recorded arrivals."))
         return service

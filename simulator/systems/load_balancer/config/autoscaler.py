@@ -9,24 +9,24 @@ HPA = "Kubernetes 1.31, Horizontal Pod Autoscaling"
 
 
 class Scaling(Option, title=N_("Autoscaler")):
-    __doc__ = N_("Adds servers when the existing ones are too busy, and removes some when they are not busy enough.")
+    __doc__ = N_("Adds servers when utilisation is above the target and removes servers when it is below.")
 
-    maximum: int | None = quantity(None, N_("Most servers"), ge=1, le=1000, about=N_("Empty: no autoscaler."))
-    minimum: int = quantity(1, N_("Fewest servers"), ge=1, le=1000)
-    target: float = quantity(0.6, N_("Target"), ge=0.01, le=1.0, source=CHOSEN,
-                             about=N_("The share of the slots that should be busy: servers wanted = current servers x busy share / "
+    maximum: int | None = quantity(None, N_("Maximum servers"), ge=1, le=1000, about=N_("Empty: no autoscaler."))
+    minimum: int = quantity(1, N_("Minimum servers"), ge=1, le=1000)
+    target: float = quantity(0.6, N_("Target utilisation"), ge=0.01, le=1.0, source=CHOSEN,
+                             about=N_("The fraction of slots that should be busy: desired servers = current servers x utilisation / "
                                       "target."))
-    every_s: float = quantity(15.0, N_("Decides every"), "s", ge=1, le=86_400, source=f"{HPA}, sync period")
+    every_s: float = quantity(15.0, N_("Evaluation interval"), "s", ge=1, le=86_400, source=f"{HPA}, sync period")
     tolerance: float = quantity(0.1, N_("Tolerance"), ge=0, le=1, source=f"{HPA}, tolerance",
-                                about=N_("Nothing changes while busy share / target differs from 1 by less than this."))
-    start_s: float = quantity(30.0, N_("Start-up time of a server"), "s", ge=0, le=86_400, source=CHOSEN,
-                              about=N_("How long after its order a server takes its first request. It costs money from the order on."))
-    calm_s: float = quantity(300.0, N_("Calm before removing"), "s", ge=0, le=86_400, source=f"{HPA}, downscale stabilization",
-                             about=N_("Servers are removed only down to the largest number that was wanted within this time."))
+                                about=N_("No scaling occurs while utilisation / target is within this tolerance of 1."))
+    start_s: float = quantity(30.0, N_("Server startup time"), "s", ge=0, le=86_400, source=CHOSEN,
+                              about=N_("Time from launching a server until it accepts requests. It is billed from launch."))
+    calm_s: float = quantity(300.0, N_("Scale-down stabilisation window"), "s", ge=0, le=86_400, source=f"{HPA}, downscale stabilization",
+                             about=N_("The autoscaler never scales down below the highest desired server count in this window."))
 
     @field_validator("minimum")
     @classmethod
     def _not_above_the_most(cls, minimum: int, info) -> int:
         if info.data.get("maximum") is not None and minimum > info.data["maximum"]:
-            raise ValueError(N_("The fewest servers must not be more than the most servers."))
+            raise ValueError(N_("The minimum number of servers must not exceed the maximum."))
         return minimum

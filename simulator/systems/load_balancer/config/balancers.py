@@ -15,71 +15,74 @@ NGINX_CACHE = "NGINX 1.26, ngx_http_proxy_module, proxy_cache_path, proxy_cache_
 
 
 class Ideal(Option, title=N_("Ideal")):
-    __doc__ = N_("It chooses instantly, and its capacity is unlimited.")
+    __doc__ = N_("Routes requests instantly and has unlimited capacity.")
 
     name: Literal["ideal"] = "ideal"
 
 
 class Layer7(Option, title=N_("Software, layer 7")):
-    __doc__ = N_("A proxy that reads each request: its cores are a queue of their own.")
+    __doc__ = N_("A reverse proxy that parses each request. Requests queue for its CPU cores.")
 
     name: Literal["layer_7"] = "layer_7"
     cores: int = quantity(4, N_("Cores"), ge=1, le=256)
-    request_ms: float = quantity(0.05, N_("Work for a request"), "ms", ge=0, le=60_000)
-    handshake_ms: float = quantity(0.0, N_("Work for a TLS handshake"), "ms", ge=0, le=60_000,
-                                   about=N_("For each new connection of a client. 0: no TLS."))
+    request_ms: float = quantity(0.05, N_("CPU time per request"), "ms", ge=0, le=60_000)
+    handshake_ms: float = quantity(0.0, N_("CPU time per TLS handshake"), "ms", ge=0, le=60_000,
+                                   about=N_("Per new client connection. 0: no TLS."))
     keep_alive_s: float = quantity(75.0, N_("Keep-alive"), "s", ge=0, le=86_400, source=NGINX_CORE,
-                                   about=N_("A source's connection is kept this long after its last request."))
-    authentication_ms: float = quantity(0.0, N_("Work for authentication"), "ms", ge=0, le=60_000, about=N_("For each request."))
+                                   about=N_("How long a client's connection stays open after its last request."))
+    authentication_ms: float = quantity(0.0, N_("CPU time for authentication"), "ms", ge=0, le=60_000, about=N_("Per request."))
     connections: int | None = quantity(
-        None, N_("Connections to a server"), ge=1, le=1_000_000, source="HAProxy 3.0, Configuration manual, 5.2, maxconn",
-        about=N_("Open connections of each balancer; a request that finds none free waits for one. Empty: no limit."))
+        None, N_("Connections per server"), ge=1, le=1_000_000, source="HAProxy 3.0, Configuration manual, 5.2, maxconn",
+        about=N_("Connection pool size at each balancer. Requests queue when no connection is free. Empty: no limit."))
     pending: int | None = quantity(
-        None, N_("Waiting for a connection"), ge=0, le=1_000_000_000, source="Envoy 1.31, Circuit breaking, max_pending_requests",
-        about=N_("Limit of each balancer; any more are refused (overflow). Envoy: 1024. Empty: no limit."))
-    transfer_ms: float = quantity(0.0, N_("Transfer of an answer"), "ms", ge=0, le=3_600_000,
-                                  about=N_("How long an answer takes on the client's line, uncompressed."))
-    compression_ms: float | None = quantity(None, N_("Work for compression"), "ms", ge=0, le=60_000,
-                                            about=N_("For each successful answer. Empty: answers are not compressed."))
-    compressed_to: float = quantity(0.3, N_("Compressed to"), gt=0, le=1, about=N_("Size of a compressed answer, as a share of its "
-                                                                                   "original size."))
+        None, N_("Maximum pending requests"), ge=0, le=1_000_000_000, source="Envoy 1.31, Circuit breaking, max_pending_requests",
+        about=N_("Requests that can wait for a connection at each balancer; further requests are rejected (overflow). Envoy: 1024. "
+                 "Empty: no limit."))
+    transfer_ms: float = quantity(0.0, N_("Response transfer time"), "ms", ge=0, le=3_600_000,
+                                  about=N_("Time to send an uncompressed response over the client's link."))
+    compression_ms: float | None = quantity(None, N_("Compression CPU time"), "ms", ge=0, le=60_000,
+                                            about=N_("Per successful response. Empty: no compression."))
+    compressed_to: float = quantity(0.3, N_("Compression ratio"), gt=0, le=1, about=N_(
+        "Size of a compressed response as a fraction of its original size."))
 
 
 class Layer4(Option, title=N_("Software, layer 4")):
-    __doc__ = N_("It forwards packets: all requests of a connection go to the server that was chosen for the first one.")
+    __doc__ = N_("Forwards packets. All requests on a connection go to the server chosen for its first request.")
 
     name: Literal["layer_4"] = "layer_4"
-    forward_ms: float = quantity(0.005, N_("Forwarding delay"), "ms", ge=0, le=60_000, about=N_("Each way."))
-    keep_alive_s: float = quantity(350.0, N_("Idle time-out"), "s", ge=0, le=86_400, source=NLB,
-                                   about=N_("A source's connection is forgotten this long after its last request."))
+    forward_ms: float = quantity(0.005, N_("Forwarding delay"), "ms", ge=0, le=60_000, about=N_("In each direction."))
+    keep_alive_s: float = quantity(350.0, N_("Idle timeout"), "s", ge=0, le=86_400, source=NLB,
+                                   about=N_("A client's connection expires this long after its last request."))
 
 
 class Hardware(Option, title=N_("Hardware")):
-    __doc__ = N_("A box with a near-constant forwarding delay and ceilings: what is above them is dropped.")
+    __doc__ = N_("An appliance with near-constant forwarding delay and fixed throughput limits. Excess traffic is dropped.")
 
     name: Literal["hardware"] = "hardware"
-    forward_ms: float = quantity(0.02, N_("Forwarding delay"), "ms", ge=0, le=60_000, about=N_("Each way."))
-    packets_per_request: int = quantity(10, N_("Packets of a request"), ge=1, le=100_000)
-    packets_per_s: float | None = quantity(None, N_("Packets a second"), "1/s", ge=1, le=1e10,
-                                           about=N_("A token bucket that holds a tenth of a second. Empty: no ceiling."))
-    connections_per_s: float | None = quantity(None, N_("New connections a second"), "1/s", ge=1, le=1e9,
-                                               about=N_("A token bucket that holds a tenth of a second. Empty: no ceiling."))
-    handshakes_per_s: float | None = quantity(None, N_("TLS handshakes a second"), "1/s", ge=1, le=1e9,
-                                              about=N_("One for each new connection. Empty: no TLS, or no ceiling."))
+    forward_ms: float = quantity(0.02, N_("Forwarding delay"), "ms", ge=0, le=60_000, about=N_("In each direction."))
+    packets_per_request: int = quantity(10, N_("Packets per request"), ge=1, le=100_000)
+    packets_per_s: float | None = quantity(None, N_("Packets per second"), "1/s", ge=1, le=1e10,
+                                           about=N_("Enforced by a token bucket that allows a burst of 0.1 s. Empty: no limit."))
+    connections_per_s: float | None = quantity(None, N_("New connections per second"), "1/s", ge=1, le=1e9,
+                                               about=N_("Enforced by a token bucket that allows a burst of 0.1 s. Empty: no limit."))
+    handshakes_per_s: float | None = quantity(None, N_("TLS handshakes per second"), "1/s", ge=1, le=1e9,
+                                              about=N_("Each new connection needs one handshake. Empty: no TLS, or no limit."))
     table: int | None = quantity(None, N_("Connection table"), ge=1, le=1_000_000_000,
-                                 about=N_("Connections at once; a new one is dropped where there is no room. Empty: no limit."))
-    keep_alive_s: float = quantity(350.0, N_("Idle time-out"), "s", ge=0, le=86_400, source=NLB,
-                                   about=N_("A source's connection is forgotten this long after its last request."))
-    standby: bool = quantity(False, N_("Standby"), about=N_("A second box that takes over after a crash."))
+                                 about=N_("Maximum concurrent connections. New connections are dropped when the table is full. Empty: "
+                                          "no limit."))
+    keep_alive_s: float = quantity(350.0, N_("Idle timeout"), "s", ge=0, le=86_400, source=NLB,
+                                   about=N_("A client's connection expires this long after its last request."))
+    standby: bool = quantity(False, N_("Standby"), about=N_("A second appliance that takes over after a crash."))
     failover_s: float = quantity(3.609, N_("Failover time"), "s", ge=0, le=3600,
                                  source="RFC 5798, 6.1, Master_Down_Interval: 3 x 1 s, and the skew at priority 100, 156 / 256 s",
-                                 about=N_("From the crash until the standby has taken over; what arrives meanwhile is lost."))
-    mirrored: bool = quantity(False, N_("Mirrored table"),
-                              about=N_("The standby knows all connections; otherwise they are lost with the first box."))
+                                 about=N_("Time from the crash until the standby takes over. Requests that arrive in between are lost."))
+    mirrored: bool = quantity(False, N_("Connection mirroring"),
+                              about=N_("Replicates the connection table to the standby. Without mirroring, connections are lost on "
+                                       "failover."))
 
 
 class ZipfKeys(Option, title=N_("Zipf")):
-    __doc__ = N_("Key i is asked for in proportion to 1 / i^exponent: few popular ones, many rare ones.")
+    __doc__ = N_("Key i is requested with probability proportional to 1 / i^exponent: a few hot keys and a long tail.")
 
     law: Literal["zipf"] = "zipf"
     count: int = quantity(10_000, N_("Number of keys"), ge=1, le=KEYS_AT_MOST)
@@ -94,7 +97,7 @@ class UniformKeys(Option, title=N_("Uniform")):
 
 
 class RecordedKeys(Option, title=N_("Recorded")):
-    __doc__ = N_("Keys taken from the recording of the arrivals.")
+    __doc__ = N_("Keys come from the same recording as the arrivals.")
 
     law: Literal["recorded"] = "recorded"
 
@@ -103,43 +106,45 @@ Keys = Annotated[Union[ZipfKeys, UniformKeys, RecordedKeys], Field(discriminator
 
 
 class Cache(Option, title=N_("Response cache")):
-    __doc__ = N_("Each balancer keeps answers and serves them itself; a successful answer is kept when it comes back.")
+    __doc__ = N_("Each balancer caches successful responses and serves cache hits directly.")
 
-    on: bool = quantity(False, N_("Cache answers"))
-    keys: Keys = quantity(ZipfKeys(), N_("Keys"), about=N_("What a request asks for."))
-    capacity: int | None = quantity(1000, N_("Capacity"), ge=1, le=KEYS_AT_MOST, about=N_("Largest number of answers in each balancer. "
-                                                                                          "Empty: no limit."))
+    on: bool = quantity(False, N_("Cache responses"))
+    keys: Keys = quantity(ZipfKeys(), N_("Keys"), about=N_("The distribution of requested keys."))
+    capacity: int | None = quantity(1000, N_("Capacity"), ge=1, le=KEYS_AT_MOST, about=N_(
+        "Maximum number of cached responses per balancer. Empty: no limit."))
     evict: Literal["lru", "fifo"] = quantity(
-        "lru", N_("Evict"), labels={"lru": N_("the least recently used"), "fifo": N_("the oldest")}, source=NGINX_CACHE)
+        "lru", N_("Eviction policy"), labels={"lru": N_("least recently used (LRU)"), "fifo": N_("oldest first (FIFO)")}, source=NGINX_CACHE)
     ttl_s: float | None = quantity(None, N_("Time to live"), "s", ge=0.000_001, le=86_400, source=NGINX_CACHE,
-                                   about=N_("An answer older than this is fetched again. Empty: it lives until it is evicted."))
-    refresh: bool = quantity(False, N_("Refreshed by hits"), about=N_("Each hit restarts the time to live."))
+                                   about=N_("A cached response expires after this time. Empty: it is kept until evicted."))
+    refresh: bool = quantity(False, N_("Refresh TTL on hit"), about=N_("Each cache hit resets the time to live."))
 
 
 Kind = Annotated[Union[Ideal, Layer7, Layer4, Hardware], Field(discriminator="name")]
 
 
 class Balancers(Option, title=N_("Balancers")):
-    __doc__ = N_("Balancers that work side by side; each counts only the requests that it carried itself.")
+    __doc__ = N_("Balancers running in parallel. Each counts only the requests that it forwards itself.")
 
-    count: int = quantity(1, N_("Number"), ge=1, le=64)
+    count: int = quantity(1, N_("Count"), ge=1, le=64)
     placement: Literal["in_turn", "at_random", "by_source", "dns", "anycast"] = quantity(
-        "in_turn", N_("Spread"),
-        labels={"in_turn": N_("In turn"), "at_random": N_("At random"), "by_source": N_("By source"), "dns": N_("By DNS"),
-                "anycast": N_("By anycast")},
-        about=N_("How requests find a balancer: in turn, at random, or always the same one for a source, even when it is down. By DNS: a "
-                 "source keeps the answer for its time to live. By anycast: the nearest balancer that is announced."))
-    ttl_s: float = quantity(60.0, N_("Time to live of a DNS answer"), "s", ge=0, le=86_400,
+        "in_turn", N_("Balancer selection"),
+        labels={"in_turn": N_("Round robin"), "at_random": N_("Random"), "by_source": N_("By source"), "dns": N_("DNS"),
+                "anycast": N_("Anycast")},
+        about=N_("How requests are assigned to balancers: round robin, at random, or by source (always the same balancer, even when it "
+                 "is down). With DNS, a client caches the record for its TTL. With anycast, it reaches the nearest balancer that is "
+                 "announced."))
+    ttl_s: float = quantity(60.0, N_("DNS TTL"), "s", ge=0, le=86_400,
                             source="Amazon Route 53, FAQs, DNS failover: fixed for alias records of Elastic Load Balancing")
-    notice_s: float = quantity(90.0, N_("Noticing a balancer's crash"), "s", ge=0, le=86_400,
+    notice_s: float = quantity(90.0, N_("Balancer failure detection time"), "s", ge=0, le=86_400,
                                source="Amazon Route 53, HealthCheckConfig: RequestInterval x FailureThreshold; RFC 4271, 10, HoldTime",
-                               about=N_("Until DNS drops it, or routers withdraw it. It takes as long until it is back."))
-    kind: Kind = quantity(Ideal(), N_("Kind"))
+                               about=N_("Time until a crashed balancer is removed from DNS or its route is withdrawn. Adding it back "
+                                        "takes the same time."))
+    kind: Kind = quantity(Ideal(), N_("Type"))
     cache: Cache = quantity(Cache(), N_("Response cache"))
 
     @field_validator("cache")
     @classmethod
     def _caches_fit(cls, cache: Cache, info) -> Cache:
         if cache.on and info.data.get("count", 1) * getattr(cache.keys, "count", KEYS_AT_MOST) > CACHED_AT_MOST:
-            raise ValueError(N_("There may be at most 2,000,000 keys in all balancers together."))
+            raise ValueError(N_("The total number of keys across all balancers is limited to 2,000,000."))
         return cache

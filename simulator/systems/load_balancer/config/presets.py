@@ -94,16 +94,16 @@ def _preset(key: str, title: str, about: str, values: tuple) -> Preset:
 
 
 PRESETS = (
-    _preset("envoy", N_("As Envoy"),
-            N_("Round robin, panic below one half, circuit breakers. Health checks and outlier ejection are off until you switch them on; "
-               "their numbers here are Envoy's."), ENVOY_VALUES),
-    _preset("haproxy", N_("As HAProxy 3.x"),
-            N_("The less busy of two random servers, the default since 3.3, and health checks; connections that fail are tried again."),
+    _preset("envoy", N_("Like Envoy"),
+            N_("Round robin, a 50 % panic threshold and circuit breakers. Health checks and outlier ejection are off until you enable "
+               "them; their settings follow Envoy's."), ENVOY_VALUES),
+    _preset("haproxy", N_("Like HAProxy 3.x"),
+            N_("Power of two choices (the default since 3.3) with health checks. Failed connections are retried."),
             HAPROXY_VALUES),
-    _preset("nginx", N_("As NGINX"),
-            N_("Round robin; one failure takes a server out for ten seconds, and the request goes to the next one."), NGINX_VALUES),
-    _preset("alb", N_("As AWS Application Load Balancer"),
-            N_("Round robin and a health check every thirty seconds; when no server is healthy, all are used."), ALB_VALUES),
-    _preset("nlb", N_("As AWS Network Load Balancer"),
-            N_("A hash for each connection, in effect random, and health checks; when no server is healthy, all are used."), NLB_VALUES),
+    _preset("nginx", N_("Like NGINX"),
+            N_("Round robin. One failure takes a server out of rotation for 10 s, and the request is retried on the next server."), NGINX_VALUES),
+    _preset("alb", N_("Like AWS Application Load Balancer"),
+            N_("Round robin with a health check every 30 s. Fails open: if no server is healthy, all are used."), ALB_VALUES),
+    _preset("nlb", N_("Like AWS Network Load Balancer"),
+            N_("A flow hash per connection (effectively random) with health checks. Fails open: if no server is healthy, all are used."), NLB_VALUES),
 )

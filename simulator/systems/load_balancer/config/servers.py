@@ -13,61 +13,63 @@ DISCIPLINES = {"fifo": N_("First come, first served"), "sharing": N_("Processor 
 
 
 class ConstantLength(Option, title=N_("Constant")):
-    __doc__ = N_("Always the same length.")
+    __doc__ = N_("Every pause has the same duration.")
 
     law: Literal["deterministic"] = "deterministic"
-    mean_ms: float = quantity(100.0, N_("Length"), "ms", ge=0.001, le=3_600_000)
+    mean_ms: float = quantity(100.0, N_("Duration"), "ms", ge=0.001, le=3_600_000)
 
 
 class ExponentialLength(Option, title=N_("Exponential")):
-    __doc__ = N_("Many short ones and a few longer ones.")
+    __doc__ = N_("Many short pauses and a few longer ones.")
 
     law: Literal["exponential"] = "exponential"
-    mean_ms: float = quantity(100.0, N_("Mean length"), "ms", ge=0.001, le=3_600_000)
+    mean_ms: float = quantity(100.0, N_("Mean duration"), "ms", ge=0.001, le=3_600_000)
 
 
 class ParetoLength(Option, title=N_("Bounded Pareto")):
-    __doc__ = N_("Mostly short, rarely very long.")
+    __doc__ = N_("Most pauses are short; a few are very long.")
 
     law: Literal["bounded_pareto"] = "bounded_pareto"
-    minimum_ms: float = quantity(10.0, N_("Shortest"), "ms", ge=0.001, le=3_600_000)
-    maximum_ms: float = quantity(2000.0, N_("Longest"), "ms", ge=0.001, le=3_600_000)
-    shape: float = quantity(1.5, N_("Shape"), ge=0.05, le=20, about=N_("The smaller, the heavier the tail."))
+    minimum_ms: float = quantity(10.0, N_("Minimum"), "ms", ge=0.001, le=3_600_000)
+    maximum_ms: float = quantity(2000.0, N_("Maximum"), "ms", ge=0.001, le=3_600_000)
+    shape: float = quantity(1.5, N_("Shape"), ge=0.05, le=20, about=N_("Smaller values give a heavier tail."))
 
     @field_validator("maximum_ms")
     @classmethod
     def _longest_is_longer(cls, longest: float, info) -> float:
         if longest <= info.data.get("minimum_ms", 0.0):
-            raise ValueError(N_("The longest time must be above the shortest."))
+            raise ValueError(N_("The maximum must be greater than the minimum."))
         return longest
 
 
 Length = Annotated[Union[ConstantLength, ExponentialLength, ParetoLength], Field(discriminator="law")]
 
 
-class Stops(Option, title=N_("Stops")):
-    __doc__ = N_("A garbage collector that stops the world: now and then a server does nothing at all for a moment.")
+class Stops(Option, title=N_("GC pauses")):
+    __doc__ = N_("Stop-the-world garbage collection: a server occasionally stops processing for a moment.")
 
     every_s: float | None = quantity(
-        None, N_("Mean time between stops"), "s", ge=0.000_1, le=86_400, source=TAIL_AT_SCALE,
-        about=N_("From the end of one to the beginning of the next, exponential, for each server by itself. Empty: none."))
-    length: Length = quantity(ConstantLength(), N_("Length of a stop"))
+        None, N_("Mean time between pauses"), "s", ge=0.000_1, le=86_400, source=TAIL_AT_SCALE,
+        about=N_("Time from the end of one pause to the start of the next, exponentially distributed and independent for each server. "
+                 "Empty: no pauses."))
+    length: Length = quantity(ConstantLength(), N_("Pause duration"))
 
 
-class Slowness(Option, title=N_("Episodes of slowness")):
-    __doc__ = N_("Now and then several servers of the group are slower at once, because of something they share.")
+class Slowness(Option, title=N_("Correlated slowdowns")):
+    __doc__ = N_("Several servers in the group occasionally slow down together because of a shared resource.")
 
     every_s: float | None = quantity(
-        None, N_("Mean time between episodes"), "s", ge=0.000_1, le=86_400, source=TAIL_AT_SCALE,
-        about=N_("From the end of one to the beginning of the next, exponential. Empty: none."))
-    mean_s: float = quantity(5.0, N_("Mean length of an episode"), "s", ge=0.000_1, le=86_400)
-    share: float = quantity(0.3, N_("Share of the servers"), gt=0, le=1, about=N_("At least one server, drawn anew each time."))
+        None, N_("Mean time between slowdowns"), "s", ge=0.000_1, le=86_400, source=TAIL_AT_SCALE,
+        about=N_("Time from the end of one slowdown to the start of the next, exponentially distributed. Empty: no slowdowns."))
+    mean_s: float = quantity(5.0, N_("Mean slowdown duration"), "s", ge=0.000_1, le=86_400)
+    share: float = quantity(0.3, N_("Fraction of servers affected"), gt=0, le=1, about=N_(
+        "At least one server, chosen at random for each slowdown."))
     factor: float = quantity(3.0, N_("Slowdown factor"), ge=0.01, le=1000)
 
 
 class WarmUp(Option, title=N_("Warm-up")):
-    __doc__ = N_("A server that restarts or is added begins cold: caches are empty, code is not compiled yet.")
+    __doc__ = N_("A new or restarted server starts cold: its caches are empty and its code is not yet JIT-compiled.")
 
-    factor: float = quantity(1.0, N_("Slowdown when cold"), ge=1, le=1000, about=N_("1: none."))
-    time_s: float = quantity(10.0, N_("Time until it is warm"), "s", ge=0.001, le=86_400,
+    factor: float = quantity(1.0, N_("Cold-start slowdown"), ge=1, le=1000, about=N_("1: no slowdown."))
+    time_s: float = quantity(10.0, N_("Warm-up time"), "s", ge=0.001, le=86_400,
                              about=N_("The factor falls to 1 in ten equal steps."))

@@ -13,21 +13,22 @@ ATTACKS_AT_MOST = 4
 FAN_OUT_AT_MOST = 2000
 
 
-class RequestClass(Option, title=N_("Classes of requests")):
-    __doc__ = N_("Requests of the same kind.")
+class RequestClass(Option, title=N_("Request classes")):
+    __doc__ = N_("A class of similar requests.")
 
     name: str = Field("", title=N_("Name"), max_length=40, description=N_("Name"), json_schema_extra={"unit": "", "source": CHOSEN})
     endpoint: str | None = Field(
         None, title=N_("Endpoint"), max_length=200, exclude_if=not_, json_schema_extra={"unit": "", "source": CHOSEN, "input": "endpoint", "only_set": True},
-        description=N_("This class has all requests for this endpoint of the recording. Empty: it has its share of the others."))
+        description=N_("The class receives all recorded requests for this endpoint. Empty: it receives its share of the remaining "
+                       "requests."))
     share: float = quantity(1.0, N_("Share"), ge=0, le=1_000_000,
-                            about=N_("Of all requests, in proportion to the shares of the other classes."))
-    demand: float = quantity(1.0, N_("Times the work"), ge=0.000_1, le=10_000,
-                             about=N_("A request of this class is this many times the work that the service law draws."))
-    priority: int = quantity(0, N_("Priority"), ge=0, le=9, about=N_("At servers that serve by priority, the highest goes first."))
-    group: int | None = quantity(None, N_("Only servers of group"), ge=1, le=100,
-                                 about=N_("Path and host routing: requests of this class go only to servers of this group, as numbered "
-                                          "above, as if a rule for a path or a host name sent them there. Empty: all servers."))
+                            about=N_("This class's share of all requests, relative to the shares of the other classes."))
+    demand: float = quantity(1.0, N_("Work multiplier"), ge=0.000_1, le=10_000,
+                             about=N_("Multiplies the sampled service time of each request in this class."))
+    priority: int = quantity(0, N_("Priority"), ge=0, le=9, about=N_("Servers with a priority queue serve higher values first."))
+    group: int | None = quantity(None, N_("Route to server group"), ge=1, le=100,
+                                 about=N_("Path and host routing: requests in this class go only to this server group, as numbered "
+                                          "above. Empty: all servers."))
 
 
 def own_groups(config) -> list[int]:

@@ -104,7 +104,7 @@ class Producer(ProducerState):
     def do_send(self, records: int, partition: str) -> dict[str, Any]:
         """An Action: so many records at once, to one partition."""
         if self.standing == "fenced" or self.phase == transactions.ENDING:
-            raise ActionRefused("target", N_("{target} cannot write now."), target=self.id)
+            raise ActionRefused("target", N_("{target} cannot send records right now."), target=self.id)
         to = partition if partition in self.leaders else self.partitioner.choose(self, records)
         most = self.partitioner.capacity
         transactions.begin(self)

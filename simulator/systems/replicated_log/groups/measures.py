@@ -12,17 +12,17 @@ from simulator.systems.replicated_log.groups.classic_protocol import EMPTY, STAB
 from simulator.systems.replicated_log.groups.history import past
 from simulator.systems.replicated_log.groups.lag import followed
 
-LAG, LAG_MAX = N_("LAG: of all partitions together"), N_("records-lag-max: furthest behind in a partition")
+LAG, LAG_MAX = N_("Consumer lag, all partitions"), N_("records-lag-max: highest lag of any partition")
 LAG_AGE = N_("Age of the oldest unprocessed record")
 UNASSIGNED = N_("Partitions without a running consumer")
 OUTCOMES = {
     "deleted_unread": N_("Records deleted by retention before a group read them"),
     "skipped": N_("Records skipped by an offset reset"),
     "skipped_at_start": N_("Records written before a group started at the latest offset"),
-    "passed_over": N_("Records that a group has passed over"),
+    "passed_over": N_("Records that a group skipped without processing"),
     figures.COMPACTED: N_("Records removed by compaction before a group read them"),
-    figures.FILTERED: N_("Transaction markers and aborted records left out by consumers"),
-    "processed": N_("Records processed, once for each group"),
+    figures.FILTERED: N_("Transaction markers and aborted records filtered out by consumers"),
+    "processed": N_("Records processed, counted once per group"),
 }
 """With the lag they add up to the records below the high watermarks, times the number of groups."""
 
@@ -41,17 +41,17 @@ def metrics(world: Any) -> list[tuple[str, str, Any, str]]:
         ("lag_max", LAG_MAX, figures.largest(world), ""),
         ("lag", LAG, figures.total(world), ""),
         ("lag_age", LAG_AGE, figures.age_s(world), "s"),
-        ("lag_peak", N_("Largest lag so far, of all partitions together"), lag.peak if lag.members else None, ""),
-        ("lag_worked_off", N_("Time until 98 % of the largest lag were worked off"), lag.worked_off_s, "s"),
-        ("lag_gone_in", N_("Time until the lag is gone, at the pace of the last 10 s"), figures.gone_in_s(world), "s"),
+        ("lag_peak", N_("Peak consumer lag, all partitions"), lag.peak if lag.members else None, ""),
+        ("lag_worked_off", N_("Time to clear 98 % of the peak lag"), lag.worked_off_s, "s"),
+        ("lag_gone_in", N_("Estimated time to catch up, based on the last 10 s"), figures.gone_in_s(world), "s"),
         *[(key, title, outcomes[key] if lag.members else None, "") for key, title in OUTCOMES.items() if possible.get(key, True)],
         ("unassigned", UNASSIGNED, figures.unassigned(world), ""),
-        ("groups_stable", N_("NumGroupsStable: groups that are stable"), sum(phase == STABLE for phase in phases), ""),
-        ("groups_rebalancing", N_("NumGroupsPreparingRebalance, NumGroupsCompletingRebalance: groups that share anew"),
+        ("groups_stable", N_("NumGroupsStable: stable groups"), sum(phase == STABLE for phase in phases), ""),
+        ("groups_rebalancing", N_("NumGroupsPreparingRebalance, NumGroupsCompletingRebalance: rebalancing groups"),
          sum(phase not in (STABLE, EMPTY) for phase in phases), ""),
-        ("moves", N_("Partitions that went to another consumer"), known.counts["moves"], ""),
-        ("unread", N_("Time without a reader, all partitions together"), unread_ns / S, "s"),
-        ("stopped", N_("Longest time that a running consumer had nothing to read"), max(stopped.values(), default=0) / S, "s"),
+        ("moves", N_("Partitions moved between consumers"), known.counts["moves"], ""),
+        ("unread", N_("Time without a consumer, summed over partitions"), unread_ns / S, "s"),
+        ("stopped", N_("Longest time a running consumer had no partitions"), max(stopped.values(), default=0) / S, "s"),
         ("read_again", N_("Records read more than once"), sum([place.repeated for place in lag.outcomes.values()]), ""),
     ]
 
@@ -73,7 +73,7 @@ GAUGES = {
     "lag": (LAG, "", gauge(figures.total)),
     "lag_max": (LAG_MAX, "", gauge(figures.largest)),
     "lag_age": (LAG_AGE, "s", gauge(figures.age_s)),
-    "lag_gone_in": (N_("Time until the lag is gone, at this pace"), "s", gauge(figures.gone_in_s)),
+    "lag_gone_in": (N_("Estimated time to catch up at the current rate"), "s", gauge(figures.gone_in_s)),
     "unassigned": (UNASSIGNED, "", gauge(figures.unassigned)),
     "deleted_unread": (OUTCOMES["deleted_unread"], "", gauge(figures.deleted)),
     "skipped": (OUTCOMES["skipped"], "", gauge(figures.skipped)),

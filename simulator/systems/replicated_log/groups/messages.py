@@ -26,7 +26,7 @@ Offsets = tuple[tuple[str, int], ...]
 
 
 class JoinGroup(NamedTuple):
-    """A member asks to be in the next generation. poll_limit_ns: how long the group waits for it at most."""
+    """A member requests to join the next generation. poll_limit_ns: the rebalance timeout, the longest the group waits for it."""
 
     group: str
     member: str
@@ -37,7 +37,8 @@ class JoinGroup(NamedTuple):
 
 
 class JoinGroupResponse(NamedTuple):
-    """Everybody is here, or nobody waits any longer. members: who wants what, told to the leader alone, which assigns the partitions."""
+    """All members have joined, or the wait has timed out. members: the subscriptions, sent only to the group leader, which assigns the
+    partitions."""
 
     error: str
     number: int
@@ -47,7 +48,7 @@ class JoinGroupResponse(NamedTuple):
 
 
 class SyncGroup(NamedTuple):
-    """A member asks for its partitions; the leader says who gets which."""
+    """A member requests its assignment; the group leader supplies the assignment for all members."""
 
     group: str
     member: str
@@ -57,7 +58,7 @@ class SyncGroup(NamedTuple):
 
 
 class SyncGroupResponse(NamedTuple):
-    """The partitions of one member."""
+    """The partitions assigned to one member."""
 
     error: str
     number: int
@@ -65,7 +66,7 @@ class SyncGroupResponse(NamedTuple):
 
 
 class Heartbeat(NamedTuple):
-    """A member of the classic protocol is alive."""
+    """A member's heartbeat in the classic protocol."""
 
     group: str
     member: str
@@ -74,21 +75,21 @@ class Heartbeat(NamedTuple):
 
 
 class HeartbeatResponse(NamedTuple):
-    """Whether it may go on, or has to join again."""
+    """Whether the member may continue or must rejoin."""
 
     error: str
     number: int
 
 
 class LeaveGroup(NamedTuple):
-    """A member goes: nobody has to wait until it is missed."""
+    """A member leaves, so the group need not wait for its session to time out."""
 
     group: str
     member: str
 
 
 class ConsumerGroupHeartbeat(NamedTuple):
-    """A member of the new protocol is alive, comes or goes; `owned` are the partitions that it has not given up."""
+    """A member's heartbeat in the new protocol, also used to join and leave. `owned`: the partitions it has not yet released."""
 
     group: str
     member: str
@@ -100,7 +101,7 @@ class ConsumerGroupHeartbeat(NamedTuple):
 
 
 class ConsumerGroupHeartbeatResponse(NamedTuple):
-    """The member's epoch, and the partitions that it should hold now: it gives up all others and says so."""
+    """The member's epoch and current assignment. The member releases all other partitions and acknowledges this."""
 
     error: str
     number: int
@@ -109,7 +110,7 @@ class ConsumerGroupHeartbeatResponse(NamedTuple):
 
 
 class OffsetCommit(NamedTuple):
-    """How far a member has come. generation: its generation, or its epoch."""
+    """A member commits its offsets. generation: its generation or member epoch."""
 
     group: str
     member: str
@@ -119,14 +120,14 @@ class OffsetCommit(NamedTuple):
 
 
 class OffsetCommitResponse(NamedTuple):
-    """It is on the disks of the offsets partition, or why not."""
+    """Confirms that the offsets are stored in the offsets partition, or returns an error."""
 
     error: str
     number: int
 
 
 class OffsetFetch(NamedTuple):
-    """From where to read on?"""
+    """A member requests the group's committed offsets."""
 
     group: str
     member: str
@@ -136,7 +137,7 @@ class OffsetFetch(NamedTuple):
 
 
 class OffsetFetchResponse(NamedTuple):
-    """What was committed last; partitions without a commit are missing."""
+    """The last committed offsets; partitions without one are omitted."""
 
     error: str
     number: int

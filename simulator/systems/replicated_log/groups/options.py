@@ -14,51 +14,55 @@ COORDINATOR = "GroupCoordinatorConfig"
 
 
 class Consumers(Option, title=N_("Consumers")):
-    __doc__ = N_("Who reads the records, how fast, and how those of a group divide the partitions.")
+    __doc__ = N_("Consumer settings, processing speed and partition assignment within a group.")
 
     count: int = quantity(1, N_("Consumers"), ge=0, le=1000)
     protocol: Literal["none", "classic", "consumer"] = quantity("none", N_("Group"), source=CONSUMER + ", group.protocol", labels={
-        "none": N_("none: each has its fixed share"), "classic": N_("classic protocol"), "consumer": N_("new protocol (KIP-848)")},
-        about=N_("How consumers agree on who reads what. Kafka's default for members of a group is the classic protocol."))
-    groups: int = quantity(1, N_("Groups"), ge=1, le=100, about=N_("Consumers join them in turn. Each group reads all records."))
+        "none": N_("none: fixed assignment"), "classic": N_("classic protocol"), "consumer": N_("new protocol (KIP-848)")},
+        about=N_("The protocol that assigns partitions to consumers. Kafka's default for consumer groups is the classic protocol."))
+    groups: int = quantity(1, N_("Groups"), ge=1, le=100, about=N_("Consumers are spread round-robin over the groups. Each group reads "
+                                                                   "all records."))
     assignor: Literal["range", "round_robin", "sticky", "cooperative_sticky"] = quantity(
-        "range", N_("Assignor, classic protocol"), source=CONSUMER + ", partition.assignment.strategy", labels={
+        "range", N_("Assignor (classic protocol)"), source=CONSUMER + ", partition.assignment.strategy", labels={
             "range": N_("range"), "round_robin": N_("round robin"), "sticky": N_("sticky"), "cooperative_sticky": N_("cooperative sticky")},
-        about=N_("Who gets which partition. With the cooperative one only those stop reading whose partitions move."))
-    work: Delay = Field(default=ConstantDelay(delay_ms=0.1), title=N_("Work on a record"),
-                        description=N_("How long a consumer takes for each."), json_schema_extra={"unit": "", "source": CHOSEN})
-    records_a_poll: int = quantity(500, N_("Most records a poll"), ge=1, le=1_000_000, source=CONSUMER + ", max.poll.records")
-    poll_limit_s: float = quantity(300.0, N_("Longest time between polls"), "s", ge=0.001, le=86_400,
+        about=N_("The partition assignment strategy. With the cooperative assignor, only partitions that move are paused during a "
+                 "rebalance."))
+    work: Delay = Field(default=ConstantDelay(delay_ms=0.1), title=N_("Processing time per record"),
+                        description=N_("The time a consumer takes to process one record."),
+                        json_schema_extra={"unit": "", "source": CHOSEN})
+    records_a_poll: int = quantity(500, N_("Maximum records per poll"), ge=1, le=1_000_000, source=CONSUMER + ", max.poll.records")
+    poll_limit_s: float = quantity(300.0, N_("Maximum poll interval"), "s", ge=0.001, le=86_400,
                                    source=CONSUMER + ", max.poll.interval.ms",
-                                   about=N_("A consumer that works on its records for longer leaves its group."))
-    session_s: float = quantity(45.0, N_("Missed after a silence of"), "s", ge=0.01, le=86_400, source=CONSUMER + ", session.timeout.ms")
-    heartbeat_s: float = quantity(3.0, N_("Time between heartbeats"), "s", ge=0.01, le=3600, source=CONSUMER + ", heartbeat.interval.ms")
-    fetch_wait_ms: float = quantity(500.0, N_("A fetch waits up to"), "ms", ge=1, le=600_000, source=CONSUMER + ", fetch.max.wait.ms")
-    commit: Literal["after", "before"] = quantity("after", N_("Commits"), labels={
-        "after": N_("after the work"), "before": N_("before the work")}, about=N_(
-        "After the work, a crash has records worked on twice. Before it, a crash has them never worked on."))
-    commit_s: float = quantity(5.0, N_("Time between commits"), "s", ge=0, le=86_400, source=CONSUMER + ", auto.commit.interval.ms",
-                               about=N_("0: with each poll."))
+                                   about=N_("A consumer that takes longer than this to process its records leaves its group."))
+    session_s: float = quantity(45.0, N_("Session timeout"), "s", ge=0.01, le=86_400, source=CONSUMER + ", session.timeout.ms")
+    heartbeat_s: float = quantity(3.0, N_("Heartbeat interval"), "s", ge=0.01, le=3600, source=CONSUMER + ", heartbeat.interval.ms")
+    fetch_wait_ms: float = quantity(500.0, N_("Maximum fetch wait"), "ms", ge=1, le=600_000, source=CONSUMER + ", fetch.max.wait.ms")
+    commit: Literal["after", "before"] = quantity("after", N_("Commit offsets"), labels={
+        "after": N_("after processing"), "before": N_("before processing")}, about=N_(
+        "Committing after processing is at-least-once: a crash causes reprocessing. Committing before is at-most-once: a crash skips "
+        "records."))
+    commit_s: float = quantity(5.0, N_("Commit interval"), "s", ge=0, le=86_400, source=CONSUMER + ", auto.commit.interval.ms",
+                               about=N_("0: commit on every poll."))
     isolation: Literal["read_uncommitted", "read_committed"] = quantity(
         "read_uncommitted", N_("Transactions"), source=CONSUMER + ", isolation.level", labels={
-            "read_uncommitted": N_("all records are read"), "read_committed": N_("only committed records are read")})
+            "read_uncommitted": N_("read_uncommitted: all records"), "read_committed": N_("read_committed: committed records only")})
     reset: Literal["latest", "earliest"] = quantity(
-        "latest", N_("Without a place it begins"), source=CONSUMER + ", auto.offset.reset",
+        "latest", N_("With no valid offset, start"), source=CONSUMER + ", auto.offset.reset",
         labels={"latest": N_("at the end"), "earliest": N_("at the beginning")})
 
 
 class Coordinators(Option, title=N_("Group coordinators")):
-    __doc__ = N_("The brokers that lead the partitions in which groups and their offsets are stored.")
+    __doc__ = N_("The brokers that lead the partitions holding group metadata and committed offsets.")
 
-    first_wait_s: float = quantity(3.0, N_("A new group waits for others"), "s", ge=0, le=3600,
+    first_wait_s: float = quantity(3.0, N_("Initial rebalance delay"), "s", ge=0, le=3600,
                                    source=COORDINATOR + ", group.initial.rebalance.delay.ms",
-                                   about=N_("Classic protocol. As long as others come in that time, it waits once more."))
-    session_s: float = quantity(45.0, N_("Missed after a silence of, new protocol"), "s", ge=0.01, le=86_400,
+                                   about=N_("Classic protocol only. The delay is extended whenever more members join during it."))
+    session_s: float = quantity(45.0, N_("Session timeout (new protocol)"), "s", ge=0.01, le=86_400,
                                 source=COORDINATOR + ", group.consumer.session.timeout.ms")
-    heartbeat_s: float = quantity(5.0, N_("Time between heartbeats, new protocol"), "s", ge=0.01, le=3600,
+    heartbeat_s: float = quantity(5.0, N_("Heartbeat interval (new protocol)"), "s", ge=0.01, le=3600,
                                   source=COORDINATOR + ", group.consumer.heartbeat.interval.ms")
     assignor: Literal["uniform", "range"] = quantity(
-        "uniform", N_("Assignor, new protocol"), source=COORDINATOR + ", group.consumer.assignors",
+        "uniform", N_("Assignor (new protocol)"), source=COORDINATOR + ", group.consumer.assignors",
         labels={"uniform": N_("uniform"), "range": N_("range")})
 
     def settings(self) -> Settings:

@@ -9,7 +9,7 @@ from simulator.systems.replicated_log.groups.consumer.state import OUT
 from simulator.systems.replicated_log.groups.lag import WATCHED, followed
 
 
-@always(N_("No consumer reads beyond the high watermark."), watch=WATCHED)
+@always(N_("Committed reads: no consumer reads beyond the high watermark."), watch=WATCHED)
 def reads_below_high_watermark(world: Any) -> Breach | None:
     node = world.node
     if node.role not in ("broker", "consumer"):
@@ -23,7 +23,7 @@ def reads_below_high_watermark(world: Any) -> Breach | None:
     return None
 
 
-@always(N_("A partition has at most one owner among the members of a group."), watch=("owned", "read", "health"))
+@always(N_("Exclusive ownership: within a consumer group, a partition has at most one owner."), watch=("owned", "read", "health"))
 def partition_has_one_owner(world: Any) -> Breach | None:
     node = world.node
     if node.role != "consumer" or not history.look(world, node) or not node.owned:
@@ -35,7 +35,7 @@ def partition_has_one_owner(world: Any) -> Breach | None:
         if other is not node and other.group == node.group and other.member in members and other.state in ("up", "paused"):
             both = [partition for partition in node.owned if partition in other.owned]
             if both:
-                return Breach(N_("{a} and {b} both read {partition} for {group}."),
+                return Breach(N_("{a} and {b} both own {partition} in {group}."),
                               a=other.id, b=node.id, partition=both[0], group=node.group)
     return None
 
@@ -50,27 +50,27 @@ def _members(world: Any, consumer: Any) -> tuple[str, ...]:
     return () if group is None else tuple(group.members)
 
 
-@always(N_("Consumers pass over no record."), watch=("read",), when=("consumers.commit", ("after",)))
+@always(N_("At-least-once processing: consumers never skip a record."), watch=("read",), when=("consumers.commit", ("after",)))
 def nothing_passed_over(world: Any) -> Breach | None:
     missed = history.past(world).missed
     if missed is None:
         return None
     group, partition, batch = missed
-    return Breach(N_("{node} goes on in {partition}, and nobody in {group} has worked on {batch}."),
+    return Breach(N_("{node} continues in {partition}, although no member of {group} has processed {batch}."),
                   node=world.node.id, partition=partition, group=group, batch=batch)
 
 
-@sometimes(N_("A partition goes from one consumer to another."), watch=("owned",))
+@sometimes(N_("A partition moves from one consumer to another."), watch=("owned",))
 def rebalance(world: Any) -> bool:
     return history.past(world).counts["moves"] > 0
 
 
-@sometimes(N_("A consumer reads a record again."), watch=("read",))
+@sometimes(N_("A record is consumed more than once."), watch=("read",))
 def read_again(world: Any) -> bool:
     return history.past(world).counts["again"] > 0
 
 
-@sometimes(N_("A consumer is out of its group because its work takes too long."), watch=("standing",))
+@sometimes(N_("A consumer leaves its group after exceeding the poll interval."), watch=("standing",))
 def too_slow_to_stay(world: Any) -> bool:
     return world.node.role == "consumer" and world.node.standing == OUT
 

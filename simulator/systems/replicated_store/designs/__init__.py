@@ -15,12 +15,11 @@ from simulator.engine.words import N_
 _designs: dict[str, "Design"] = {}
 
 COMMON_TWINS = {
-    "acknowledges_before_storing": N_("Every design: a replica acknowledges a write before it is on its disk."),
-    "quorum_is_not_one": N_("ABD quorums, consensus log, Dynamo: one node fewer than a quorum is enough, so two quorums need not overlap."),
-    "reads_without_checking": N_("Consensus log, chain: the leader (in a chain, the head) answers reads from its own copy without asking "
-                                 "anybody."),
-    "missing_fence": N_("Primary and backups, chain: a replica goes on serving after its lease has expired, though another may have taken "
-                        "its place."),
+    "acknowledges_before_storing": N_("All designs: a replica acknowledges a write before it is on disk."),
+    "quorum_is_not_one": N_("ABD quorums, consensus log, Dynamo: quorums are one node too small, so two quorums may not overlap."),
+    "reads_without_checking": N_("Consensus log, chain: the leader (or the head of the chain) serves reads from its local state without "
+                                 "contacting other replicas."),
+    "missing_fence": N_("Primary-backup, chain: a replica keeps serving after its lease has expired, although it may have been replaced."),
 }
 """Bugs that several designs can have."""
 

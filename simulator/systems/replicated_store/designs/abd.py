@@ -18,11 +18,12 @@ from simulator.systems.replicated_store.replica import Replica
 
 
 class Abd(Option, title=N_("ABD quorums (strong)")):
-    __doc__ = N_("No leader: a client asks a majority what is newest, then stores at a majority; a read stores what it is going to return.")
+    __doc__ = N_("Leaderless: a client queries a majority for the latest version, then writes to a majority. A read writes back the "
+                 "value it returns.")
 
     name: Literal["abd"] = "abd"
-    resend_ms: float = quantity(200.0, N_("Clients repeat after"), "ms", ge=1, le=3_600_000,
-                                about=N_("After this long a client again asks the replicas that have not answered."))
+    resend_ms: float = quantity(200.0, N_("Client retry interval"), "ms", ge=1, le=3_600_000,
+                                about=N_("After this time, a client resends its request to the replicas that have not responded."))
 
 
 class Reader(Client):
@@ -102,7 +103,7 @@ class Reader(Client):
     fresh=lambda _options: "atomic",
     causal=lambda _options: True,
     copies=lambda options: majority(options.replicas),
-    twins={"reads_do_not_write_back": N_("ABD quorums: a read returns the newest version without storing it at a majority first.")},
+    twins={"reads_do_not_write_back": N_("ABD quorums: a read returns the latest version without first writing it back to a majority.")},
 )
 class AbdReplica(Replica):
     """Keeps the newest version of each key."""

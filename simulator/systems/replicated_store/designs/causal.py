@@ -21,11 +21,12 @@ AT_ONCE = 50
 
 
 class Causal(Option, title=N_("Vector clocks (causal)")):
-    __doc__ = N_("Every replica answers by itself and tells the others; it shows a write only after everything that the write depends on.")
+    __doc__ = N_("Each replica responds locally and propagates writes to the others. A write becomes visible only after all its "
+                 "dependencies.")
 
     name: Literal["causal"] = "causal"
-    gossip_ms: float = quantity(250.0, N_("Vector clocks are exchanged every"), "ms", ge=1, le=86_400_000, about=N_(
-        "Anything lost on the way is then sent again."))
+    gossip_ms: float = quantity(250.0, N_("Vector clock exchange interval"), "ms", ge=1, le=86_400_000, about=N_(
+        "Updates lost in transit are resent after each exchange."))
 
 
 @design(
@@ -33,8 +34,8 @@ class Causal(Option, title=N_("Vector clocks (causal)")):
     config=Causal,
     client=Guest,
     causal=lambda _options: True,
-    twins={"does_not_wait_for_dependencies": N_("Causal: a replica shows a write as soon as it arrives, even before the writes that it "
-                                                "depends on.")},
+    twins={"does_not_wait_for_dependencies": N_("Causal: a replica makes a write visible as soon as it arrives, even before its "
+                                                "dependencies.")},
 )
 class CausalReplica(Replica):
     """vector: how many writes of each replica it has applied. log: writes that others may lack. known: peer -> its vector.

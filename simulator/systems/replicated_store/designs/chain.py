@@ -15,8 +15,8 @@ from simulator.systems.replicated_store.messages import Request, Shipped, View
 from simulator.systems.replicated_store.viewed import Viewed
 
 
-class Chain(Viewed, title=N_("Chain (strong)")):
-    __doc__ = N_("Writes go in at the head, from replica to replica, and are answered by the tail, as all reads are.")
+class Chain(Viewed, title=N_("Chain replication (strong)")):
+    __doc__ = N_("Writes enter at the head, pass down the chain and are acknowledged by the tail, which also serves all reads.")
 
     name: Literal["chain"] = "chain"
 

@@ -11,7 +11,7 @@ from simulator.systems.replicated_store.log import LogReplica
 
 
 class ConsensusLog(Elected, title=N_("Consensus log (strong)")):
-    __doc__ = N_("An elected leader puts reads and writes into one log; entries that a majority has are executed, in that order.")
+    __doc__ = N_("An elected leader orders reads and writes in one log. Entries are applied in order once a majority has stored them.")
 
     name: Literal["consensus_log"] = "consensus_log"
 

@@ -29,28 +29,28 @@ HINTS_AT_ONCE = 50
 
 
 class Dynamo(Option, title=N_("Dynamo (eventual)")):
-    __doc__ = N_("Clients write to the N replicas of a key and wait for W of them; they read from N and wait for R. Replicas become equal "
-                 "later.")
+    __doc__ = N_("Clients write to a key's N replicas and wait for W acknowledgements; they read from N and wait for R responses. "
+                 "Replicas converge eventually.")
 
     name: Literal["dynamo"] = "dynamo"
-    n: int = quantity(3, N_("N: replicas of a key"), ge=1, le=15, source=DYNAMO + ", 6", about=N_(
-        "Each key has its own order of the replicas; the first N are its owners."))
-    w: int = quantity(2, N_("W: acknowledgements of a write"), ge=1, le=15, source=DYNAMO + ", 6")
-    r: int = quantity(2, N_("R: answers to a read"), ge=1, le=15, source=DYNAMO + ", 6")
-    conflicts: Literal["lww", "siblings", "counter"] = quantity("lww", N_("Conflicting versions"), source=DYNAMO + ", 4.4", labels={
-        "lww": N_("the last write wins"), "siblings": N_("siblings, by version vectors"), "counter": N_("a counter that only grows (CRDT)")},
-        about=N_("What happens to two versions that know nothing of each other."))
-    fan_out: Literal["all", "quorum"] = quantity("all", N_("Asked"), labels={
-        "all": N_("all owners, and the first answers count"), "quorum": N_("only as many as it waits for")}, source=DYNAMO + ", 4.5",
-        about=N_("Whether an operation goes to all owners of the key or only to W or R of them: the closest ones or, where sessions roam, "
-                 "different ones each time."))
+    n: int = quantity(3, N_("N: replicas per key"), ge=1, le=15, source=DYNAMO + ", 6", about=N_(
+        "Each key has its own preference list of replicas; the first N own the key."))
+    w: int = quantity(2, N_("W: write quorum"), ge=1, le=15, source=DYNAMO + ", 6")
+    r: int = quantity(2, N_("R: read quorum"), ge=1, le=15, source=DYNAMO + ", 6")
+    conflicts: Literal["lww", "siblings", "counter"] = quantity("lww", N_("Conflict resolution"), source=DYNAMO + ", 4.4", labels={
+        "lww": N_("last write wins"), "siblings": N_("siblings (version vectors)"), "counter": N_("grow-only counter (CRDT)")},
+        about=N_("How concurrent writes to the same key are reconciled."))
+    fan_out: Literal["all", "quorum"] = quantity("all", N_("Send requests to"), labels={
+        "all": N_("all owners (first responses count)"), "quorum": N_("only R or W owners")}, source=DYNAMO + ", 4.5",
+        about=N_("Whether an operation goes to all owners of the key or only to W or R of them: the closest, or different ones each "
+                 "time with roaming sessions."))
     sloppy: bool = quantity(True, N_("Sloppy quorum"), source=DYNAMO + ", 4.6", about=N_(
-        "Whether replicas that do not own a key stand in for owners that do not answer. They keep such writes as hints."))
-    patience_ms: float = quantity(50.0, N_("Wait before asking stand-ins"), "ms", ge=0.1, le=3_600_000)
-    handoff_ms: float | None = quantity(500.0, N_("Hints are handed over every"), "ms", ge=1, le=86_400_000, source=DYNAMO + ", 4.6",
-                                        about=N_("Empty: hinted handoff is off; hints stay where they are."))
+        "Other replicas substitute for owners that do not respond, and store their writes as hints."))
+    patience_ms: float = quantity(50.0, N_("Delay before using fallback replicas"), "ms", ge=0.1, le=3_600_000)
+    handoff_ms: float | None = quantity(500.0, N_("Hinted handoff interval"), "ms", ge=1, le=86_400_000, source=DYNAMO + ", 4.6",
+                                        about=N_("Empty: hinted handoff is disabled and hints are never delivered."))
     read_repair: bool = quantity(True, N_("Read repair"), source=DYNAMO + ", 5", about=N_(
-        "Whether a client that has read sends the newest version to replicas that answered with an older one."))
+        "After a read, the client sends the latest version to replicas that returned a stale one."))
     anti_entropy_s: float | None = quantity(5.0, N_("Anti-entropy period"), "s", ge=0.01, le=86_400, source=DYNAMO + ", 4.7", about=N_(
         "In each period a replica compares its Merkle tree with that of every other replica. Empty: never."))
 
@@ -58,7 +58,7 @@ class Dynamo(Option, title=N_("Dynamo (eventual)")):
     @classmethod
     def _not_more_than_there_are(cls, count: int, info) -> int:
         if count > info.data.get("n", 15):
-            raise ValueError(N_("W and R must not be above N."))
+            raise ValueError(N_("W and R cannot exceed N."))
         return count
 
 
@@ -214,8 +214,8 @@ class Coordinator(Client):
     fresh=lambda options: "regular" if _quorums_meet(options) else "",
     copies=lambda options: options.replication.w if options.replication.conflicts == "lww" else 0,
     twins={
-        "read_repair_is_missing": N_("Dynamo: a client that reads an old version from a replica never sends it the newer one."),
-        "hints_go_before_they_arrive": N_("Dynamo: a hint is deleted when it is sent, not when its owner says that it has it."),
+        "read_repair_is_missing": N_("Dynamo: read repair is skipped, so a client never updates a replica that returned a stale version."),
+        "hints_go_before_they_arrive": N_("Dynamo: a hint is deleted when it is sent, instead of when its owner acknowledges it."),
     },
 )
 class DynamoReplica(Replica):

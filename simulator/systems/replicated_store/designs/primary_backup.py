@@ -17,11 +17,12 @@ from simulator.systems.replicated_store.messages import Request
 from simulator.systems.replicated_store.viewed import Viewed
 
 
-class PrimaryBackup(Viewed, title=N_("Primary and backups")):
-    __doc__ = N_("One replica takes all reads and writes; backups follow it. When it falls silent, a master names another one.")
+class PrimaryBackup(Viewed, title=N_("Primary-backup")):
+    __doc__ = N_("The primary handles all reads and writes and replicates to the backups. If it stops responding, a master promotes a "
+                 "backup.")
 
     name: Literal["primary_backup"] = "primary_backup"
-    acknowledge: Literal["async", "semi_sync", "sync"] = quantity("sync", N_("Acknowledged when"), labels={
+    acknowledge: Literal["async", "semi_sync", "sync"] = quantity("sync", N_("Acknowledge a write when"), labels={
         "async": N_("the primary has it (asynchronous)"), "semi_sync": N_("one backup also has it (semi-synchronous)"),
         "sync": N_("all backups have it (synchronous)")}, source="MySQL 8.0 manual, 19.4.10")
 

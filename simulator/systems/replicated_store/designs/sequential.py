@@ -15,7 +15,8 @@ from simulator.systems.replicated_store.log import LogReplica
 
 
 class Sequential(Elected, title=N_("Local reads (sequential)")):
-    __doc__ = N_("Writes go through a leader's log; every replica answers reads from its own copy, which may be behind but never out of order.")
+    __doc__ = N_("Writes go through the leader's log. Each replica serves reads from its local state, which may be stale but is never "
+                 "out of order.")
 
     name: Literal["sequential"] = "sequential"
 
@@ -27,7 +28,7 @@ class Sequential(Elected, title=N_("Local reads (sequential)")):
     causal=lambda _options: True,
     copies=lambda options: majority(options.replicas),
     complete=lambda _options: True,
-    twins={"forgets_sessions": N_("Sequential, causal: a replica answers reads at once, though the session has seen more than this replica has.")},
+    twins={"forgets_sessions": N_("Sequential, causal: a replica serves reads immediately, even if it is behind the client's session.")},
 )
 class Reader(LogReplica):
     """Answers reads by itself."""

@@ -17,12 +17,12 @@ from simulator.systems.replicated_store.transactions.workloads import READ
 WW, WR, RW = "ww", "wr", "rw"
 
 MEANINGS = {
-    "aborted_read": N_("{transactions}: the second one read what the first one wrote and did not commit."),
-    "circle": N_("{transactions}: each of them saw or overwrote what another one did, in a circle."),
-    "lost_update": N_("{transactions}: both read the same version and replaced it, so one of the two updates is lost."),
-    "read_skew": N_("{transactions}: one of them read what was there before another one, and yet comes after it."),
-    "write_skew": N_("{transactions}: each of them read what another one was about to overwrite, and none can have come first."),
-    "long_fork": N_("{transactions}: they saw the writes of others in orders that contradict each other."),
+    "aborted_read": N_("{transactions}: the second read a value that the first wrote but did not commit."),
+    "circle": N_("{transactions}: each read or overwrote another's write, forming a cycle."),
+    "lost_update": N_("{transactions}: both read the same version and overwrote it, so one update is lost."),
+    "read_skew": N_("{transactions}: one missed another's write, although its dependencies place it after that transaction."),
+    "write_skew": N_("{transactions}: each read data that another then overwrote, so no serial order exists."),
+    "long_fork": N_("{transactions}: they observed other transactions' writes in contradictory orders."),
 }
 
 

@@ -27,20 +27,20 @@ class Written(NamedTuple):
 
 
 class AskTime(NamedTuple):
-    """Give transaction `number` a time that is later than every time given so far."""
+    """A request for a timestamp for transaction `number`, later than all those issued so far."""
 
     number: int
 
 
 class Time(NamedTuple):
-    """The time for transaction `number`."""
+    """The timestamp for transaction `number`."""
 
     number: int
     at: int
 
 
 class Peek(NamedTuple):
-    """A transaction reads a key, as of the time `at` where it has a snapshot."""
+    """A transaction reads a key, as of timestamp `at` if it uses a snapshot."""
 
     txn: Txn
     key: str
@@ -48,7 +48,7 @@ class Peek(NamedTuple):
 
 
 class Peeked(NamedTuple):
-    """What it reads; ok is false where it must give way to another transaction."""
+    """The value read; ok is false if the transaction must abort because of a conflict."""
 
     number: int
     key: str
@@ -57,7 +57,7 @@ class Peeked(NamedTuple):
 
 
 class Submit(NamedTuple):
-    """Commit a transaction that began at `at`. reads: (key, tag) of what it has read."""
+    """A request to commit a transaction that began at `at`. reads: its read set, as (key, tag)."""
 
     txn: Txn
     at: int
@@ -66,7 +66,7 @@ class Submit(NamedTuple):
 
 
 class CanCommit(NamedTuple):
-    """Phase 1: can you commit your part of it, whatever happens from now on?"""
+    """2PC phase 1: a request to prepare, that is, to guarantee that the participant can commit."""
 
     txn: Txn
     at: int
@@ -75,27 +75,27 @@ class CanCommit(NamedTuple):
 
 
 class Vote(NamedTuple):
-    """The answer to that."""
+    """The participant's vote."""
 
     number: int
     yes: bool
 
 
 class Decide(NamedTuple):
-    """Phase 2: it committed at the time `at`, or it is aborted, where that is empty."""
+    """2PC phase 2: the transaction committed at timestamp `at`, or aborted if `at` is empty."""
 
     txn: Txn
     at: int | None
 
 
 class Decided(NamedTuple):
-    """The sender has it on its disk that the transaction committed."""
+    """The sender has logged the commit to disk."""
 
     number: int
 
 
 class Doubt(NamedTuple):
-    """The sender has voted yes and has not heard what was decided."""
+    """The sender is in doubt: it voted yes and has not received the decision."""
 
     txn: Txn
 

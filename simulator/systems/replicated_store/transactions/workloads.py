@@ -125,8 +125,8 @@ def _covered(steps: Sequence[Step], seen: Mapping[str, Any]) -> tuple[Step, ...]
 
 
 WORKLOADS = {
-    "registers": Workload(N_("Registers: read some, replace some"), _registers, _all),
-    "lists": Workload(N_("Lists: read some, append to others"), _lists, _all, lists=True),
-    "transfers": Workload(N_("A bank: move money that is there"), _transfers, _covered, lists=True),
-    "on_call": Workload(N_("Two doctors: go off call if the other stays on"), _on_call, _somebody_stays),
+    "registers": Workload(N_("Registers: reads and overwrites"), _registers, _all),
+    "lists": Workload(N_("Lists: reads and appends"), _lists, _all, lists=True),
+    "transfers": Workload(N_("Bank: transfers without overdrafts"), _transfers, _covered, lists=True),
+    "on_call": Workload(N_("On-call doctors: leave only if the other stays"), _on_call, _somebody_stays),
 }

@@ -37,15 +37,19 @@ DESIGN = Design(
     renamed={"name_node": "master", "data_node": "chunkserver"},
     sources=(PAPER,),
     modelled=(
-        N_("GFS: chunks of 64 MB; a master with an operation log and checkpoints, which learns from heartbeats where replicas are."),
-        N_("GFS: leases of 60 s, extended with heartbeats, revoked, waited out; the primary orders mutations, data is pushed along a chain apart from it."),
-        N_("GFS: record append at least once, with padding and duplicates; writes at an offset; regions that are defined, undefined or inconsistent as in table 1."),
-        N_("GFS: versions of chunks, raised before every lease, by which stale replicas are found; they and the chunks of deleted files are collected lazily."),
-        N_("GFS: chunks with too few replicas are cloned by priority, throttled, in a version in which nobody is primary."),
+        N_("GFS: 64 MB chunks; a master with an operation log and checkpoints, which learns replica locations from heartbeats."),
+        N_("GFS: 60 s leases that are extended by heartbeats, revoked or left to expire; the primary orders mutations, and data is "
+           "pushed separately along a chain."),
+        N_("GFS: at-least-once record append, with padding and duplicates; writes at an offset; defined, undefined and inconsistent "
+           "regions as in table 1 of the paper."),
+        N_("GFS: chunk versions, incremented before each lease to detect stale replicas; lazy garbage collection of stale replicas and "
+           "deleted files."),
+        N_("GFS: prioritised, throttled cloning of under-replicated chunks, at a version that has no primary."),
     ),
     left_out=(
-        N_("GFS: snapshots, shadow masters, the replicas of the master's log, namespace locks, checksums and rebalancing."),
-        N_("GFS: clients cache where to append, and ask the master anew for every read; a new file is written as whole chunks from its beginning."),
-        N_("GFS: transfers do not compete for a network or a disk, except for clones, which are throttled."),
+        N_("GFS: snapshots, shadow masters, replication of the master's log, namespace locks, checksums and rebalancing."),
+        N_("GFS: clients cache the append location but query the master for every read; a new file is written in whole chunks from the "
+           "start."),
+        N_("GFS: network and disk contention between transfers; only clones are throttled."),
     ),
     cards={"master": ("liveness", "given", "clones")}, joins={"data_node": ChunkServer})

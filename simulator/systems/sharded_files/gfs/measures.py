@@ -52,13 +52,13 @@ def metrics(world) -> list[tuple]:
     return [
         ("chunks", N_("Chunks"), len(master(world)._space.versions), ""),
         ("defined_mb", N_("Defined regions"), round(found[DEFINED], 3), "MB"),
-        ("undefined_mb", N_("Consistent, but undefined regions"), round(found[UNDEFINED], 3), "MB"),
+        ("undefined_mb", N_("Consistent but undefined regions"), round(found[UNDEFINED], 3), "MB"),
         ("inconsistent_mb", N_("Inconsistent regions"), round(found[INCONSISTENT], 3), "MB"),
         ("padding_mb", N_("Padding"), round(found[PADDING], 3), "MB"),
         ("twice", N_("Records appended more than once"), twice(world), ""),
         ("retried", N_("Failed attempts"), total(world, "retried"), ""),
         ("cloned", N_("Chunks cloned"), total(world, "cloned"), ""),
-        ("collected", N_("Replicas collected as garbage"), total(world, "collected"), ""),
+        ("collected", N_("Replicas garbage-collected"), total(world, "collected"), ""),
     ]
 
 
@@ -69,9 +69,9 @@ MEASURES = (
 )
 
 GAUGES = {
-    "under_replicated": (N_("Chunks with too few replicas"), "", lambda world: known(world, "under_replicated")),
-    "lost": (N_("Chunks without a replica"), "", lambda world: known(world, "lost")),
-    "replicating": (N_("Clones under way"), "", lambda world: known(world, "replicating")),
+    "under_replicated": (N_("Under-replicated chunks"), "", lambda world: known(world, "under_replicated")),
+    "lost": (N_("Chunks with no replica"), "", lambda world: known(world, "lost")),
+    "replicating": (N_("Clones in progress"), "", lambda world: known(world, "replicating")),
     "leases": (N_("Leases"), "", lambda world: sum(
         node.clock() < lease.until_ns for node in world.of("chunkserver") if node.state == "up" for lease in node.leases.values())),
 }

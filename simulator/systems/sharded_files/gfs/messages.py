@@ -38,10 +38,8 @@ class Where(NamedTuple):
 
 
 class FindChunks(NamedTuple):
-    """A client asks the master. f: "create" or "delete" a file, "read" all of it, "mutate" chunk `place` (-1: the last one).
-
-    failed: the version of that chunk with which a mutation failed, else -1.
-    """
+    """A client request to the master. f: "create" or "delete" a file, "read" all of it, or "mutate" chunk `place` (-1: the last one).
+    failed: the chunk version with which a mutation failed, otherwise -1."""
 
     serial: int
     f: str
@@ -51,7 +49,7 @@ class FindChunks(NamedTuple):
 
 
 class ChunksFound(NamedTuple):
-    """The master's answer; not ok: there is no such file."""
+    """The master's response. If ok is false, the file does not exist."""
 
     serial: int
     ok: bool
@@ -59,7 +57,7 @@ class ChunksFound(NamedTuple):
 
 
 class PushData(NamedTuple):
-    """Data on its way along a chain of chunkservers, apart from control; `rest`: who gets it next."""
+    """Data pushed along a chain of chunkservers, separately from the control flow. `rest`: the remaining recipients."""
 
     data: str
     client: str
@@ -73,7 +71,7 @@ class DataHeld(NamedTuple):
 
 
 class Mutate(NamedTuple):
-    """A client asks the primary to apply data that all replicas hold. kind: "record", or "write" at `offset`."""
+    """A client's request to the primary to apply data that all replicas have buffered. kind: "record", or "write" at `offset`."""
 
     serial: int
     handle: int
@@ -85,21 +83,22 @@ class Mutate(NamedTuple):
 
 
 class Mutated(NamedTuple):
-    """The primary's answer: "ok", "full" (the chunk was padded: take the next one), "failed" (some replica may have it, another not)."""
+    """The primary's response: "ok", "full" (the chunk was padded; use the next one) or "failed" (possibly applied on only some
+    replicas)."""
 
     serial: int
     outcome: str
 
 
 class Apply(NamedTuple):
-    """The primary has a secondary apply a mutation in the order that it chose."""
+    """The primary forwards a mutation to a secondary, in the order it has assigned."""
 
     handle: int
     piece: Piece
 
 
 class Applied(NamedTuple):
-    """A secondary has applied it, or cannot."""
+    """A secondary reports whether it applied the mutation."""
 
     handle: int
     number: tuple[int, int]
@@ -107,7 +106,7 @@ class Applied(NamedTuple):
 
 
 class ReadChunk(NamedTuple):
-    """A client reads a chunk; a replica that is older refuses."""
+    """A client reads a chunk; a replica with an older version rejects the read."""
 
     serial: int
     handle: int
@@ -115,7 +114,7 @@ class ReadChunk(NamedTuple):
 
 
 class ChunkData(NamedTuple):
-    """What the replica holds; not ok: it is not there, or older."""
+    """The replica's contents. If ok is false, the replica is missing or stale."""
 
     serial: int
     handle: int
@@ -124,7 +123,7 @@ class ChunkData(NamedTuple):
 
 
 class NewVersion(NamedTuple):
-    """The master raises the version of a chunk; fresh: the chunk is made."""
+    """The master increments a chunk's version. fresh: create the chunk."""
 
     handle: int
     version: int
@@ -132,14 +131,14 @@ class NewVersion(NamedTuple):
 
 
 class VersionKnown(NamedTuple):
-    """The new version is on the disk of the replica."""
+    """The replica has persisted the new version."""
 
     handle: int
     version: int
 
 
 class GrantLease(NamedTuple):
-    """The master makes a replica the primary until a time of its clock."""
+    """The master grants a replica a lease, making it primary until a given time on the master's clock."""
 
     handle: int
     version: int
@@ -148,21 +147,21 @@ class GrantLease(NamedTuple):
 
 
 class RevokeLease(NamedTuple):
-    """The master asks for the lease back before it is over."""
+    """The master revokes a lease before it expires."""
 
     handle: int
     version: int
 
 
 class LeaseRevoked(NamedTuple):
-    """The chunkserver is no primary of that version, and never will be."""
+    """The chunkserver confirms that it will no longer act as primary for that version."""
 
     handle: int
     version: int
 
 
 class ChunkHeartbeat(NamedTuple):
-    """A chunkserver is there: some of its chunks as (handle, version), all of them where `full`; leases that it wants to keep."""
+    """A chunkserver's heartbeat: some of its chunks as (handle, version), or all of them if `full`, and the leases it wants extended."""
 
     chunks: tuple[tuple[int, int], ...]
     full: bool
@@ -171,7 +170,7 @@ class ChunkHeartbeat(NamedTuple):
 
 
 class ChunkHeartbeatReply(NamedTuple):
-    """Chunks that nobody needs, as (handle, version), leases that go on, and whether the master wants to hear of all chunks."""
+    """Chunks to garbage-collect, as (handle, version), the extended leases, and whether the master needs a full chunk report."""
 
     garbage: tuple[tuple[int, int], ...]
     extended: tuple[tuple[int, int, int], ...]
@@ -179,7 +178,7 @@ class ChunkHeartbeatReply(NamedTuple):
 
 
 class CloneChunk(NamedTuple):
-    """The master has a chunkserver copy a chunk from another one."""
+    """The master instructs a chunkserver to clone a chunk from another chunkserver."""
 
     handle: int
     version: int
@@ -187,14 +186,14 @@ class CloneChunk(NamedTuple):
 
 
 class FetchChunk(NamedTuple):
-    """A chunkserver asks another one for a chunk."""
+    """A chunkserver requests a chunk from another chunkserver."""
 
     handle: int
     version: int
 
 
 class ChunkCopy(NamedTuple):
-    """The copy; None: it is not here in that version."""
+    """The chunk's contents, or None if that version is not here."""
 
     handle: int
     version: int
@@ -202,7 +201,7 @@ class ChunkCopy(NamedTuple):
 
 
 class CloneDone(NamedTuple):
-    """The copy is on the disk; not ok: no copy was available."""
+    """The clone is on disk. If ok is false, no source replica was available."""
 
     handle: int
     version: int

@@ -38,7 +38,8 @@ def current(world, handle: int) -> int | None:
     return None if versions is None else versions.current
 
 
-@always(N_("Replicas apply the mutations of a chunk in one order within a lease: each number stands for one mutation, and numbers only grow."),
+@always(N_("Mutation order: within a lease, all replicas apply a chunk's mutations in the same order, with unique, increasing serial "
+           "numbers."),
         watch=("stored",))
 def one_order(world):
     node, past = world.node, history(world)
@@ -46,16 +47,16 @@ def one_order(world):
         return None
     handle, piece, _version = node.stored
     if past.ordered.setdefault((handle, piece.number), piece) != piece:
-        return Breach(N_("{node} applied another mutation as number {number} of chunk {chunk} than others did."),
+        return Breach(N_("{node} applied a different mutation from the other replicas as number {number} of chunk {chunk}."),
                       node=node.id, number=piece.number[1], chunk=handle)
     before = past.last.get((node.id, handle), (0, 0))
     past.last[node.id, handle] = piece.number
     if piece.number <= before:
-        return Breach(N_("{node} applied number {number} of chunk {chunk} after a later one."), node=node.id, number=piece.number[1], chunk=handle)
+        return Breach(N_("{node} applied mutation {number} of chunk {chunk} after a later one."), node=node.id, number=piece.number[1], chunk=handle)
     return None
 
 
-@always(N_("At most one primary holds a current lease of a chunk."), watch=("leases",))
+@always(N_("Single primary: at most one replica holds a valid lease on a chunk."), watch=("leases",))
 def one_primary(world):
     node = world.node
     for handle, lease in node.leases.items():
@@ -64,11 +65,11 @@ def one_primary(world):
         for other in world.of("chunkserver"):
             held = other.leases.get(handle) if other is not node and other.state in ("up", "paused") else None
             if held is not None and other.clock() < held.until_ns:
-                return Breach(N_("{a} and {b} are both primary of chunk {chunk}."), a=other.id, b=node.id, chunk=handle)
+                return Breach(N_("{a} and {b} are both primary for chunk {chunk}."), a=other.id, b=node.id, chunk=handle)
     return None
 
 
-@always(N_("What a client was told is written is on the disk of every replica that the lease covers."), watch=("acknowledged",))
+@always(N_("Durability: an acknowledged write is on the disk of every replica covered by the lease."), watch=("acknowledged",))
 def acknowledged_is_on_all_disks(world):
     node, past = world.node, history(world)
     if node.acknowledged is None:
@@ -79,11 +80,11 @@ def acknowledged_is_on_all_disks(world):
     for other in (node.id, *(lease.secondaries if lease is not None else ())):
         chunk = on_disk(world, other, handle)
         if chunk is None or lacking(chunk, (name,)) is not None:
-            return Breach(N_("{node} said that {name} is written, and {other} has not stored it."), node=node.id, name=name, other=other)
+            return Breach(N_("{node} acknowledged {name}, but {other} has not stored it."), node=node.id, name=name, other=other)
     return None
 
 
-@always(N_("Every up-to-date replica holds everything that was acknowledged, at least once."), watch=("stored",))
+@always(N_("At-least-once append: every up-to-date replica contains each acknowledged write at least once."), watch=("stored",))
 def up_to_date_is_complete(world):
     node = world.node
     if node.stored is None or node.stored[1] is not None:
@@ -94,12 +95,12 @@ def up_to_date_is_complete(world):
         return None
     name = lacking(chunk, history(world).acknowledged.get(handle, ()))
     if name is not None:
-        return Breach(N_("{node} has version {version} of chunk {chunk}, but not {name}, which a client was told is written."),
+        return Breach(N_("{node} has version {version} of chunk {chunk} but lacks {name}, which was acknowledged."),
                       node=node.id, version=version, chunk=handle, name=name)
     return None
 
 
-@always(N_("The master never sends a client to a stale replica."), watch=("given",))
+@always(N_("No stale replica locations: the master never directs a client to a stale replica."), watch=("given",))
 def no_stale_replica(world):
     node = world.node
     for handle, replica in ((handle, replica) for handle, replicas in node.given for replica in replicas):
@@ -113,7 +114,7 @@ def no_stale_replica(world):
     return None
 
 
-@sometimes(N_("A record is in a chunk twice."), watch=("stored",))
+@sometimes(N_("A record appears twice in a chunk."), watch=("stored",))
 def a_record_twice(world):
     node = world.node
     if node.stored is None or node.stored[1] is None or node.stored[1].kind != "record":
@@ -122,7 +123,7 @@ def a_record_twice(world):
     return sum(other.id == piece.id for other in node.chunk(handle).pieces) > 1
 
 
-@sometimes(N_("A chunk is padded, because a record does not fit."), watch=("stored",))
+@sometimes(N_("A chunk is padded because a record does not fit."), watch=("stored",))
 def a_chunk_is_padded(world):
     return world.node.stored is not None and world.node.stored[1] is not None and world.node.stored[1].kind == "padding"
 
@@ -137,7 +138,7 @@ def a_clone(world):
     return world.node.cloned > 0
 
 
-@sometimes(N_("Another replica becomes primary of a chunk."), watch=("leases",))
+@sometimes(N_("Another replica becomes primary for a chunk."), watch=("leases",))
 def another_primary(world):
     primaries = world.ghost.setdefault("primaries", {})
     for handle in world.node.leases:
@@ -146,7 +147,7 @@ def another_primary(world):
     return False
 
 
-@sometimes(N_("A chunkserver forgets a chunk that nobody needs."), watch=("collected",))
+@sometimes(N_("A chunkserver garbage-collects a chunk."), watch=("collected",))
 def garbage_is_collected(world):
     return world.node.collected > 0
 

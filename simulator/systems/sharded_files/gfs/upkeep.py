@@ -80,7 +80,7 @@ class Upkeep:
         """Who is dead, what was deleted long ago, what has too few replicas."""
         after_ns = self.options.design.dead_after_s * S
         for node in [node for node, heard_ns in self._heard.items() if self.clock() - heard_ns > after_ns]:
-            self.note(N_("thinks {node} dead"), node=node)
+            self.note(N_("declares {node} dead"), node=node)
             self._heard = {other: at for other, at in self._heard.items() if other != node}
             self._gone = (*self._gone, node)
             self._forget(node)

@@ -44,7 +44,7 @@ def retire(world, node) -> None:
 DESIGN = Design(
     order=20, options=Hashed, cast=cast, estimate=estimate, messages=MESSAGES, timers=("alive", "watch", "repeat", "part", "through", "retry"),
     properties=PROPERTIES, twins=TWINS, gauges=GAUGES, metrics=metrics, measures=MEASURES,
-    roles={"data_node": N_("Data node"), "administrator": N_("Administrator")},
+    roles={"data_node": N_("DataNode"), "administrator": N_("Administrator")},
     sources=(
         "D. Karger et al., Consistent hashing and random trees, STOC 1997",
         "D. Thaler, C. Ravishankar, Using name-based mappings to increase hit rates, IEEE/ACM ToN 6(1), 1998",
@@ -52,16 +52,18 @@ DESIGN = Design(
         "L. Lamport, D. Malkhi, L. Zhou, Vertical Paxos and primary-backup replication, PODC 2009",
     ),
     modelled=(
-        N_("Hashed: shards placed by the hash modulo the number of nodes, a hash ring with virtual nodes, rendezvous hashing, a jump hash, or ranges that are split."),
-        N_("Hashed: clients compute whom to ask from the list of nodes that they know, and are redirected where it is out of date."),
-        N_("Hashed: a shard that changes hands is copied by a throttled message, then the old owners are fenced, then the new ones take over, then the old ones forget."),
-        N_("Hashed: writes go to all owners of a shard; nodes that are declared dead are replaced, and others copy what they held."),
+        N_("Hash sharding: placement by hash mod N, consistent hashing with virtual nodes, rendezvous hashing, jump hash or range "
+           "splitting."),
+        N_("Hash sharding: clients route requests using their cached node list, and are redirected if it is stale."),
+        N_("Hash sharding: a shard migrates in four steps: throttled copy, fencing of the old owners, takeover by the new owners, "
+           "deletion from the old owners."),
+        N_("Hash sharding: writes go to all owners of a shard; dead nodes are replaced and their shards re-replicated."),
     ),
     left_out=(
-        N_("Hashed: how several machines would agree to act as the administrator: here it is one node, and no data passes through it."),
-        N_("Hashed: transfers do not compete for a network or a disk; a node whose disk is full takes more all the same."),
-        N_("Hashed: a read may be out of date if it is answered by a node that was replaced and does not know it yet."),
+        N_("Hash sharding: a replicated administrator. Here it is a single node, off the data path."),
+        N_("Hash sharding: network and disk contention between transfers; a node with a full disk still accepts data."),
+        N_("Hash sharding: a replaced node may serve stale reads until it learns that it was replaced."),
     ),
-    actions=(ActionSpec("retire", N_("Retire it"), "data_node", ("up", "paused", "down"), N_("{target} has been removed."), shortcut="l",
-                        done=N_("{target} will leave once others have what it holds")),),
+    actions=(ActionSpec("retire", N_("Retire the node"), "data_node", ("up", "paused", "down"), N_("{target} has been removed."), shortcut="l",
+                        done=N_("{target} will leave once its shards have migrated")),),
     performs={"retire": retire}, joins={"data_node": Keeper})

@@ -64,9 +64,9 @@ class Administrator(Node):
     def do_retire(self, node: str) -> None:
         """A node is to leave once others have what it holds."""
         if node not in self.membership.layouts[-1].nodes:
-            raise ActionRefused("target", N_("{target} is not in the newest layout."), target=node)
+            raise ActionRefused("target", N_("{target} is not in the latest layout."), target=node)
         if len(self.membership.layouts[-1].nodes) <= FEWEST:
-            raise ActionRefused("target", N_("{target} is the last node of the layout."), target=node)
+            raise ActionRefused("target", N_("{target} is the last node in the layout."), target=node)
         self._queue("retire", node)
 
     def _queue(self, how: str, node: str) -> None:
@@ -117,7 +117,7 @@ class Administrator(Node):
         if len(known.expelled) >= max(1, self.options.design.replication - 1) or len(newest.nodes) <= FEWEST:
             return
         layout = left(self.options, newest, node)
-        self.note(N_("gives up {node}"), node=node)
+        self.note(N_("evicts {node}"), node=node)
         self._become(layouts=(*known.layouts, layout), expelled=(*known.expelled, node))
 
     def on_members_known(self, m: MembersKnown, src: str) -> None:
@@ -131,7 +131,7 @@ class Administrator(Node):
 
     def _say_last(self, leaving: tuple[str, ...]) -> None:
         newest = self.membership.layouts[-1]
-        self.note(N_("all shards are where layout {version} wants them"), version=newest.version)
+        self.note(N_("rebalance to layout {version} is complete"), version=newest.version)
         self._become(layouts=(newest,), expelled=(), retired=(*self.membership.retired, *leaving))
         self.broadcast(Members(self.membership), leaving)
         self._next()

@@ -50,10 +50,10 @@ def metrics(world) -> list[tuple]:
     asked, least = planned(world)
     return [
         ("moved", N_("Shards copied to another node"), moved(world), ""),
-        ("moved_share", N_("Share of all replicas that was copied"), moved(world) / replicas, ""),
-        ("planned_share", N_("Share that the placement has to copy"), asked / replicas, ""),
-        ("least_share", N_("Smallest share that could be copied"), least / replicas, ""),
-        ("moved_mb", N_("Copied"), round(total(world, "moved_mb"), 6), "MB"),
+        ("moved_share", N_("Fraction of replicas moved"), moved(world) / replicas, ""),
+        ("planned_share", N_("Fraction the placement must move"), asked / replicas, ""),
+        ("least_share", N_("Minimum fraction to move"), least / replicas, ""),
+        ("moved_mb", N_("Data copied"), round(total(world, "moved_mb"), 6), "MB"),
         ("balance", N_("Fullest node, relative to the mean"), balance(world), ""),
         ("redirected", N_("Redirected requests"), total(world, "redirected"), ""),
     ]
@@ -66,6 +66,6 @@ MEASURES = (
 
 GAUGES = {
     "moved": (N_("Shards copied so far"), "", moved),
-    "arriving": (N_("Shards on their way"), "", on_their_way),
+    "arriving": (N_("Shards in transit"), "", on_their_way),
     "balance": (N_("Fullest node, relative to the mean"), "", balance),
 }

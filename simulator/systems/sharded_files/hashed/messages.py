@@ -39,30 +39,31 @@ class Record(NamedTuple):
 
 
 class Members(NamedTuple):
-    """The administrator says which nodes belong to the system; repeated until it is known."""
+    """The administrator announces the cluster membership, and resends it until it is acknowledged."""
 
     membership: Membership
 
 
 class MembersKnown(NamedTuple):
-    """A data node knows the edition, and whether everything it is in charge of in the newest layout is where it belongs."""
+    """A DataNode acknowledges the membership version and reports whether all shards it is primary for in the latest layout are in
+    place."""
 
     edition: int
     settled: int
 
 
 class Admission(NamedTuple):
-    """A machine that is in no layout asks the administrator to let it join."""
+    """A node that is in no layout requests to join the cluster."""
 
 
 class Alive(NamedTuple):
-    """A data node's heartbeat to the administrator."""
+    """A DataNode's heartbeat to the administrator."""
 
     edition: int
 
 
 class FileRequest(NamedTuple):
-    """A client's "create", "write", "append", "read" or "delete" of a file; a repeated one has the same serial."""
+    """A client request to "create", "write", "append", "read" or "delete" a file. A retry has the same serial."""
 
     serial: int
     f: str
@@ -71,7 +72,7 @@ class FileRequest(NamedTuple):
 
 
 class FileReply(NamedTuple):
-    """The answer to FileRequest; where ok is false: whom to ask, and the membership that says so."""
+    """The response to FileRequest. If ok is false, it carries a redirect and the membership it is based on."""
 
     serial: int
     ok: bool
@@ -81,7 +82,7 @@ class FileReply(NamedTuple):
 
 
 class Store(NamedTuple):
-    """Who is in charge of a shard has another owner write a record down."""
+    """A shard's primary replicates a record to another owner."""
 
     shard: int
     epoch: int
@@ -90,7 +91,7 @@ class Store(NamedTuple):
 
 
 class Stored(NamedTuple):
-    """The record is on the disk."""
+    """The record is on disk."""
 
     shard: int
     epoch: int
@@ -99,21 +100,21 @@ class Stored(NamedTuple):
 
 
 class Pull(NamedTuple):
-    """A node that will hold a shard asks one that holds it for a copy."""
+    """A shard's new owner requests the shard from a current owner."""
 
     shard: int
     version: int
 
 
 class Queued(NamedTuple):
-    """The copy will come: others are ahead of it."""
+    """The transfer is queued behind other transfers."""
 
     shard: int
     version: int
 
 
 class Part(NamedTuple):
-    """The copy of a shard, as pairs (file, Record); `files` None: it is not here."""
+    """The shard's contents as (file, Record) pairs. `files` is None if the node does not have the shard."""
 
     shard: int
     version: int
@@ -121,21 +122,21 @@ class Part(NamedTuple):
 
 
 class Copied(NamedTuple):
-    """A node has its copy; said to who will be in charge."""
+    """A node notifies the next primary that it has received the shard."""
 
     shard: int
     version: int
 
 
 class Fence(NamedTuple):
-    """Who will be in charge asks the owners of earlier layouts to write no more in older epochs."""
+    """The next primary fences the owners from earlier layouts, so that they reject writes from older epochs."""
 
     shard: int
     version: int
 
 
 class Fenced(NamedTuple):
-    """Promised; and what is here: the epoch (-1: nothing) and the files."""
+    """Acknowledges the fence and returns the local state: the epoch (-1: none) and the files."""
 
     shard: int
     version: int
@@ -144,7 +145,7 @@ class Fenced(NamedTuple):
 
 
 class Install(NamedTuple):
-    """All that was ever acknowledged in the shard, for the other owners of the new epoch."""
+    """All acknowledged writes in the shard, sent to the other owners in the new epoch."""
 
     shard: int
     version: int
@@ -152,21 +153,21 @@ class Install(NamedTuple):
 
 
 class Installed(NamedTuple):
-    """It is on the disk; from now on this node takes records of the new epoch."""
+    """The shard is on disk; this node now accepts records from the new epoch."""
 
     shard: int
     version: int
 
 
 class Discard(NamedTuple):
-    """The new owners have the shard: an old one may forget it."""
+    """The new owners have the shard, so an old owner may delete it."""
 
     shard: int
     version: int
 
 
 class Discarded(NamedTuple):
-    """It is forgotten."""
+    """The shard has been deleted."""
 
     shard: int
     version: int

@@ -140,7 +140,7 @@ class Moves:
             return self._tell(shard, Copied(shard, self._version))
         sources = [node for node in witnesses(self.options, self.membership, shard) if node != self.id]
         if not sources:  # all owners of the shard were given up: there is nothing to copy
-            self.note(N_("shard {shard} is lost: all of its owners were given up"), shard=shard)
+            self.note(N_("shard {shard} is lost: all its owners were evicted"), shard=shard)
             self.keep(shard, self.shard(shard)._replace(copy=self._version, files={}))
             return self._wish(shard)
         self.send(sources[self._wishes[shard].asked % len(sources)], Pull(shard, self._version))

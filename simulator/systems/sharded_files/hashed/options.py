@@ -8,26 +8,26 @@ from simulator.engine.words import N_
 from simulator.parts.options import CHOSEN, Option, quantity
 
 TWINS = {
-    "forgets_before_it_has_arrived": N_("An old owner forgets a shard as soon as it has sent the copy."),
-    "goes_on_behind_the_fence": N_("An old owner goes on accepting writes for a shard after another node has taken charge of it."),
-    "acknowledges_before_the_replicas": N_("The node in charge of a shard acknowledges a write before the other owners have stored it."),
+    "forgets_before_it_has_arrived": N_("An old owner deletes a shard as soon as it has sent it."),
+    "goes_on_behind_the_fence": N_("An old owner keeps accepting writes for a shard after another node has become its primary."),
+    "acknowledges_before_the_replicas": N_("A shard's primary acknowledges a write before the other owners have stored it."),
 }
 
 
-class Modulo(Option, title=N_("Hash modulo the number of nodes")):
-    __doc__ = N_("The remainder picks a node from the list. When the number of nodes changes, so does nearly every remainder.")
+class Modulo(Option, title=N_("Hash mod N")):
+    __doc__ = N_("The hash modulo the number of nodes selects a node. When that number changes, nearly every shard moves.")
 
     name: Literal["modulo"] = "modulo"
 
 
 class Ring(Option, title=N_("Hash ring")):
-    __doc__ = N_("Nodes have points on a circle, and a shard belongs to the next ones. A node that joins takes shards only from its "
-                 "neighbours.")
+    __doc__ = N_("Consistent hashing: nodes have points on a ring, and a shard belongs to the next nodes along it. A new node takes "
+                 "shards only from its neighbours.")
 
     name: Literal["ring"] = "ring"
-    points: int = quantity(100, N_("Points per node"), ge=1, le=1000, source="Karger et al., Consistent hashing and random trees, STOC "
+    points: int = quantity(100, N_("Virtual nodes per node"), ge=1, le=1000, source="Karger et al., Consistent hashing and random trees, STOC "
                                    "1997",
-                           about=N_("Virtual nodes: the more there are, the more even the shares."))
+                           about=N_("More virtual nodes spread the shards more evenly."))
 
 
 class Rendezvous(Option, title=N_("Rendezvous hashing")):
@@ -37,14 +37,14 @@ class Rendezvous(Option, title=N_("Rendezvous hashing")):
 
 
 class Ranges(Option, title=N_("Ranges")):
-    __doc__ = N_("Shards in their order, cut at split points. A node that joins takes half of the widest range.")
+    __doc__ = N_("Ordered shards are divided into ranges at split points. A new node takes half of the widest range.")
 
     name: Literal["range"] = "range"
 
 
 class Jump(Option, title=N_("Jump hash")):
-    __doc__ = N_("A hash that jumps to the new node as rarely as possible. Only the last node of the list can leave without its place "
-                 "being filled.")
+    __doc__ = N_("Jump consistent hash moves as few shards as possible to a new node. Only the last node in the list can leave without "
+                 "another taking its position.")
 
     name: Literal["jump"] = "jump"
 
@@ -52,22 +52,21 @@ class Jump(Option, title=N_("Jump hash")):
 Placement = Annotated[Union[Ring, Modulo, Rendezvous, Ranges, Jump], Field(discriminator="name")]
 
 
-class Hashed(Option, title=N_("Hashed placement, no name node")):
-    __doc__ = N_("Every node computes from the list of nodes which of them hold a shard. When the list changes, shards that now belong "
-                 "elsewhere move.")
+class Hashed(Option, title=N_("Hash sharding (no NameNode)")):
+    __doc__ = N_("Every node computes a shard's owners from the node list. When the list changes, shards migrate to their new owners.")
 
     name: Literal["hashed"] = "hashed"
-    placement: Placement = Field(Ring(), title=N_("Placement"), description=N_("Which nodes hold a shard."),
+    placement: Placement = Field(Ring(), title=N_("Placement"), description=N_("How shards are assigned to nodes."),
                                  json_schema_extra={"unit": "", "source": CHOSEN})
-    shards: int = quantity(120, N_("Shards"), ge=1, le=10_000, about=N_("The unit that is placed and moved. The hash of a file's name "
-                                                                        "decides its shard."))
+    shards: int = quantity(120, N_("Shards"), ge=1, le=10_000, about=N_(
+        "The unit of placement and migration. The hash of a file's name determines its shard."))
     replication: int = quantity(2, N_("Replicas"), ge=1, le=10)
-    move_mb_s: float = quantity(100.0, N_("Copy speed of a node"), "MB/s", ge=0.001, le=100_000,
-                                about=N_("Limits the speed of moves, so that readers and writers have room."))
-    repeat_ms: float = quantity(500.0, N_("Asked again after"), "ms", ge=1, le=3_600_000,
-                                about=N_("After how long nodes repeat an unanswered message."))
-    alive_ms: float = quantity(1000.0, N_("Time between heartbeats"), "ms", ge=1, le=3_600_000)
+    move_mb_s: float = quantity(100.0, N_("Migration bandwidth per node"), "MB/s", ge=0.001, le=100_000,
+                                about=N_("Throttles migration to leave capacity for reads and writes."))
+    repeat_ms: float = quantity(500.0, N_("Retry interval"), "ms", ge=1, le=3_600_000,
+                                about=N_("How long a node waits before resending an unacknowledged message."))
+    alive_ms: float = quantity(1000.0, N_("Heartbeat interval"), "ms", ge=1, le=3_600_000)
     dead_after_s: float = quantity(30.0, N_("Declared dead after"), "s", ge=0.001, le=86_400)
     gives_up: bool = quantity(True, N_("Replace dead nodes"), about=N_(
-        "The administrator takes nodes that are declared dead off the list, so that others copy what they hold: fewer at a time than "
-        "there are replicas."))
+        "The administrator removes dead nodes from the list so that their shards are re-replicated. It removes fewer nodes at a time "
+        "than there are replicas."))

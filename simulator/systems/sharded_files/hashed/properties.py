@@ -4,7 +4,7 @@ from simulator.engine.properties import Breach, always, sometimes
 from simulator.engine.words import N_
 from simulator.systems.sharded_files.hashed.shard import NOTHING
 
-OLDER = N_("{node} is in charge of shard {shard}, and its {file} is older than what a client was told is written.")
+OLDER = N_("{node} is primary for shard {shard}, but its {file} is older than an acknowledged write.")
 
 
 class History:
@@ -43,7 +43,7 @@ def on_disk(world, node, number: int):
     return world.disk(node.id).get(f"_s{number}", NOTHING)
 
 
-@always(N_("A move loses no acknowledged write: the node that takes charge of a shard has them all."), watch=("_charge",))
+@always(N_("Safe migration: a shard's new primary has every acknowledged write."), watch=("_charge",))
 def who_is_in_charge_has_everything(world):
     node, past = world.node, history(world)
     for number in node._charge:
@@ -57,7 +57,7 @@ def who_is_in_charge_has_everything(world):
     return None
 
 
-@always(N_("What is acknowledged is on the disks of all owners, and at the node that takes charge in a newer epoch."), watch=("_acknowledged",))
+@always(N_("Durability: an acknowledged write is on the disks of all owners, and on the primary of any newer epoch."), watch=("_acknowledged",))
 def acknowledged_is_everywhere(world):
     node, past = world.node, history(world)
     if node._acknowledged is None:
@@ -70,11 +70,11 @@ def acknowledged_is_everywhere(world):
     for owner in dict.fromkeys((*node.shard(number).owners, charged)):
         held = on_disk(world, world.nodes[owner], number)
         if held.epoch in (stamp[0], epoch) and lacking(held, {file: stamp}) and owner != node.id:
-            return Breach(N_("{node} acknowledged {file}, which {owner} has not written down."), node=node.id, file=file, owner=owner)
+            return Breach(N_("{node} acknowledged {file}, which {owner} has not stored."), node=node.id, file=file, owner=owner)
     return None
 
 
-@always(N_("No node forgets a shard before another one has everything that was acknowledged in it."), watch=("blocks",))
+@always(N_("Safe deletion: no node deletes a shard until another node has all its acknowledged writes."), watch=("blocks",))
 def forgotten_when_others_have_it(world):
     node, past = world.node, history(world)
     if node.blocks is None or not hasattr(node, "_charge"):
@@ -87,12 +87,12 @@ def forgotten_when_others_have_it(world):
         acknowledged = past.acknowledged.get(number, {})
         others = [on_disk(world, other, number) for other in keepers(world) if other is not node and other.state != "removed"]
         if not any(shard.ready and lacking(shard, acknowledged) is None for shard in others):
-            return Breach(N_("{node} forgot shard {shard}, and no other node has all that was acknowledged in it."), node=node.id, shard=number)
+            return Breach(N_("{node} deleted shard {shard}, and no other node has all its acknowledged writes."), node=node.id, shard=number)
     return None
 
 
-@always(N_("One change after the other: until all shards are where the newest layout wants them, no node is added, and fewer are replaced "
-           "than there are replicas (one, if there is only one replica)."), watch=("membership",))
+@always(N_("One membership change at a time: until a rebalance completes, no node is added, and fewer nodes are replaced than there are "
+           "replicas (one, with a single replica)."), watch=("membership",))
 def one_change_at_a_time(world):
     node = world.node
     if node.role != "administrator":
@@ -101,7 +101,7 @@ def one_change_at_a_time(world):
     past.update((layout.version, layout) for layout in layouts)
     planned = [new for old, new in zip(layouts, layouts[1:], strict=False) if len(new.nodes) > len(old.nodes)]
     if len(planned) > 1 or len(node.membership.expelled) > max(1, world.options.design.replication - 1):
-        return Breach(N_("{node} began a change while another one was under way."), node=node.id)
+        return Breach(N_("{node} started a membership change while another was in progress."), node=node.id)
     return None
 
 
@@ -110,13 +110,13 @@ def a_shard_moved(world):
     return world.node.moved > 0 and hasattr(world.node, "_charge")
 
 
-@sometimes(N_("All shards are where a new layout wants them."), watch=("membership",))
+@sometimes(N_("A rebalance completes."), watch=("membership",))
 def a_change_is_over(world):
     known = world.node.membership if world.node.role == "administrator" else None
     return known is not None and len(known.layouts) == 1 < known.layouts[0].version
 
 
-@sometimes(N_("A write is acknowledged while its shard is on its way to another node."), watch=("_acknowledged",))
+@sometimes(N_("A write is acknowledged while its shard is migrating."), watch=("_acknowledged",))
 def a_write_during_a_move(world):
     return history(world).while_moving
 

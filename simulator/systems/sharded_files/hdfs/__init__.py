@@ -39,7 +39,7 @@ def check(config) -> None:
     """Heartbeats can be reckoned only where it is certain when they would arrive."""
     delay = config.network.delay
     if config.design.heartbeats == "aggregated" and (delay.law != "constant" or delay.delay_ms >= config.design.heartbeat_s * 1000):
-        raise ValueError(N_("Heartbeats can be computed only with a constant delay that is shorter than the time between two of them."))
+        raise ValueError(N_("Computed heartbeats require a constant network delay shorter than the heartbeat interval."))
 
 
 DESIGN = Design(
@@ -47,32 +47,32 @@ DESIGN = Design(
     timers=("heartbeat", "report", "watch", "monitor", "safe", "downstream", "stored", "sent", "copied", "patience", "again", "data", "seek", "ack",
             "leaving", "balance", "ship", "ping", "tail", "failover"),
     properties=PROPERTIES, twins=TWINS, gauges=GAUGES, metrics=metrics, measures=MEASURES, actions=ACTIONS, performs=PERFORMS,
-    roles={"name_node": N_("Name node"), "journal_node": N_("Journal node"), "data_node": N_("Data node")},
+    roles={"name_node": N_("NameNode"), "journal_node": N_("JournalNode"), "data_node": N_("DataNode")},
     sources=(
         "K. Shvachko, H. Kuang, S. Radia, R. Chansler, The Hadoop Distributed File System, IEEE MSST 2010",
         "Apache Hadoop, HDFS Architecture; hdfs-default.xml; HDFS High Availability Using the Quorum Journal Manager",
         "T. Lipcon, Quorum-based protocol for reading and writing edit logs, HDFS-3077, 2012",
     ),
     modelled=(
-        N_("HDFS: blocks, rack-aware placement, pipelined writes with acknowledgements, recovery of pipelines under new generation stamps."),
-        N_("HDFS: reads from the nearest replica, the next one when it fails; checksum errors are reported and repaired."),
-        N_("HDFS: heartbeats, stale and dead nodes, block reports full and incremental, commands as answers to heartbeats."),
-        N_("HDFS: throttled re-replication by priority, removal of excess replicas by the rack rule, decommissioning, the balancer."),
-        N_("HDFS: the edit log on disk before a client is told, replay after a crash, safe mode, leases of writers."),
-        N_("HDFS: a standby name node, journal nodes with epochs, fencing, data nodes that listen to the latest epoch."),
-        N_("Bytes take time: every node has one disk and one network, and each does one thing at a time."),
+        N_("HDFS: blocks, rack-aware placement, pipelined writes with acknowledgements, pipeline recovery with new generation stamps."),
+        N_("HDFS: reads from the nearest replica, with failover to the next; checksum errors are reported and repaired."),
+        N_("HDFS: heartbeats, stale and dead nodes, full and incremental block reports, commands in heartbeat responses."),
+        N_("HDFS: prioritised, throttled re-replication, rack-aware removal of excess replicas, decommissioning, the balancer."),
+        N_("HDFS: an edit log synced before acknowledgement and replayed after a crash, safe mode, writer leases."),
+        N_("HDFS: a standby NameNode, JournalNodes with epochs, fencing, DataNodes that obey only the latest epoch."),
+        N_("Transfer time: every node has one disk and one network interface, and each handles one transfer at a time."),
     ),
     left_out=(
-        N_("HDFS: a block is sent in a few packets, not in thousands of 64 kB."),
-        N_("HDFS: append begins a new block; no node joins a pipeline that has lost one; hflush and truncate."),
-        N_("HDFS: the image of the file system: the log is replayed from its beginning, in no time."),
-        N_("HDFS: ZooKeeper; here journal nodes are asked whether they hear from the active name node."),
-        N_("HDFS: a name node that was replaced and does not know it yet may answer reads; real HDFS would cut its power if it can."),
-        N_("HDFS: load, disk types and maintenance states in the choice of nodes; erasure coding; federation; snapshots."),
-        N_("HDFS: here the balancer is part of the name node, not a separate program, and its bandwidth has no separate limit."),
-        N_("HDFS: recovery of a block whose writer is gone: here the unfinished block is dropped when the lease expires."),
-        N_("HDFS: silent nodes are noticed at once, not when a thread next checks."),
-        N_("The distance between racks decides which replica is read; messages take equally long everywhere."),
+        N_("HDFS: a block is sent in a few packets rather than thousands of 64 kB packets."),
+        N_("HDFS: hflush, truncate and replacement of a failed pipeline node; an append always starts a new block."),
+        N_("HDFS: the fsimage. Here the whole edit log is replayed instantly."),
+        N_("HDFS: ZooKeeper. Here the JournalNodes report whether the active NameNode is reachable."),
+        N_("HDFS: a deposed NameNode may serve reads until it notices; real HDFS would power it off if possible (STONITH)."),
+        N_("HDFS: load, storage types and maintenance states in block placement; erasure coding; federation; snapshots."),
+        N_("HDFS: here the balancer is part of the NameNode, not a separate program, and its bandwidth has no separate limit."),
+        N_("HDFS: block recovery after a writer fails. Here the unfinished block is dropped when the lease expires."),
+        N_("HDFS: missed heartbeats are detected as soon as the timeout expires, not by a periodic check."),
+        N_("Rack distance determines which replica is read, but network delay is the same everywhere."),
     ),
     joins={"data_node": DataNode}, hue=("epoch",),
     cards={"name_node": ("active", "epoch", "liveness"), "journal_node": ("promised", "txid", "safe")}, disturbed=wake_all, check=check)

@@ -5,28 +5,29 @@ from simulator.engine.words import N_
 
 _UP = ("up",)
 _PRESENT = ("up", "paused", "down")
-_NOT_UP = N_("{target} is {state}: it can do nothing.")
+_NOT_UP = N_("{target} is {state} and cannot perform this action.")
 _GONE = N_("{target} has been removed.")
 _RACK = Param("rack", N_("Rack"), 0, 0, 999, integer=True)
 _BLOCK = Param("block", N_("Block (empty: any)"), "", pattern=r"\d{0,9}")
 
 ACTIONS = (
-    ActionSpec("corrupt", N_("Damage a replica"), "data_node", _UP, _NOT_UP, (_BLOCK,), "d", N_("damaged the replica of block {block} on {target}")),
-    ActionSpec("decommission", N_("Decommission"), "data_node", _PRESENT, _GONE, (), "", N_("{target} will leave; its blocks are copied "
-                                                                                            "first")),
-    ActionSpec("recommission", N_("Recommission"), "data_node", _PRESENT, _GONE, (), "", N_("{target} will stay")),
-    ActionSpec("leave_safe_mode", N_("Leave safe mode"), "name_node", _UP, _NOT_UP, (), "", N_("{target} was told to leave safe mode")),
-    ActionSpec("failover", N_("Make it active"), "name_node", _UP, _NOT_UP, (), "", N_("{target} will be the active name node")),
+    ActionSpec("corrupt", N_("Corrupt a replica"), "data_node", _UP, _NOT_UP, (_BLOCK,), "d", N_(
+        "corrupted the replica of block {block} on {target}")),
+    ActionSpec("decommission", N_("Decommission"), "data_node", _PRESENT, _GONE, (), "", N_(
+        "{target} is decommissioning; its blocks are re-replicated first")),
+    ActionSpec("recommission", N_("Recommission"), "data_node", _PRESENT, _GONE, (), "", N_("{target} is back in service")),
+    ActionSpec("leave_safe_mode", N_("Leave safe mode"), "name_node", _UP, _NOT_UP, (), "", N_("{target} was forced to leave safe mode")),
+    ActionSpec("failover", N_("Transition to active"), "name_node", _UP, _NOT_UP, (), "", N_("{target} will be the active NameNode")),
     ActionSpec("balance", N_("Start the balancer"), "", (), "", (), "", N_("started the balancer")),
-    ActionSpec("lose_rack", N_("Lose a rack"), "", (), "", (_RACK,), "", N_("rack {rack} is lost; data nodes crashed: {count}")),
-    ActionSpec("restore_rack", N_("Restore a rack"), "", (), "", (_RACK,), "", N_("rack {rack} is back; data nodes restarted: {count}")),
+    ActionSpec("lose_rack", N_("Fail a rack"), "", (), "", (_RACK,), "", N_("rack {rack} failed; DataNodes crashed: {count}")),
+    ActionSpec("restore_rack", N_("Restore a rack"), "", (), "", (_RACK,), "", N_("rack {rack} is restored; DataNodes restarted: {count}")),
 )
 
 
 def _of_rack(cluster, rack: int, states: tuple[str, ...]) -> list:
     found = [node for node in cluster.of("data_node") if node.rack == rack and node.state in states]
     if not found:
-        raise ActionRefused("params.rack", N_("No data node in rack {rack} is in a state for that."), rack=rack)
+        raise ActionRefused("params.rack", N_("This action does not apply to any DataNode in rack {rack} in its current state."), rack=rack)
     return found
 
 
@@ -51,7 +52,7 @@ def _tell(cluster, kind: str, **params) -> None:
     """Every name node that is up hears it from the operator."""
     names = [node for node in cluster.of("name_node") if node.state == "up"]
     if not names:
-        raise ActionRefused("kind", N_("No name node is up."))
+        raise ActionRefused("kind", N_("No NameNode is up."))
     for node in names:
         cluster.own_action(node, kind, params)
 

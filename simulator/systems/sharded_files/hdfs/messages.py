@@ -6,7 +6,7 @@ from typing import NamedTuple
 
 
 class Heartbeat(NamedTuple):
-    """A data node is alive. streams: copies that it is making now. serial: how many reports it has sent."""
+    """A DataNode's heartbeat. streams: replica transfers in progress. serial: the number of reports it has sent."""
 
     used_mb: float
     capacity_mb: float
@@ -23,10 +23,8 @@ class Transfer(NamedTuple):
 
 
 class Commands(NamedTuple):
-    """The name node's answer to a heartbeat, where it has something to say. register: say all that you have.
-
-    order_ns: when it was given; one that comes after a later one is not followed.
-    """
+    """The NameNode's reply to a heartbeat, sent when it has commands. register: send a full block report. order_ns: when the command
+    was issued; a command that arrives after a newer one is ignored."""
 
     epoch: int
     order_ns: int
@@ -45,7 +43,7 @@ class Replica(NamedTuple):
 
 
 class BlockReport(NamedTuple):
-    """All replicas of a data node."""
+    """A full block report: all replicas on a DataNode."""
 
     serial: int
     used_mb: float
@@ -54,21 +52,21 @@ class BlockReport(NamedTuple):
 
 
 class BlockReceived(NamedTuple):
-    """A replica is finished (an incremental block report)."""
+    """A replica has been finalised (an incremental block report)."""
 
     serial: int
     replica: Replica
 
 
 class BlockDeleted(NamedTuple):
-    """A replica is gone (an incremental block report)."""
+    """A replica has been deleted (an incremental block report)."""
 
     serial: int
     block: int
 
 
 class BadBlock(NamedTuple):
-    """The checksums of this node's replica do not match its data. From a client that read it, or a node that was sent a copy."""
+    """Reports a replica on this node that fails its checksums. Sent by a client that read it or a node that received it."""
 
     block: int
     gen: int
@@ -79,7 +77,7 @@ class BadBlock(NamedTuple):
 
 
 class Create(NamedTuple):
-    """A client wants to write a file. overwrite: it may be there; what it held goes."""
+    """A client creates a file. overwrite: if the file exists, replace its contents."""
 
     request: int
     file: str
@@ -87,14 +85,14 @@ class Create(NamedTuple):
 
 
 class Append(NamedTuple):
-    """A client wants to add blocks at the end of a file (HDFS: CreateFlag.NEW_BLOCK)."""
+    """A client opens a file to append blocks (HDFS: CreateFlag.NEW_BLOCK)."""
 
     request: int
     file: str
 
 
 class AddBlock(NamedTuple):
-    """A client wants to write the next block. before: (number, MB) of the one that is finished. without: nodes that failed it."""
+    """A client requests the next block. before: (number, MB) of the finished block. without: failed nodes to exclude."""
 
     request: int
     file: str
@@ -103,7 +101,7 @@ class AddBlock(NamedTuple):
 
 
 class AbandonBlock(NamedTuple):
-    """A client gives up a block of which nothing is written yet."""
+    """A client abandons a block before writing any data to it."""
 
     request: int
     file: str
@@ -111,7 +109,7 @@ class AbandonBlock(NamedTuple):
 
 
 class UpdateForPipeline(NamedTuple):
-    """A client whose pipeline has failed wants a new generation stamp."""
+    """A client requests a new generation stamp after a pipeline failure."""
 
     request: int
     file: str
@@ -119,7 +117,7 @@ class UpdateForPipeline(NamedTuple):
 
 
 class UpdatePipeline(NamedTuple):
-    """The pipeline goes on with these nodes, under the new stamp: replicas under older ones are stale."""
+    """The pipeline continues on these nodes with the new generation stamp; replicas with older stamps are stale."""
 
     request: int
     file: str
@@ -129,7 +127,7 @@ class UpdatePipeline(NamedTuple):
 
 
 class Complete(NamedTuple):
-    """A client has written everything. before: (number, MB) of the last block."""
+    """A client has finished writing a file. before: (number, MB) of the last block."""
 
     request: int
     file: str
@@ -144,20 +142,20 @@ class Delete(NamedTuple):
 
 
 class GetBlockLocations(NamedTuple):
-    """A client wants to read a file."""
+    """A client requests a file's block locations."""
 
     request: int
     file: str
 
 
 class Done(NamedTuple):
-    """It is in the edit log."""
+    """The change is in the edit log."""
 
     request: int
 
 
 class LocatedBlock(NamedTuple):
-    """A new block, and the pipeline for it."""
+    """A new block and its pipeline."""
 
     request: int
     block: int
@@ -189,7 +187,7 @@ class LocatedBlocks(NamedTuple):
 
 
 class Refused(NamedTuple):
-    """No. reason: "standby", "safe mode", "not yet", "no file", "exists", "lease", "no room"."""
+    """The request is rejected. reason: "standby", "safe mode", "not yet", "no file", "exists", "lease", "no room"."""
 
     request: int
     reason: str
@@ -199,10 +197,8 @@ class Refused(NamedTuple):
 
 
 class Packet(NamedTuple):
-    """Part of a block on its way down the pipeline. at_mb: where in the block it begins. nodes: who follows behind the receiver.
-
-    recover: it holds nothing; who gets it goes on under this stamp, with what it has up to `at_mb`.
-    """
+    """A packet of a block, sent down the pipeline. at_mb: its offset in the block. nodes: the downstream nodes. recover: no data; the
+    receiver keeps what it has up to `at_mb` and continues with this generation stamp."""
 
     block: int
     gen: int
@@ -215,7 +211,7 @@ class Packet(NamedTuple):
 
 
 class PacketAck(NamedTuple):
-    """This node and all behind it have the packet; or `bad` is the first one that has not."""
+    """This node and all downstream nodes have the packet; otherwise `bad` is the first node that does not."""
 
     block: int
     gen: int
@@ -224,7 +220,7 @@ class PacketAck(NamedTuple):
 
 
 class ReadBlock(NamedTuple):
-    """A client wants a block's data."""
+    """A client requests a block's data."""
 
     request: int
     block: int
@@ -232,7 +228,7 @@ class ReadBlock(NamedTuple):
 
 
 class BlockData(NamedTuple):
-    """The data, with the checksums from when it was written. sound: whether they match."""
+    """The data, with the checksums computed when it was written. sound: whether they match."""
 
     request: int
     block: int
@@ -241,7 +237,7 @@ class BlockData(NamedTuple):
 
 
 class NoReplica(NamedTuple):
-    """This node does not have that block under that stamp."""
+    """This node does not have the block with that generation stamp."""
 
     request: int
     block: int
@@ -258,13 +254,14 @@ class CopyBlock(NamedTuple):
 
 
 class GetJournalState(NamedTuple):
-    """A name node wants to take over. attempt: which attempt this is about."""
+    """A NameNode starts a failover. attempt: the attempt number."""
 
     attempt: int
 
 
 class JournalState(NamedTuple):
-    """The highest epoch that this journal node has promised. alive: whether it has lately heard of the name node that has it."""
+    """The highest epoch that this JournalNode has promised. alive: whether it has recently heard from the NameNode that owns that
+    epoch."""
 
     attempt: int
     promised: int
@@ -272,13 +269,13 @@ class JournalState(NamedTuple):
 
 
 class NewEpoch(NamedTuple):
-    """A name node wants to write the log from now on."""
+    """A NameNode requests a new epoch to become the writer of the edit log."""
 
     epoch: int
 
 
 class Promised(NamedTuple):
-    """A journal node will accept no older epoch. It has `txid` entries, the last from epoch `wrote`; `safe` of them are on a majority."""
+    """The JournalNode will reject older epochs. It has `txid` entries, the last from epoch `wrote`; `safe` of them are on a majority."""
 
     epoch: int
     txid: int
@@ -287,13 +284,13 @@ class Promised(NamedTuple):
 
 
 class Fenced(NamedTuple):
-    """No: a higher epoch was promised."""
+    """Rejected: a higher epoch has been promised."""
 
     epoch: int
 
 
 class JournalEdits(NamedTuple):
-    """Entries of the log after the first `first` ones. safe: how many are on a majority."""
+    """Edit log entries after position `first`. safe: how many are on a majority."""
 
     epoch: int
     first: int
@@ -302,14 +299,14 @@ class JournalEdits(NamedTuple):
 
 
 class Journaled(NamedTuple):
-    """The journal node has so many entries."""
+    """The number of entries that the JournalNode has stored."""
 
     epoch: int
     txid: int
 
 
 class FetchEdits(NamedTuple):
-    """A name node wants the log behind the first `first` entries. everything: also what is not known to be safe."""
+    """A NameNode requests the edit log after position `first`. everything: include entries not known to be committed."""
 
     epoch: int
     first: int
@@ -317,7 +314,7 @@ class FetchEdits(NamedTuple):
 
 
 class Edits(NamedTuple):
-    """Entries of the log after the first `first` ones."""
+    """Edit log entries after position `first`."""
 
     epoch: int
     first: int
@@ -325,7 +322,7 @@ class Edits(NamedTuple):
 
 
 class Ping(NamedTuple):
-    """The active name node is alive."""
+    """The active NameNode's heartbeat."""
 
     epoch: int
 

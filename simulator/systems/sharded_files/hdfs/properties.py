@@ -8,7 +8,7 @@ from simulator.systems.sharded_files.hdfs.history import past, told
 CHANGES = ("create", "write", "append", "delete")
 
 
-@always(N_("No acknowledged block is lost while fewer nodes fail than hold it."), watch=("_news", "health", "operations"))
+@always(N_("Durability: no acknowledged block is lost as long as fewer nodes fail than it has replicas."), watch=("_news", "health", "operations"))
 def nothing_acknowledged_is_lost(world):
     """Failed: removed, or damaged by an Action. Crashed nodes come back with their disks."""
     found, node = told(world), world.node
@@ -24,11 +24,11 @@ def nothing_acknowledged_is_lost(world):
     for block in touched:
         promise = found.promised(block)
         if promise and found.harm[block] < promise[1] and not found.copies(block, promise[0]):
-            return Breach(N_("block {block} was acknowledged, and no good replica of it is left since {node} lost its own"), block=block, node=node.id)
+            return Breach(N_("block {block} was acknowledged, but its last good replica was lost on {node}"), block=block, node=node.id)
     return None
 
 
-@always(N_("What is acknowledged is stored on every node of its pipeline."), watch=("operations",))
+@always(N_("Pipeline acknowledgement: acknowledged data is stored on every node of its pipeline."), watch=("operations",))
 def acknowledged_is_stored(world):
     """Or on as many others."""
     found, operation = told(world), world.operation
@@ -37,12 +37,12 @@ def acknowledged_is_stored(world):
     for block, mb, nodes in world.node._wrote:
         copies = found.copies(block, mb) + found.harm[block]
         if copies < len(nodes):
-            return Breach(N_("{client} was told that block {block} is on {count} nodes, and {copies} have it"),
+            return Breach(N_("block {block} was acknowledged to {client}; replicas reported: {count}, stored: {copies}"),
                           client=world.node.id, block=block, count=len(nodes), copies=copies)
     return None
 
 
-@always(N_("What is read is what was written."), watch=("_got", "_wrote"))
+@always(N_("Read integrity: a read returns the data that was written."), watch=("_got", "_wrote"))
 def reads_are_whole(world):
     """A replica that is stale is shorter than its block."""
     found, node = told(world), world.node
@@ -51,23 +51,23 @@ def reads_are_whole(world):
     block, mb, src = node._got
     wanted = found.wanted_mb(block)
     if wanted is not None and mb != wanted:
-        return Breach(N_("{client} has read {mb} MB of block {block} from {node}; {wanted} MB were written"),
+        return Breach(N_("{client} read {mb} MB of block {block} from {node}, but {wanted} MB were written"),
                       client=node.id, mb=mb, block=block, node=src, wanted=wanted)
     return None
 
 
-@always(N_("No damaged replica is copied."), watch=("_news",))
+@always(N_("Replica integrity: a corrupt replica is never replicated."), watch=("_news",))
 def damage_does_not_spread(world):
     """Its checksums would have told."""
     node = world.node
     if node.role == "data_node" and node._news[0] == world.event:
         for verb, replica in node._news[1]:
             if verb == "copied damage":
-                return Breach(N_("{node} has a damaged copy of block {block}"), node=node.id, block=replica.block)
+                return Breach(N_("{node} has a corrupt replica of block {block}"), node=node.id, block=replica.block)
     return None
 
 
-@always(N_("Once placed, the replicas of a block are in two racks."), watch=("under_replicated", "replicating", "blocks", "safe_mode"))
+@always(N_("Rack awareness: once placed, a block's replicas span two racks."), watch=("under_replicated", "replicating", "blocks", "safe_mode"))
 def rack_rule(world):
     """Settled: the name node wants nothing about it done. Looked at where blocks are few."""
     node = world.node
@@ -82,7 +82,7 @@ def rack_rule(world):
     return None
 
 
-@always(N_("What is acknowledged is in the edit log, on the disk."), watch=("operations",))
+@always(N_("Metadata durability: every acknowledged change is in the on-disk edit log."), watch=("operations",))
 def acknowledged_is_logged(world):
     """Of the name node; of a majority of the journal nodes, where there are any."""
     told(world)
@@ -92,7 +92,7 @@ def acknowledged_is_logged(world):
     journals = world.of("journal_node")
     copies = sum(_logged(world, keeper, client.id, client.request) for keeper in journals or world.of("name_node"))
     if copies <= len(journals) // 2:
-        return Breach(N_("{client} was told that {f} {file} is done, and the edit log does not have it"),
+        return Breach(N_("{f} {file} was acknowledged to {client} but is not in the edit log"),
                       client=client.id, f=operation.f, file=operation.key)
     return None
 
@@ -103,7 +103,7 @@ def _logged(world, keeper, client: str, request: int) -> bool:
     return any(edit.client == client and edit.request == request for edit in reversed(log[:disk.get("txid", 0)]))
 
 
-@always(N_("Only one name node at a time writes the edit log."), watch=("committed",))
+@always(N_("Single writer: only one NameNode at a time writes the edit log."), watch=("committed",))
 def one_log(world):
     """What one has written, and counts as safe, no other one has written otherwise."""
     node, log = world.node, past(world).log
@@ -115,48 +115,48 @@ def one_log(world):
     past(world).looked[node.id] = node.committed
     found = next((txid for txid in range(looked + 1, node.committed + 1) if log[txid][0] != node.journal[txid - 1]), None)
     if found:
-        return Breach(N_("{node} has written entry {txid} of the edit log, and {other} has written another one there"),
+        return Breach(N_("{node} and {other} wrote different edit log entries at transaction {txid}"),
                       node=node.id, txid=found, other=log[found][1])
     return None
 
 
-@always(N_("A file that was acknowledged still exists."), watch=("operations",))
+@always(N_("No lost files: an acknowledged file still exists."), watch=("operations",))
 def acknowledged_files_are_there(world):
     """Also after the name node has crashed."""
     found, operation = told(world), world.operation
     if operation is None or operation.outcome != "fail" or operation.result != "no file":
         return None
     if operation.f in ("read", "append") and found.of.get(operation.key):
-        return Breach(N_("{client} was told that there is no {file}, which was acknowledged"), client=world.node.id, file=operation.key)
+        return Breach(N_('{client} got "not found" for {file}, which had been acknowledged'), client=world.node.id, file=operation.key)
     return None
 
 
-@sometimes(N_("A data node is declared dead."), watch=("liveness",))
+@sometimes(N_("A DataNode is declared dead."), watch=("liveness",))
 def a_node_dies(world):
     """By a name node."""
     return "dead" in world.node.liveness.values()
 
 
-@sometimes(N_("A lost replica of a block is restored."), watch=("_news",))
+@sometimes(N_("A block is re-replicated."), watch=("_news",))
 def a_copy(world):
     """A copy was made for it."""
     node = world.node
     return node._news[0] == world.event and any(verb == "copied" for verb, _replica in node._news[1])
 
 
-@sometimes(N_("A pipeline goes on without a node that failed."), watch=("recoveries",))
+@sometimes(N_("A pipeline recovers from a node failure."), watch=("recoveries",))
 def a_pipeline_goes_on(world):
     """Under a new generation stamp."""
     return getattr(world.node, "recoveries", 0) > 0
 
 
-@sometimes(N_("A read switches to another replica."), watch=("turns",))
+@sometimes(N_("A read fails over to another replica."), watch=("turns",))
 def a_read_turns(world):
     """The nearest one did not answer, or its checksums did not fit."""
     return getattr(world.node, "turns", 0) > 0
 
 
-@sometimes(N_("A name node is in safe mode."), watch=("safe_mode",))
+@sometimes(N_("A NameNode is in safe mode."), watch=("safe_mode",))
 def safe_mode(world):
     """After a crash."""
     return world.node.safe_mode

@@ -133,7 +133,7 @@ class Repairing(Standby):
             return
         self.safe_mode = False
         self.cancel_timer("safe")
-        self.note(N_("leaves safe mode: {located} of {blocks} blocks are known to be somewhere"),
+        self.note(N_("leaves safe mode: {located} of {blocks} blocks reported"),
                   located=self.map.located, blocks=len(self.space.blocks))
         for number in list(self.space.blocks):
             self.map.review(number)

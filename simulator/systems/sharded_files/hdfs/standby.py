@@ -147,7 +147,7 @@ class Standby(EditLog):
         self.active, self.rises = True, ""
         self.cancel_timer("failover")
         self.commit(self.txid)
-        self.note(N_("is active from now on, under epoch {epoch}"), epoch=self.epoch)
+        self.note(N_("becomes active in epoch {epoch}"), epoch=self.epoch)
         self.on_ping_timeout()
         self.takes_over()
 
@@ -159,7 +159,7 @@ class Standby(EditLog):
         self._back_to_safe()
         if was:
             self.safe_mode, self.balancing = False, False
-            self.note(N_("was replaced: epoch {epoch} has begun"), epoch=epoch)
+            self.note(N_("is fenced by epoch {epoch}"), epoch=epoch)
         self.show()
         self._stand_by()
 

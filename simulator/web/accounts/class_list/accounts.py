@@ -19,7 +19,8 @@ def read(file: BinaryIO) -> ClassList:
     differing = [person.line for person, (_name, email) in existing.items()
                  if email and person.email and email.lower() != person.email.lower()]
     if differing:
-        sentence = N_("Lines whose user name belongs to an account with another e-mail address, which is kept: {lines}.")
+        sentence = N_("On these lines the username belongs to an account with a different e-mail address, which is left unchanged: "
+                      "{lines}.")
         listed.notes.append(Phrase(sentence, lines=line_numbers(sorted(differing))))
     return ClassList((person._replace(known=existing[person][0]) if person in existing else person for person in listed), listed.notes)
 

@@ -65,13 +65,13 @@ def parse(content: bytes) -> ClassList:
         elif not _add(person, people, places):
             repeated.append(row.line)
         if len(people) > PEOPLE_AT_MOST or len(repeated) + len(skipped) > LINES_AT_MOST:
-            raise Mistake("file", Phrase(N_("A list may hold {most:,} people."), most=PEOPLE_AT_MOST), status=413)
+            raise Mistake("file", Phrase(N_("A list can contain at most {most:,} users."), most=PEOPLE_AT_MOST), status=413)
     if not people:
-        raise Mistake("file", N_("Nobody is in this list."))
+        raise Mistake("file", N_("The list contains no users."))
     if skipped:
-        notes.append(Phrase(N_("Lines skipped because they name no student: {lines}."), lines=line_numbers(skipped)))
+        notes.append(Phrase(N_("Lines skipped because they contain no student: {lines}."), lines=line_numbers(skipped)))
     if repeated:
-        notes.append(Phrase(N_("Lines that repeat an earlier person: {lines}."), lines=line_numbers(repeated)))
+        notes.append(Phrase(N_("Duplicate lines: {lines}."), lines=line_numbers(repeated)))
     return ClassList(people, notes)
 
 
@@ -88,7 +88,7 @@ def _add(person: Person, people: list[Person], places: dict[tuple[str, str], int
         return True
     by_name, by_address = places.get(("username", person.username)), places.get(("email", person.email.lower()))
     if by_address not in (None, by_name):
-        sentence = N_("Conflict: line {line} has the same e-mail address with another user name.")
+        sentence = N_("Conflict: line {line} has the same e-mail address but a different username.")
         people.append(person._replace(wrong=Phrase(sentence, line=people[by_address or 0].line)))
         return True
     if by_name is None:
@@ -97,7 +97,7 @@ def _add(person: Person, people: list[Person], places: dict[tuple[str, str], int
     else:
         place, earlier = by_name, people[by_name]
         if any(old and new and old.casefold() != new.casefold() for old, new in zip(earlier[1:4], person[1:4], strict=True)):
-            sentence = N_("Conflict: line {line} has the same user name with another e-mail address or name.")
+            sentence = N_("Conflict: line {line} has the same username but a different e-mail address or name.")
             people.append(person._replace(wrong=Phrase(sentence, line=earlier.line)))
             return True
         people[place] = earlier._replace(email=earlier.email or person.email, first_name=earlier.first_name or person.first_name,
@@ -159,15 +159,15 @@ def _is_placeholder(username: str, email: str, name: str, several_columns: bool)
 
 def _problem(login: str, username: str, email: str, first: str, last: str) -> str:
     if not username:
-        return N_("There is neither a user name nor an address.")
+        return N_("A username or an e-mail address is required.")
     if email and (len(email) > EMAIL_LENGTH_AT_MOST or not _valid(validate_email, email)):
-        return N_("This is no e-mail address.")
+        return N_("This is not a valid e-mail address.")
     if re.fullmatch(r"\d[.,]\d+[eE]\+\d+", login):
         return N_("A spreadsheet has rounded this number. Format the column as text and export the list again.")
     if not _valid(_USERNAME, username):
-        return N_("A user name has letters, digits and @ . + - _ only.")
+        return N_("A username may contain only letters, digits and @ . + - _ characters.")
     if len(username) > NAME_LENGTH_AT_MOST:
-        return N_("A user name has 150 letters at most.")
+        return N_("A username may have at most 150 characters.")
     if max(len(first), len(last)) > NAME_LENGTH_AT_MOST:
         return N_("A first or last name may have at most 150 characters.")
     return ""

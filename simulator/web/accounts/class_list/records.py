@@ -42,4 +42,4 @@ def records(lines: list[str], separator: str, start: int = 0) -> Iterator[tuple[
 
 def unclosed_quote(line: int) -> Mistake:
     """The error for a quoted cell that starts in `line` and runs on into other rows."""
-    return Mistake("file", Phrase(N_("A quote in line {line} is not closed."), line=line))
+    return Mistake("file", Phrase(N_("Unclosed quotation mark on line {line}."), line=line))

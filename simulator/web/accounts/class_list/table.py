@@ -39,7 +39,7 @@ def rows_of(lines: list[str], notes: list[Phrase]) -> Iterator[Row]:
     if not header.columns.keys() & IDENTIFYING:
         raise Mistake("file", addresses.NO_COLUMN)
     if any(line.strip(f" \n{SEPARATORS}") and not line.lower().startswith("sep=") for line in lines[:header.start]):
-        notes.append(Phrase(N_("The header is in line {line}. The text above it was skipped."), line=header.start + 1))
+        notes.append(Phrase(N_("The header is on line {line}. The text above it was skipped."), line=header.start + 1))
     columns = _used(header.columns)
     notes.append(Phrase(N_("Columns read: {titles}."), titles=_listed([header.titles[place] for place in sorted(columns.values())])))
     if ignored := [title for place, title in enumerate(header.titles) if title.strip() and place not in columns.values()]:
@@ -69,7 +69,7 @@ def _with_address_column(header: Header, lines: list[str]) -> Header:
     places = [place for place, (title, *values) in enumerate(zip_longest(header.titles[:COLUMNS_SEARCHED], *sample, fillvalue=""))
               if place < len(header.titles) and place not in taken and not about_somebody_else(title) and _are_addresses(values)]
     if len(places) > 1:
-        sentence = N_("Several columns hold e-mail addresses: {titles}. Name the students' column “email”.")
+        sentence = N_("Several columns contain e-mail addresses: {titles}. Name the students' column “email”.")
         raise Mistake("file", Phrase(sentence, titles=_listed([header.titles[place] for place in places])))
     if not places:
         return header

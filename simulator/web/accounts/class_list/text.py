@@ -25,7 +25,7 @@ _PUNCTUATION = re.compile("(?<=[A-Za-z])[’´](?=[A-Za-z])|^[„“«‘¿¡]|[
 _INVISIBLE = re.compile("[\0\x1a\xad\u200b\u200e\u200f\u202a-\u202e\u2060\ufeff]")
 _CONTROL = re.compile(r"[\x01-\x08\x0e-\x19\x1b-\x1f]")
 _TERMINAL_COLOUR = re.compile(r"\x1b\[[\d;]*+[A-Za-z]")
-_NOT_TEXT = N_("The file is not text. Save the list as CSV and upload that.")
+_NOT_TEXT = N_("This is not a text file. Save the list as CSV and upload it again.")
 
 
 def lines_of(content: bytes) -> tuple[list[str], list[Phrase]]:
@@ -68,7 +68,7 @@ def _decompressed(content: bytes) -> bytes:
             content = member.unused_data
             if len(text) > BYTES_AT_MOST or (member.eof and not content.startswith(b"\x1f\x8b")):
                 return text
-    raise Mistake("file", N_("The .gz file is damaged and cannot be decompressed."))
+    raise Mistake("file", N_("The .gz file is corrupt and cannot be decompressed."))
 
 
 def _decoded(content: bytes) -> tuple[str, list[Phrase]]:

@@ -17,7 +17,7 @@ export function CallFields({ form, node, path, parts, asker }) {
   const field = (key, choices, none, take) => key in node.properties && html`<${Choice} key=${key} form=${form} node=${node.properties[key]} path="${path}.${key}" value=${call[key]} choices=${choices} none=${none} take=${take} />`;
   return html`
     ${field(whom, able, t("Choose one"), become)}
-    ${"endpoint" in node.properties && (known.length > 1 || call.endpoint) && field("endpoint", known, t("the first one"))}
+    ${"endpoint" in node.properties && (known.length > 1 || call.endpoint) && field("endpoint", known, t("first endpoint"))}
     ${field("queue", ofKind("queue"), t("Choose one"))}
     ${field("undo", known, t("nothing"))}`;
 }

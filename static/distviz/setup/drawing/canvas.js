@@ -29,7 +29,7 @@ export function Canvas({ path, parts, chosen, asking, wrong, does, titles }) {
     event.preventDefault();
     does.add(event.dataTransfer.getData(CARRIED));
   };
-  return html`<div class="drawing-sheet ${asking ? "asking" : ""}" ref=${place} style=${{ height: `${plan.height}px` }} tabindex="-1" role="group" aria-label=${t("Parts and connections")}
+  return html`<div class="drawing-sheet ${asking ? "asking" : ""}" ref=${place} style=${{ height: `${plan.height}px` }} tabindex="-1" role="group" aria-label=${t("Components and links")}
       onKeyDown=${keys} onDragOver=${(event) => event.dataTransfer.types.includes(CARRIED) && event.preventDefault()} onDrop=${drop} ...${hands}>
     ${parts.map((part, index) => html`<${PartBox} key=${index} id=${idOf(`${path}.${index}`)} part=${part} frame=${plan.frames[index]} title=${titles[part.kind]} asks=${asked(part, parts)}
       chosen=${chosen?.part === part.name} wrong=${wrong.includes(part.name)} aimed=${drag?.over === part.name} press=${() => press(part.name)} />`)}
@@ -53,7 +53,7 @@ function Connection({ link: { from, to, implied, line, head }, chosen, does }) {
     event.preventDefault();
     choose();
   };
-  return html`<g class="drawing-link ${chosen ? "chosen" : ""} ${implied ? "implied" : ""}" role="button" tabindex="0" data-link="${from} ${to}" aria-pressed=${chosen} aria-label=${t("{from} asks {to}", { from, to })}
+  return html`<g class="drawing-link ${chosen ? "chosen" : ""} ${implied ? "implied" : ""}" role="button" tabindex="0" data-link="${from} ${to}" aria-pressed=${chosen} aria-label=${t("{from} calls {to}", { from, to })}
     onClick=${choose} onKeyDown=${keys}><path class="reach" d=${line} /><path class="line" d=${line} /><path class="head" d=${head} /></g>`;
 }
 
@@ -61,7 +61,7 @@ function PartBox({ id, part, frame, title, asks, chosen, wrong, aimed, press }) 
   const { name, instances = 1 } = part;
   const count = Number.isInteger(instances) && instances > 0 ? instances : 1;
   const what = count > 1 ? `${title} × ${number(count)}` : title;
-  const leads = asks.length ? t("asks {names}", { names: asks.join(t(", ")) }) : t("asks nobody");
+  const leads = asks.length ? t("calls {names}", { names: asks.join(t(", ")) }) : t("no outgoing calls");
   const style = { left: `${frame.x}px`, top: `${frame.y}px`, width: `${frame.width}px`, height: `${frame.height}px` };
   return html`<button type="button" class="drawing-part ${part.kind} ${chosen ? "chosen" : ""} ${wrong ? "wrong" : ""} ${aimed ? "aimed" : ""}" id=${id} data-part=${name} style=${style}
     aria-pressed=${chosen} aria-label=${[name, what, leads].join(t(", "))} onClick=${press}>

@@ -69,7 +69,7 @@ function useDeeds({ form, node, path, place }) {
       const sentence = refusal(drawing, from, to);
       if (!sentence) does.take(connect(drawing, from, to), { part: from });
       ask(null);
-      tell(sentence || t("“{from}” now asks “{to}”.", { from, to }));
+      tell(sentence || t("“{from}” now calls “{to}”.", { from, to }));
     },
     remove(gone) {
       does.take(gone.part ? remove(drawing, gone.part) : disconnect(drawing, ...gone.link), null);
@@ -108,7 +108,7 @@ function Head({ path, node, history, does }) {
   return html`<div class="group-head"><h2 id="${idOf(path)}-title">${node.title}</h2>
     <button type="button" class="button quiet small push" disabled=${history.past.length === 0} onClick=${does.back}>${icon("undo")}${t("Undo")}</button>
     <button type="button" class="button quiet small" disabled=${history.future.length === 0} onClick=${does.again}>${t("Redo")}</button>
-    <button type="button" class="button quiet small" onClick=${does.restart}>${t("Draw anew")}</button></div>`;
+    <button type="button" class="button quiet small" onClick=${does.restart}>${t("New diagram")}</button></div>`;
 }
 
 /** What is wrong where no field is open that says it. */
@@ -126,18 +126,18 @@ function Shelf({ kinds, add, full }) {
   const [pointed, point] = useState(null);
   const carry = (event, name) => event.dataTransfer.setData(CARRIED, name);
   const hands = (kind) => ({ onPointerEnter: () => point(kind), onFocus: () => point(kind), onPointerLeave: () => point(null), onBlur: () => point(null) });
-  return html`<div class="drawing-shelf" role="group" aria-label=${t("Kinds of parts")}>${kinds.map((kind) => html`<button type="button" key=${kind.name} class="button small" draggable="true" disabled=${full}
+  return html`<div class="drawing-shelf" role="group" aria-label=${t("Component palette")}>${kinds.map((kind) => html`<button type="button" key=${kind.name} class="button small" draggable="true" disabled=${full}
     aria-label=${t("Add: {title}", { title: choiceTitle(kind) })} aria-description=${kind.node.description} onDragStart=${(event) => carry(event, kind.name)} onClick=${() => add(kind.name)} ...${hands(kind)}>
     ${icon("plus")}${choiceTitle(kind)}</button>`)}
-    <p class="field-help" aria-hidden="true">${pointed?.node.description ?? t("Click a kind, or drag it to the sheet.")}</p></div>`;
+    <p class="field-help" aria-hidden="true">${pointed?.node.description ?? t("Click a component, or drag it onto the canvas.")}</p></div>`;
 }
 
 /** One sentence on what can be done now. */
 function Says({ drawing, asking, told }) {
   const next = toDo(drawing);
   const said = told && next ? t("{sentence} {next}", { sentence: told, next }) : told || next;
-  const sentence = asking ? t("Choose the part that “{name}” asks. Escape: none.", { name: asking })
-    : said || t("Drag from one part to another to connect them, or choose one and press “Asks…”. What is chosen shows its numbers.");
+  const sentence = asking ? t("Select the component that “{name}” should call. Press Escape to cancel.", { name: asking })
+    : said || t("To connect two components, drag from one to the other, or select one and click “Connect to…”. Select a component to edit it.");
   return html`<p class="drawing-says ${asking ? "asking" : ""}" role="status">${sentence}</p>`;
 }
 
@@ -149,5 +149,5 @@ function Panel({ form, node, paths, chosen, drawing, does, Options }) {
     const put = (links, field) => does.take({ ...drawing, links }, chosen, field);
     return html`<${LinkPanel} ...${{ form, parts, put, does, Options }} node=${unwrap(form.root.properties.links, form.root).node} path=${paths.links} ends=${chosen.link} />`;
   }
-  return html`<p class="drawing-panel drawing-keys field-help">${t("With the keyboard: Tab goes from part to part, Enter chooses, Delete removes, Ctrl+Z takes back.")}</p>`;
+  return html`<p class="drawing-panel drawing-keys field-help">${t("Keyboard: Tab moves between components, Enter selects, Delete removes, Ctrl+Z undoes.")}</p>`;
 }

@@ -23,10 +23,10 @@ function free(name, parts) {
 /** Why the part called `from` cannot ask the one called `to`; "" where it can. */
 export function refusal({ parts }, from, to) {
   const [asker, other] = [from, to].map((name) => parts.find((part) => part.name === name));
-  if (from === to) return t("A part cannot ask itself.");
-  if (asker.kind === "store") return t("A store asks nobody: others ask it.");
-  if (other.kind === "clients") return t("Nobody asks clients: they ask others.");
-  if (asker.kind !== "queue" && waitsFor(to, from, parts)) return t("“{to}” waits for “{from}” already: both would wait for ever.", { from, to });
+  if (from === to) return t("A component cannot call itself.");
+  if (asker.kind === "store") return t("A database cannot call other components.");
+  if (other.kind === "clients") return t("Clients only send requests and cannot be called.");
+  if (asker.kind !== "queue" && waitsFor(to, from, parts)) return t("“{to}” already depends on “{from}”. This link would create a circular dependency.", { from, to });
   return "";
 }
 
@@ -120,10 +120,10 @@ function withEndpoints(drawing, name, place, now, change) {
 
 /** What is still to be done, in a sentence; "" where every part has its place. */
 export function toDo({ parts }) {
-  if (parts.every(({ kind }) => kind === "clients")) return t("Somebody has to answer the clients: take a service or a store from above.");
+  if (parts.every(({ kind }) => kind === "clients")) return t("The clients have nothing to call. Add a service or a database from the palette.");
   const idle = parts.find((part) => "target" in part && callsOf(part).length === 0);
-  if (idle) return t("“{name}” leads nowhere yet: drag from it to another part, or choose it and press “Asks…”.", { name: idle.name });
+  if (idle) return t("“{name}” has no target yet. Drag from it to another component, or select it and click “Connect to…”.", { name: idle.name });
   const reached = new Set(parts.flatMap((part) => asked(part, parts)));
   const alone = parts.find((part) => part.kind !== "clients" && !reached.has(part.name));
-  return alone ? t("Nobody asks “{name}” yet: drag to it from a part that needs it.", { name: alone.name }) : "";
+  return alone ? t("“{name}” has no callers yet. Drag to it from a component that should call it.", { name: alone.name }) : "";
 }

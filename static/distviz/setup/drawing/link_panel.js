@@ -13,11 +13,11 @@ export function LinkPanel({ form, node, path, ends, parts, put, does, Options })
   const item = unwrap(node.items, form.root).node;
   const lens = linkForm(form, path, node, { source, target }, put);
   const implied = asksTheFirst(parts.find(({ name }) => name === source));
-  return html`<div class="drawing-panel" key=${ends.join()} role="group" aria-label=${t("{from} asks {to}", { from: source, to: target })}>
+  return html`<div class="drawing-panel" key=${ends.join()} role="group" aria-label=${t("{from} calls {to}", { from: source, to: target })}>
     <div class="group-head"><h3>${source} → ${target}</h3>
       ${!implied && html`<button type="button" class="button quiet small danger push" onClick=${() => does.remove({ link: ends })}>${icon("close")}${t("Remove")}</button>`}</div>
-    <p class="field-help">${implied ? t("Clients ask the first part as long as they are connected to no other.") : item.description}</p>
+    <p class="field-help">${implied ? t("Clients call the first component until you connect them to another.") : item.description}</p>
     <${Options} form=${lens.form} node=${item} path=${lens.path} only=${Object.keys(item.properties).filter((key) => !["source", "target"].includes(key))} />
-    <button type="button" class="button small" onClick=${() => does.choose({ part: source })}>${t("What “{name}” asks for", { name: source })}</button>
+    <button type="button" class="button small" onClick=${() => does.choose({ part: source })}>${t("Edit calls from “{name}”", { name: source })}</button>
   </div>`;
 }

@@ -22,6 +22,6 @@ export function NameField({ form, node, path, name, others, take }) {
 
 function slip(node, name, others) {
   if (!name) return t("This must not be empty.");
-  if (node.pattern && !new RegExp(node.pattern).test(name)) return t("A name begins with a letter from a to z, then come letters, digits and _, 31 at most.");
-  return others.includes(name) ? t("“{name}” is taken.", { name }) : "";
+  if (node.pattern && !new RegExp(node.pattern).test(name)) return t("A name must start with a letter (a to z), contain only lowercase letters, digits and _, and be at most 31 characters long.");
+  return others.includes(name) ? t("The name “{name}” is already in use.", { name }) : "";
 }

@@ -50,9 +50,9 @@ function Asked({ part, parts, does }) {
   if (part.kind === "store") return null;
   const names = asked(part, parts);
   return html`<div class="drawing-asked" role="group" aria-label=${t("Connections")}>
-    ${names.map((name) => html`<button type="button" class="button small" key=${name} aria-label=${t("{from} asks {to}", { from: part.name, to: name })} onClick=${() => does.choose({ link: [part.name, name] })}>→ ${name}</button>`)}
-    <button type="button" class="button small primary" onClick=${() => does.ask(part.name)}>${t("Asks…")}</button>
-    ${asksTheFirst(part) && names.length > 0 && html`<p class="field-help">${t("Clients ask the first part as long as they are connected to no other.")}</p>`}
+    ${names.map((name) => html`<button type="button" class="button small" key=${name} aria-label=${t("{from} calls {to}", { from: part.name, to: name })} onClick=${() => does.choose({ link: [part.name, name] })}>→ ${name}</button>`)}
+    <button type="button" class="button small primary" onClick=${() => does.ask(part.name)}>${t("Connect to…")}</button>
+    ${asksTheFirst(part) && names.length > 0 && html`<p class="field-help">${t("Clients call the first component until you connect them to another.")}</p>`}
   </div>`;
 }
 

@@ -39,8 +39,8 @@ function Step({ form, path, steps, index, both, shared }) {
         ${choice.name === "saga" && html`<${Calls} form=${form} node=${choice.node.properties.steps} path="${at}.steps" label=${t("Add a call")} shared=${shared} />`}
       </div></details>
     <span class="step-tools">
-      <button type="button" class="mini up" disabled=${index === 0} aria-label=${t("{title} {number}: earlier", named)} onClick=${() => move(index - 1)}>${icon("down")}</button>
-      <button type="button" class="mini" disabled=${index === steps.length - 1} aria-label=${t("{title} {number}: later", named)} onClick=${() => move(index + 1)}>${icon("down")}</button>
+      <button type="button" class="mini up" disabled=${index === 0} aria-label=${t("Move {title} {number} up", named)} onClick=${() => move(index - 1)}>${icon("down")}</button>
+      <button type="button" class="mini" disabled=${index === steps.length - 1} aria-label=${t("Move {title} {number} down", named)} onClick=${() => move(index + 1)}>${icon("down")}</button>
       <${Remove} title=${title} index=${index} remove=${() => form.set(path, without(steps, index))} />
     </span>
   </li>`;

@@ -80,12 +80,12 @@ function backlog(store, t_ns, { at, count }, saturated, depth) {
   });
   const working = [saturated?.component, saturated?.queuedAt].includes(at) && !["paused", "unreachable", "down", ...FAILING].includes(saturated.resource);
   const values = { count: number(count), at: shown(at.name), component: saturated && shown(saturated.component.name) };
-  const queued = saturated?.resource === "unreachable" && saturated.component === at ? tn("{count} request to {at} hangs", "{count} requests to {at} hang", count, values)
+  const queued = saturated?.resource === "unreachable" && saturated.component === at ? tn("{count} request to {at} is hanging", "{count} requests to {at} are hanging", count, values)
     : at.kind === "queue" ? tn("{count} message is queued at {at}", "{count} messages are queued at {at}", count, values)
     : tn("{count} request is queued at {at}", "{count} requests are queued at {at}", count, values);
   const fact = !working ? queued
     : saturated.component === at && at.kind !== "queue" ? tn("{at} is saturated, with {count} request queued", "{at} is saturated, with {count} requests queued", count, values)
-      : [t("{component} is saturated", values), at.kind === "service" ? t("{queued}, whose threads wait for it", { queued }) : queued].join(t("; "));
+      : [t("{component} is saturated", values), at.kind === "service" ? t("{queued}, whose threads are blocked on it", { queued }) : queued].join(t("; "));
   return finding(growing ? FAILED : DEGRADED, fact, { isCause: true, label: growing ? (working ? t("Overload") : t("Growing backlog")) : undefined });
 }
 
@@ -93,13 +93,13 @@ function limit({ component, resource }) {
   const values = { component: shown(component.name) };
   const facts = {
     concurrency: () => t("{component} is at its concurrency limit and throttles calls", values),
-    account: () => t("the account's concurrency limit is reached, mostly by {component}, and calls are throttled", values),
+    account: () => t("the account concurrency limit is exhausted, mostly by {component}, and calls are throttled", values),
     scaling: () => t("{component} cannot scale fast enough and throttles calls", values),
-    rate_limit: () => t("{component} is at a rate limit and throttles calls", values),
+    rate_limit: () => t("{component} has hit a rate limit and throttles calls", values),
     connections: () => t("{component} is out of connections and rejects calls", values),
     threads: () => t("{component} is out of threads and rejects calls", values),
     memory: () => t("{component} is out of memory and rejects calls", values),
-    streams: () => t("{component} is at its limit of streams and rejects calls", values),
+    streams: () => t("{component} is at its stream limit and rejects calls", values),
     slow: () => t("{component} is too slow, so calls time out", values),
     network: () => t("network delay to {component} makes calls time out", values),
     errors: () => t("calls fail at {component}", values),

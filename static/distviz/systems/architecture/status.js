@@ -54,7 +54,7 @@ function origin({ frame: { t_ns, nodes, number: segment }, store }) {
   const last = failing.find(({ asks }) => !failing.some(({ name }) => asks.includes(name)));
   if (last) return cause(rose(last, "refused") ? t("{component} is throttling calls", { component: shown(last.name) }) : t("calls fail at {component}", { component: shown(last.name) }));
   const failed = [segment - 1, segment].flatMap((at) => store.segment(at)?.tables.operations ?? []).filter(({ outcome, completed_ns }) => outcome === "fail" && completed_ns <= t_ns);
-  return failed.length > 0 && failed.every(({ result }) => result === "timeout") && cause(t("clients time out"));
+  return failed.length > 0 && failed.every(({ result }) => result === "timeout") && cause(t("clients are timing out"));
 }
 
 /** See stage/adapters.js. */

@@ -29,8 +29,8 @@ function led(leaders, able, protocol) {
   const leader = leaders[0].id;
   if (leaders.length > 1) {
     const names = listed(leaders.map(({ id, fields }) => protocol.numbered(id, number(protocol.round(fields)))));
-    const fact = able.length === 1 ? t("{names} each claim to lead, but only {leader} reaches a quorum", { names, leader: able[0].id }) : t("{names} each claim to lead", { names });
-    return finding(able.length ? DEGRADED : OUTAGE, fact, able.length ? { label: leaders.length === 2 ? t("Two leaders") : t("Several leaders") } : {});
+    const fact = able.length === 1 ? t("{names} each claim to be leader, but only {leader} can reach a quorum", { names, leader: able[0].id }) : t("{names} each claim to be leader", { names });
+    return finding(able.length ? DEGRADED : OUTAGE, fact, able.length ? { label: leaders.length === 2 ? t("Two leaders") : t("Multiple leaders") } : {});
   }
   return able.length ? finding(HEALTHY, t("{leader} is the leader", { leader }), { leader }) : finding(OUTAGE, t("the leader, {leader}, cannot reach a quorum", { leader }));
 }

@@ -20,7 +20,7 @@ export function Told({ desk, title, status, frame }) {
   };
   return html`<p aria-live="polite">${t("{lane} at {time}: {state}", { ...told, state: status })}</p>
     <table>
-      <caption>${t("Nodes of {lane} at {time}", told)}</caption>
+      <caption>${t("Nodes at {time}: {lane}", told)}</caption>
       <thead><tr>${[t("Node"), t("State"), t("Connection"), t("Details")].map((name) => html`<th scope="col">${name}</th>`)}</tr></thead>
       <tbody>${frame.nodes.map((node) => html`<tr key=${node.id}>
         <th scope="row">${node.id}</th><td>${condition(node, illsOf(node))}</td><td>${linkOf(node)}</td><td>${nodeNotes(node, heard, frame.t_ns).join(t(", "))}</td>

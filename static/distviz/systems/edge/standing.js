@@ -44,9 +44,9 @@ export function findings({ frame, run, store, service, faults }) {
 
 /** The region gets nothing at all. Data that is merely late, from a backlog on a thin uplink, is no outage. */
 function silence({ region, sites, all, connected }, { cut }, { late }) {
-  if (region.state !== "up") return finding(OUTAGE, t("no reading reaches the region"));
+  if (region.state !== "up") return finding(OUTAGE, t("no readings are reaching the region"));
   const blocked = connected === 0 || sites.every((site) => site.state !== "up" || isCut(cut, site.id, region.id));
-  return blocked && late === all && finding(OUTAGE, t("no reading reaches the region"));
+  return blocked && late === all && finding(OUTAGE, t("no readings are reaching the region"));
 }
 
 function update({ cloud: { fields: { rollout } }, devices, all, broken }) {
@@ -54,7 +54,7 @@ function update({ cloud: { fields: { rollout } }, devices, all, broken }) {
   const updated = total(devices.filter(({ fields }) => fields.firmware === rollout.version), "updated");
   const values = { version: rollout.version, wave: waveText(rollout), count: number(broken || updated), all: number(all) };
   if (broken) return finding(FAILED, t("firmware {version} ({wave}) has broken {count} of {all} devices", values));
-  return finding(rollout.phase === "halted" ? DEGRADED : HEALTHY, t("firmware {version} ({wave}) runs on {count} of {all} devices", values));
+  return finding(rollout.phase === "halted" ? DEGRADED : HEALTHY, t("firmware {version} ({wave}) is running on {count} of {all} devices", values));
 }
 
 /** Red while readings are being dropped, and orange from then on. Older engines counted only those dropped before the region. */
@@ -85,8 +85,8 @@ function uplinks({ sites, region, cloud }, { cut }, { late }) {
   const those = (state) => [...sites, cloud].filter((node) => !isGone(node) && uplinkOf(node, region, cut) === state);
   const [unnoticed, known, down] = ["unnoticed", "cut", "down"].map(those);
   const off = [...known, ...unnoticed];
-  if (known.length) return tn("{nodes} is cut off from the region", "{nodes} are cut off from the region", off.length, { nodes: named(off) });
-  if (off.length) return tn("{nodes} is cut off from the region and has not noticed yet", "{nodes} are cut off from the region and have not noticed yet", off.length, { nodes: named(off) });
+  if (known.length) return tn("the uplink of {nodes} is down", "the uplinks of {nodes} are down", off.length, { nodes: named(off) });
+  if (off.length) return tn("the uplink of {nodes} is down, but this has not been detected yet", "the uplinks of {nodes} are down, but this has not been detected yet", off.length, { nodes: named(off) });
   return down.length > 0 && late > 0 && !isGone(region) && tn("{nodes} is not connected to the region", "{nodes} are not connected to the region", down.length, { nodes: named(down) });
 }
 
@@ -99,7 +99,7 @@ function value({ sites, cloud }) {
   const holders = [...sites, cloud].filter((node) => !isGone(node) && valuesOf(node).length > 0);
   const torn = holders.filter((node) => valuesOf(node).length > 1);
   const values = listed([...new Set(holders.flatMap(valuesOf))].map((one) => three(one)));
-  if (torn.length) return degraded(t("the values {values} are in conflict at {nodes}", { values, nodes: named(torn) }));
+  if (torn.length) return degraded(t("there are conflicting values ({values}) at {nodes}", { values, nodes: named(torn) }));
   return new Set(holders.flatMap(valuesOf)).size > 1 && degraded(t("replicas of the shared value hold {values}", { values }));
 }
 
@@ -112,7 +112,7 @@ const oldest = ({ oldest: seconds }, { oldest_ns }) => ageText(seconds >= 0 ? se
 
 function lateness({ all }, { gauges }, ages) {
   const values = { late: number(ages.late), all: number(all), age: oldest(gauges, ages) };
-  return ages.late > 0 && degraded(all === 1 ? t("the region's newest reading is {age} old", values) : t("the data of {late} of {all} devices is stale, up to {age} old", values));
+  return ages.late > 0 && degraded(all === 1 ? t("the region's newest reading is {age} old", values) : t("data from {late} of {all} devices is stale, up to {age} old", values));
 }
 
 /** Of those that are down or install an update it is said otherwise. */
@@ -134,8 +134,8 @@ function freshness({ all }, { gauges }, ages) {
   if (ages.late) return false;
   const values = { heard: number(ages.grades[0]), all: number(all), age: oldest(gauges, ages) };
   if (ages.grades[0] === 0) return finding(HEALTHY, t("the region is waiting for the first readings"));
-  if (ages.grades[AWAITED]) return finding(HEALTHY, t("the region has heard from {heard} of {all} devices so far", values));
-  return finding(HEALTHY, all === 1 ? t("the region's newest reading is {age} old", values) : t("the data of all {all} devices is fresh, at most {age} old", values));
+  if (ages.grades[AWAITED]) return finding(HEALTHY, t("the region has received data from {heard} of {all} devices so far", values));
+  return finding(HEALTHY, all === 1 ? t("the region's newest reading is {age} old", values) : t("data from all {all} devices is fresh, at most {age} old", values));
 }
 
 /** Of the links that are in use, those that are cut; see adapters.js. */
@@ -143,8 +143,8 @@ export function cutWords({ nodes, cut }) {
   const { cloud, region, sites, devices } = fleetOf(nodes);
   const links = [[region.id, cloud.id], ...sites.map(({ id }) => [id, region.id]), ...devices.map(({ id, fields }) => [id, fields.site])];
   const severed = links.filter(([a, b]) => isCut(cut, a, b));
-  if (severed.length > NAMED_AT_MOST) return t("{count} links are cut", { count: number(severed.length) });
-  return severed.length ? t("network cut: {links}", { links: severed.map((link) => link.join(" ↮ ")).join(", ") }) : "";
+  if (severed.length > NAMED_AT_MOST) return t("{count} links are down", { count: number(severed.length) });
+  return severed.length ? t("link failure: {links}", { links: severed.map((link) => link.join(" ↮ ")).join(", ") }) : "";
 }
 
 /** The first thing in which the lanes differ, and the age of their data unless only that is the same. */
@@ -154,12 +154,12 @@ export function figures(lanes, at_ns) {
     const texts = frames.map((frame, lane) => read(fleetOf(frame.nodes), frame, lanes[lane].store));
     return { differs: new Set(texts).size > 1, words: byLane(what, lanes, (_, lane) => texts[lane]) };
   };
-  const age = row(t("Mean age of data"), (_, { gauges }) => (Number.isFinite(gauges.age) ? ageText(gauges.age * 1e9) : "–"));
+  const age = row(t("Mean data age"), (_, { gauges }) => (Number.isFinite(gauges.age) ? ageText(gauges.age * 1e9) : "–"));
   const others = [
-    row(t("Devices broken"), ({ broken }) => number(broken)), row(t("Arrived twice"), (_, { gauges }) => number(gauges.twice)),
+    row(t("Broken devices"), ({ broken }) => number(broken)), row(t("Duplicates"), (_, { gauges }) => number(gauges.twice)),
     row(t("Shared value in the cloud"), ({ cloud }) => valuesOf(cloud).map((one) => three(one)).join(" ≠ ") || "–"),
     row(t("Devices connected"), ({ connected }) => number(connected)), row(t("Dropped readings"), (_, { gauges }) => number(gauges.dropped)),
-    row(t("Wills published"), ({ sites }) => number(total(sites, "wills"))), row(t("Mean time of a task"), (_, { t_ns }, store) => span(taskTime(store, t_ns))),
+    row(t("Will messages published"), ({ sites }) => number(total(sites, "wills"))), row(t("Mean task latency"), (_, { t_ns }, store) => span(taskTime(store, t_ns))),
   ];
   const first = others.find(({ differs }) => differs);
   return sentences(...[first, (age.differs || !first) && age].filter(Boolean).map(({ words }) => words));

@@ -59,7 +59,7 @@ function Paper({ drawing }) {
     if (pointer.current === event.pointerId) pointer.current = null;
   };
   const path = strokes.map((points) => `M${[points[0], ...points].map((point) => point.map((part) => part.toFixed(1)).join(" ")).join("L")}`).join("");
-  return html`<svg class=${`digit-paper ${sample === null ? "" : "sample"}`} viewBox="0 0 ${PAPER} ${PAPER}" role="img" aria-label=${t("Paper: draw with the mouse or a finger, or choose a sample")}
+  return html`<svg class=${`digit-paper ${sample === null ? "" : "sample"}`} viewBox="0 0 ${PAPER} ${PAPER}" role="img" aria-label=${t("Drawing pad: draw with the mouse or a finger, or choose a sample")}
     onPointerDown=${begin} onPointerMove=${extend} onPointerUp=${end} onPointerCancel=${end}><path d=${path} /></svg>`;
 }
 
@@ -69,7 +69,7 @@ function Tools({ drawing, blocks }) {
     <div class="digit-seen">
       <svg viewBox="0 0 ${SIDE} ${SIDE}" aria-hidden="true">${blocks.value?.map((count, block) => count > 0
         && html`<rect x=${block % SIDE} y=${Math.floor(block / SIDE)} width="1" height="1" opacity=${count / 16} />`)}</svg>
-      <span>${t("what the model sees")}</span>
+      <span>${t("model input")}</span>
       <button type="button" class="button small" onClick=${() => (drawing.value = { sample: null, strokes: [] })}>${t("Erase")}</button>
     </div>
     <div class="digit-samples" role="group" aria-label=${t("Sample digits")}>${DIGITS.map((digit) => html`<button type="button" class="button small" key=${digit}
@@ -90,7 +90,7 @@ function Answers({ desk, blocks }) {
   const many = lanes.length > 1;
   return html`<ul class="digit-answers" aria-live=${desk.playing.value ? "off" : "polite"}>${answers.map(({ now, before }, index) => {
     const changed = before && before.digit !== null && before.digit !== now.digit;
-    const title = many ? html`<span class=${`lane-swatch lane-${index + 1}`} aria-hidden="true"></span>${lanes[index].title}` : before ? t("After the attack") : t("The model reads");
+    const title = many ? html`<span class=${`lane-swatch lane-${index + 1}`} aria-hidden="true"></span>${lanes[index].title}` : before ? t("After the attack") : t("Prediction");
     const aside = many && before && t("before the attack: {digit}", { digit: before.digit ?? "?" });
     return html`${before && !many && html`<${Answer} title=${t("Before the attack")} answer=${before} tone="before" />`}
       ${now && html`<${Answer} title=${title} aside=${aside} answer=${now} tone=${changed ? "changed" : ""} />`}`;

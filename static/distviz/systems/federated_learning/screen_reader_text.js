@@ -15,7 +15,7 @@ export function Told({ desk, title, status, frame }) {
     <p>${listed(t("Accuracy by digit"), last.by_label.map((share, digit) => [digit, share]))}</p>
     <p>${listed(t("Accuracy by round"), held.curve.map(({ round, accuracy }) => [round, accuracy]))}</p>
     <table>
-      <caption>${t("Nodes of {lane} at {time}", { lane: title, time: moment(frame.t_ns, desk.duration_ns) })}</caption>
+      <caption>${t("Nodes at {time}: {lane}", { lane: title, time: moment(frame.t_ns, desk.duration_ns) })}</caption>
       <thead><tr>${[t("Node"), t("State"), t("Examples"), t("Last update")].map((name) => html`<th scope="col">${name}</th>`)}</tr></thead>
       <tbody>
         <tr><th scope="row">${server.id}</th><td>${serverState(federation)}</td><td>${t("none")}</td><td>${t("none")}</td></tr>

@@ -19,7 +19,7 @@ export function jobFindings(lateOnes) {
     const ended = endedOf(nodes);
     const failed = ended.filter(({ how }) => how === "failed").length;
     const failures = failed > 0 && finding(DEGRADED, tn("{count} task attempt has failed", "{count} task attempts have failed", failed, { count: number(failed) }));
-    if (phase === "failed" || (!phase && outcome === "failed")) return [finding(OUTAGE, t("the master has given up"), { label: t("Job failed") }), failures, ...faults];
+    if (phase === "failed" || (!phase && outcome === "failed")) return [finding(OUTAGE, t("the master has aborted the job"), { label: t("Job failed") }), failures, ...faults];
     if (phase === "done" || (!phase && outcome === "done")) return [...faults, finding(HEALTHY, t("the job is done"))];
     if (master.state !== "up" || (!active && master.fields.epoch > 0)) return [finding(OUTAGE, t("no master is active")), ...faults];
     const over = new Set(ended.map(({ attempt }) => attempt));
@@ -34,7 +34,7 @@ export function jobFindings(lateOnes) {
 
 /** See stage/adapters.js. */
 export function figures(lanes, t_ns) {
-  return byLane(t("Finished tasks"), lanes, ({ store }) => {
+  return byLane(t("Completed tasks"), lanes, ({ store }) => {
     const { nodes, gauges } = clusterFrame(store, t_ns);
     const { fields } = masterOf(nodes);
     return t("{done} of {all}", { done: number(gauges.maps_done + gauges.reduces_done), all: number(fields.maps + fields.reduces) });
@@ -53,7 +53,7 @@ function straggler(running, late) {
   if (!attempts.length) return null;
   const { kind, task } = nameOf(attempts[0].attempt);
   const values = { task, worker: attempts[0].worker, count: number(attempts.length) };
-  const fact = attempts.length > 1 ? t("{count} tasks are taking far longer than the others, among them {task} on {worker}", values)
+  const fact = attempts.length > 1 ? t("{count} tasks are taking far longer than the others, including {task} on {worker}", values)
     : kind === "map" ? t("map task {task} on {worker} is taking far longer than the others", values) : t("reduce task {task} on {worker} is taking far longer than the others", values);
   return finding(DEGRADED, fact, { label: t("Straggler") });
 }

@@ -11,7 +11,7 @@ function findings({ frame: { t_ns, nodes, cut, gauges }, service, faults }) {
   const primaries = nodes.filter(({ state, fields }) => state === "up" && fields.leading === true && !(fields.lease_ns > 0 && fields.lease_ns < t_ns));
   const keys = gauges.divergent;
   return [
-    primaries.length > 1 && finding(FAILED, t("{nodes} each act as the primary", { nodes: named(primaries) }), { label: t("Split brain") }),
+    primaries.length > 1 && finding(FAILED, t("{nodes} are each acting as primary", { nodes: named(primaries) }), { label: t("Split brain") }),
     ...service,
     cut.length > 0 && keys > 0 && finding(DEGRADED, tn("replicas disagree on {count} key", "replicas disagree on {count} keys", keys, { count: number(keys) })),
     ...faults,

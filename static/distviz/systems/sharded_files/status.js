@@ -16,7 +16,7 @@ function findings({ frame, progress, service, late, faults }) {
   const unregistered = frame.nodes.filter(({ id, state }) => state === "up" && liveness[id] === "dead");
   return [
     metadata(frame.nodes),
-    !frame.nodes.some(({ role, state }) => state === "up" && WITH_DATA.includes(role)) && finding(OUTAGE, t("no node that stores data is running")),
+    !frame.nodes.some(({ role, state }) => state === "up" && WITH_DATA.includes(role)) && finding(OUTAGE, t("no storage node is running")),
     lost > 0 && finding(FAILED, tn("{count} block has no live replica", "{count} blocks have no live replica", lost, counted(lost)), { label: t("Missing blocks") }),
     ...failures,
     short > 0 && finding(DEGRADED, tn("{count} block is under-replicated", "{count} blocks are under-replicated", short, counted(short))),

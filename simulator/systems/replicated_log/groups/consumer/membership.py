@@ -94,7 +94,7 @@ def join(consumer: ConsumerState) -> None:
 
 def leave(consumer: ConsumerState) -> None:
     """It has not polled for too long: it leaves, although it still works."""
-    consumer.note(N_("{node} has worked on its records for longer than a poll may take, and leaves its group."), node=consumer.id)
+    consumer.note(N_("{node} has exceeded max.poll.interval.ms while processing records and leaves its group."), node=consumer.id)
     if _is_classic(consumer):
         tell(consumer, say.LeaveGroup(consumer.group, consumer.member))
     else:
