@@ -8,16 +8,12 @@ then goes on as if it had sent all along: what would be on its way is on its way
 This file is what stands between name node and data nodes in place of those messages, and so it alone looks at both.
 """
 
-from heapq import heappush
-
-from simulator.engine.agenda import BIRTH
-from simulator.engine.rows import MESSAGE
-from simulator.systems.sharded_files.hdfs.messages import Heartbeat
+from simulator.engine.heartbeat_elision import is_plain, is_punctual, is_responsive, put_in_flight
 
 
 def may_rest(node) -> bool:
     """Whether nobody could tell the difference if this data node did not send its next heartbeats."""
-    if node.options.design.heartbeats == "single" or node.drift_ppm or node.handling_ns or node.held_ns:
+    if node.options.design.heartbeats == "single" or not is_punctual(node):
         return False
     if node.options.design.stale_ns <= node.options.design.heartbeat_ns:
         return False  # it turns stale between two heartbeats, so each of them is news
@@ -26,7 +22,7 @@ def may_rest(node) -> bool:
 
 
 def _calm(link, name_node) -> bool:
-    return not link.special and name_node.state == "up" and not name_node.handling_ns and BIRTH not in name_node.timers and name_node.heard(link.sender)
+    return is_plain(link) and is_responsive(name_node) and name_node.heard(link.sender)
 
 
 def last_heard_ns(cluster, id: str, known_ns: int) -> int:
@@ -53,15 +49,8 @@ def wake(node) -> None:
         link = node.links[id]
         arrives = node.sent_ns + link.delay(None)
         if arrives > cluster.now_ns and node.sent_ns > sent_ns:
-            _on_its_way(cluster, link, node.beat(), arrives)
+            put_in_flight(link, node.beat(), arrives)
     node.set_timer("heartbeat", node.sent_ns + period - cluster.now_ns)
-
-
-def _on_its_way(cluster, link, m: Heartbeat, arrives_ns: int) -> None:
-    kind, handler = link.kinds[m.__class__]
-    event = cluster.row(arrives_ns, link.sender.index, link.node.index, kind, MESSAGE)
-    cluster.bodies[event - cluster.base] = m
-    heappush(cluster.heap, (arrives_ns, event, link, m, handler))
 
 
 def wake_all(cluster) -> None:
