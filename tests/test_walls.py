@@ -205,6 +205,9 @@ def browser(tmp_path):
     write("lib/text.js", 'import * as all from "./html.js";\nexport {\n  html,\n} from "./html.js";\n')
     write("trace/frame.js", 'import {\n  a,\n  b,\n} from "../lib/text.js";\n// no document here, import "./x"\n')
     write("setup/form.js", 'import "../trace/frame.js";\ndocument.body.append("import x from y");\n')
+    write("setup/panel.js", 'export const load = () => import("./form.js");\n')
+    write("systems/consensus/quorum.js", 'import "../../setup/form.js";\n')
+    write("systems/raft/raft.js", 'import "../consensus/quorum.js";\n')
     assert write("main.js", 'import { form } from "./setup/form.js";\n') == []
     return write
 
@@ -215,7 +218,12 @@ def browser(tmp_path):
     ("setup/open.js", 'import { html } from "../lib/html.js"\n', "does not end in ;"),
     ("setup/open.js", 'import {\n  html,\n} from "../lib/html.js"\nlet a;\n', "does not end in ;"),
     ("trace/dom.js", "export const width = () => document.body.clientWidth;\n", "touches document"),
-    ("setup/lazy.js", 'const it = await import("./form.js");\n', "dynamic import"),
+    ("setup/lazy.js", "const it = (name) => import(`./${name}.js`);\n", "dynamic import"),
+    ("setup/form.js", 'import "./panel.js";\n', "import cycle"),
+    ("stage/all.js", 'import "../systems/raft/raft.js";\n', "systems, which stands above"),
+    ("stage/all.js", 'const it = () => import("../systems/raft/raft.js");\n', "systems, which stands above"),
+    ("systems/paxos/paxos.js", 'import "../raft/raft.js";\n', "another system"),
+    ("systems/consensus/leader.js", 'import "../raft/raft.js";\n', "another system"),
     ("main.js", 'const it = () => import("./setup/gone.js");\n', "does not exist"),
     ("setup/gone.js", 'import { x } from "./nowhere.js";\n', "does not exist"),
     ("setup/net.js", 'import { x } from "https://cdn.example/x.js";\n', "not a relative path"),

@@ -1,4 +1,4 @@
-"""Which modules come with a page's module in the browser, so that the page can ask for all of them at once."""
+"""Follows the imports of browser modules, so that a page can preload them all at once and a saved HTML file can embed them."""
 
 import re
 from functools import cache
@@ -11,49 +11,58 @@ IMPORT = re.compile(
     r"""^[ \t]*(?:import|export)\b(?:[\s{*][^'"`;=()]*?\bfrom)?\s*(?P<quote>['"])(?P<target>[^'"\n]+)(?P=quote)[ \t]*(?P<end>;?)""",
     re.MULTILINE,
 )
-"""A static import, or a re-export."""
+"""A static import or a re-export."""
+
+DYNAMIC_IMPORT = re.compile(r"""(?<![\w.$])import\s*\((?P<quote>['"])(?P<target>[^'"\n]+)(?P=quote)\)""")
+"""An `import()` of a literal path."""
 
 _COMMENT = re.compile(r"/\*.*?\*/|(?<![:'\"\\])//[^\n]*", re.DOTALL)
 
-_OWN_LINES = re.compile(r"^[ \t]*(?://[^\n]*|/\*\*.*?\*/[ \t]*)\n", re.MULTILINE | re.DOTALL)
+_COMMENT_LINES = re.compile(r"^[ \t]*(?://[^\n]*|/\*\*.*?\*/[ \t]*)\n", re.MULTILINE | re.DOTALL)
 
 
 def without_comments(text: str) -> str:
-    """`text` with its comments blanked; line numbers stay."""
-    return _COMMENT.sub(lambda found: re.sub(r"[^\n]", " ", found.group()), text)
+    """`text` with its comments replaced by spaces, which preserves offsets and line numbers."""
+    return _COMMENT.sub(lambda match: re.sub(r"[^\n]", " ", match.group()), text)
 
 
-def coming_with(*names: str) -> list[str]:
-    """The static files called `names`, what they import, what that imports: each once, in the order in which a browser meets them."""
-    met = dict.fromkeys(name for name in names if finders.find(name))
-    ahead = list(met)
-    for name in ahead:  # it grows meanwhile
-        new = [one for one in _imported(name) if one not in met]
-        met |= dict.fromkeys(new)
-        ahead += new
-    return list(met)
+def with_imports(*names: str, dynamic: bool = False) -> list[str]:
+    """The static files `names` that exist and their transitive imports, each once, in breadth-first order.
 
-
-def by_name(*names: str) -> dict[str, str]:
-    """The texts of `coming_with(*names)`, which ask for each other by these names: for a browser that is told where each of them lies.
-
-    Comments that have lines of their own are left out.
+    With `dynamic`, the modules that they load on demand are included.
     """
-    return {name: _asking_by_name(name) for name in coming_with(*names)}
+    found = [name for name in dict.fromkeys(names) if finders.find(name)]
+    for name in found:  # the list grows during the loop
+        found += [target for target in _imported(name, dynamic) if target not in found]
+    return found
+
+
+def bundle(*names: str) -> dict[str, str]:
+    """The source of every module that `names` can load, by name. Imports use these names, for an import map to resolve.
+
+    Comments on lines of their own are removed.
+    """
+    return {name: _with_bare_imports(name) for name in with_imports(*names, dynamic=True)}
+
+
+def _matches(text: str, dynamic: bool) -> list[re.Match[str]]:
+    code = without_comments(text)
+    return sorted([*IMPORT.finditer(code), *(DYNAMIC_IMPORT.finditer(code) if dynamic else ())], key=lambda match: match.start())
 
 
 @cache
-def _imported(name: str) -> tuple[str, ...]:
-    return tuple(dict.fromkeys(normpath(join(dirname(name), found["target"])) for found in IMPORT.finditer(without_comments(_text(name)))))
+def _imported(name: str, dynamic: bool) -> tuple[str, ...]:
+    return tuple(dict.fromkeys(normpath(join(dirname(name), match["target"])) for match in _matches(_text(name), dynamic)))
 
 
 @cache
-def _asking_by_name(name: str) -> str:
-    text, pieces, done = _text(name), [], 0
-    for found in IMPORT.finditer(without_comments(text)):  # comments are blanked, so the places are the same
-        pieces += [text[done:found.start("target")], normpath(join(dirname(name), found["target"]))]
-        done = found.end("target")
-    return _OWN_LINES.sub("", "".join([*pieces, text[done:]]))
+def _with_bare_imports(name: str) -> str:
+    text = _text(name)
+    pieces, offset = [], 0
+    for match in _matches(text, dynamic=True):
+        pieces += [text[offset:match.start("target")], normpath(join(dirname(name), match["target"]))]
+        offset = match.end("target")
+    return _COMMENT_LINES.sub("", "".join([*pieces, text[offset:]]))
 
 
 def _text(name: str) -> str:

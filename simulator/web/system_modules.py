@@ -1,10 +1,36 @@
-"""The module that a system may have in the browser: its own picture, and the line over it."""
+"""Locates the browser files of a system. Names are those of static files, such as `distviz/systems/raft/raft.js`.
+
+A system's folder, `static/distviz/systems/<key>/`, may hold these entry points:
+
+    <key>.js, stage.css             the stage (see static/distviz/stage/adapters.js)
+    thumbnail.js, thumbnail.css     the picture and the facts on a scenario's card
+    editor.js, editor.css           custom controls of the setup form
+
+The single file `static/distviz/systems/<key>.js` takes precedence over `<key>/<key>.js`.
+"""
 
 from django.contrib.staticfiles import finders
 from django.templatetags.static import static
 
+STAGES = {"actors": "distviz/stage/stage_actors.js", "traffic": "distviz/systems/load_balancer/stage.js"}
+"""The module that starts the stage of each kernel, as in main.js. The traffic kernel runs only the load balancer."""
+
+
+def system_file(key: str, filename: str) -> str | None:
+    """The name of a file in the system's folder, or None if there is none."""
+    return _existing(f"distviz/systems/{key}/{filename}")
+
+
+def system_entry(key: str) -> str | None:
+    """The name of the module that adapts the stage to the system, or None if it uses the stage of its kernel unchanged."""
+    return _existing(f"distviz/systems/{key}.js") or system_file(key, f"{key}.js")
+
 
 def system_module(key: str) -> str | None:
-    """The address of `static/distviz/systems/<key>.js`; None where the system is drawn as all of its kind."""
-    name = f"distviz/systems/{key}.js"
-    return static(name) if finders.find(name) else None
+    """The URL of `system_entry(key)`."""
+    name = system_entry(key)
+    return static(name) if name else None
+
+
+def _existing(name: str) -> str | None:
+    return name if finders.find(name) else None

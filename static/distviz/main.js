@@ -1,11 +1,11 @@
 // The one entry: loads the module of the page that is named in [data-page], and starts it with the data that the server put beside it.
 
-import { byKernel } from "./lib/kernel.js";
+import { addSystemPart, byKernel } from "./lib/kernel.js";
 import { keepMenus } from "./lib/menu.js";
 import { loadWith, prepare } from "./lib/visit.js";
 
 // Each path stands in full: the server's hashed names are put in place of what is written here.
-const STAGES = { actors: () => import("./stage/stage_actors.js"), traffic: () => import("./stage/stage_traffic.js") };
+const STAGES = { actors: () => import("./stage/stage_actors.js"), traffic: () => import("./systems/load_balancer/stage.js") };
 const PAGES = {
   admin_home: () => import("./authoring/home_choice.js"),
   admin_scenario: () => import("./authoring/scenario.js"),
@@ -29,9 +29,12 @@ const PAGES = {
 
 let path = location.pathname;
 
-/** See lib/visit.js. A system's own file, systems/<key>.js, is where the server says: `data.system_module`. */
-async function load(name, data) {
-  const [{ start }, own] = await Promise.all([PAGES[name](data), data.system_module ? import(data.system_module) : undefined]);
+/** See lib/visit.js. The server gives the addresses of a system's modules: `data.system_module` for the stage, `parts` for other pages. */
+async function load(name, data, parts = []) {
+  const [{ start }, own] = await Promise.all([
+    PAGES[name](data), data.system_module ? import(data.system_module) : undefined,
+    ...parts.map(async ({ system, part, url }) => addSystemPart(system, part, await import(url))),
+  ]);
   return (root) => {
     path = location.pathname;
     start(root, data, own);

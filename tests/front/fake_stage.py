@@ -5,8 +5,8 @@ import threading
 import uuid
 from functools import cache
 
-from tests.front.site import ROOT
-from tests.front.pages import WHO, system
+from simulator.web.system_modules import system_file
+from tests.front.pages import WHO, module_of, system
 from tests.front.site import Answer, told
 from tests.front.synthetic import S, Traffic
 
@@ -19,7 +19,7 @@ HTML = """<!doctype html><html lang="en"><head><meta charset="utf-8"><title>Stag
 <link rel="stylesheet" href="/static/distviz/style/charts.css"><link rel="stylesheet" href="/static/distviz/style/stage.css">
 <link rel="stylesheet" href="/static/distviz/style/story.css"><link rel="stylesheet" href="/static/distviz/style/lesson.css"><link rel="stylesheet" href="/static/distviz/style/spacetime.css">
 <link rel="stylesheet" href="/static/distviz/style/judge.css"><link rel="stylesheet" href="/static/distviz/style/sharing.css">
-<link rel="stylesheet" href="/static/distviz/style/digit_pad.css"></head>
+%s</head>
 <body class="on-stage"><main id="stage" data-page="stage" tabindex="-1"></main>
 <script type="application/json" id="page-data">%s</script><script type="module" src="/static/distviz/main.js"></script></body></html>"""
 
@@ -66,8 +66,7 @@ class FakeStage:
         """What the server puts beside the page."""
         given = {"runs": self.first, "comparison": self.comparison, "system": system(), "t_ns": None, "socket": "/ws/", "who": WHO,
                  "scenario": {"watch_for": ["The queue of server-3 grows."], "text": ""}} | more
-        module = f"static/distviz/systems/{given['system']['key']}.js"
-        return {"system_module": f"/{module}" if (ROOT / module).is_file() else None} | given
+        return {"system_module": module_of(given["system"]["key"])} | given
 
     def open(self, page, site, path=None, **more):
         """Show the stage; paused where `t_ns` is given."""
@@ -79,7 +78,10 @@ class FakeStage:
         return page
 
     def _page(self, more):
-        return Answer(HTML % json.dumps(self.data(**more)).replace("<", "\\u003c"))
+        data = self.data(**more)
+        style = system_file(data["system"]["key"], "stage.css")
+        link = f'<link rel="stylesheet" href="/static/{style}">' if style else ""
+        return Answer(HTML % (link, json.dumps(data).replace("<", "\\u003c")))
 
     def _rest(self, asked):
         parts = asked.path.removeprefix("/api/runs/").strip("/").split("/")

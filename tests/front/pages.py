@@ -3,9 +3,13 @@
 import json
 from functools import cache
 
+from django.conf import settings
+
 from simulator.scenarios.document import parse
 from simulator.systems.load_balancer.actions import ACTIONS
 from simulator.systems.load_balancer.config import Config
+from simulator.web.system_modules import system_entry
+from simulator.web.templatetags.modules import system_parts, thumbnails
 
 GONE = '<!doctype html><html lang="en"><title>There</title><link rel="icon" href="/static/distviz/favicon.svg"><body>there</body></html>'
 PLACES = "".join(f'<div id="{name}"></div>' for name in ("form", "import", "recording-list", "recording", "experiment"))
@@ -40,21 +44,33 @@ def document(**changed) -> dict:
 
 def data(**more) -> dict:
     """What the server puts beside the set-up form and the new comparison."""
-    scenario = {"key": "one-slow", "title": "One slow server", "text": "", "compare_url": "/compare/new/?scenario=one-slow",
+    scenario = {"key": "one-slow", "system": "load_balancer", "title": "One slow server", "text": "", "compare_url": "/compare/new/?scenario=one-slow",
                 "document": more.get("document") or document()}
     return {"who": WHO, "socket": "/ws/", "scenario": scenario, "system": system(), "recordings": [RECORDING], "document": document(),
             "urls": {"runs": "/api/runs/", "scenarios": "/api/scenarios/", "comparisons": "/api/comparisons/",
                      "recordings": "/api/recordings/", "preview": "/api/recordings/preview/"}} | more
 
 
+def unversioned(text: str) -> str:
+    """`text` with the static URLs of the test server, which have no version in their path."""
+    return text.replace(settings.STATIC_URL, "/static/")
+
+
+def module_of(system: str) -> str | None:
+    """The URL of the system's stage module on the test server."""
+    name = system_entry(system)
+    return name and f"/static/{name}"
+
+
 def html(panel: str, given: dict, places: str = PLACES) -> str:
     """The page; `places`: what its main part holds."""
     text = json.dumps(given).replace("<", "\\u003c")
+    parts = system_parts((given.get("system") or {}).get("key", ""), "thumbnail", "editor") + thumbnails(given.get("scenarios", []))
     return f"""<!doctype html><html lang="en"><head><meta charset="utf-8"><title>Page</title>
         <link rel="icon" href="/static/distviz/favicon.svg">
         <link rel="stylesheet" href="/static/distviz/style/tokens.css"><link rel="stylesheet" href="/static/distviz/style/base.css">
         <link rel="stylesheet" href="/static/distviz/style/pages.css">
-        <link rel="stylesheet" href="/static/distviz/style/drawing.css"></head>
+        {unversioned(parts)}</head>
         <body><input type="hidden" name="csrfmiddlewaretoken" value="token"><main id="content" data-page="{panel}">{places}</main>
         <script type="application/json" id="page-data">{text}</script>
         <script type="module" src="/static/distviz/main.js"></script></body></html>"""

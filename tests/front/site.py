@@ -12,6 +12,7 @@ from pathlib import Path
 from websockets.exceptions import ConnectionClosed
 from websockets.sync.server import ServerConnection, serve
 
+ADAPTERS = {"actors": "/static/distviz/stage/adapter_actors.js", "traffic": "/static/distviz/systems/load_balancer/adapter_traffic.js"}
 ROOT = Path(__file__).parents[2]
 POLICY = "default-src 'self'; script-src 'self'; style-src 'self'; img-src 'self' data:; connect-src 'self' %s; object-src 'none'"
 """The product's, which has its sockets at the same address."""

@@ -9,14 +9,15 @@ from simulator.runs.systems import systems
 from simulator.scenarios import library, play
 from simulator.scenarios.document import parse
 from tests.computed_runs import computed
-from tests.front.site import ROOT, Answer
+from tests.front.pages import module_of
+from tests.front.site import ADAPTERS, Answer
 
 S = 1_000_000_000
 
-LOAD = """async ({ runs, system, module }) => {
+LOAD = """async ({ runs, system, adapter, module }) => {
   const { TraceStore } = await import("/static/distviz/trace/store.js");
   const { withOwn } = await import("/static/distviz/stage/adapters.js");
-  const usual = (await import(`/static/distviz/stage/adapter_${system.kernel}.js`))[system.kernel];
+  const usual = (await import(adapter))[system.kernel];
   const kernel = withOwn(usual, module ? await import(module) : {});
   const lanes = [];
   for (const [place, { run, sizes, title }] of runs.entries()) {
@@ -75,10 +76,10 @@ def load(page, site, *runs: Recorded, own: bool = True) -> None:
         page.goto(f"{site}/tests/front/charts/blank.html")
     site.answer("/segments/", lambda asked: Answer(b"".join(runs[int(asked.path.split("/")[-1])].payloads), "application/octet-stream"))
     key = runs[0].run["system"]
-    module = f"/static/distviz/systems/{key}.js"
+    system = system_of(key)
     given = [{"run": one.run, "sizes": [len(payload) for payload in one.payloads], "title": title}
              for title, one in zip("ABCD", runs, strict=False)]
-    data = {"runs": given, "system": system_of(key), "module": module if own and (ROOT / module[1:]).is_file() else None}
+    data = {"runs": given, "system": system, "adapter": ADAPTERS[system["kernel"]], "module": module_of(key) if own else None}
     page.evaluate(f"(text) => ({LOAD})(JSON.parse(text))", json.dumps(data))  # Playwright is slow to pass large objects
 
 

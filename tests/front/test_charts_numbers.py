@@ -32,7 +32,7 @@ def ask(page, site):
             const {{ Series, quantile, valueAt }} = await import("/static/distviz/trace/series.js");
             const {{ distribution, shareBeyond, logTicks }} = await import("/static/distviz/results/distribution.js");
             const {{ differences, tableCsv }} = await import("/static/distviz/results/differences.js");
-            const {{ traffic: {{ verdict, measures }} }} = await import("/static/distviz/stage/adapter_traffic.js");
+            const {{ traffic: {{ verdict, measures }} }} = await import("/static/distviz/systems/load_balancer/adapter_traffic.js");
             const actors = await import("/static/distviz/results/conclusion_actors.js");
             const segment = {SEGMENT};
             const plan = {{ duration_ns: 10e9, window_ns: 1e9, sample_ns: 5e7 }};

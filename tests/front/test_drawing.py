@@ -217,7 +217,7 @@ def edit(page, site):
     """edit(name, *given): what a function of edits.js makes of the small drawing."""
     page.goto(f"{site}/tests/front/charts/blank.html")
     return lambda name, *given, drawing=SMALL: page.evaluate("""async ([drawing, name, given]) => {
-        const edits = await import("/static/distviz/setup/drawing/edits.js");
+        const edits = await import("/static/distviz/systems/architecture/editor/edits.js");
         return edits[name](drawing, ...given);
     }""", [drawing, name, given])
 

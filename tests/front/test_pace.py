@@ -16,7 +16,8 @@ MEASURE = """async (run) => {
   const { Clock, AUTO } = await import("/static/distviz/trace/clock.js");
   const { highlights, ACTION, ELECTION } = await import("/static/distviz/trace/highlights.js");
   const { pacing } = await import("/static/distviz/trace/pacing.js");
-  const { adapter } = await import(`/static/distviz/stage/adapter_${run.kernel}.js`).then((module) => ({ adapter: module[run.kernel] }));
+  const file = { actors: "stage/adapter_actors.js", traffic: "systems/load_balancer/adapter_traffic.js" }[run.kernel];
+  const adapter = (await import(`/static/distviz/${file}`))[run.kernel];
   const store = new TraceStore(run);
   const clock = new Clock(run.duration_ns, AUTO);
   const lay = () => (clock.stretches = pacing(run.duration_ns, highlights(store, run), adapter.pace(store) ?? null));

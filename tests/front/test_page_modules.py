@@ -1,6 +1,7 @@
 """What a page loads: the modules of what it shows, and a system's own file where there is one."""
 
 import json
+from pathlib import Path
 
 import pytest
 from django.core.management import call_command
@@ -8,62 +9,126 @@ from django.templatetags.static import static
 from playwright.sync_api import expect
 
 from simulator.scenarios import library
+from simulator.web.browser_modules import with_imports
+from simulator.web.system_modules import STAGES, system_entry
 from tests.front import pages
 from tests.front.fake_cluster import FakeCluster
 from tests.front.site import ROOT
-from tests.tools.modules_js import imports, loaded, modules, opened
+from tests.tools.modules_js import SHARED_BY_SYSTEMS, imports, loaded, modules, opened, system_of
 
 OWN = ROOT / "static" / "distviz"
-CARDS = {"gallery", "lib", "marks", "vendor"}
-FORM = {"controls", "drawing", "gallery", "layouts", "lib", "setup", "stage", "trace", "vendor"}
-BALANCER = {
-    "challenge", "controls", "inspector", "layouts", "lesson", "lib", "marks", "pictures", "results", "sharing", "stage", "story", "trace",
-    "vendor"}
+SYSTEMS = sorted(folder.name for folder in (OWN / "systems").iterdir() if folder.is_dir() and folder.name not in SHARED_BY_SYSTEMS)
+CARDS = {"gallery", "lib", "vendor"}
+FORM = {"controls", "lib", "setup", "stage", "trace", "vendor"}
+STAGE = {
+    "challenge", "controls", "inspector", "layouts", "lesson", "lib", "marks", "results", "sharing", "stage", "story", "trace", "vendor"}
+STAGE_MODULES, STAGE_KILOBYTES = 170, 700
+"""The budget of a stage, including the folder of its system."""
 SHOWN = {
     "authoring/home_choice.js": (16, 80, {"authoring", "controls", "lib", "setup", "vendor"}),
-    "authoring/scenario.js": (66, 270, FORM | {"authoring", "recordings"}),
+    "authoring/scenario.js": (50, 200, FORM | {"authoring", "gallery", "recordings"}),
     "authoring/versions.js": (30, 130, {"authoring", "controls", "lib", "setup", "stage", "trace", "vendor"}),
     "challenge/assignment.js": (7, 20, {"challenge", "lib"}),
-    "gallery/gallery.js": (20, 80, CARDS),
+    "gallery/gallery.js": (16, 60, CARDS),
     "home/choose.js": (6, 20, {"home", "lib"}),
     "home/home.js": (40, 130, {"home", "lib", "marks", "player", "trace", "vendor"}),
     "hunt/hunt.js": (5, 10, {"hunt", "lib"}),
     "results/run_list.js": (10, 30, {"controls", "lib", "results", "vendor"}),
     "recordings/recordings.js": (23, 150, {"controls", "lib", "recordings", "vendor"}),
-    "recordings/recording.js": (30, 180, CARDS | {"recordings"}),
+    "recordings/recording.js": (25, 140, CARDS | {"recordings"}),
     "sharing/pictures.js": (30, 110, {"controls", "lib", "marks", "sharing", "trace", "vendor"}),
-    "setup/scenario.js": (66, 270, FORM | {"recordings"}),
-    "setup/new_comparison.js": (55, 235, FORM),
-    "experiment/new_experiment.js": (60, 275, FORM | {"experiment"}),
+    "setup/scenario.js": (50, 200, FORM | {"gallery", "recordings"}),
+    "setup/new_comparison.js": (38, 175, FORM),
+    "experiment/new_experiment.js": (43, 215, FORM | {"experiment"}),
     # The 48th module downloads the report, which may need a confirmation.
     "experiment/experiment.js": (48, 275, {"controls", "experiment", "lib", "recordings", "results", "setup", "vendor"}),
     "history/judge.js": (60, 250, {"controls", "history", "inspector", "lib", "marks", "spacetime", "stage", "trace", "vendor"}),
-    "stage/stage_traffic.js": (153, 632, BALANCER | {"recordings"}),
-    # 909 kB: stage 174, trace 131, vendor 106, space-time diagram 88, marks 85, results 83, inspector 48, history 43, the rest 151.
-    # One stage serves every system of actors. What only one system needs belongs in its file under systems/, which is not counted.
-    "stage/stage_actors.js": (212, 913, BALANCER | {"history", "spacetime"}),
+    "systems/load_balancer/stage.js": (135, 540, STAGE | {"systems"}),
+    "stage/stage_actors.js": (150, 600, STAGE | {"history", "pictures"}),
 }
 """For the module of each page: how many modules it may load, how many kB, and from which folders."""
 
 
 def test_every_page_says_what_it_may_load():
-    assert {one.path.relative_to(OWN).as_posix() for one in opened(OWN / "main.js")} == set(SHOWN)
+    assert {found.path.relative_to(OWN).as_posix() for found in opened(OWN / "main.js")} == set(SHOWN)
 
 
 @pytest.mark.parametrize("page_module", SHOWN)
 def test_a_page_loads_only_what_it_shows(page_module):
     count, kilobytes, folders = SHOWN[page_module]
     files = loaded(OWN / "main.js", OWN / page_module)
-    assert {file.parent.name for file in files} - {"distviz"} <= folders
+    assert {file.relative_to(OWN).parts[0] if file.is_relative_to(OWN) else "vendor" for file in files} - {"main.js"} <= folders
     assert len(files) <= count
     assert sum(file.stat().st_size for file in files) <= 1000 * kilobytes
+
+
+def stage_files(key: str, dynamic: bool) -> list[Path]:
+    entries = [STAGES["traffic" if key == "load_balancer" else "actors"], *filter(None, [system_entry(key)])]
+    names = with_imports("distviz/main.js") + with_imports(*entries, dynamic=dynamic)
+    return [OWN.parent / name for name in dict.fromkeys(names)]
+
+
+def test_every_system_has_one_folder():
+    assert sorted(package.parent.name for package in (ROOT / "simulator" / "systems").glob("*/__init__.py")) == SYSTEMS
+
+
+@pytest.mark.parametrize("key", SYSTEMS)
+def test_a_stage_loads_no_other_system_and_keeps_its_budget(key):
+    assert {system_of(file, OWN) for file in stage_files(key, dynamic=True)} == {None, key}
+    files = stage_files(key, dynamic=False)
+    assert len(files) <= STAGE_MODULES
+    assert sum(file.stat().st_size for file in files) <= 1000 * STAGE_KILOBYTES
+
+
+def test_no_shared_module_imports_from_a_system():
+    """The only exception: main.js starts the traffic kernel's stage, which is the load balancer's."""
+    shared = [file for file in modules(OWN) if system_of(file, OWN) is None]
+    found = {(file.name, found.target) for file in shared for found in [*imports(file), *opened(file)] if system_of(found.path, OWN)}
+    assert found == {("main.js", "./systems/load_balancer/stage.js")}
+
+
+@pytest.mark.proof
+@pytest.mark.parametrize(("tab", "module"), [
+    ("spacetime", "spacetime/spacetime.js"), ("history", "history/history.js"), ("charts", "results/charts.js"),
+    ("results", "results/summary.js")])
+def test_a_view_is_loaded_when_it_is_first_opened(page, site, tab, module):
+    requested = []
+    page.on("request", lambda request: requested.append(request.url.partition("/static/distviz/")[2]))
+    FakeCluster(scenario_of("raft")).open(page, site, t_ns=0)
+    expect(page.locator(".lane canvas").first).to_be_visible()
+    assert module not in requested
+    page.locator(f"#tab-{tab}").click()
+    expect(page.locator(f"#view-{tab} > :not(.guard)").first).to_be_visible()
+    assert module in requested
+
+
+@pytest.mark.proof
+def test_a_failed_download_is_reported_and_can_be_retried(page, site):
+    page.goto(f"{site}/tests/front/charts/blank.html")
+    page.evaluate("""async () => {
+      const { html, render } = await import("/static/distviz/lib/html.js");
+      const { Guard } = await import("/static/distviz/controls/error_boundary.js");
+      const { LazyModule } = await import("/static/distviz/controls/lazy.js");
+      console.error = () => {};
+      let attempts = 0;
+      const download = async () => { if ((attempts += 1) === 1) throw new Error("offline"); return { View: () => "loaded" }; };
+      render(html`<${Guard} View=${new LazyModule(download).component("View")} given=${{}} title="Charts" />`, document.body);
+    }""")
+    expect(page.get_by_role("alert")).to_contain_text("offline")
+    page.get_by_role("button").click()
+    expect(page.locator("body")).to_have_text("loaded")
+
+
+def scenario_of(system: str) -> dict:
+    return next(scenario.document() for scenario in library.builtin().values() if scenario.system == system)
 
 
 def test_a_card_asks_for_the_stage_once_somebody_is_about_to_run_something(page, site):
     asked = []
     page.on("request", lambda request: asked.append(request.url))
     config = pages.document()["config"]
-    card = {"key": "one", "url": "/scenarios/one/", "kernel": "traffic", "duration_s": 60, "config": config, "actions": []}
+    card = {"key": "one", "url": "/scenarios/one/", "system": "load_balancer", "kernel": "traffic", "duration_s": 60, "config": config,
+            "actions": []}
     body = pages.html("system", {"scenarios": [card]}).replace(
         pages.PLACES, '<div data-sketch="one"></div><form action="/scenarios/one/" method="post" data-once><button>Run</button></form>')
     page.route(f"{site}/gallery", lambda route: route.fulfill(body=body, content_type="text/html"))
@@ -88,7 +153,7 @@ def test_one_file_gives_a_system_its_own_picture_and_headline(page, site):
     module = "/static/distviz/systems/custom.js"
     assert not (ROOT / module[1:]).exists()
     page.route(f"**{module}", lambda route: route.fulfill(body=source, content_type="text/javascript"))
-    scenario = next(one.document() for one in library.builtin().values() if one.document()["system"] == "raft")
+    scenario = scenario_of("raft")
     FakeCluster(scenario).open(page, site, t_ns=0, system_module=module)
     expect(page.locator(".lane-headline")).to_contain_text("nodes in sight")
     expect(page.locator("body")).to_have_attribute("data-drawn", "raft")
@@ -130,8 +195,10 @@ def test_a_stage_with_a_file_of_its_own_runs_under_hashed_names(page, site, coll
         route.fulfill(path=root / names.get(name, name))
 
     page.route("**/static/**", answer)
-    scenario = next(one.document() for one in library.builtin().values() if one.document()["system"] == "replicated_store")
-    own = names["distviz/systems/replicated_store.js"]
+    scenario = scenario_of("replicated_store")
+    own = names["distviz/systems/replicated_store/replicated_store.js"]
     FakeCluster(scenario).open(page, site, t_ns=1_000_000_000, system_module=f"/static/{own}")
     expect(page.locator(".lane-headline")).to_contain_text("keys on which replicas disagree")
+    page.locator("#tab-charts").click()
+    expect(page.locator(".chart").first).to_be_visible()
     assert own in asked and asked <= set(names.values()) and not wrong

@@ -33,7 +33,7 @@ def now(page):
 def box_of(page, node):
     """The middle of a node, on the page."""
     return page.evaluate("""async (node) => {
-      const { tiers } = await import("/static/distviz/layouts/tiers.js");
+      const { tiers } = await import("/static/distviz/systems/load_balancer/layouts/tiers.js");
       const { place } = await import("/static/distviz/layouts/grid.js");
       const area = document.querySelector(".lane-canvas").getBoundingClientRect();
       const box = place(tiers(6, area.width, area.height).grid, Number(node.split("-")[1]));

@@ -29,7 +29,7 @@ def stage(page, site):
 def middle(page, balancer, servers=6, balancers=3):
     """The middle of a balancer, on the page."""
     return page.evaluate("""async ([balancer, servers, balancers]) => {
-      const { frontAt, tiers } = await import("/static/distviz/layouts/tiers.js");
+      const { frontAt, tiers } = await import("/static/distviz/systems/load_balancer/layouts/tiers.js");
       const area = document.querySelector(".lane-canvas").getBoundingClientRect();
       const box = frontAt(tiers(servers, area.width, area.height, balancers), balancer);
       return [area.left + box.x + box.width / 2, area.top + box.y + box.height / 2];
@@ -115,7 +115,7 @@ def test_what_a_balancer_carries_is_what_the_keyframe_of_that_moment_says(page, 
 def test_boxes_of_many_balancers_neither_overlap_nor_leave_the_picture(page, site):
     page.goto(f"{site}/tests/front/charts/blank.html")
     wrong = page.evaluate("""async () => {
-      const { frontAt, tiers, nodeAt } = await import("/static/distviz/layouts/tiers.js");
+      const { frontAt, tiers, nodeAt } = await import("/static/distviz/systems/load_balancer/layouts/tiers.js");
       const found = [];
       for (const [width, height] of [[1076, 412], [366, 528], [520, 200], [366, 330]]) {
         for (const count of [2, 3, 12, 13, 16, 40, 64]) {
@@ -138,7 +138,7 @@ def test_boxes_of_many_balancers_neither_overlap_nor_leave_the_picture(page, sit
 def test_how_a_request_ended_at_its_balancer_is_said(page, site):
     page.goto(f"{site}/tests/front/charts/blank.html")
     said = page.evaluate("""async () => {
-      const { why } = await import("/static/distviz/inspector/request_explanation.js");
+      const { why } = await import("/static/distviz/systems/load_balancer/inspector/request_explanation.js");
       const life = { k: 1, sent_ns: 0, server: null, balancer: 2, done: 4e6, start: null, at_server: null, depart: null };
       return ["ok", "dropped", "lost"].map((outcome) => why({ ...life, outcome }, null));
     }""")

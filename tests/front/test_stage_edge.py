@@ -18,7 +18,7 @@ S = 1_000_000_000
 BOUNDS = [15 * S, 60 * S, 300 * S]
 DESK, PHONE, SMALL_LANE = (1074, 640), (366, 400), (470, 170)
 WATCH = """async () => {
-  const { Picture } = await import("/static/distviz/systems/edge.js");
+  const { Picture } = await import("/static/distviz/systems/edge/edge.js");
   const { draw } = Picture.prototype;
   Picture.prototype.draw = function (view) {
     window.drawn.clear();
@@ -28,12 +28,12 @@ WATCH = """async () => {
   document.dispatchEvent(new Event("distviz:theme"));
 }"""
 PLACED = """async ([sites, seats, size, width, height]) => {
-  const { arrangeMap, seatBox } = await import("/static/distviz/layouts/edge_map.js");
+  const { arrangeMap, seatBox } = await import("/static/distviz/systems/edge/layout.js");
   const plan = arrangeMap({ sites, seats, size }, width, height);
   return { ...plan, seats: Array.from({ length: seats }, (_, seat) => seatBox(plan, sites - 1, seat)) };
 }"""
 PAINTED = """async ([runs, ratio]) => {
-  const { Dots } = await import("/static/distviz/marks/devices.js");
+  const { Dots } = await import("/static/distviz/systems/edge/devices.js");
   const context = new OffscreenCanvas(100 * ratio, 100 * ratio).getContext("2d");
   context.scale(ratio, ratio);
   const theme = { ages: ["#0000ff", "#00ff00", "#ffff00", "#ff0000"] };
@@ -92,14 +92,14 @@ def box(page, node):
 def test_data_is_fresh_while_it_is_no_older_than_devices_and_summaries_make_it(ask):
     def bounds(summary_s):
         config = {"readings": {"every_s": 10}, "sites": {"summary_s": summary_s}}
-        return [ns / S for ns in ask("trace/ages.js", "boundsOf", {"config": config, "duration_ns": 7200 * S})]
+        return [ns / S for ns in ask("systems/edge/ages.js", "boundsOf", {"config": config, "duration_ns": 7200 * S})]
     assert bounds(None) == [15, 120, 900]
     assert bounds(60)[0] == 90
 
 
 def test_every_device_of_a_batch_has_the_grade_of_the_nearest_one_that_is_known(ask):
     def grades(heard_s, devices, at_s):
-        return ask("trace/ages.js", "gradesOf", [one * S for one in heard_s], devices, at_s * S, BOUNDS)
+        return ask("systems/edge/ages.js", "gradesOf", [one * S for one in heard_s], devices, at_s * S, BOUNDS)
     assert grades([100, 800, 950, 990], 4, 1000) == [1, 1, 1, 1, 0]
     assert grades([1, 1, 1, 1, 995, 996, 997, 998, 999], 201, 1000) == [113, 0, 0, 88, 0]
     assert grades([0], 1, 10) == [0, 0, 0, 0, 1], "its first reading is not due yet"
@@ -107,7 +107,7 @@ def test_every_device_of_a_batch_has_the_grade_of_the_nearest_one_that_is_known(
 
 
 def test_a_batch_shows_as_many_broken_and_unconnected_devices_as_it_has(ask):
-    runs = ask("marks/devices.js", "runsOf", [90, 0, 0, 10, 0], {"connected": 80, "broken": 4, "installing": 6, "updated": 30})
+    runs = ask("systems/edge/devices.js", "runsOf", [90, 0, 0, 10, 0], {"connected": 80, "broken": 4, "installing": 6, "updated": 30})
     dots = [(run["grade"], run["hollow"], run["update"]) for run in runs for _ in range(run["count"])]
     assert len(dots) == 100 and sum(hollow for _, hollow, _ in dots) == 20
     assert [sum(update == one for *_, update in dots) for one in ("broken", "installing", "updated")] == [4, 6, 26]
@@ -140,20 +140,20 @@ def within(inner, outer):
 
 def test_a_visitor_takes_a_free_seat_and_nobody_else_moves(ask):
     homes = ["a", "b", "a", "b"]
-    assert ask("layouts/edge_map.js", "seatsOf", homes, homes, 3) == [0, 0, 1, 1]
-    assert ask("layouts/edge_map.js", "seatsOf", homes, ["b", "b", "a", "b"], 3) == [2, 0, 1, 1]
-    assert ask("layouts/edge_map.js", "seatsOf", homes, ["b", "a", "a", "b"], 2) == [0, 0, 1, 1]
+    assert ask("systems/edge/layout.js", "seatsOf", homes, homes, 3) == [0, 0, 1, 1]
+    assert ask("systems/edge/layout.js", "seatsOf", homes, ["b", "b", "a", "b"], 3) == [2, 0, 1, 1]
+    assert ask("systems/edge/layout.js", "seatsOf", homes, ["b", "a", "a", "b"], 2) == [0, 0, 1, 1]
 
 
 def test_a_slower_uplink_is_thinner(ask):
-    widths = [ask("pictures/edge_links.js", "thicknessOf", kb_s) for kb_s in (0.1, 20, 1250, None)]
+    widths = [ask("systems/edge/links.js", "thicknessOf", kb_s) for kb_s in (0.1, 20, 1250, None)]
     assert widths[0] >= 1 and all(thick >= thin + 2 for thin, thick in itertools.pairwise(widths))
 
 
 def test_a_packet_has_the_name_that_mqtt_gives_it(ask):
     def name(kind, topic="", payload=None, **body):
         message = {"kind": kind, "title": kind, "body": body | {"message": {"topic": topic, "payload": payload}}}
-        return ask("pictures/packets.js", "packetOf", message)["name"]
+        return ask("systems/edge/packets.js", "packetOf", message)["name"]
     assert name("Publish", "reading/d0", {"made_ns": 5}, qos=2, packet=7, dup=True) == "PUBLISH QoS 2 #7 DUP"
     assert name("Pubrel", packet=7) == "PUBREL #7"
     assert name("Publish", "status/d0", {"online": False}, qos=1) == "will: status/d0"

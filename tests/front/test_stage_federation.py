@@ -15,13 +15,13 @@ S = 1_000_000_000
 END = 14 * S
 ATTACK = {"attack": {"attackers": 4, "from_round": 7}}
 PLACED = """async ([clients, width, height]) => {
-  const { arrangeFederation } = await import("/static/distviz/layouts/federation.js");
+  const { arrangeFederation } = await import("/static/distviz/systems/federated_learning/layout.js");
   return arrangeFederation([{ role: "server" }, ...Array.from({ length: clients }, () => ({ role: "client" }))], width, height);
 }"""
 READ = """async ([model, hands]) => {
-  const { blocksOf } = await import("/static/distviz/trace/handwriting.js");
-  const { recognise } = await import("/static/distviz/trace/digit_model.js");
-  const { sampleOf, strokesOf } = await import("/static/distviz/marks/sample_digits.js");
+  const { blocksOf } = await import("/static/distviz/systems/federated_learning/handwriting.js");
+  const { recognise } = await import("/static/distviz/systems/federated_learning/digit_model.js");
+  const { sampleOf, strokesOf } = await import("/static/distviz/systems/federated_learning/sample_digits.js");
   const read = (strokes) => recognise(model, blocksOf(strokes)).digit;
   const moved = (strokes, [size, wide, slant]) => strokes.map((points) => points.map(([x, y]) => [30 + size * (wide * x + slant * y),
                                                                                                   size * y]));
@@ -31,9 +31,10 @@ READ = """async ([model, hands]) => {
     hands: Object.values(hands).map((texts) => texts.flatMap((text) => manners.map((manner) => read(moved(strokesOf(text), manner))))),
   };
 }"""
-BLOCKS = """async (drawings) => (await import("/static/distviz/trace/handwriting.js").then(({ blocksOf }) => drawings.map(blocksOf)))"""
+BLOCKS = """async (drawings) =>
+  (await import("/static/distviz/systems/federated_learning/handwriting.js").then(({ blocksOf }) => drawings.map(blocksOf)))"""
 ACTIVITY = """async (cases) => {
-  const { federationOf } = await import("/static/distviz/trace/federation.js");
+  const { federationOf } = await import("/static/distviz/systems/federated_learning/federation.js");
   const node = (id, role, { state = "up", ...fields }) => ({ id, role, state, fields, durable: {} });
   return cases.map(([server, client]) => federationOf([node("s", "server", server), node("c", "client", client)]).clients[0].activity);
 }"""

@@ -6,14 +6,14 @@ from playwright.sync_api import expect
 from tests.front.fake_cluster import FakeCluster
 
 PLACED = """async ([workers, width, height]) => {
-  const { arrangeGantt, ganttWay } = await import("/static/distviz/layouts/gantt.js");
+  const { arrangeGantt, ganttWay } = await import("/static/distviz/systems/map_reduce/layout.js");
   const others = ["client", "master", "master", "file_system"].map((role) => ({ role }));
   const nodes = [...others, ...Array.from({ length: workers }, () => ({ role: "worker" }))];
   const plan = arrangeGantt(nodes, width, height);
   return plan && { boxes: plan.boxes, chart: plan.chart, way: [...ganttWay(plan, 4, 4 + workers - 1, [width, height]).points] };
 }"""
 TOLD = """async ([attempts, t_ns]) => {
-  const { linesOf, nameOf, spanAt } = await import("/static/distviz/trace/tasks.js");
+  const { linesOf, nameOf, spanAt } = await import("/static/distviz/systems/map_reduce/tasks.js");
   const { lines, most } = linesOf(attempts);
   return { lines: Object.fromEntries(lines), most, names: attempts.map(({ attempt }) => nameOf(attempt)), span: spanAt(t_ns) };
 }"""

@@ -5,6 +5,7 @@ from playwright.sync_api import expect
 
 from tests.front.fake_cluster import FakeCluster
 
+ENTRY = "systems/replicated_log/replicated_log.js"
 ASK = """async ([module, name, ...given]) => (await import(`/static/distviz/${module}`))[name](...given)"""
 BATCH = {"epoch": 0, "records": 2, "kind": ""}
 STATE = {"replicas": [0, 1, 2], "isr": [0, 1], "elr": [2], "leader": 0, "leader_epoch": 3}
@@ -28,26 +29,26 @@ def nodes(position=1, **state):
 
 
 def test_a_partition_is_told_by_its_leader_and_its_readers(ask):
-    (one,) = ask("trace/partitions.js", "partitionsOf", nodes())
+    (one,) = ask("systems/replicated_log/partitions.js", "partitionsOf", nodes())
     assert (one["leader"], one["mark"], one["end"], one["lag"]) == (0, 3, 4, 2)
     assert one["readers"] == [{"id": "consumer-4", "number": 4, "at": 1}]
 
 
 def test_a_partition_that_nobody_leads_shows_the_longest_log_that_is_left(ask):
-    (one,) = ask("trace/partitions.js", "partitionsOf", nodes(leader=None, isr=[]))
+    (one,) = ask("systems/replicated_log/partitions.js", "partitionsOf", nodes(leader=None, isr=[]))
     assert one["leader"] is None and one["end"] == 4
-    assert "nobody leads" in ask("marks/partitions.js", "partitionWords", one)
+    assert "nobody leads" in ask("systems/replicated_log/marks.js", "partitionWords", one)
 
 
 def test_a_log_of_which_everything_was_old_is_empty_at_its_end(ask):
     there = nodes(position=3, replicas=[3, 0, 1], adding=[3], removing=[0, 1])
     there[1]["fields"]["logs"]["t0-0"] = []
-    (one,) = ask("trace/partitions.js", "partitionsOf", there)
+    (one,) = ask("systems/replicated_log/partitions.js", "partitionsOf", there)
     assert (one["start"], one["end"], one["lag"]) == (3, 3, 0)
 
 
 def test_the_headline_shows_the_gauges_and_leaves_out_unknown_ones(ask):
-    rows = ask("systems/replicated_log.js", "headline", {"nodes": nodes(), "gauges": {"offline": None, "under_replicated": 1, "lag": 2}})
+    rows = ask(ENTRY, "headline", {"nodes": nodes(), "gauges": {"offline": None, "under_replicated": 1, "lag": 2}})
     assert {row["key"]: row["value"] for row in rows} == {"under_replicated": "1", "lag": "2"}
 
 
@@ -55,24 +56,24 @@ def test_where_there_are_too_many_those_in_trouble_are_shown(ask):
     all_well = [{"name": f"t0-{nth}", "leader": 0, "isr": [0, 1], "replicas": [0, 1], "lag": nth} for nth in range(100)]
     all_well[7]["leader"] = None
     all_well[3]["isr"] = [0]
-    assert [one["name"] for one in ask("layouts/partitions.js", "chosen", all_well, 4)] == ["t0-3", "t0-7", "t0-98", "t0-99"]
+    assert [one["name"] for one in ask("systems/replicated_log/layout.js", "chosen", all_well, 4)] == ["t0-3", "t0-7", "t0-98", "t0-99"]
 
 
 @pytest.mark.parametrize("size", [(1074, 645), (364, 505), (528, 590)])
 def test_partitions_leave_room_for_the_nodes(ask, size):
     for count in (1, 3, 100):
-        area = ask("layouts/partitions.js", "partitionArea", count, 3, *size)
+        area = ask("systems/replicated_log/layout.js", "partitionArea", count, 3, *size)
         assert area["height"] <= 0.5 * size[1] and area["records"] > 100 and area["row"] >= 18
 
 
 @pytest.mark.parametrize(("height", "rows"), [(254, 3), (202, 2)])
 def test_a_phone_shows_partitions_and_nodes_with_their_names(ask, page, height, rows):
-    assert ask("layouts/partitions.js", "partitionArea", 3, 3, 366, height)["rows"] == rows
+    assert ask("systems/replicated_log/layout.js", "partitionArea", 3, 3, 366, height)["rows"] == rows
     roles = [*["controller"] * 3, *["broker"] * 3, "producer", "consumer"]
     there = [{"id": f"{role}-{nth}", "role": role, "state": "up", "fields": {}} for nth, role in enumerate(roles)]
     there[0]["fields"] = {"epoch": 1, "partitions": {f"t0-{nth}": STATE for nth in range(3)}}
     boxes = page.evaluate("""async ([nodes, height]) => {
-      const { Picture } = await import("/static/distviz/systems/replicated_log.js");
+      const { Picture } = await import("/static/distviz/systems/replicated_log/replicated_log.js");
       const picture = Object.assign(new Picture([]), { width: 366, height, system: { cards: {} } });
       picture.cards = picture.cardsOf(nodes);
       return [picture.place(nodes), picture.room[1]];
@@ -83,9 +84,9 @@ def test_a_phone_shows_partitions_and_nodes_with_their_names(ask, page, height, 
 def test_the_card_of_a_broker_names_its_partitions_and_after_a_crash_those_on_its_disk(ask):
     fields = {"standing": "leaving", "leads": {"t0-0": 0, "__consumer_offsets-3": 0}, "groups": {"group-0": {}},
               "logs": {"t0-0": [], "t0-1": []}}
-    up = ask("systems/replicated_log.js", "plainNode", {"role": "broker", "state": "up", "fields": fields, "durable": {"directory": 1}})
+    up = ask(ENTRY, "plainNode", {"role": "broker", "state": "up", "fields": fields, "durable": {"directory": 1}})
     assert up["fields"] == {"standing": "leaving", "leads": ["t0-0"], "groups": ["group-0"]}
-    down = ask("systems/replicated_log.js", "plainNode", {"role": "broker", "state": "down", "fields": fields, "durable": {"directory": 1}})
+    down = ask(ENTRY, "plainNode", {"role": "broker", "state": "down", "fields": fields, "durable": {"directory": 1}})
     assert down["durable"] == {"logs": ["t0-0", "t0-1"]} and "standing" not in down["fields"]
 
 
@@ -93,7 +94,7 @@ def test_the_offset_where_a_row_begins_leaves_room_for_a_reader_that_is_behind(p
     one = {"name": "t0-0", "leader": 0, "epoch": 0, "replicas": [0], "isr": [0], "elr": [], "start": 40, "end": 42, "mark": 42, "lag": 30,
            "batches": [{"base": 40, "records": 2, "epoch": 0, "kind": ""}], "readers": [{"number": 7, "at": 12}]}
     found = page.evaluate("""async (one) => {
-      const { drawPartitions } = await import("/static/distviz/marks/partitions.js");
+      const { drawPartitions } = await import("/static/distviz/systems/replicated_log/marks.js");
       const context = document.createElement("canvas").getContext("2d");
       const said = {};
       context.fillText = (text, x) => (said[text] = [x, x + context.measureText(text).width]);

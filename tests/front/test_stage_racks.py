@@ -42,7 +42,7 @@ def slot_of(page, files, node):
     """Where a node's slot begins, and how wide it is, on the page."""
     racks = [None if place < files.first else (place - files.first) // files.each for place in range(len(files.nodes))]
     box = page.evaluate("""async ([racks, place]) => {
-      const { arrangeRacks } = await import("/static/distviz/layouts/racks.js");
+      const { arrangeRacks } = await import("/static/distviz/systems/sharded_files/racks.js");
       const { left, top, width, height } = document.querySelector(".lane-canvas").getBoundingClientRect();
       const box = arrangeRacks(racks, Math.round(width), Math.round(height)).boxes[place];
       return { x: left + box.x, y: top + box.y, width: box.width };
@@ -123,7 +123,7 @@ def test_blocks_that_moved_since_a_join_are_counted(stage):
 def test_the_more_nodes_the_less_of_each_is_drawn(page, site, racks, each, level):
     page.goto(f"{site}/tests/front/charts/blank.html")
     told = page.evaluate("""async ([racks, each]) => {
-      const { arrangeRacks } = await import("/static/distviz/layouts/racks.js");
+      const { arrangeRacks } = await import("/static/distviz/systems/sharded_files/racks.js");
       const rackOf = [null, null, ...Array.from({ length: racks * each }, (_, nth) => Math.floor(nth / each))];
       return [[1040, 430], [366, 540]].map(([width, height]) => ({ width, height, ...arrangeRacks(rackOf, width, height) }));
     }""", [racks, each])

@@ -8,7 +8,7 @@ from playwright.sync_api import expect
 from tests.front.fake_cluster import FakeCluster
 
 COPIES = """async (nodes) => {
-  const { copiesOf, differing } = await import("/static/distviz/trace/copies.js");
+  const { copiesOf, differing } = await import("/static/distviz/systems/replicated_store/trace/copies.js");
   const { copiesText } = await import("/static/distviz/marks/value.js");
   const copies = copiesOf(nodes, copiesText);
   return { copies: Object.fromEntries(copies), differing: differing(copies) };

@@ -1,8 +1,8 @@
 """Instances that are copied from a stamp, and dots that are sprayed, look as those that are painted."""
 
 COMPARED = """async (ratio) => {
-    const { Stamps } = await import("/static/distviz/pictures/stamps.js");
-    const { drawInstance, lookOf } = await import("/static/distviz/marks/instance.js");
+    const { Stamps } = await import("/static/distviz/systems/architecture/sprite_cache.js");
+    const { drawInstance, lookOf } = await import("/static/distviz/systems/architecture/instance.js");
     const theme = { surface: "white", sunken: "silver", accent: "teal", line2: "gray", ink3: "black", focus: "blue", unknown: "orange",
         stopped: "red", stoppedSoft: "pink" };
     const views = [{}, { busy: 2 }, { cores: 2 }, { slower: 2 }, { state: "down" }, { selected: true }, { hovered: true }]

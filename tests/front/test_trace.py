@@ -11,7 +11,8 @@ from tests.front.synthetic import S, Traffic
 TRAFFIC = Traffic(servers=4, rate=40, service_s=0.05, delay_s=0.02, seconds=4, crashes=[(1, 1.25, 2.5)], slow=[(2, 0.5, 3, 4.0)])
 LOAD = """async (payloads) => {
   const { TraceStore } = await import("/static/distviz/trace/store.js");
-  const names = ["decode", "frame", "flight", "clock", "events", "request", "lately"];
+  const balancer = "../systems/load_balancer/trace";
+  const names = ["decode", "frame", "flight", "clock", "events", `${balancer}/request`, `${balancer}/lately`];
   for (const name of names) Object.assign(window, await import(`/static/distviz/trace/${name}.js`));
   window.TraceStore = TraceStore;
   window.bytes = (text) => Uint8Array.from(atob(text), (sign) => sign.charCodeAt(0));

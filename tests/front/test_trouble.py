@@ -4,7 +4,7 @@ import pytest
 
 DRAWN = """async ([module, draw, box, given]) => {
   const { readTheme } = await import("/static/distviz/lib/canvas.js");
-  const marks = await import(`/static/distviz/marks/${module}.js`);
+  const marks = await import(`/static/distviz/${module}.js`);
   const canvas = document.createElement("canvas").getContext("2d");
   const seen = { dots: [], texts: [], widest: 0 };
   const context = new Proxy(canvas, {
@@ -34,7 +34,7 @@ def drawn(page, site):
 
 
 def test_a_queue_is_a_dot_for_each_request_and_dots_never_shrink(drawn):
-    few, many, more = (drawn("queue", "queueHeap", BOX, [length, False])["dots"] for length in (3, 193, 5000))
+    few, many, more = (drawn("marks/queue", "queueHeap", BOX, [length, False])["dots"] for length in (3, 193, 5000))
     assert (len(few), len(many)) == (3, 193) and len(more) > 193
     assert len({*few, *many, *more}) == 1
 
@@ -43,7 +43,7 @@ def test_a_queue_is_a_dot_for_each_request_and_dots_never_shrink(drawn):
     ({"speed": 0.2}, "÷5"), ({"slow": 3}, "÷3"), ({"state": "down", "known_down": True}, "crashed")])
 def test_a_server_in_trouble_has_a_thick_edge_and_says_why(drawn, changes, word):
     views = [{"server": SERVER | one, "queue": 0, "busy": 0, "scale": 1} for one in ({}, changes)]
-    calm, ill = (drawn("server", "drawServer", BOX, ["card", view]) for view in views)
+    calm, ill = (drawn("systems/load_balancer/marks/server", "drawServer", BOX, ["card", view]) for view in views)
     assert calm["widest"] <= 1 < 2 <= ill["widest"]
     assert word in ill["texts"] and word not in calm["texts"]
 
@@ -53,5 +53,5 @@ def test_a_node_in_doubt_or_down_has_a_thick_edge_and_says_so(drawn, changes, wo
     hues = {"names": [], "index": {}, "status": ["standing"], "committed": None}
     ills = {"down": ["down"]}.get(changes.get("state"), [])
     views = [{"node": NODE | one, "ills": wrong, "hues": hues, "timers": 0} for one, wrong in (({}, []), (changes, ills))]
-    calm, ill = (drawn("node", "drawNode", BOX, [view]) for view in views)
+    calm, ill = (drawn("marks/node", "drawNode", BOX, [view]) for view in views)
     assert calm["widest"] <= 1 < 2 <= ill["widest"] and word in ill["texts"]

@@ -4,16 +4,19 @@ import re
 from dataclasses import dataclass
 from pathlib import Path
 
-from simulator.web.browser_modules import IMPORT, without_comments
+from simulator.web.browser_modules import DYNAMIC_IMPORT, IMPORT, without_comments
 
 SCREENS = (
     "stage", "spacetime", "inspector", "history", "experiment", "hunt", "setup", "authoring", "results", "gallery", "home", "player", "recordings", "story",
     "challenge", "lesson", "sharing")
 FLOORS = {name: number for number, floor in enumerate((
-    ("lib",), ("trace",), ("marks",), ("layouts",), ("pictures",), ("systems",), ("controls",), SCREENS, ("main.js",),
+    ("lib",), ("trace",), ("marks",), ("layouts",), ("pictures",), ("controls",), SCREENS, ("systems",), ("main.js",),
 )) for name in floor}
 
-_DYNAMIC = re.compile(r"""(?<![\w.$])import\s*\((?:(?P<quote>['"])(?P<target>[^'"\n]+)(?P=quote)\))?""")
+SHARED_BY_SYSTEMS = ("consensus",)
+"""Folders below systems/ that belong to no single system."""
+
+_COMPUTED_IMPORT = re.compile(r"""(?<![\w.$])import\s*\((?!"[^"\n]+"\))""")
 _DOCUMENT = re.compile(r"(?<![\w$.-])document(?![\w$-])")
 
 
@@ -51,7 +54,7 @@ def opened(file: Path) -> list[Import]:
     text = without_comments(file.read_text(encoding="utf-8"))
     return [
         Import(file, text.count("\n", 0, found.start()) + 1, found["target"], closed=True)
-        for found in _DYNAMIC.finditer(text) if found["target"]
+        for found in DYNAMIC_IMPORT.finditer(text)
     ]
 
 
@@ -65,6 +68,14 @@ def loaded(*files: Path) -> list[Path]:
             seen[file] = None
             ahead += [one.path for one in imports(file)]
     return list(seen)
+
+
+def system_of(file: Path, root: Path) -> str | None:
+    """The key of the system to which a module belongs, or None for a shared or vendored module."""
+    if not file.is_relative_to(root / "systems"):
+        return None
+    key = file.relative_to(root / "systems").parts[0].removesuffix(".js")
+    return None if key in SHARED_BY_SYSTEMS else key
 
 
 def breaches(root: Path) -> list[str]:
@@ -83,8 +94,8 @@ def _breaches_of(file, root):
     if name.parts[0] not in FLOORS:
         yield f"{name}: {name.parts[0]} is no floor of the browser's house ({', '.join(FLOORS)})"
         return
-    if _DYNAMIC.search(text) and name.parts[0] != "main.js":
-        yield f"{name}: dynamic import(): only main.js loads modules when they are asked for"
+    if _COMPUTED_IMPORT.search(text) and name.parts[0] != "main.js":
+        yield f"{name}: dynamic import() of a computed path: hashed file names need a literal in double quotes"
     if name.parts[0] == "trace" and _DOCUMENT.search(text):
         yield f"{name}: trace/ touches document"
     for one in [*imports(file), *opened(file)]:
@@ -102,14 +113,19 @@ def _wrong_with(one, root, floor):
         other = one.path.relative_to(root).parts[0]
         if other in FLOORS and FLOORS[other] > FLOORS[floor]:
             yield f"{floor} imports {other}, which stands above it"
+        elif floor == "systems" and system_of(one.path, root) not in (None, system_of(one.file, root)):
+            yield f"{one.target} belongs to another system"
     elif one.path.parent != root.parent / "vendor":
         yield f"{one.target} is neither distviz's own nor a vendored library"
 
 
 def cycles(root: Path) -> list[list[str]]:
-    """Import cycles below `root`, each as the names along it; one per back edge."""
+    """Import cycles below `root`, each as the names along it; one per back edge.
+
+    Dynamic imports count, because the files of a cycle cannot be named by the hash of their content.
+    """
     root = root.resolve()
-    edges = {file: [one.path for one in imports(file)] for file in modules(root)}
+    edges = {file: [one.path for one in [*imports(file), *opened(file)]] for file in modules(root)}
     found, done, way = [], set(), []
 
     def visit(file):

@@ -8,7 +8,7 @@ from django.templatetags.static import static
 
 from simulator.runs.models import State
 from simulator.scenarios.library import builtin
-from simulator.web.browser_modules import coming_with
+from simulator.web.browser_modules import with_imports
 from tests.tools.modules_js import loaded, opened
 from tests.web.conftest import who_of
 
@@ -18,7 +18,7 @@ PAGES = dict(re.findall(r'(\w+): \(\) => import\("\./([^"]+)"\)', MAIN.read_text
 
 
 def preloaded(answer) -> set[str]:
-    return set(re.findall(r'<link rel="modulepreload" href="([^"]+)">', answer.content.decode()))
+    return set(re.findall(r'<link rel="modulepreload" href="([^"]+)"', answer.content.decode()))
 
 
 def addresses(*files) -> set[str]:
@@ -31,23 +31,36 @@ def addresses(*files) -> set[str]:
 def test_a_page_asks_at_once_for_what_it_will_load(visitor, scenario_of, path):
     answer = visitor.get(path.format(scenario_of(who_of(visitor)).key))
     name = re.search(r'data-page="(\w+)"', answer.content.decode())[1]
-    assert preloaded(answer) == addresses(MAIN, MAIN.parent / PAGES[name])
+    thumbnail = [MAIN.parent / "systems/load_balancer/thumbnail.js"] if name == "scenario" else []
+    assert preloaded(answer) == addresses(MAIN, MAIN.parent / PAGES[name], *thumbnail)
+
+
+@pytest.mark.parametrize(("path", "parts"), [
+    ("/scenarios/{}/", ["thumbnail", "editor"]), ("/compare/new/?scenario={}", ["editor"]), ("/experiments/new/?scenario={}", ["editor"])])
+@pytest.mark.parametrize(("system", "available"), [("architecture", "editor"), ("edge", "thumbnail")])
+@pytest.mark.proof
+def test_a_form_names_the_parts_of_its_system_only(visitor, scenario_of, path, parts, system, available):
+    document = next(scenario for scenario in builtin().values() if scenario.system == system).document()
+    page = visitor.get(path.format(scenario_of(who_of(visitor), **document).key)).content.decode()
+    assert re.findall(r'data-system="(\w+)" data-system-part="(\w+)"', page) == ([(system, available)] if available in parts else [])
+    assert re.findall(r"distviz/systems/(\S+)\.css", page) == ([f"{system}/{available}"] if available in parts else [])
+    assert set(re.findall(r"distviz/systems/(\w+)/", page)) <= {system}
 
 
 @pytest.mark.parametrize(("scenario", "page", "own"), [
-    ("raft-first-election", "actors", ["systems/raft.js"]), ("one-slow-server", "traffic", []),
-    ("hdfs-lost-rack", "actors", ["systems/sharded_files.js"])])
+    ("raft-first-election", "stage/stage_actors.js", ["systems/raft/raft.js"]), ("one-slow-server", "systems/load_balancer/stage.js", []),
+    ("hdfs-lost-rack", "stage/stage_actors.js", ["systems/sharded_files/sharded_files.js"])])
 def test_a_stage_asks_at_once_for_its_kernel_s_modules_and_its_system_s_own(visitor, run_of, scenario, page, own):
     run = run_of(who_of(visitor), 3, State.DONE, **builtin()[scenario].document())
-    files = [MAIN, *(MAIN.parent / name for name in (f"stage/stage_{page}.js", *own))]
+    files = [MAIN, *(MAIN.parent / name for name in (page, *own))]
     assert preloaded(visitor.get(f"/runs/{run.pk}/")) == addresses(*files)
 
 
 def test_every_module_is_met_once_and_what_is_not_there_is_left_out():
-    names = coming_with("distviz/main.js", "distviz/nothing.js", "distviz/main.js")
+    names = with_imports("distviz/main.js", "distviz/nothing.js", "distviz/main.js")
     assert names[0] == "distviz/main.js" and len(names) == len(set(names)) == len(loaded(MAIN))
 
 
 def test_the_modules_of_pages_are_those_that_the_entry_opens():
-    assert set(PAGES.values()) | {"stage/stage_actors.js", "stage/stage_traffic.js"} == {
+    assert set(PAGES.values()) | {"stage/stage_actors.js", "systems/load_balancer/stage.js"} == {
         one.path.relative_to(MAIN.parent).as_posix() for one in opened(MAIN)}

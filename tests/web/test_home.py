@@ -13,9 +13,7 @@ from tests.builtin_rows import load_builtin
 from tests.web.conftest import who_of
 
 pytestmark = pytest.mark.django_db
-BYTES_AT_MOST = 70_500
-"""The page has 70.0 kB in Chinese (16 kB compressed): 56 kB for the catalogue, which lists all 162 scenarios at about 350 bytes each,
-7 kB for the head and the navigation, 7 kB for the rest. The aim of 60 kB needs a catalogue that does not list them all."""
+BYTES_AT_MOST = 60_000
 
 
 @pytest.mark.parametrize("language", ["en", "zh-hans"])
@@ -45,7 +43,7 @@ def test_ones_own_scenarios_come_first_and_those_of_others_are_told_apart(visito
     scenario_of(who_of(client_of(ada), ada), visibility="public", title="Theirs")
     scenario_of(who_of(client_of(ada), ada), title="Secret")
     page = visitor.get("/").content.decode()
-    assert page.index('id="mine"') < page.index("Run: Mine &lt;b&gt;") < page.index('id="shared"') < page.index("Run: Theirs")
+    assert page.index('id="mine"') < page.index(">Mine &lt;b&gt;</button>") < page.index('id="shared"') < page.index(">Theirs</button>")
     assert "Secret" not in page
 
 

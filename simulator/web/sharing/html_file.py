@@ -25,9 +25,10 @@ from simulator.runs import Mistake, service
 from simulator.runs.jobs import web_jobs
 from simulator.runs.models import UNFINISHED, Comparison, Run
 from simulator.web import shown
-from simulator.web.browser_modules import by_name
+from simulator.web.browser_modules import bundle
 from simulator.web.histories.api import told as told_verdicts
 from simulator.web.sharing import display
+from simulator.web.system_modules import STAGES, system_entry, system_file
 
 Extras = tuple[list[list[dict[str, Any]]], list[dict[str, Any] | None]]
 """The explanations and the verdicts of each lane."""
@@ -36,7 +37,7 @@ BLOCKS_AT_MOST = 1_800_000
 """Bytes of the traces of a file, compressed: with all else in it, and written in letters, the file stays below 3 MB."""
 
 STYLES = ("vendor/uplot.css", *(
-    f"distviz/style/{name}.css" for name in ("base", "charts", "stage", "story", "spacetime", "judge", "sharing", "digit_pad")))
+    f"distviz/style/{name}.css" for name in ("base", "charts", "stage", "story", "spacetime", "judge", "sharing")))
 """As templates/_stage_styles.html names them, after that of every page."""
 
 FIRST, OPENING = "distviz/sharing/unpacking.js", "distviz/sharing/opened_file.js"
@@ -85,11 +86,12 @@ def page(thing: Run | Comparison, original: str = "") -> str:
 
 
 def _assembled(thing: Run | Comparison, lanes: Sequence[Run], original: str, blocks: Sequence[bytes], extras: Extras) -> str:
-    modules = _modules(lanes[0].document["system"])
+    system = lanes[0].document["system"]
+    modules = _modules(system)
     told = _in_languages(thing, lanes, original, "\n".join(modules.values()), extras)
     content = {"languages": told, "made_in": shown.language(), "modules": modules}
     packed = zlib.compress(json.dumps(content, ensure_ascii=False, separators=(",", ":")).encode(), 9)
-    return _written(display.title_of(thing), packed, blocks)
+    return _written(display.title_of(thing), system, packed, blocks)
 
 
 def _in_languages(thing: Run | Comparison, lanes: Sequence[Run], original: str, spoken: str, extras: Extras) -> dict[str, dict[str, Any]]:
@@ -130,23 +132,23 @@ def _modules(system: str) -> dict[str, str]:
     facts = shown.system(system)
     if facts is None:
         raise Mistake("system", N_("The system of this run is no longer there."), status=409)
-    stage, own = f"distviz/stage/stage_{facts['kernel']}.js", f"distviz/systems/{system}.js"
-    has_own = finders.find(own) is not None
+    stage, own = STAGES[facts["kernel"]], system_entry(system)
     opening = [f'import {{ start }} from "{stage}";', f'import {{ open }} from "{OPENING}";', "open(start);"]
-    if has_own:
+    if own:
         opening[2:] = [f'import * as own from "{own}";', "open(start, own);"]
-    return {"opening": "\n".join(opening), **by_name(OPENING, stage, *([own] if has_own else []))}
+    return {"opening": "\n".join(opening), **bundle(OPENING, stage, *([own] if own else []))}
 
 
-def _written(title: str, content: bytes, blocks: Sequence[bytes]) -> str:
+def _written(title: str, system: str, content: bytes, blocks: Sequence[bytes]) -> str:
     """The page. The sign of its scripts depends on all that is in the file, so that nobody can put it into a title."""
     sign = sha256(content).hexdigest()[:32]
+    styles = filter(None, [*STYLES, system_file(system, "stage.css")])
     packed = ((b64encode(block).decode(),) for block in (content, *blocks))
     return format_html(
         PAGE, language=shown.language(), title=title, sign=sign, policy=POLICY.format(sign=sign), needs=_("This page needs JavaScript."),
         unread=_("This browser is too old to play this file, or the file is damaged."),
         icon=b64encode(_static("distviz/favicon.svg").encode()).decode(), light=_inside("distviz/style/tokens.css"),
-        dark=_inside("distviz/style/tokens_dark.css"), styles=SafeString("\n".join(map(_inside, STYLES))),
+        dark=_inside("distviz/style/tokens_dark.css"), styles=SafeString("\n".join(map(_inside, styles))),
         theme=_inside("distviz/lib/theme.js"), first=_inside(FIRST),
         blocks=format_html_join("\n", '<script type="application/octet-stream">{}</script>', packed))
 

@@ -1,24 +1,63 @@
-"""{% preload "home/home.js" %} in a page's head: the browser asks for all modules at once, not for one floor of imports after the other."""
+"""Tags for a page's head. They name all modules of the page, so that the browser needs one round trip instead of one per import level."""
 
+from collections.abc import Iterable
 from functools import cache
 
 from django import template
 from django.templatetags.static import static
-from django.utils.html import format_html_join
+from django.utils.html import format_html, format_html_join
 from django.utils.safestring import SafeString
 
-from simulator.web.browser_modules import coming_with
+from simulator.web.browser_modules import with_imports
+from simulator.web.system_modules import STAGES, system_entry, system_file
 
 register = template.Library()
+MAIN = "distviz/main.js"
 
 
 @register.simple_tag
 def preload(*modules: str) -> SafeString:
-    """Links for main.js, for `modules` (paths below static/distviz; what is not there is left out), and for what they import."""
-    return _links(*coming_with(*(f"distviz/{name}" for name in ("main.js", *modules))))
+    """Preload links for main.js, `modules` and their imports. Paths are relative to static/distviz; missing files are skipped."""
+    return _preloads(*with_imports(MAIN, *(f"distviz/{name}" for name in modules)))
+
+
+@register.simple_tag
+def preload_stage(key: str, kernel: str) -> SafeString:
+    """Preload links for the stage of the system `key`, and the system's stylesheet."""
+    entries = filter(None, [MAIN, STAGES.get(kernel), system_entry(key)])
+    return _preloads(*with_imports(*entries)) + _stylesheet(key, "stage")
+
+
+@register.simple_tag
+def system_parts(key: str, *parts: str) -> SafeString:
+    """Links for those of `parts` ("thumbnail", "editor") that the system has. main.js imports each link with `data-system-part`."""
+    return _joined(_part(key, part) for part in parts)
+
+
+@register.simple_tag
+def thumbnails(cards: Iterable[dict[str, object]]) -> SafeString:
+    """Links for the thumbnails of the systems of these scenario cards."""
+    return _joined(_part(key, "thumbnail") for key in dict.fromkeys(str(card["system"]) for card in cards))
+
+
+def _part(key: str, part: str) -> SafeString:
+    entry = system_file(key, f"{part}.js")
+    if entry is None:
+        return SafeString()
+    link = format_html('<link rel="modulepreload" href="{}" data-system="{}" data-system-part="{}">', static(entry), key, part)
+    return link + _preloads(*with_imports(entry)[1:]) + _stylesheet(key, part)
+
+
+def _stylesheet(key: str, part: str) -> SafeString:
+    name = system_file(key, f"{part}.css")
+    return format_html('<link rel="stylesheet" href="{}">', static(name)) if name else SafeString()
+
+
+def _joined(links: Iterable[SafeString]) -> SafeString:
+    return format_html_join("", "{}", ((link,) for link in links))
 
 
 @cache
-def _links(*names: str) -> SafeString:
-    """Finding 180 addresses takes longer than the rest of a stage's head, and they stay as they are."""
+def _preloads(*names: str) -> SafeString:
+    """Cached, because resolving 170 URLs takes longer than rendering the rest of a stage's head."""
     return format_html_join("\n", '<link rel="modulepreload" href="{}">', ((static(name),) for name in names))

@@ -1,14 +1,8 @@
 // A small picture of a scenario on its card.
 
 import { html, render } from "../lib/html.js";
-import { byKernel } from "../lib/kernel.js";
-import { Sketch as actors } from "./thumbnail_actors.js";
-import { Sketch as edge } from "./thumbnail_edge.js";
-import { Sketch as federation } from "./thumbnail_federation.js";
-import { Sketch as traffic } from "./thumbnail_traffic.js";
-
-/** The systems that are not drawn as all of their kernel. */
-const OWN = new Map([["edge", edge], ["federated_learning", federation]]);
+import { systemPart } from "../lib/kernel.js";
+import { Sketch } from "./thumbnail_actors.js";
 
 /** Fills each [data-sketch] below `root` whose card is in `cards`; requests move while the card is pointed at. */
 export function drawSketches(root, cards) {
@@ -18,7 +12,7 @@ export function drawSketches(root, cards) {
 }
 
 function draw(place, card) {
-  render(html`<${OWN.get(card.system) ?? byKernel(card, { actors, traffic })} card=${card} />`, place);
+  render(html`<${systemPart(card.system, "thumbnail").Sketch ?? Sketch} card=${card} />`, place);
   if (place.dataset.drawn) return;
   place.dataset.drawn = "yes";
   const svg = place.querySelector("svg");

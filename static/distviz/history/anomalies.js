@@ -3,7 +3,6 @@
 import { moment } from "../lib/format.js";
 import { batch } from "../lib/html.js";
 import { t } from "../lib/text.js";
-import { stateOf } from "../spacetime/state.js";
 
 const NARROW = "(max-width: 1099px)";
 
@@ -17,12 +16,14 @@ export function flagWords({ kind }, time) {
 }
 
 /** Go to a flag: the history, its operation selected, and marked there what shows it. */
-export function openFlag(desk, { kind, operation, at_ns, witness }) {
-  const state = stateOf(desk);
+export async function openFlag(desk, { kind, operation, at_ns, witness }) {
   desk.pause();
   desk.seek(at_ns);
+  const { stateOf } = await import("../spacetime/state.js").catch(() => ({})); // the history view reports a failed download
+  const state = stateOf?.(desk);
   batch(() => {
     desk.tab.value = "history";
+    if (!state) return;
     state.lane.value = 0;
     desk.select(matchMedia(NARROW).matches ? null : { operation, t_ns: at_ns, lane: 0 }); // there the inspector would lie over it
     state.marked.value = { key: `flag-${operation}`, title: flagWords({ kind }, moment(at_ns, desk.duration_ns)), places: new Map(witness.map((id, place) => [id, String(place + 1)])) };

@@ -20,8 +20,19 @@ export function start(root) {
       if (kernel) expect("stage", { system: { kernel } });
     });
   }
+  labelControls(root.querySelector("#find"));
   keepFiltering(root.querySelector("#find"));
   demonstrate(root.querySelector("[data-playback]"), root.querySelector("#demonstration"));
+}
+
+/** Gives the controls of each scenario their accessible names. In the HTML these would repeat every title twice. */
+function labelControls(catalogue) {
+  for (const link of catalogue.querySelectorAll("li > p + a")) {
+    const control = link.parentElement.firstElementChild;
+    if (!control.matches("button")) continue;
+    control.setAttribute("aria-label", `${t("Run")}: ${control.textContent}`);
+    link.setAttribute("aria-label", `${link.textContent}: ${control.textContent}`);
+  }
 }
 
 async function demonstrate(place, form) {

@@ -1,7 +1,6 @@
 // What the inspector of an actor system shows for what is selected.
 
 import { html } from "../lib/html.js";
-import { Block } from "./block.js";
 import { Link } from "./link.js";
 import { Message } from "./message.js";
 import { Node } from "./node.js";
@@ -18,9 +17,8 @@ export function Body({ desk, selection, t_ns, version }) {
 
 function page(selection, now) {
   if (!selection) return html`<${Overview} ...${now} />`;
-  const { node, nodes, message, link, operation, block, rack, lane = 0, t_ns: chosen_ns } = selection;
-  if (block !== undefined) return html`<${Block} key=${block} block=${block} ...${now} />`;
-  if (nodes?.length > 1 || rack !== undefined) return html`<${Nodes} ids=${nodes} ...${now} />`;
+  const { node, nodes, message, link, operation, lane = 0, t_ns: chosen_ns } = selection;
+  if (nodes?.length > 1) return html`<${Nodes} ids=${nodes} ...${now} />`;
   if (node !== undefined) return html`<${Node} key=${node} id=${node} ...${now} />`;
   if (message !== undefined) return html`<${Message} key=${message} id=${message} chosen_ns=${chosen_ns} lane=${lane} ...${now} />`;
   if (link !== undefined) return html`<${Link} key=${link} link=${link} ...${now} />`;

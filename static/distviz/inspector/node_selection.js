@@ -3,20 +3,18 @@
 import { html } from "../lib/html.js";
 import { t } from "../lib/text.js";
 import { condition } from "../marks/node.js";
-import { liveWord } from "../marks/slot.js";
-import { livenessOf } from "../trace/files.js";
 import { Act } from "./buttons.js";
 
 export function Nodes({ desk, ids }) {
   const frame = desk.frame();
   return html`<${Act} desk=${desk} words=${t("Act on them…")} row />
     <ul class="plain pick">${ids.map((id) => html`<li key=${id}><button type="button" onClick=${() => desk.select({ node: id })}>
-      <span>${id}</span><b>${stateOf(frame, id)}</b></button></li>`)}</ul>
+      <span>${id}</span><b>${stateOf(desk, frame, id)}</b></button></li>`)}</ul>
     <p class="quiet-text small">${t("Shift-click adds or removes a node. P cuts the selected nodes off from all others.")}</p>`;
 }
 
-function stateOf(frame, id) {
+function stateOf(desk, frame, id) {
   const node = frame?.nodes[frame.index.get(id)];
-  const taken = node ? liveWord(livenessOf(frame.nodes)[id]) : "";
+  const taken = node ? desk.kernel.nodeNotes?.(frame)(id) : "";
   return node ? [condition(node, node.state === "up" ? [] : [node.state]), taken].filter(Boolean).join(t(", ")) : "";
 }

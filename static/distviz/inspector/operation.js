@@ -4,7 +4,6 @@ import { moment, span } from "../lib/format.js";
 import { html } from "../lib/html.js";
 import { t } from "../lib/text.js";
 import { fullText } from "./values.js";
-import { Waterfall } from "./waterfall.js";
 
 export function Operation({ desk, id, lane, t_ns, version }) {
   const { store } = desk.lanes.value[lane] ?? desk.lanes.value[0];
@@ -20,10 +19,11 @@ export function Operation({ desk, id, lane, t_ns, version }) {
     [t("over"), completed === null ? t("not yet") : time(completed)], [t("took"), span((over ? completed : t_ns) - invoked)],
     [t("outcome"), over ? html`<span class=${`outcome ${outcome}`}>${outcomeWord(outcome)}</span>` : t("waiting")], [t("answer"), over ? text(result) : null],
   ];
+  const { OperationDetails } = desk.kernel;
   return html`<table class="facts"><caption class="visually-hidden">${t("Operation {number}", { number: id })}</caption><tbody>
     ${rows.filter(([, cell]) => cell !== null).map(([name, cell]) => html`<tr key=${name}><th scope="row">${name}</th><td>${cell}</td></tr>`)}
   </tbody></table>
-  <${Waterfall} ...${{ desk, store, version }} request=${id} from_ns=${invoked} until_ns=${completed ?? Math.max(t_ns, invoked)} />`;
+  ${OperationDetails && html`<${OperationDetails} ...${{ desk, store, version }} request=${id} from_ns=${invoked} until_ns=${completed ?? Math.max(t_ns, invoked)} />`}`;
 }
 
 /** How an operation ended, in a word. */

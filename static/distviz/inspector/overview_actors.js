@@ -4,9 +4,7 @@ import { moment, number } from "../lib/format.js";
 import { html } from "../lib/html.js";
 import { t } from "../lib/text.js";
 import { condition } from "../marks/node.js";
-import { liveWord } from "../marks/slot.js";
 import { fieldWords } from "../marks/value.js";
-import { livenessOf } from "../trace/files.js";
 import { illsOf, usualHealth } from "../trace/usual.js";
 import { operationText } from "./node.js";
 import { LaneTable } from "./lane_table.js";
@@ -87,8 +85,8 @@ function Waiting({ desk, frame, index, title }) {
 /** All nodes, the ill ones first. */
 function Nodes({ desk, frame, store, title }) {
   const usual = usualHealth(store);
-  const live = livenessOf(frame.nodes);
-  const rows = frame.nodes.map((node) => ({ node, ills: illsOf(node, usual.get(node.id)), taken: liveWord(live[node.id]) })).sort((a, b) => isIll(b) - isIll(a));
+  const noteOf = desk.kernel.nodeNotes?.(frame) ?? (() => "");
+  const rows = frame.nodes.map((node) => ({ node, ills: illsOf(node, usual.get(node.id)), taken: noteOf(node.id) })).sort((a, b) => isIll(b) - isIll(a));
   return html`<section><h3>${title}</h3><ul class="plain pick">${rows.slice(0, NODES).map((row) => html`<li key=${row.node.id}><button type="button" class=${isIll(row) ? "ill" : ""}
       onClick=${() => desk.select({ node: row.node.id })}><span>${row.node.id}</span><span class="quiet-text">${standsOut(row.node, desk.system)}</span><b>${conditionOf(row)}</b></button></li>`)}
     ${rows.length > NODES && html`<li class="quiet-text">${t("and {count} more", { count: number(rows.length - NODES) })}</li>`}</ul></section>`;

@@ -2,7 +2,7 @@
 
 let load = async () => () => {};
 
-/** `how(name, data)` loads the modules that the page called `name` needs; it resolves to start(root, data). */
+/** `how(name, data, parts)` loads the modules that the page called `name` needs; it resolves to start(root, data). */
 export function loadWith(how) {
   load = how;
 }
@@ -25,7 +25,8 @@ export async function prepare(page) {
   if (!root) return () => {};
   const place = page.getElementById("page-data");
   const data = place ? JSON.parse(place.textContent) : {};
-  const start = await load(root.dataset.page, data);
+  const parts = [...page.querySelectorAll("link[data-system-part]")].map((link) => ({ system: link.dataset.system, part: link.dataset.systemPart, url: link.getAttribute("href") }));
+  const start = await load(root.dataset.page, data, parts);
   return () => start(root, data);
 }
 

@@ -5,7 +5,7 @@ import { hueOf, isBallot } from "../trace/hue.js";
 import { hueColour } from "./hue.js";
 import { briefText } from "./brief.js";
 import { fieldWords, same, valueText } from "./value.js";
-import { plainWord } from "./words.js";
+import { plainWord } from "./field_labels.js";
 
 // What is looked for where a system declares nothing.
 const NAMES_OF_STATUS = ["standing", "status", "phase", "mode", "state"];

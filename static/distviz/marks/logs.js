@@ -10,7 +10,7 @@ import { cross, hatch } from "./badge.js";
 import { statusOf } from "./fields.js";
 import { hueColour } from "./hue.js";
 import { shortId, valueText } from "./value.js";
-import { plainWord } from "./words.js";
+import { plainWord } from "./field_labels.js";
 
 const TWO_LINES = 32; // px of a row that has room for a term and what is written
 

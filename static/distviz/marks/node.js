@@ -6,7 +6,6 @@ import { t } from "../lib/text.js";
 import { bars, cross, hatch, tortoise } from "./badge.js";
 import { drawLog, drawRows, rowsOf, statusOf } from "./fields.js";
 import { hueColour } from "./hue.js";
-import { differs, drawCopies } from "./copies.js";
 import { shortId, valueText } from "./value.js";
 
 /** The least size of a box that is drawn as a card, and as a compact card. */
@@ -38,7 +37,7 @@ function clockWords({ skew_ms: skew, drift_ppm: drift }) {
 }
 
 /** Draw `view` = {node, ills, hues (see trace/hue.js), timers: how many are pending,
- *  selected, hovered, copies: see marks/copies.js, of nodes that keep keys} into `box`. */
+ *  selected, hovered, copies: of nodes that keep keys, {draw(context, area, theme), differs, fields: those that it replaces}} into `box`. */
 export function drawNode(context, box, view, theme) {
   enlarged(context, box, (usual) => drawUsual(context, usual, view, theme));
 }
@@ -155,7 +154,7 @@ function drawCard(context, box, view, theme) {
   const status = said ? null : statusOf(node.fields, hues);
   const top = line + (tall ? 13 : 10);
   const area = { x: left, y: top, width: right - left, height: box.y + box.height - 5 - top };
-  if (view.copies) shorten(area, drawCopies(context, area, view.copies, theme));
+  if (view.copies) shorten(area, view.copies.draw(context, area, theme));
   const rows = rowsOf(node, hues).filter(({ name }) => !view.copies?.fields.has(name));
   if (status) rows.unshift({ name: "", value: status.value, log: null, committed: null, hue: -1, disk: null });
   if (area.height <= 9) return;
@@ -214,7 +213,7 @@ function drawCompact(context, box, view, theme) {
   const whole = textWidth(context, node.id) <= right - from;
   context.fillText(fitText(context, whole ? node.id : shortId(node.id), right - from), from, line);
   const area = { x: left, y: box.y + 18, width: right - left, height: box.height - 22 };
-  if (second && view.copies) drawCopies(context, area, view.copies, theme);
+  if (second && view.copies) view.copies.draw(context, area, theme);
   else if (second) underName(context, area, node, hues, theme);
 }
 
@@ -240,7 +239,7 @@ function drawCell(context, { x, y, width, height }, { node, ills, copies }, them
     context.stroke();
   }
   const size = Math.min(5, width * 0.28, height * 0.28);
-  if (copies && differs(copies)) {
+  if (copies?.differs) {
     context.fillStyle = theme.failed;
     context.fillRect(x + width * 0.6, y, width * 0.4, height * 0.4);
   }

@@ -3,7 +3,7 @@
 import { t } from "../lib/text.js";
 import { isBallot } from "../trace/hue.js";
 import { fieldNumber, partOf } from "./times.js";
-import { plainWord } from "./words.js";
+import { plainWord } from "./field_labels.js";
 
 const LONGEST = 120;
 const PARTS_AT_MOST = 12;

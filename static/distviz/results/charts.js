@@ -7,7 +7,6 @@ import { t } from "../lib/text.js";
 import { valueAt } from "../trace/series.js";
 import { useFeed, useSteady, useTheme } from "../stage/live_series.js";
 import { DASHES, Plot } from "./plot.js";
-import { Stalenesses } from "./staleness.js";
 
 const TABLE_ROWS = 40;
 const SPOKEN_MS = 1000; // a screen reader is not to be interrupted ten times a second
@@ -31,7 +30,7 @@ export function Charts({ lanes, cursor, seek: given, kernel, system, readout, fr
       <button type="button" class="button small" aria-pressed=${asTable} onClick=${() => setAsTable(!asTable)}>${t("Show as tables")}</button>
     </div>
     <div class="charts-grid">
-      <${Stalenesses} lanes=${list} />
+      ${kernel.ExtraCharts && html`<${kernel.ExtraCharts} lanes=${list} />`}
       ${metrics.filter((metric) => !metric.in || list.some(({ store }) => metric.in(store))).map((metric) => html`<${Chart} key=${metric.key} metric=${metric} ...${shared} />`)}
     </div>
   </section>`;

@@ -6,6 +6,7 @@ import { t } from "../lib/text.js";
 import { useWidth } from "../lib/width.js";
 import { promiseWords } from "../lib/promise.js";
 import { Sample } from "./charts.js";
+import { used } from "./service.js";
 
 const HEIGHT = 180;
 const BOX = { left: 52, right: 14, top: 10, bottom: 26 };
@@ -53,11 +54,6 @@ function Budget({ run, objective, budgets }) {
     <ul class="chart-legend"><li class="chart-time">${at === null ? t("at the end") : moment(spent.t_ns[place], run.duration_ns)}</li>
       ${budgets.map(({ key, colour, dash, title }) => html`<li key=${key}><${Sample} colour=${colour} dash=${dash} /> <span>${title()}</span> <b>${used(spent[key][place])}</b></li>`)}</ul>
   </figure>`;
-}
-
-/** A share of a budget; how much it is overdrawn needs no decimals. */
-export function used(share) {
-  return percent(share, share < 1 ? 1 : 0);
 }
 
 function pathOf(spent, key, scale) {

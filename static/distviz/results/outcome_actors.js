@@ -8,7 +8,6 @@ import { worstOf, worstWords } from "../stage/standing.js";
 import { Digest } from "./digest.js";
 import { Figure, time } from "./figures.js";
 import { hasOperations, said } from "./measures_actors.js";
-import { PartTables, ServedLoad, failureReasons } from "./parts.js";
 import { Properties, verdictWords } from "./properties.js";
 
 /** The worst fact first, then the invariants; also while the run goes on. */
@@ -26,18 +25,18 @@ export function Verdict({ lane, kernel, system, open }) {
     <${Properties} lane=${lane} system=${system} open=${open} /></section>`;
 }
 
-export function Outcome({ lane }) {
+/** `failureReasons`: texts shown beside the count of failed operations; `children`: tables shown below the figures. */
+export function Outcome({ lane, failureReasons = [], children }) {
   const { run } = lane;
   const { summary } = run;
   const { messages, operations, latency_ms: latency } = summary;
   const lost = messages.lost + messages.cut + messages.down + messages.dropped;
-  return html`<${ServedLoad} run=${run} summary=${summary} />
-    <div class="figures-groups">
+  return html`<div class="figures-groups">
     ${summary.metrics?.length > 0 && html`<dl class="figures" aria-label=${t("Numbers of the system")}>
       ${summary.metrics.map(({ key, title, value, unit }) => html`<${Figure} key=${key} name=${title} value=${said(value, unit)} />`)}</dl>`}
     ${hasOperations(summary) && html`<dl class="figures" aria-label=${t("Operations")}>
       <${Figure} name=${t("answered")} value=${number(operations.ok)} />
-      <${Figure} name=${t("failed")} value=${number(operations.fail)} tone=${operations.fail > 0 ? "failed" : ""} more=${failureReasons(summary)} />
+      <${Figure} name=${t("failed")} value=${number(operations.fail)} tone=${operations.fail > 0 ? "failed" : ""} more=${failureReasons} />
       <${Figure} name=${t("outcome unknown")} value=${number(operations.info)} tone=${operations.info > 0 ? "unknown" : ""} more=${[t("it may have happened")]} />
       <${Figure} name=${t("still waiting")} value=${number(operations.open)} tone=${operations.open > 0 ? "unknown" : ""}
         more=${summary.overdue > 0 ? [t("{count} overdue, counted as not answered", { count: number(summary.overdue) })] : []} />
@@ -52,7 +51,7 @@ export function Outcome({ lane }) {
     <dl class="figures" aria-label=${t("Messages")}>
       <${Figure} name=${t("sent")} value=${number(messages.sent)} /><${Figure} name=${t("delivered")} value=${number(messages.delivered)} />
       <${Figure} name=${t("lost on the way")} value=${number(lost)} more=${losses(messages)} /></dl></div>
-    <${PartTables} summary=${summary} />
+    ${children}
     <div class="results-proof"><p>${t("Simulated: {span}.", { span: span(summary.span_s * 1e9) })}</p><${Digest} run=${run} summary=${summary} /></div>`;
 }
 

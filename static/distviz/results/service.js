@@ -11,6 +11,11 @@ export function isServed({ served, stable, ok, failed, sent }) {
   return served ?? (stable && ok !== 0 && failed <= FAILURES_AT_MOST * sent);
 }
 
+/** A share of a budget; how much it is overdrawn needs no decimals. */
+export function used(share) {
+  return percent(share, share < 1 ? 1 : 0);
+}
+
 /** Correctness first: whether enough was answered, then why not. */
 export function Service({ summary }) {
   const served = isServed(summary);

@@ -8,7 +8,7 @@ import { BugChoice } from "./bug_choice.js";
 import { Field, Help, idOf } from "../controls/fields.js";
 import { icon } from "../lib/icons.js";
 import { RateCurve } from "./rate_curve.js";
-import { Drawing } from "./drawing/drawing.js";
+import { systemPart } from "../lib/kernel.js";
 
 /** All options of an object: runs of simple ones side by side, groups and choices as sections of their own. */
 export function Options({ form, node, path, only }) {
@@ -36,7 +36,8 @@ function Simple({ form, node, path, nullable }) {
 
 function Group({ form, node, path, nullable }) {
   if (node.input === "curve") return html`<${RateCurve} form=${form} node=${node} path=${path} />`;
-  if (node.input === "drawing") return html`<${Drawing} form=${form} node=${node} path=${path} Options=${Options} />`;
+  const Editor = systemPart(form.get("system"), "editor").inputs?.[node.input];
+  if (Editor) return html`<${Editor} form=${form} node=${node} path=${path} Options=${Options} />`;
   if (node.type === "array") return html`<${Rows} form=${form} node=${node} path=${path} />`;
   const both = union(node, form.root);
   if (both) return html`<${Union} form=${form} node=${node} path=${path} both=${both} />`;

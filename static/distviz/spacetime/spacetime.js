@@ -11,6 +11,8 @@ import { stateOf } from "./state.js";
 import { selectionLines, Tip } from "./tooltip.js";
 import { Tools } from "./toolbar.js";
 
+export { shownSvg } from "./svg_export.js";
+
 /** The view beside the topology; it shares cursor and selection with all others through `desk`. */
 export function Spacetime({ desk }) {
   const state = stateOf(desk);

@@ -14,7 +14,7 @@ import { linkText } from "./actions.js";
 import { keyOf } from "./key_measure.js";
 import { against, groupsText } from "./partition_groups.js";
 import * as anomalies from "../history/anomalies.js";
-import { History } from "../history/history.js";
+import { LazyModule } from "../controls/lazy.js";
 import { Body } from "../inspector/content_actors.js";
 import { fateWords } from "../inspector/message.js";
 import { figures, findings, standing, workload } from "./standing_actors.js";
@@ -22,14 +22,16 @@ import { log, logKinds } from "./event_log_actors.js";
 import { measures } from "../results/measures_actors.js";
 import { folds, metrics } from "../results/metrics_actors.js";
 import { Told } from "./screen_reader_text_actors.js";
-import { Outcome, Verdict } from "../results/outcome_actors.js";
-import { Spacetime } from "../spacetime/spacetime.js";
-import { shownSvg } from "../spacetime/svg_export.js";
 import { verdict } from "../results/conclusion_actors.js";
 import { say } from "../inspector/values.js";
 
 const LONG_S = 30;
 const WATCHED_S = 240; // how long it takes to watch a long Run
+
+const spacetime = new LazyModule(() => import("../spacetime/spacetime.js"));
+const outcome = new LazyModule(() => import("../results/outcome_actors.js"));
+const Spacetime = spacetime.component("Spacetime");
+const History = new LazyModule(() => import("../history/history.js")).component("History");
 
 export const actors = {
   Picture,
@@ -38,14 +40,14 @@ export const actors = {
   Body,
   Told,
   newSeries: (store) => new ClusterSeries(store, store.system),
-  Verdict,
-  Outcome,
+  Verdict: outcome.component("Verdict"),
+  Outcome: outcome.component("Outcome"),
   whole: {},
   tabs: () => [{ key: "spacetime", title: t("Space-time"), View: Spacetime }, { key: "history", title: t("History"), View: History }],
   order: ["topology", "spacetime", "log", "charts", "history", "results"],
   pace: paceOf,
   marks,
-  svg: (desk) => (desk.tab.peek() === "spacetime" ? shownSvg(desk) : null),
+  svg: (desk) => (desk.tab.peek() === "spacetime" ? spacetime.exports?.shownSvg(desk) : null),
   stride: (segment) => segment.meta.messages?.stride ?? 1,
   thinned: (count) => t("one message in {count} is drawn", { count: number(count) }),
   tip,
@@ -128,19 +130,16 @@ function sentenceOf(system, key) {
 
 /** What a Picture marks; messages have other numbers in other lanes. */
 function marks(selection, lane) {
-  const { node = null, nodes = [], message, link, block, rack, lane: of = 0 } = selection ?? {};
-  return { selection: node, nodes, message: of === lane ? message : undefined, link, block, rack };
+  const { node = null, nodes = [], message, link, lane: of = 0 } = selection ?? {};
+  return { selection: node, nodes, message: of === lane ? message : undefined, link };
 }
 
 function selectionOf(hit, t_ns, lane) {
   if (hit?.message !== undefined) return { message: hit.message, t_ns, lane };
-  if (hit?.index !== undefined) return { node: hit.node };
-  return hit?.block === undefined ? hit : { block: hit.block };
+  return hit?.index === undefined ? hit : { node: hit.node };
 }
 
-function titleOf(desk, { node, nodes, message, link, operation, event, block, rack, lane = 0, t_ns }) {
-  if (block !== undefined) return t("Block {number}", { number: block });
-  if (rack !== undefined) return t("Rack {number}", { number: rack });
+function titleOf(desk, { node, nodes, message, link, operation, event, lane = 0, t_ns }) {
   if (nodes?.length > 1) return t("{count} nodes", { count: nodes.length });
   if (node !== undefined) return node;
   if (link !== undefined) return linkText(link).replace("→", "↔");
@@ -176,8 +175,8 @@ function linkState({ cut, links }, src, dst) {
 }
 
 function conditionOf(desk, target) {
-  const { node, nodes, link, message, rack, lane = 0, t_ns } = target;
-  if (nodes?.length > 1 || rack !== undefined) return "";
+  const { node, nodes, link, message, lane = 0, t_ns } = target;
+  if (nodes?.length > 1) return "";
   if (node !== undefined) return unique(desk.frames().map((frame, index) => nodeWords(frame, node, usualHealth(desk.lanes.peek()[index].store))));
   if (link !== undefined) return unique(desk.frames().map((frame) => frame && { cut: t("cut"), altered: t("changed"), open: t("open") }[linkState(frame, ...link.split("->"))]));
   if (message === undefined) return "";
@@ -196,10 +195,8 @@ function unique(words) {
 
 /** See adapters.js. Of a link both directions; of several nodes what parts them from the others. */
 function offers(desk, target) {
-  const { node, nodes = node === undefined ? [] : [node], link, message, block, rack } = target;
+  const { node, nodes = node === undefined ? [] : [node], link, message } = target;
   const of = (role) => desk.system.actions.filter((spec) => spec.role.split("|").includes(role));
-  if (block !== undefined) return [];
-  if (rack !== undefined) return of("").flatMap((spec) => onRack(spec, rack)).concat(apart(desk, nodes));
   if (nodes.length > 1) return apart(desk, nodes);
   if (node !== undefined) {
     const role = present(desk).find(({ id }) => id === node)?.role ?? "";
@@ -215,20 +212,13 @@ function offers(desk, target) {
   return of("").map((spec) => ({ spec, target: "", states: [], reason: wholeReason(desk, spec) }));
 }
 
-/** An Action on the whole system that takes the number of a rack, as one that can be done to this rack. */
-function onRack(spec, rack) {
-  if (!spec.params.some(({ name }) => name === "rack")) return [];
-  const params = spec.params.map((param) => (param.name === "rack" ? { ...param, default: rack } : param));
-  return [{ spec: { ...spec, params }, target: "", states: [], ...(params.length === 1 ? { params: { rack } } : {}) }];
-}
-
 /** Healing a network that is whole would change nothing. */
 function wholeReason(desk, { kind }) {
   if (kind !== "heal" || desk.frames().some((frame) => frame && (frame.cut.length || frame.links.length))) return "";
   return t("No link is cut: there is nothing to heal.");
 }
 
-function apart(desk, nodes) {
+export function apart(desk, nodes) {
   const spec = desk.system.actions.find(({ kind }) => kind === "partition");
   const groups = spec && against(present(desk).map(({ id }) => id), nodes);
   if (!spec) return [];

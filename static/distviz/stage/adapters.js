@@ -38,10 +38,17 @@
 //   Outcome, files(run), histogram(summary)   for the results
 //   measures(summaries), verdict(lanes, system), note()   for comparisons
 //
-// A system that wants another Picture or headline has both in a file of its own, systems/<key>.js. For anything else
-// the file exports `adapt(kernel)`, which returns the parts of the adapter that it replaces.
+//   ExtraCharts                   optional: {lanes}, shown before the time series
+// Inspector of actors, all optional
+//   nodeNotes(frame)              a function from a node's id to a short note on its state, such as "declared dead"; "" for none
+//   nodeRows(node)                further rows of a node's table: [{name, value(frame)}]
+//   NodeDetails, hidesField(node, name)   a section above a node's fields, {desk, node}, and the fields that it replaces
+//   OperationDetails              a section below an operation: {desk, store, version, request, from_ns, until_ns}
+//
+// A system's module is systems/<key>/<key>.js, or the single file systems/<key>.js, which takes precedence. It may export `Picture`,
+// `headline`, `fieldLabels()` ({field name: label}) and `adapt(kernel)`, which returns the other members of the adapter that it replaces.
 
 /** The adapter `kernel` with what the module of the system's own file exports instead, if there is one. */
-export function withOwn(kernel, { Picture = kernel.Picture, headline = kernel.headline, adapt } = {}) {
-  return { ...kernel, Picture, headline, ...adapt?.(kernel) };
+export function withOwn(kernel, { Picture = kernel.Picture, headline = kernel.headline, fieldLabels, adapt } = {}) {
+  return { ...kernel, Picture, headline, fieldLabels, ...adapt?.(kernel) };
 }

@@ -5,10 +5,9 @@ import { icon } from "../lib/icons.js";
 import { listen } from "../lib/keys.js";
 import { urlSeconds } from "../lib/format.js";
 import { t } from "../lib/text.js";
+import { setFieldLabels } from "../marks/field_labels.js";
 import { speedOf } from "../trace/clock.js";
 import { Acting, addressOf, onlooker } from "./branching.js";
-import { ChallengePanel } from "../challenge/panel.js";
-import { Charts } from "../results/charts.js";
 import { keyTable, views } from "./commands.js";
 import { cutAllowed, partition } from "./partition_drawing.js";
 import { Desk } from "./stage_state.js";
@@ -17,8 +16,8 @@ import { Guard } from "../controls/error_boundary.js";
 import { Help } from "./help.js";
 import { Inspector } from "../inspector/inspector.js";
 import { Lane } from "./lane.js";
+import { LazyModule } from "../controls/lazy.js";
 import { Lesson } from "../lesson/lesson.js";
-import { LessonDialog } from "../lesson/dialog.js";
 import { LessonStrip } from "../lesson/strip.js";
 import { Log } from "./event_log.js";
 import { startLoop } from "./animation_loop.js";
@@ -26,7 +25,6 @@ import { Menu } from "./action_menu.js";
 import { Palette } from "./command_palette.js";
 import { Progress } from "./run_progress.js";
 import { ReaderTools } from "../sharing/reader_tools.js";
-import { Results } from "../results/summary.js";
 import { ShareDialog, ShareTools } from "../sharing/share_tools.js";
 import { Story } from "../story/story.js";
 import { StoryPanel } from "../story/panel.js";
@@ -40,8 +38,14 @@ const ADDRESS_MS = 700;
 const SHEET_MS = 350;
 const WIDE = "(min-width: 1100px)";
 
+const Charts = new LazyModule(() => import("../results/charts.js")).component("Charts");
+const Results = new LazyModule(() => import("../results/summary.js")).component("Results");
+const ChallengePanel = new LazyModule(() => import("../challenge/panel.js")).component("ChallengePanel");
+const LessonDialog = new LazyModule(() => import("../lesson/dialog.js")).component("LessonDialog");
+
 /** Build the stage in `root` from the page's data (see simulator/web/pages.py, stage.html); `kernel`: see adapters.js. */
 export function start(root, data, kernel) {
+  setFieldLabels(kernel.fieldLabels?.());
   const desk = new Desk(data, kernel);
   desk.story = new Story(desk, data.beats ?? []);
   const asked = data.asked ?? new URLSearchParams(location.search);
@@ -143,14 +147,14 @@ function Stage({ desk, acting, pictures }) {
         <${Views} desk=${desk} acting=${acting} pictures=${pictures} />
       </div>
       <${StoryPanel} desk=${desk} acting=${acting} />
-      <${ChallengePanel} desk=${desk} />
+      ${desk.challenge && html`<${Guard} View=${ChallengePanel} given=${{ desk }} title=${desk.challenge.title} />`}
       <${Inspector} desk=${desk} open=${inspecting} />
     </div>
     <${Transport} desk=${desk} acting=${acting} />
     <${Menu} desk=${desk} acting=${acting} />
     <${Palette} desk=${desk} acting=${acting} />
     <${Help} desk=${desk} acting=${acting} />
-    ${desk.lesson && html`<${LessonDialog} desk=${desk} />`}
+    ${desk.lesson?.state.value?.role === "leads" && html`<${Guard} View=${LessonDialog} given=${{ desk }} title=${t("Follow me")} />`}
     <${ShareDialog} desk=${desk} />
     <${Toasts} desk=${desk} />
   </div>`;
@@ -197,8 +201,14 @@ function Tabs({ desk }) {
   };
   return html`<div class="tabs" role="tablist" aria-label=${t("Views")} onKeyDown=${walk}>
     ${tabs.map(({ key, title }) => html`<button type="button" role="tab" key=${key} id=${`tab-${key}`} aria-controls=${`view-${key}`} aria-selected=${key === current ? "true" : "false"}
-      tabindex=${key === current ? "0" : "-1"} onClick=${() => (desk.tab.value = key)}>${title}</button>`)}
+      tabindex=${key === current ? "0" : "-1"} onPointerEnter=${() => loadView(desk.kernel, key)} onClick=${() => (desk.tab.value = key)}>${title}</button>`)}
   </div>`;
+}
+
+/** Requests all modules of a view at once, so that its nested components do not load one after the other. */
+function loadView(kernel, tab) {
+  const components = { charts: [Charts], results: [Results, kernel.Verdict, kernel.Outcome] }[tab] ?? [kernel.tabs().find(({ key }) => key === tab)?.View];
+  for (const component of components) component?.load?.();
 }
 
 /** The topology stays in place when another view is shown, so that its canvases keep their picture. */
@@ -208,12 +218,14 @@ function Views({ desk, acting, pictures }) {
   const { kernel, system, cursor } = desk;
   const seek = (t_ns) => desk.seek(t_ns);
   const view = (tab, content) => html`<div class=${`view view-${tab}`} role="tabpanel" id=${`view-${tab}`} key=${tab} aria-labelledby=${`tab-${tab}`} hidden=${tab !== current}>${content}</div>`;
+  const guarded = (View, given) => html`<${Guard} View=${View} given=${given} title=${views(desk).find(({ key }) => key === current).title} />`;
+  useEffect(() => loadView(kernel, current), [current]);
   return html`<div class="views">
     ${view("topology", html`<div class="lanes">${lanes.map((_, index) => html`<${Lane} key=${index} desk=${desk} acting=${acting} index=${index} pictures=${pictures} />`)}</div>
       ${kernel.Beside && html`<${kernel.Beside} desk=${desk} />`}`)}
-    ${kernel.tabs().map(({ key, title, View }) => view(key, current === key && html`<${Guard} View=${View} given=${{ desk, acting }} title=${title} />`))}
-    ${view("charts", current === "charts" && html`<${Charts} lanes=${desk.lanes} cursor=${cursor} readout=${desk.readout} frames=${() => desk.frames()} seek=${seek} kernel=${kernel} system=${system} />`)}
-    ${view("results", current === "results" && html`<${Results} lanes=${desk.lanes} cursor=${cursor} kernel=${kernel} system=${system} open=${(row) => desk.explain(row)} experiment=${experimentOf(desk)} readOnly=${desk.readOnly} />`)}
+    ${kernel.tabs().map(({ key, View }) => view(key, current === key && guarded(View, { desk, acting })))}
+    ${view("charts", current === "charts" && guarded(Charts, { lanes: desk.lanes, cursor, readout: desk.readout, frames: () => desk.frames(), seek, kernel, system }))}
+    ${view("results", current === "results" && guarded(Results, { lanes: desk.lanes, cursor, kernel, system, open: (row) => desk.explain(row), experiment: experimentOf(desk), readOnly: desk.readOnly }))}
     ${view("log", current === "log" && html`<${Log} desk=${desk} />`)}
   </div>`;
 }

@@ -2,7 +2,7 @@
 
 import { html, render, signal } from "/static/vendor/preact.js";
 import { Charts } from "/static/distviz/results/charts.js";
-import { traffic as kernel } from "/static/distviz/stage/adapter_traffic.js";
+import { traffic as kernel } from "/static/distviz/systems/load_balancer/adapter_traffic.js";
 import { Progress } from "/static/distviz/stage/run_progress.js";
 import { Results } from "/static/distviz/results/summary.js";
 import { TraceStore } from "/static/distviz/trace/store.js";

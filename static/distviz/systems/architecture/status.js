@@ -4,14 +4,13 @@ import { number } from "../../lib/format.js";
 import { DEGRADED, FAILED, HEALTHY, cause, finding, named } from "../../lib/status.js";
 import { t, tn } from "../../lib/text.js";
 import { latched, sampled, switched, windowOf } from "../../trace/progress.js";
-import { workload } from "./clients.js";
 import { componentsOf, pressure, shown } from "./pressure.js";
 
 const SEVERAL = 5;
 /** The share of requests that a load may lose and still count as served. */
 const NEGLIGIBLE = 0.001;
 
-function findings(context) {
+export function findings(context) {
   const failing = context.service.some(({ isSlowness }) => !isSlowness);
   const limits = pressure(context, failing).filter(Boolean);
   const service = failing || !limits.length ? context.service : []; // a queue says more than the number of pending requests
@@ -55,9 +54,4 @@ function origin({ frame: { t_ns, nodes, number: segment }, store }) {
   if (last) return cause(rose(last, "refused") ? t("{component} is throttling calls", { component: shown(last.name) }) : t("calls fail at {component}", { component: shown(last.name) }));
   const failed = [segment - 1, segment].flatMap((at) => store.segment(at)?.tables.operations ?? []).filter(({ outcome, completed_ns }) => outcome === "fail" && completed_ns <= t_ns);
   return failed.length > 0 && failed.every(({ result }) => result === "timeout") && cause(t("clients time out"));
-}
-
-/** See stage/adapters.js. */
-export function adapt() {
-  return { findings, workload };
 }

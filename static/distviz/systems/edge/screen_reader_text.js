@@ -3,10 +3,10 @@
 import { moment } from "../../lib/format.js";
 import { html } from "../../lib/html.js";
 import { t } from "../../lib/text.js";
-import { rateText, uplinkText } from "../../marks/edge_words.js";
+import { rateText, uplinkText } from "./format.js";
 import { condition } from "../../marks/node.js";
-import { nodeNotes } from "../../pictures/edge_map.js";
-import { fleetOf, uplinkOf } from "../../trace/fleet.js";
+import { nodeNotes } from "./picture.js";
+import { fleetOf, uplinkOf } from "./fleet.js";
 import { illsOf } from "../../trace/usual.js";
 
 /** `frame`: the state to be told. */

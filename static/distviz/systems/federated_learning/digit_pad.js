@@ -4,10 +4,10 @@ import { useCalm } from "../../lib/calm.js";
 import { number, percent } from "../../lib/format.js";
 import { computed, html, signal, useMemo, useRef, useState } from "../../lib/html.js";
 import { t } from "../../lib/text.js";
-import { sampleOf } from "../../marks/sample_digits.js";
-import { DIGITS, recognise } from "../../trace/digit_model.js";
-import { federationOf } from "../../trace/federation.js";
-import { SIDE, blocksOf } from "../../trace/handwriting.js";
+import { sampleOf } from "./sample_digits.js";
+import { DIGITS, recognise } from "./digit_model.js";
+import { federationOf } from "./federation.js";
+import { SIDE, blocksOf } from "./handwriting.js";
 
 const CALM_MS = 120;
 const PAPER = 100;

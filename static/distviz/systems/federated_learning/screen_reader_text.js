@@ -3,8 +3,8 @@
 import { moment, percent } from "../../lib/format.js";
 import { html } from "../../lib/html.js";
 import { t } from "../../lib/text.js";
-import { clientState, holdingWords, serverState, updateWords } from "../../marks/federation_words.js";
-import { federationOf } from "../../trace/federation.js";
+import { clientState, holdingWords, serverState, updateWords } from "./format.js";
+import { federationOf } from "./federation.js";
 
 /** `frame`: the state to be told. */
 export function Told({ desk, title, status, frame }) {

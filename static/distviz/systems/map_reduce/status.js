@@ -4,7 +4,7 @@ import { number, span } from "../../lib/format.js";
 import { DEGRADED, HEALTHY, OUTAGE, byLane, cause, finding, named } from "../../lib/status.js";
 import { t, tn } from "../../lib/text.js";
 import { clusterFrame } from "../../trace/cluster.js";
-import { endedOf, masterOf, nameOf, runningOf } from "../../trace/tasks.js";
+import { endedOf, masterOf, nameOf, runningOf } from "./tasks.js";
 
 /** Tasks are handed out with heartbeats, so workers may all be idle for some seconds. */
 const IDLE_NS = 10e9;

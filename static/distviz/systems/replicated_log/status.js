@@ -3,8 +3,8 @@
 import { number } from "../../lib/format.js";
 import { DEGRADED, FAILED, HEALTHY, OUTAGE, finding } from "../../lib/status.js";
 import { t, tn } from "../../lib/text.js";
-import { groupsOf } from "../../trace/groups.js";
-import { decided } from "../../trace/partitions.js";
+import { groupsOf } from "./consumer_groups.js";
+import { decided } from "./partitions.js";
 import { latched, operationRows, sampled, switched, windowOf } from "../../trace/progress.js";
 
 /** A group is behind if its oldest unprocessed record is so many seconds old, and has caught up at less than half of that.

@@ -7,7 +7,7 @@ import { TRANSACTIONS } from "../consensus/transactions.js";
 
 /** Replicas differ for a moment after every write, so divergence is news only beside a network partition. A deposed primary is
  *  harmless once its lease has run out. */
-function findings({ frame: { t_ns, nodes, cut, gauges }, service, faults }) {
+export function findings({ frame: { t_ns, nodes, cut, gauges }, service, faults }) {
   const primaries = nodes.filter(({ state, fields }) => state === "up" && fields.leading === true && !(fields.lease_ns > 0 && fields.lease_ns < t_ns));
   const keys = gauges.divergent;
   return [
@@ -18,7 +18,7 @@ function findings({ frame: { t_ns, nodes, cut, gauges }, service, faults }) {
   ];
 }
 
-/** See stage/adapters.js. */
-export function adapt(kernel) {
-  return { findings, workload: { ...kernel.workload, of: ({ config }) => (config.replication?.name === "transactions" ? TRANSACTIONS : {}) } };
+/** The members of `workload` that depend on the run; see stage/adapters.js. */
+export function workloadOf({ config }) {
+  return config.replication?.name === "transactions" ? TRANSACTIONS : {};
 }

@@ -3,13 +3,13 @@
 import { number } from "../../lib/format.js";
 import { DEGRADED, FAILED, HEALTHY, OUTAGE, finding, named } from "../../lib/status.js";
 import { t, tn } from "../../lib/text.js";
-import { headOf, livenessOf } from "../../trace/files.js";
+import { headOf, livenessOf } from "./files.js";
 
 const WITH_DATA = ["data_node", "chunkserver"];
 const counted = (count) => ({ count: number(count) });
 
 /** A large file takes long to transfer, so a pending operation is suspect only beside a fault, and is no outage by itself. */
-function findings({ frame, progress, service, late, faults }) {
+export function findings({ frame, progress, service, late, faults }) {
   const { lost, under_replicated: short, arriving } = frame.gauges;
   const failures = progress.failed + progress.failuresInARow > 0 ? service : faults.length ? late : [];
   const liveness = livenessOf(frame.nodes);
@@ -35,9 +35,4 @@ function metadata(nodes) {
   const head = headOf(servers);
   if (!head) return finding(OUTAGE, t("no {server} is active", values));
   return head.fields.safe_mode && finding(FAILED, t("the {server} is in safe mode and rejects writes", values));
-}
-
-/** See stage/adapters.js. */
-export function adapt() {
-  return { findings };
 }

@@ -1,0 +1,42 @@
+// Translated labels for the names of node fields and for node states. A system adds its own by exporting `fieldLabels()`.
+
+import { t } from "../lib/text.js";
+
+let labels = null;
+
+/** Adds the labels of the system on the stage, {field name: label}, to the common ones. They replace those of the previous system. */
+export function setFieldLabels(systemLabels = {}) {
+  labels = new Map(Object.entries({ ...commonLabels(), ...systemLabels }));
+}
+
+/** The label of a field or state. An unknown name is shown untranslated, with spaces for underscores. */
+export function plainWord(name) {
+  if (!labels) setFieldLabels();
+  return labels.get(name) ?? name.replaceAll("_", " ");
+}
+
+function commonLabels() {
+  return {
+    accepted: t("accepted"), acknowledged: t("acknowledged"), active: t("active"), answered: t("answered"), answers: t("answers"),
+    applied: t("applied"), asked: t("asked"), asking: t("asking"), attack: t("attack"), attempt: t("attempt"), ballot: t("ballot"),
+    began: t("began"), begun: t("begun"), branches: t("branches"), candidate: t("candidate"), change: t("change"), changed: t("changed"),
+    changes: t("changes"), chosen: t("chosen"), client: t("client"), clients: t("clients"), command: t("command"),
+    commit_index: t("commit index"), committed: t("committed"), coordinator: t("coordinator"), copied: t("copied"),
+    copied_mb: t("copied (MB)"), copies: t("copies"), current: t("current"), deadline: t("deadline"), decided: t("decided"),
+    decision: t("decision"), doing: t("doing"), done: t("done"), dropped: t("dropped"), ended: t("ended"), entries: t("entries"),
+    epoch: t("epoch"), failed: t("failed"), fetch: t("fetch"), floor: t("floor"), follower: t("follower"), following: t("following"),
+    found: t("found"), given: t("given"), group: t("group"), heard: t("heard"), holders: t("holders"), home: t("home"), idle: t("idle"),
+    index: t("index"), key: t("key"), lacking: t("lacking"), last_index: t("last index"), last_term: t("last term"), leader: t("leader"),
+    leading: t("leading"), leads: t("leads"), learned: t("learned"), leaving: t("leaving"), lives: t("lives"), locks: t("locks"),
+    log: t("log"), logs: t("logs"), lost: t("lost"), map: t("map"), master: t("master"), members: t("members"), number: t("number"),
+    operation: t("operation"), out: t("out"), outcome: t("outcome"), own: t("own"), owned: t("owned"), pace: t("pace"), parts: t("parts"),
+    pending: t("pending"), phase: t("phase"), preparing: t("preparing"), promised: t("promised"), promises: t("promises"), rack: t("rack"),
+    read: t("read"), reads: t("reads"), records: t("records"), refused: t("refused"), repeats: t("repeats"), replicas: t("replicas"),
+    reports: t("reports"), round: t("round"), rounds: t("rounds"), running: t("running"), serial: t("serial"), server: t("server"),
+    sessions: t("sessions"), snapshot: t("snapshot"), state: t("state"), step: t("step"), store: t("store"), stored: t("stored"),
+    streams: t("streams"), submitted: t("submitted"), term: t("term"), told: t("told"), tries: t("tries"), truncated: t("truncated"),
+    turns: t("turns"), under_replicated: t("under-replicated"), unknown: t("unknown"), value: t("value"), voted_for: t("voted for"),
+    votes: t("votes"), waiting: t("waiting"), wanted: t("wanted"), working: t("working"), write: t("write"), writing: t("writing"),
+    written: t("written"),
+  };
+}

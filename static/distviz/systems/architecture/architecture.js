@@ -1,0 +1,144 @@
+// The picture of an architecture: its parts in their layers, each with its instances; and which part requests wait for.
+
+import { fitText, roundRect } from "../../lib/canvas.js";
+import { moment, number, percent } from "../../lib/format.js";
+import { t } from "../../lib/text.js";
+import { LazyModule } from "../../controls/lazy.js";
+import { arrangeParts } from "./layout.js";
+import { drawInstance, lookOf } from "./instance.js";
+import { refinements } from "../../trace/cluster.js";
+import { blameAt, saturatedAt, withLevels } from "./levels.js";
+import { progressAt } from "../../trace/progress.js";
+import { Picture as Cards } from "../../pictures/cards.js";
+import { Stamps } from "./sprite_cache.js";
+import { workload } from "./clients.js";
+import { findings } from "./status.js";
+import { Waterfall } from "./waterfall.js";
+
+const LATELY_NS = 2e9;
+const MUCH = 0.3;
+const FEW = 0.01;
+const TINY_PX = 8;
+
+// Only some requests are recorded, and fields only at the start of a window: the levels of the last sample stand in for both.
+refinements.set("architecture", ({ t_ns, nodes }, trace) => {
+  const sampled = withLevels(nodes, trace, t_ns);
+  const time = () => moment(trace.shownAt(t_ns) * trace.window_ns, trace.duration_ns);
+  return {
+    nodes: () => sampled,
+    in_progress: () => sampled.reduce((sum, { fields }) => sum + (fields.kind === "clients" ? fields.waiting : 0), 0),
+    fields_note: () => t("Cores, threads, environments and queues are those of the last sample; all other fields are those of {time}.", { time: time() }),
+  };
+});
+
+export class Picture extends Cards {
+  place(nodes) {
+    this.plan = arrangeParts(nodes, this.width, this.height);
+    const [context] = this.contexts;
+    this.stamps = context.drawImage ? new Stamps(context.getTransform().a) : null; // an SVG file gets shapes
+    return this.plan.boxes.map(onPixels);
+  }
+
+  know({ t_ns, timers }, { store }) {
+    this.couriers.alone = timers.length === 0;
+    const saturated = saturatedAt(store, t_ns);
+    const [first] = saturated === undefined ? blameAt(store, t_ns, LATELY_NS) : []; // older runs know only where the time went
+    this.slowest = saturated ?? (first?.share > MUCH ? first.part : null);
+  }
+
+  particulars({ fields: { busy, waiting, threads, taken } }) {
+    return { busy, waiting, taken: threads ? taken : 0 }; // shown only where there is a limit
+  }
+
+  reachOf() {
+    return 1.5;
+  }
+
+  drawOne(context, box, view) {
+    const paint = (on) => drawInstance(on, box, view, this.theme);
+    const look = this.stamps && lookOf(view);
+    if (look) this.stamps.draw(context, box, look, paint);
+    else paint(context);
+  }
+
+  underSign() {
+    return String(this.slowest);
+  }
+
+  drawUnder(context, shown, marked) {
+    for (const band of this.plan.bands) this.#band(context, band);
+    this.wires.draw(context, shown, marked, this.theme);
+    const slowest = partNames(shown.nodes)[this.slowest];
+    for (const frame of this.plan.frames) this.#frame(context, frame, frame.name === slowest);
+  }
+
+  #band(context, { layer, y, height }) {
+    context.save();
+    context.translate(9, y + height / 2);
+    context.rotate(-Math.PI / 2);
+    context.font = `500 10px ${this.theme.font}`;
+    context.textAlign = "center";
+    context.textBaseline = "middle";
+    context.fillStyle = this.theme.ink3;
+    context.fillText(fitText(context, [t("Application"), t("Middleware"), t("Infrastructure")][layer], height), 0, 0);
+    context.restore();
+  }
+
+  #frame(context, { name, x, y, width, height, head }, slowest) {
+    roundRect(context, x + 0.5, y + 0.5, width - 1, height - 1, 8);
+    context.fillStyle = this.theme.sunken;
+    context.fill();
+    context.lineWidth = slowest ? 2 : 1;
+    context.strokeStyle = slowest ? this.theme.unknown : this.theme.line;
+    context.stroke();
+    context.font = `600 ${head < 16 ? 10 : 12}px ${this.theme.font}`;
+    context.textBaseline = "middle";
+    context.fillStyle = this.theme.ink;
+    context.fillText(fitText(context, name.replaceAll("_", " "), width - 14), x + 8, y + head / 2 + 1);
+  }
+
+  tip({ node }, shown) {
+    const place = node === undefined ? undefined : shown.index.get(node);
+    if (place === undefined) return null;
+    const { busy, waiting, cores, kind, environments } = shown.nodes[place].fields;
+    if (kind === "function") return t("{node}: {busy} of {environments} environments busy, {waiting} queued", { node, busy: number(busy), environments: number(environments), waiting: number(waiting) });
+    return kind === "clients" ? t("{node}: {count} wait for an answer", { node, count: number(waiting) })
+      : t("{node}: {busy} of {cores} cores busy, {waiting} waiting", { node, busy: number(busy), cores: number(cores), waiting: number(waiting) });
+  }
+}
+
+/** On whole pixels edges are sharp, and instances that look alike share one stamp. Tiny boxes have no half pixel to spare. */
+function onPixels(box) {
+  if (Math.min(box.width, box.height) < TINY_PX) return box;
+  return { ...box, x: Math.round(box.x), y: Math.round(box.y), width: Math.floor(box.width), height: Math.floor(box.height) };
+}
+
+function partNames(nodes) {
+  return [...new Set(nodes.map(({ role }) => role))];
+}
+
+/** What requests have waited for lately; see stage/adapters.js. */
+export function headline({ nodes, t_ns }, store) {
+  const names = partNames(nodes);
+  const [first] = blameAt(store, t_ns, LATELY_NS);
+  const { ok, failed } = progressAt({ store, run: { config: store.config } }, workload, t_ns); // as the status line counts them
+  const saturated = names[saturatedAt(store, t_ns)];
+  const lines = [
+    failed / (ok + failed) > FEW && { key: "failing", title: t("requests that fail"), value: percent(failed / (ok + failed)), tone: "bad" },
+    saturated && { key: "bottleneck", title: t("bottleneck"), value: saturated.replaceAll("_", " "), tone: "warn", hint: t("The component that limits throughput.") },
+  ].filter(Boolean);
+  if (!first) return lines;
+  const why = [t("waiting there"), t("working"), t("on the way"), t("failed attempts")][first.most];
+  return [...lines, { key: "slowest", title: t("most of the time goes on"), value: `${names[first.part].replaceAll("_", " ")}, ${percent(first.share)}`, tone: first.most === 0 || first.most === 3 ? "warn" : "", hint: why }];
+}
+
+const Outcome = new LazyModule(() => import("./results.js")).component("Outcome");
+
+/** See stage/adapters.js. */
+export function adapt() {
+  return { findings, workload, Outcome, OperationDetails: Waterfall };
+}
+
+export const fieldLabels = () => ({
+  dead_letters: t("dead letters"), environments: t("environments"),
+});

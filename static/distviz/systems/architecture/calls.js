@@ -1,0 +1,78 @@
+// The calls that were made for one request of an architecture: which made which, and which of them it waited for.
+
+import { described } from "../../trace/messages.js";
+
+/** [{id, from, at, endpoint, attempt, sent_ns, came_ns, left_ns, done_ns, outcome, depth, critical}], each behind the call that made it.
+ *  A time that is not known yet is null. critical: an answer would have come earlier if this call had been quicker. */
+export function callsOf(trace, request, from_ns, until_ns) {
+  const children = new Map([[null, []]]);
+  const calls = paired(messagesOf(trace, request, from_ns, until_ns));
+  calls.forEach((call, place) => {
+    const maker = calls.slice(0, place).findLast(({ at, came_ns, left_ns }) => at === call.from && came_ns <= call.sent_ns && (left_ns ?? Infinity) >= call.sent_ns) ?? null;
+    children.set(call, []);
+    children.get(maker).push(call);
+  });
+  markCritical(children, null, until_ns);
+  return inOrder(children, null, 0);
+}
+
+/** Its messages by their numbers; one that was under way at the end of a Segment stands in the next one, too. */
+function messagesOf(trace, request, from_ns, until_ns) {
+  const found = new Map();
+  for (const segment of trace.segments()) {
+    if (segment.until_ns < from_ns || segment.from_ns > until_ns) continue;
+    segment.tables.bodies?.forEach(([of], row) => {
+      if (of === request) found.set(segment.tables.messages.id[row], described(trace, segment, row));
+    });
+  }
+  return [...found.values()].filter(({ body }) => body.request === request).sort((a, b) => a.sent_ns - b.sent_ns || a.id - b.id);
+}
+
+/** Each call with the answer that belongs to it. */
+function paired(messages) {
+  const calls = [];
+  for (const { id, kind, src, dst, sent_ns, arrive_ns, fate, body } of messages) {
+    const came_ns = fate === "delivered" ? arrive_ns : null;
+    if (kind === "call") calls.push({ id, from: src, at: dst, endpoint: body.endpoint, attempt: body.attempt, sent_ns, came_ns, left_ns: null, done_ns: null, outcome: null });
+    const asked = kind === "answer" && calls.find((call) => call.left_ns === null && call.at === src && call.from === dst && call.attempt === body.attempt);
+    if (asked) Object.assign(asked, { left_ns: sent_ns, done_ns: came_ns, outcome: body.outcome });
+  }
+  return calls;
+}
+
+/** Backwards from the end of a call: the one that was answered last before it is what it waited for, then the one before that was made. */
+function markCritical(children, maker, until_ns) {
+  let end_ns = maker ? maker.left_ns ?? until_ns : until_ns;
+  for (const call of children.get(maker).toSorted((a, b) => (b.done_ns ?? Infinity) - (a.done_ns ?? Infinity))) {
+    if ((call.done_ns ?? end_ns) > end_ns) continue;
+    call.critical = true;
+    markCritical(children, call, until_ns);
+    end_ns = call.sent_ns;
+  }
+}
+
+function inOrder(children, maker, depth) {
+  return children.get(maker).flatMap((call) => [{ ...call, critical: call.critical === true, depth }, ...inOrder(children, call, depth + 1)]);
+}
+
+/** What the time between two moments went on: {part, ns} of the part that had most of it to itself, and of its calls; null without calls. */
+export function slowestOf(calls, until_ns) {
+  const spent = new Map();
+  calls.forEach((call, place) => {
+    if (!call.critical) return;
+    const own = (call.done_ns ?? until_ns) - call.sent_ns - beneath(calls, place).reduce((sum, one) => sum + (one.done_ns ?? until_ns) - one.sent_ns, 0);
+    const part = call.at?.replace(/-\d+$/, "") ?? "";
+    spent.set(part, (spent.get(part) ?? 0) + own);
+  });
+  const [most] = [...spent].sort(([, a], [, b]) => b - a);
+  return most ? { part: most[0], ns: most[1] } : null;
+}
+
+/** The critical calls that the one at `place` has made itself. */
+function beneath(calls, place) {
+  const found = [];
+  for (let next = place + 1; next < calls.length && calls[next].depth > calls[place].depth; next += 1) {
+    if (calls[next].critical && calls[next].depth === calls[place].depth + 1) found.push(calls[next]);
+  }
+  return found;
+}

@@ -1,0 +1,34 @@
+// Whom something asks, and for what: chosen among the parts that are drawn.
+
+import { html } from "../../../lib/html.js";
+import { t } from "../../../lib/text.js";
+import { Field, idOf } from "../../../controls/fields.js";
+import { offered } from "./calls.js";
+import { refusal } from "./edits.js";
+
+/** The fields of the call at `path`; `node`: its schema. `asker`: the name of the part that it belongs to. */
+export function CallFields({ form, node, path, parts, asker }) {
+  const call = form.get(path);
+  const whom = "target" in node.properties ? "target" : "part";
+  const known = offered(call[whom], parts);
+  const ofKind = (kind) => parts.filter((part) => part.kind === kind).map(({ name }) => name);
+  const able = "queue" in node.properties ? ofKind("store") : parts.map(({ name }) => name).filter((name) => name === call[whom] || !refusal({ parts }, asker, name));
+  const become = (name) => form.set(path, { ...call, [whom]: name, ...("endpoint" in call && { endpoint: "" }), ...("undo" in call && { undo: "" }) });
+  const field = (key, choices, none, take) => key in node.properties && html`<${Choice} key=${key} form=${form} node=${node.properties[key]} path="${path}.${key}" value=${call[key]} choices=${choices} none=${none} take=${take} />`;
+  return html`
+    ${field(whom, able, t("Choose one"), become)}
+    ${"endpoint" in node.properties && (known.length > 1 || call.endpoint) && field("endpoint", known, t("the first one"))}
+    ${field("queue", ofKind("queue"), t("Choose one"))}
+    ${field("undo", known, t("nothing"))}`;
+}
+
+/** One of some names; one that is not there any more is shown as it stands. */
+function Choice({ form, node, path, value, choices, none, take = (name) => form.set(path, name) }) {
+  const names = value && !choices.includes(value) ? [value, ...choices] : choices;
+  return html`<${Field} form=${form} node=${node} path=${path} value=${value}>
+    <select class="select" id=${idOf(path)} value=${value} onChange=${(event) => take(event.target.value)}>
+      <option value="" selected=${!value}>${none}</option>
+      ${names.map((name) => html`<option key=${name} value=${name} selected=${name === value}>${name}</option>`)}
+    </select>
+  </${Field}>`;
+}

@@ -1,0 +1,48 @@
+// Where a drawing's parts and connections stand: in the layers of the stage, as high as they need it.
+
+import { arrangeParts } from "../layout.js";
+import { way } from "../../../layouts/ways.js";
+import { asked, asksTheFirst } from "./calls.js";
+
+const [ROOMY, LINE, APART, LEAST] = [500, 84, 18, 240];
+const SIDE = 8; // px for the names of the layers
+const BELOW = 9; // px that a part gives up above and below it where all stand in one column: arrows need them
+const HEAD = { long: 8, wide: 4.5 };
+
+/** {height, bands, frames: [{name, x, y, width, height, ...}] in the order of `parts`, links: [{from, to, implied, line, head}]};
+ *  line and head are paths of an SVG. */
+export function planOf(parts, width) {
+  const nodes = parts.map((part) => ({ role: part.name, fields: { kind: part.kind, asks: asked(part, parts) } }));
+  const height = heightOf(arrangeParts(nodes, width - SIDE, ROOMY), width - SIDE);
+  const { frames, bands } = arrangeParts(nodes, width - SIDE, height);
+  const [aside, less] = bands.length ? [SIDE, 0] : [SIDE / 2, BELOW];
+  const placed = parts.map(({ name }) => frames.find((frame) => frame.name === name)).map((frame) => ({ ...frame, x: frame.x + aside, y: frame.y + less, height: frame.height - 2 * less }));
+  const links = parts.flatMap((part, from) => asked(part, parts).map((to) => {
+    const { points } = way(placed, from, parts.findIndex(({ name }) => name === to), [width, height]);
+    return { from: part.name, to, implied: asksTheFirst(part), line: `M${pairs(points).join("L")}`, head: headOf(points) };
+  }));
+  return { height, bands, frames: placed, links };
+}
+
+/** So many pixels that each line of parts can be read. */
+function heightOf({ frames, bands }, width) {
+  if (bands.length === 0) return Math.max(LEAST, new Set(frames.map(({ depth }) => depth)).size * LINE + APART);
+  const cells = new Map();
+  for (const { layer, depth } of frames) cells.set(`${layer}/${depth}`, (cells.get(`${layer}/${depth}`) ?? 0) + 1);
+  const lines = bands.reduce((sum, { layer }) => sum + Math.max(...[...cells].filter(([key]) => key.startsWith(`${layer}/`)).map(([, count]) => count)), 0);
+  return Math.min(width / 0.8, Math.max(LEAST, lines * (LINE + APART) + 2 * APART));
+}
+
+function pairs(points) {
+  return Array.from({ length: points.length / 2 }, (_, place) => `${points[2 * place].toFixed(1)} ${points[2 * place + 1].toFixed(1)}`);
+}
+
+/** The head of an arrow at the end of a way. */
+function headOf(points) {
+  const [x, y] = points.slice(-2);
+  const [x0, y0] = points.slice(-6, -4);
+  const length = Math.hypot(x - x0, y - y0) || 1;
+  const [dx, dy] = [(x - x0) / length, (y - y0) / length];
+  const corner = (side) => `${(x - HEAD.long * dx - side * HEAD.wide * dy).toFixed(1)} ${(y - HEAD.long * dy + side * HEAD.wide * dx).toFixed(1)}`;
+  return `M${x.toFixed(1)} ${y.toFixed(1)}L${corner(1)}L${corner(-1)}Z`;
+}

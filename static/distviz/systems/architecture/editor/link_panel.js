@@ -1,0 +1,23 @@
+// Beside the sheet: the connection that is chosen, with the numbers of its link.
+
+import { html } from "../../../lib/html.js";
+import { t } from "../../../lib/text.js";
+import { unwrap } from "../../../lib/schema.js";
+import { icon } from "../../../lib/icons.js";
+import { asksTheFirst } from "./calls.js";
+import { linkForm } from "./form_views.js";
+
+/** `node`: the schema of the list of links at `path`; `ends`: [from, to]; put(links, field): changes the list. */
+export function LinkPanel({ form, node, path, ends, parts, put, does, Options }) {
+  const [source, target] = ends;
+  const item = unwrap(node.items, form.root).node;
+  const lens = linkForm(form, path, node, { source, target }, put);
+  const implied = asksTheFirst(parts.find(({ name }) => name === source));
+  return html`<div class="drawing-panel" key=${ends.join()} role="group" aria-label=${t("{from} asks {to}", { from: source, to: target })}>
+    <div class="group-head"><h3>${source} → ${target}</h3>
+      ${!implied && html`<button type="button" class="button quiet small danger push" onClick=${() => does.remove({ link: ends })}>${icon("close")}${t("Remove")}</button>`}</div>
+    <p class="field-help">${implied ? t("Clients ask the first part as long as they are connected to no other.") : item.description}</p>
+    <${Options} form=${lens.form} node=${item} path=${lens.path} only=${Object.keys(item.properties).filter((key) => !["source", "target"].includes(key))} />
+    <button type="button" class="button small" onClick=${() => does.choose({ part: source })}>${t("What “{name}” asks for", { name: source })}</button>
+  </div>`;
+}

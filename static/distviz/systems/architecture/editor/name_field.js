@@ -1,0 +1,27 @@
+// The name of a part or an endpoint. It is taken over as soon as it is a good one, so that all who speak of it always mean the same.
+
+import { html, useState } from "../../../lib/html.js";
+import { t } from "../../../lib/text.js";
+import { Field } from "../../../controls/fields.js";
+
+/** `others`: names that are taken. take(name): gives it. */
+export function NameField({ form, node, path, name, others, take }) {
+  const [draft, setDraft] = useState(null);
+  const typed = draft ?? name;
+  const sentence = draft === null ? "" : slip(node, draft, others);
+  const own = Object.create(form);
+  own.errorAt = (at) => sentence || form.errorAt(at);
+  own.set = (_at, text) => {
+    const next = node.pattern ? text.toLowerCase().replace(/[\s-]+/g, "_") : text;
+    const good = !slip(node, next, others);
+    setDraft(good ? null : next);
+    if (good) take(next);
+  };
+  return html`<${Field} form=${own} node=${node} path=${path} value=${typed} />`;
+}
+
+function slip(node, name, others) {
+  if (!name) return t("This must not be empty.");
+  if (node.pattern && !new RegExp(node.pattern).test(name)) return t("A name begins with a letter from a to z, then come letters, digits and _, 31 at most.");
+  return others.includes(name) ? t("“{name}” is taken.", { name }) : "";
+}

@@ -1,0 +1,94 @@
+// What an endpoint does, step by step. Steps that run together have lists of their own, in any depth.
+
+import { html } from "../../../lib/html.js";
+import { number, quantity } from "../../../lib/format.js";
+import { t } from "../../../lib/text.js";
+import { chosen, choiceTitle, complete, union, unwrap } from "../../../lib/schema.js";
+import { icon } from "../../../lib/icons.js";
+import { idOf } from "../../../controls/fields.js";
+import { CallFields } from "./call_fields.js";
+import { isWrong } from "./errors.js";
+
+const OWN = ["part", "endpoint", "undo", "queue", "branches", "steps"]; // which have fields of their own here
+
+/** The list of steps at `path`; `node`: its schema. `shared`: {parts, asker, Options}. */
+export function Steps({ form, node, path, label, shared }) {
+  const steps = form.get(path);
+  const both = union(unwrap(node.items, form.root).node, form.root);
+  const add = (name) => form.set(path, [...steps, complete(node.items, form.root, { [both.tag]: name })]);
+  return html`<div class="steps" role="group" aria-label=${label} data-path=${path}>
+    ${steps.length > 0 && html`<ol>${steps.map((_step, index) => html`<${Step} key=${index} ...${{ form, path, steps, index, both, shared }} />`)}</ol>`}
+    <div class="steps-add">${both.choices.map((choice) => html`<button type="button" class="button small" key=${choice.name} title=${choice.node.description} disabled=${steps.length >= (node.maxItems ?? Infinity)}
+      aria-label=${t("Add: {title}", { title: choiceTitle(choice) })} onClick=${() => add(choice.name)}>${icon("plus")}${choiceTitle(choice)}</button>`)}</div>
+  </div>`;
+}
+
+function Step({ form, path, steps, index, both, shared }) {
+  const [step, at] = [steps[index], `${path}.${index}`];
+  const choice = chosen(both, step);
+  const title = choiceTitle(choice);
+  const move = (to) => form.set(path, steps.map((other, place) => (place === to ? step : place === index ? steps[to] : other)));
+  const named = { title, number: index + 1 };
+  const { Options } = shared;
+  return html`<li class="step" data-path=${at}>
+    <details open=${isWrong(form, at) || undefined}><summary><strong>${title}</strong> ${brief(step)}</summary>
+      <div class="step-fields">
+        ${["call", "publish"].includes(choice.name) && html`<${CallFields} form=${form} node=${choice.node} path=${at} parts=${shared.parts} asker=${shared.asker} />`}
+        <${Options} form=${form} node=${choice.node} path=${at} only=${Object.keys(choice.node.properties).filter((key) => !OWN.includes(key))} />
+        ${choice.name === "together" && html`<${Branches} form=${form} node=${choice.node.properties.branches} path="${at}.branches" shared=${shared} />`}
+        ${choice.name === "saga" && html`<${Calls} form=${form} node=${choice.node.properties.steps} path="${at}.steps" label=${t("Add a call")} shared=${shared} />`}
+      </div></details>
+    <span class="step-tools">
+      <button type="button" class="mini up" disabled=${index === 0} aria-label=${t("{title} {number}: earlier", named)} onClick=${() => move(index - 1)}>${icon("down")}</button>
+      <button type="button" class="mini" disabled=${index === steps.length - 1} aria-label=${t("{title} {number}: later", named)} onClick=${() => move(index + 1)}>${icon("down")}</button>
+      <${Remove} title=${title} index=${index} remove=${() => form.set(path, without(steps, index))} />
+    </span>
+  </li>`;
+}
+
+function without(list, index) {
+  return list.filter((_, place) => place !== index);
+}
+
+function Remove({ title, index, remove }) {
+  return html`<button type="button" class="mini" aria-label=${t("Remove {title} {number}", { title, number: index + 1 })} onClick=${remove}>${icon("close")}</button>`;
+}
+
+/** A step in a few words. */
+function brief(step) {
+  const texts = {
+    call: () => [step.part, step.endpoint].filter(Boolean).join(" / "),
+    together: () => step.branches.map((branch) => branch.map(brief).filter(Boolean).join(" → ")).filter(Boolean).join(" + "),
+    publish: () => [step.part, step.queue].filter(Boolean).join(" + "),
+    saga: () => step.steps.map(({ part }) => part).filter(Boolean).join(" → "),
+  };
+  return texts[step.do]?.() ?? (typeof step.time?.mean_ms === "number" ? quantity(number(step.time.mean_ms, 4), "ms") : "");
+}
+
+function Branches({ form, node, path, shared }) {
+  const branches = form.get(path);
+  return html`${branches.map((_branch, index) => html`<div class="step-branch" key=${index}>
+      <div class="group-head"><h3>${t("Branch {number}", { number: index + 1 })}</h3><${Remove} title=${t("branch")} index=${index} remove=${() => form.set(path, without(branches, index))} /></div>
+      <${Steps} form=${form} node=${node.items} path="${path}.${index}" label=${t("Branch {number}", { number: index + 1 })} shared=${shared} />
+    </div>`)}
+    <${AddOne} path=${path} label=${t("Add a branch")} full=${branches.length >= node.maxItems} add=${() => form.set(path, [...branches, []])} />`;
+}
+
+
+/** A list of calls {part, endpoint, ...}: the steps of a saga, or what clients want. */
+export function Calls({ form, node, path, label, shared }) {
+  const calls = form.get(path);
+  const { node: item } = unwrap(node.items, form.root);
+  const { Options } = shared;
+  return html`${calls.map((_call, index) => html`<div class="step-branch" key=${index} role="group" aria-label="${item.title} ${index + 1}">
+      <div class="group-head"><h3>${item.title} ${index + 1}</h3><${Remove} title=${item.title} index=${index} remove=${() => form.set(path, without(calls, index))} /></div>
+      <div class="step-fields"><${CallFields} form=${form} node=${item} path="${path}.${index}" parts=${shared.parts} asker=${shared.asker} />
+        <${Options} form=${form} node=${item} path="${path}.${index}" only=${Object.keys(item.properties).filter((key) => !OWN.includes(key))} /></div>
+    </div>`)}
+    <${AddOne} path=${path} label=${label} full=${calls.length >= node.maxItems} add=${() => form.set(path, [...calls, complete(node.items, form.root, {})])} />`;
+}
+
+/** The button that makes a list longer; what is wrong with the list itself is said there. */
+export function AddOne({ path, label, full, add }) {
+  return html`<button type="button" class="button small" id=${idOf(path)} disabled=${full} onClick=${add}>${icon("plus")}${label}</button>`;
+}

@@ -1,0 +1,66 @@
+// How the instances of an architecture stand at a moment, and what the time of requests went on lately: from the samples of a Segment.
+
+import { lastSample } from "../../trace/gauges.js";
+
+export const SPENT = 4; // columns of each part: waited, worked, travelled, in vain
+
+const latest = new WeakMap(); // a node -> the same with its latest levels: one that stays the same object is not drawn again
+
+/** `nodes` with the levels of the last sample up to t, the same sample as the gauges have. */
+export function withLevels(nodes, trace, t_ns) {
+  const { samples, levels, row } = lastSample(trace, t_ns) ?? {};
+  if (!levels?.busy.length) return nodes;
+  const width = levels.busy.length / samples.t_ns.length;
+  return nodes.map((node, place) => {
+    const at = (name) => levels[name]?.[row * width + place];
+    const now = [
+      ["waiting", at("waiting") + at("outside")], ["idle", at("environments") - at("busy")],
+      ...["busy", "taken", "environments", "dead_letters", "pending"].map((name) => [name, at(name)]),
+    ].filter(([name, level]) => name in node.fields && Number.isFinite(level));
+    const before = latest.get(node) ?? node;
+    if (now.some(([name, level]) => before.fields[name] !== level)) latest.set(node, { ...node, fields: { ...node.fields, ...Object.fromEntries(now) } });
+    return latest.get(node) ?? node;
+  });
+}
+
+function sampleRow(samples, t_ns) {
+  let row = -1;
+  while (row + 1 < (samples?.t_ns.length ?? 0) && samples.t_ns[row + 1] <= t_ns) row += 1;
+  return row;
+}
+
+/** The place of the component that limits throughput at the last sample up to t; null if none does, undefined if the run does not tell. */
+export function saturatedAt(trace, t_ns) {
+  const { levels, row } = lastSample(trace, t_ns) ?? {};
+  if (!levels?.saturated) return undefined;
+  return levels.saturated[row] ? levels.bottleneck[row] : null;
+}
+
+/** The share of the time of requests that went on each part within `span_ns` before t: [{part: its place, share, most: SPENT column}], the largest first. */
+export function blameAt(trace, t_ns, span_ns) {
+  const [now, before] = [t_ns, Math.max(0, t_ns - span_ns)].map((at) => blameUpTo(trace, at));
+  if (!now) return [];
+  const spent = (part, column) => now[part * SPENT + column] - (before?.[part * SPENT + column] ?? 0);
+  const parts = [];
+  for (let part = 0; part < now.length / SPENT; part += 1) {
+    const own = { part, sum: 0, most: 0 };
+    for (let column = 0; column < SPENT; column += 1) {
+      own.sum += spent(part, column);
+      if (spent(part, column) > spent(part, own.most)) own.most = column;
+    }
+    parts.push(own);
+  }
+  const whole = parts.reduce((all, { sum }) => all + sum, 0);
+  if (!(whole > 0)) return [];
+  return parts.map(({ part, sum, most }) => ({ part, share: sum / whole, most })).sort((a, b) => b.share - a.share);
+}
+
+function blameUpTo(trace, t_ns) {
+  const number = trace.shownAt(t_ns);
+  const row = sampleRow(trace.segment(number)?.tables.samples, t_ns);
+  const { samples, levels } = trace.segment(row < 0 ? number - 1 : number)?.tables ?? {}; // at its very beginning a Segment has no sample yet
+  if (!levels?.blame_ms.length) return null;
+  const each = levels.blame_ms.length / samples.t_ns.length;
+  const at = row < 0 ? samples.t_ns.length - 1 : row;
+  return levels.blame_ms.subarray(at * each, (at + 1) * each);
+}

@@ -1,0 +1,81 @@
+// What became of the load of an architecture: whether it was served, each kind of request, and each part of the drawing.
+
+import { number, percent, three } from "../../lib/format.js";
+import { html } from "../../lib/html.js";
+import { t } from "../../lib/text.js";
+import { time } from "../../results/figures.js";
+import { Objective } from "../../results/objective.js";
+import { Outcome as ActorOutcome } from "../../results/outcome_actors.js";
+import { Service } from "../../results/service.js";
+
+export function Outcome({ lane }) {
+  const { run } = lane;
+  return html`<${ServedLoad} run=${run} summary=${run.summary} />
+    <${ActorOutcome} lane=${lane} failureReasons=${failureReasons(run.summary)}><${PartTables} summary=${run.summary} /><//>`;
+}
+
+/** Nothing where a run serves no load. */
+function ServedLoad({ run, summary }) {
+  if (!summary.service) return null;
+  const { bottleneck_sentence: bottleneck, stable, stability } = summary;
+  return html`<${Service} summary=${summary} />
+    ${bottleneck && (stable || !stability.includes(bottleneck)) && html`<p class="results-bottleneck"><b>${t("Bottleneck")}</b> ${bottleneck}</p>`}
+    ${summary.objective && html`<${Objective} run=${run} objective=${summary.objective} />`}`;
+}
+
+const FAILURES = {
+  timeout: () => t("timed out"), late: () => t("missed the deadline"), crashed: () => t("lost in a crash"), refused: () => t("reached a dead server"),
+  no_instance: () => t("no server to choose"), rejected: () => t("found the queue full"), limited: () => t("throttled"), failed: () => t("got an error"),
+};
+
+/** Why the requests of an architecture failed, the most frequent reason first. */
+function failureReasons({ outcomes = {} }) {
+  return Object.entries(outcomes).filter(([name]) => name in FAILURES).sort(([, a], [, b]) => b - a)
+    .map(([name, count]) => t("{count} {reason}", { count: number(count), reason: FAILURES[name]() }));
+}
+
+const KINDS = [
+  { key: "ok", label: () => t("answered"), say: ({ ok }) => number(ok) },
+  { key: "failed", label: () => t("failed"), say: ({ ok, failed }) => (failed ? `${number(failed)} (${percent(failed / (ok + failed), 1)})` : number(0)) },
+];
+const LATENCIES = ["mean", "p50", "p99"].map((name) => ({ key: name, label: () => (name === "mean" ? t("mean") : name), say: ({ latency_ms: latency }) => time(latency[name]) }));
+
+const PARTS = [
+  { key: "instances", label: () => t("instances"), say: ({ instances }) => number(instances) },
+  { key: "utilisation", label: () => t("utilisation"), say: ({ utilisation }) => percent(utilisation, 1) },
+  { key: "share", label: () => t("share of the time"), say: ({ share }) => percent(share, 1) },
+  { key: "waited", label: () => t("waiting"), say: ({ waited_ms }) => time(waited_ms) },
+  { key: "worked", label: () => t("working"), say: ({ worked_ms }) => time(worked_ms) },
+  { key: "travelled", label: () => t("on the way"), say: ({ travelled_ms }) => time(travelled_ms) },
+  { key: "in_vain", label: () => t("failed attempts"), say: ({ in_vain_ms }) => time(in_vain_ms) },
+  { key: "queue", label: () => t("longest queue"), say: ({ longest_queue }) => number(longest_queue) },
+];
+
+const QUEUES = [["accepted", () => t("accepted")], ["processed", () => t("processed")], ["dead_letters", () => t("dead letters")], ["lost", () => t("lost")], ["pending", () => t("not yet processed")]]
+  .map(([key, label]) => ({ key, label, say: (queue) => number(queue[key]) }));
+
+/** Older engines, whose summaries have no `queues`, reported 0 for what they could not measure. */
+function measured(part, { operations, queues }) {
+  const times = operations.ok ? {} : { share: null, waited_ms: null, worked_ms: null, travelled_ms: null, in_vain_ms: null };
+  return { ...part, ...times, ...(part.kind === "function" && !queues && { utilisation: null }) };
+}
+
+/** Request by request and part by part; nothing where the system has no parts. */
+function PartTables({ summary }) {
+  const { parts, requests } = summary;
+  if (!parts || !requests) return null;
+  const drawn = parts.filter(({ kind }) => kind !== "clients").map((part) => measured(part, summary));
+  const columns = parts.some(({ cost }) => cost > 0) ? [...PARTS, { key: "cost", label: () => t("cost an hour"), say: ({ cost }) => three((cost / summary.span_s) * 3600) }] : PARTS;
+  return html`${requests.length > 1 && html`<${Rows} title=${t("Request by request")} head=${t("request")} rows=${requests} columns=${summary.stable === false ? KINDS : [...KINDS, ...LATENCIES]} />`}
+    <${Rows} title=${t("Part by part")} head=${t("part")} rows=${drawn} columns=${columns} note=${t("Times are averages over the answered requests. Queue lengths count every attempt, including retries and those that have timed out.")} />
+    ${summary.queues?.length > 0 && html`<${Rows} title=${t("Messages by queue")} head=${t("queue")} rows=${summary.queues} columns=${QUEUES} />`}`;
+}
+
+function Rows({ title, head, rows, columns, note }) {
+  return html`<div class="servers"><h2>${title}</h2>
+    <div class="table-wrap" tabindex="0" role="region" aria-label=${title}><table class="table request-classes">
+      <thead><tr><th scope="col">${head}</th>${columns.map(({ key, label }) => html`<th scope="col" class="number" key=${key}>${label()}</th>`)}</tr></thead>
+      <tbody>${rows.map((row, place) => html`<tr key=${place}><th scope="row">${row.name.replaceAll("_", " ")}</th>
+        ${columns.map(({ key, say }) => html`<td class="number" key=${key}>${say(row)}</td>`)}</tr>`)}</tbody>
+    </table></div>${note && html`<p class="quiet-text small">${note}</p>`}</div>`;
+}

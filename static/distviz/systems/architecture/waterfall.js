@@ -1,0 +1,35 @@
+// The calls that a request was made of, one below the other on its time: what it waited for stands out.
+
+import { span } from "../../lib/format.js";
+import { html, useMemo } from "../../lib/html.js";
+import { t } from "../../lib/text.js";
+import { callsOf, slowestOf } from "./calls.js";
+
+const AT_MOST = 100;
+
+/** Nothing where a system's requests are not made of calls. */
+export function Waterfall({ desk, store, request, from_ns, until_ns, version }) {
+  const calls = useMemo(() => callsOf(store, request, from_ns, until_ns), [store, request, from_ns, until_ns, version]);
+  if (!calls.length) return null;
+  const slowest = slowestOf(calls, until_ns);
+  return html`<section class="waterfall"><h3>${t("Calls")}</h3>
+    ${slowest?.part && html`<p class="inspector-text">${t("Most of the time went on {part}: {span}.", { part: slowest.part.replaceAll("_", " "), span: span(slowest.ns) })}</p>`}
+    <ol>${calls.slice(0, AT_MOST).map((call) => html`<${Row} key=${call.id} ...${{ desk, call, from_ns, until_ns }} />`)}</ol>
+    ${calls.length > AT_MOST && html`<p class="quiet-text">${t("{count} more", { count: calls.length - AT_MOST })}</p>`}
+  </section>`;
+}
+
+function Row({ desk, call, from_ns, until_ns }) {
+  const { at, endpoint, attempt, sent_ns, came_ns, left_ns, done_ns, outcome, critical, depth } = call;
+  const place = (ns) => (100 * (Math.min(ns, until_ns) - from_ns)) / Math.max(1, until_ns - from_ns);
+  const piece = (begin, end) => ({ left: `${place(begin)}%`, width: `max(2px, ${place(end) - place(begin)}%)` });
+  const failed = outcome !== null && outcome !== "ok";
+  const end_ns = done_ns ?? until_ns;
+  const more = [attempt > 1 && t("attempt {number}", { number: attempt }), failed && outcome.replaceAll("_", " "), critical && t("waited for")].filter(Boolean);
+  return html`<li class=${`${critical ? "critical" : ""} ${failed ? "failed" : ""}`}>
+    <button type="button" style=${{ paddingLeft: `${Math.min(depth, 8) * 10}px` }} title=${[`${at} ${endpoint}`, ...more].join(", ")} onClick=${() => desk.seek(sent_ns)}>
+      <b>${at}</b> ${endpoint}${more.length > 0 && html`<span class="visually-hidden">, ${more.join(", ")}</span>`}</button>
+    <span class="waterfall-time">${span(end_ns - sent_ns)}</span>
+    <span class="waterfall-track" aria-hidden="true"><i style=${piece(sent_ns, end_ns)}></i>${came_ns !== null && html`<b style=${piece(came_ns, left_ns ?? until_ns)}></b>`}</span>
+  </li>`;
+}

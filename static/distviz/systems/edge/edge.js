@@ -1,0 +1,103 @@
+// The stage of an edge system. Few of its runs have operations of clients: what it speaks of is the age of data.
+
+import { number } from "../../lib/format.js";
+import { byLane, sentences } from "../../lib/status.js";
+import { t } from "../../lib/text.js";
+import { drawPlace, drawSign } from "./devices.js";
+import { ageText } from "./format.js";
+import { CanvasPen } from "../../marks/pen.js";
+import { heardOf } from "./ages.js";
+import { refinements } from "../../trace/cluster.js";
+import { fleetOf } from "./fleet.js";
+import { Told } from "./screen_reader_text.js";
+import { TASKS, cutWords, figures, findings } from "./status.js";
+
+export { Picture } from "./picture.js";
+
+/** The metrics by which lanes are compared, the most telling first, and whether more (1) or less (-1) is better. */
+const BETTER = { ever_broken: -1, alarms_dropped: -1, changes_lost: -1, false_wills: -1, twice: -1, connected: 1, dropped: -1, age_s: -1, arrived_share: 1, task_ms: -1, uplink_b_s: -1 };
+const COMPARED_AT_MOST = 2;
+const ALIKE = 0.05;
+
+const writeAge = (seconds) => ageText(seconds * 1e9);
+
+// The oldest age is the one that the map shows: the region's, as it last reported it.
+refinements.set("edge", ({ t_ns, nodes, gauges }) => ({
+  gauges() {
+    const { devices, heard } = fleetOf(nodes);
+    const made_ns = Math.min(...devices.map((device) => heardOf(heard, device)[0]));
+    return Number.isFinite(gauges().oldest) ? { ...gauges(), oldest: (t_ns - made_ns) / 1e9 } : gauges();
+  },
+}));
+
+/** How old the data is, and what became of the rest; see stage/adapters.js. */
+export function headline({ nodes, gauges }) {
+  const { all } = fleetOf(nodes);
+  const { connected, dropped } = gauges;
+  return [
+    { key: "age", title: t("mean age"), value: Number.isFinite(gauges.age) ? writeAge(gauges.age) : t("unknown"), hint: t("How long ago the newest reading that the region has of a device was made.") },
+    { key: "connected", title: t("connected"), value: t("{done} of {all}", { done: number(connected), all: number(all) }), tone: connected < all ? "warn" : "" },
+    { key: "dropped", title: t("readings dropped"), value: number(dropped), tone: dropped > 0 ? "bad" : "" },
+  ];
+}
+
+/** What else of the stage is the system's own; see stage/adapters.js. */
+export function adapt(kernel) {
+  return {
+    findings,
+    figures,
+    workload: { ...kernel.workload, ...TASKS },
+    Told,
+    cutWords,
+    signs: () => [...signs(), ...kernel.signs().slice(1)],
+    hands: () => ({ ...kernel.hands(), signs: [
+      t("The age of data is how long ago the newest reading that the region has of a device was made. A reading on its way has the sign of its own age."),
+      t("Where there are many devices, one node stands for a batch of them, and their ages are estimated from a sample."),
+      t("The thicker an uplink, the faster it is."), ...kernel.hands().signs,
+    ] }),
+    metrics: (system) => kernel.metrics(system, { age: writeAge, oldest: writeAge }).map((metric) => (["operations", "latency"].includes(metric.key) ? { ...metric, in: hasTasks } : metric)),
+    measures: (summaries, system) => ranked(kernel.measures(summaries, system), summaries),
+    verdict: (lanes, system) => verdict(kernel.verdict(lanes, system), lanes, kernel.measures(lanes.map(({ summary }) => summary), system)),
+  };
+}
+
+/** The rows of a Comparison's table: after the broken promises those telling metrics in which the lanes differ. */
+function ranked(measures, summaries) {
+  const [broken, ...others] = measures.map((measure) => ({ ...measure, better: BETTER[measure.key] ?? measure.better }));
+  const tells = (measure) => measure.key in BETTER && new Set(summaries.map((summary) => summary && measure.say(measure.read(summary)))).size > 1;
+  return [broken, ...others.filter(tells), ...others.filter((measure) => !tells(measure))];
+}
+
+function hasTasks(store) {
+  return store.segments().some(({ tables }) => tables.operations?.length > 0);
+}
+
+function signs() {
+  const sign = (look) => (context, theme) => drawSign(context, 10, 10, 18, look, theme);
+  return [
+    [sign({ grade: 0 }), t("a device whose data is fresh")], [sign({ grade: 1 }), t("its data is late")], [sign({ grade: 2 }), t("its data is old")],
+    [sign({ grade: 3 }), t("its data is very old")], [sign({ grade: 0, hollow: true }), t("not connected")], [sign({ grade: 0, update: "installing" }), t("installing")],
+    [sign({ grade: 0, update: "updated" }), t("updated")], [sign({ grade: 0, update: "broken" }), t("broken by the update")],
+    [(context, theme) => drawPlace(new CanvasPen(context, theme), 10, 10, 8, "edge"), t("where its last task ran: a bar on the device, one chevron at the edge, two in the cloud")],
+  ];
+}
+
+/** What is `usual` to say of a Comparison, and the most telling metrics in which its lanes differ. */
+function verdict(usual, lanes, measures) {
+  if (!usual) return "";
+  const rows = Object.keys(BETTER).map((key) => lanes.map(({ summary }) => summary.metrics.find((metric) => metric.key === key))).filter((row) => {
+    const values = row.map((metric) => metric?.value).filter(Number.isFinite);
+    return Math.min(...values) < Math.max(...values) * (1 - ALIKE) && !usual.includes(row.find(Boolean).title);
+  });
+  const said = (row, metric) => measures.find(({ key }) => key === row.find(Boolean).key).say(metric?.value);
+  return sentences(usual, ...rows.slice(0, COMPARED_AT_MOST).map((row) => byLane(row.find(Boolean).title, lanes, (_, lane) => said(row, row[lane]))));
+}
+
+export const fieldLabels = () => ({
+  again: t("came again"), alarms: t("alarms"), breaks: t("share that it breaks"), broken: t("out of order"), commands: t("commands"),
+  computing: t("computing"), connected: t("connected"), costs: t("measured times"), devices: t("devices"), firmware: t("firmware"),
+  healthy: t("healthy"), installing: t("installing"), knocking: t("CONNECTs that wait"), offline: t("believed dead"),
+  place: t("place of the last task"), queued: t("in its queues"), readings: t("readings"), rollout: t("rollout"), setpoint: t("setpoint"),
+  site: t("site"), spool: t("spool"), starts: t("starts"), twice: t("taken twice"), updated: t("updated"), uplink: t("uplink"),
+  uplink_kb_s: t("uplink (kB/s)"), wave: t("wave"), waves: t("waves"), wills: t("wills"),
+});

@@ -1,0 +1,84 @@
+// What the picture of an edge system says of its nodes and links.
+
+import { brief, number, percent, span, three } from "../../lib/format.js";
+import { t, tn } from "../../lib/text.js";
+import { connectedOf, isFull, valuesOf } from "./fleet.js";
+import { sizeOf } from "./ages.js";
+
+/** An age, no finer than the eye can follow while it grows: "0.4 s", "12 s", "3 min", "2.5 h". */
+export function ageText(ns) {
+  const seconds = ns / 1e9;
+  if (seconds < 120) return `${number(seconds, seconds < 3 ? 1 : 0)} s`;
+  return seconds < 7200 ? span(Math.round(seconds / 60) * 60e9) : `${number(seconds / 3600, 1)} h`;
+}
+
+export function rateText(kb_s) {
+  if (kb_s === null) return t("unlimited");
+  return kb_s >= 1000 ? `${three(kb_s / 1000)} MB/s` : `${three(kb_s)} kB/s`;
+}
+
+/** The state of an uplink: see `uplinkOf`. */
+export function uplinkText(state) {
+  return { up: t("connected"), cut: t("cut"), unnoticed: t("cut, unnoticed"), down: t("not connected") }[state];
+}
+
+export function placeText(place) {
+  return { device: t("on the device"), edge: t("at the edge"), cloud: t("in the cloud") }[place];
+}
+
+export function knockingText(count) {
+  return tn("{count} CONNECT waits", "{count} CONNECTs wait", count, { count: number(count) });
+}
+
+export function devicesText(count) {
+  return tn("{count} device", "{count} devices", count, { count: number(count) });
+}
+
+export function waveText({ wave, waves, phase }) {
+  const told = { wave: number(wave), waves: number(waves) };
+  if (phase === "done") return t("all waves done");
+  return phase === "halted" ? t("halted in wave {wave} of {waves}", told) : t("wave {wave} of {waves}", told);
+}
+
+export function spoolText(fields) {
+  return isFull(fields) ? t("spool full") : t("spool {share}", { share: percent(fields.spool) });
+}
+
+/** What is to be said of a site, the region or the cloud, the most pressing first: [{text, short: in a few letters or "", tone: "bad" | "warn" | "value" | "task" | ""}]. */
+export function notesOf(node) {
+  const { dropped, again, queued, computing, wills, offline, alarms, clients, readings } = node.fields;
+  const values = valuesOf(node).map((value) => three(value));
+  const counted = (count, say, tone = "", sign = null) => count > 0 && { text: say({ count: number(count) }), short: sign === null ? "" : `${sign}${brief(count)}`, tone };
+  return [
+    counted(dropped, (told) => tn("{count} message dropped", "{count} messages dropped", dropped, told), "bad", "−"),
+    values.length > 1 && { text: t("conflict: {values}", { values: values.join(" ≠ ") }), short: values.join("≠"), tone: "warn" },
+    values.length === 1 && { text: t("value {value}", { value: values[0] }), short: `=${values[0]}`, tone: "value" },
+    counted(again, (told) => t("{count} arrived twice", told), "warn"),
+    counted(offline, (told) => t("{count} believed dead", told), "warn"),
+    counted(computing, (told) => tn("runs {count} task", "runs {count} tasks", computing, told), "task", ""),
+    counted(wills, (told) => tn("{count} will", "{count} wills", wills, told), "warn"),
+    node.role !== "site" && counted(queued, (told) => t("{count} queued", told)),
+    clients !== undefined && { text: tn("{count} client", "{count} clients", clients, { count: number(clients) }), short: "", tone: "" },
+    counted(alarms, (told) => tn("{count} alarm", "{count} alarms", alarms, told)),
+    counted(readings, (told) => tn("{count} reading", "{count} readings", readings, told)),
+    node.role === "cloud" && !offline && { text: uplinkText(node.fields.uplink), short: "", tone: "" },
+  ].filter(Boolean);
+}
+
+/** The same of a device or a batch, as texts; `oldest_ns`: the age of its oldest data, null where the region has none yet. */
+export function deviceNotes(node, oldest_ns) {
+  const { queued, dropped, installing, updated, broken, firmware, place } = node.fields;
+  const [size, connected] = [sizeOf(node), connectedOf(node)];
+  const some = (count, one, many) => count > 0 && (size === 1 ? one : many({ count: number(count) }));
+  const age = oldest_ns !== null && { age: ageText(oldest_ns) };
+  return [
+    size > 1 && devicesText(size),
+    age ? (size > 1 ? t("data up to {age} old", age) : t("data {age} old", age)) : t("no reading yet"),
+    some(size - connected, t("not connected"), (told) => t("{count} not connected", told)),
+    queued > 0 && t("{count} queued", { count: number(queued) }), dropped > 0 && t("{count} dropped", { count: number(dropped) }),
+    some(broken, t("broken by the update"), (told) => t("{count} broken by the update", told)),
+    some(installing, t("installing"), (told) => t("{count} installing", told)),
+    some(updated, t("firmware {version}", { version: firmware }), (told) => t("{count} updated", told)),
+    place && t("last task ran {place}", { place: placeText(place) }),
+  ].filter(Boolean);
+}

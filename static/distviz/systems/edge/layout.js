@@ -1,0 +1,128 @@
+// The map of an edge system: the cloud above the region, the sites in one row under it, and under each site the field of its devices.
+
+import { dotsIn } from "./devices.js";
+
+const MARGIN = 10;
+const GUTTER = 78;
+const [FOOT, FOOTED_FROM] = [23, 200]; // where the lane says that not all messages are drawn
+const KEY_LINE = 18;
+const SITE_WIDEST = 250;
+const SEAT_WIDEST = 104;
+const FIELD_WIDEST = 760;
+const LINE_BESIDE_FROM = 230;
+const STEPS = 24; // of a way: see ways.js
+
+/** Where everything stands for `sites` sites, each with `seats` for nodes of up to `size` devices:
+ *  {roomy: whether there are panels and names of tiers, key: the box of the legend, panel: that of the other panel or null, bands: [{y, height}] of the tiers,
+ *   cloud, region, sites: [box], fields: [box], column: the width of a site with all that is its own, grid: how seats stand in a field, scale: of letters}. */
+export function arrangeMap({ sites, seats, size }, width, height) {
+  const roomy = width >= 820 && height >= 440;
+  const scale = roomy ? Math.min(1.5, Math.max(1, Math.min(width / 960, height / 540))) : 1;
+  const left = roomy ? GUTTER * scale : MARGIN - 4;
+  const column = (width - left - (roomy ? MARGIN : MARGIN - 4)) / sites;
+  const middle = left + (column * sites) / 2;
+  const top = roomy ? MARGIN : 6 + KEY_LINE * (width < 700 && height >= 260 ? 2 : 1);
+  const stacked = roomy || height >= 500;
+  const rows = heightsOf({ column, stacked, scale, devices: seats * size }, height - top - (height >= FOOTED_FROM ? FOOT : 6));
+  const hub = Math.min(214 * scale, stacked ? width - 2 * MARGIN : (width - 2 * MARGIN) * 0.44);
+  const box = (x, y, across, down) => ({ x: Math.round(x - across / 2), y: Math.round(y), width: Math.floor(across), height: Math.floor(down) });
+  const under = stacked ? top + rows.hub + rows.backbone : top;
+  const last = width - MARGIN - hub / 2;
+  const cloud = box(stacked ? middle : last, top, hub, rows.hub);
+  const region = box(stacked ? middle : Math.min(middle, last - hub - 0.1 * width), under, hub, rows.hub);
+  const y = under + rows.hub + rows.uplink;
+  const each = (make) => Array.from({ length: sites }, (_, nth) => make(left + (nth + 0.5) * column));
+  const apart = Math.min(14, Math.max(1, Math.round(column * 0.07)));
+  const across = Math.min(column - apart, FIELD_WIDEST * scale, seats * size * SEAT_WIDEST * scale + 90 * scale);
+  const fields = each((x) => box(x, y + rows.site + rows.radio, across, rows.field));
+  const plan = { roomy, scale, width, column, cloud, region, fields, sites: each((x) => box(x, y, Math.min(column - apart, SITE_WIDEST * scale), rows.site)) };
+  return { ...plan, ...besides(plan, left, height), grid: gridOf(fields[0], seats, size, scale) };
+}
+
+/** The heights of the rows of cards, of the gaps between them, and of the fields. The more devices, the more of the room is theirs. */
+function heightsOf({ column, stacked, scale, devices }, height) {
+  const low = height < 300;
+  const hub = (height < 230 ? 24 : low ? 38 : 48) * scale;
+  const site = (column < 100 ? (low || column < 18 ? 36 : 48) : low ? 44 : 76) * scale;
+  const weights = {
+    backbone: stacked ? 0.9 : 0, uplink: 2, radio: devices <= 4 ? 2.4 : column < 100 ? 0.6 : 1.4, field: devices <= 4 ? 2.8 : devices <= 60 ? 4.6 : devices < 500 ? 6 : 8,
+  };
+  const unit = Math.max(2, (height - hub * (stacked ? 2 : 1) - site) / Object.values(weights).reduce((sum, weight) => sum + weight));
+  return { hub, site, ...Object.fromEntries(Object.entries(weights).map(([name, weight]) => [name, weight * unit])) };
+}
+
+function besides({ roomy, scale, width, cloud, region, sites: [site], fields: [field] }, left, height) {
+  const edges = [0, (cloud.y + cloud.height + region.y) / 2, (region.y + region.height + site.y) / 2 + 10, (site.y + site.height + field.y) / 2, height];
+  const bands = edges.slice(1).map((until, tier) => ({ y: Math.round(edges[tier]), height: Math.round(until) - Math.round(edges[tier]) }));
+  if (!roomy) return { bands, key: { x: MARGIN, y: 3, width: width - 2 * MARGIN, height: cloud.y - 6 }, panel: null };
+  const size = { y: MARGIN, width: Math.min(270 * scale, cloud.x - left - 20), height: Math.min(136 * scale, region.y + region.height - MARGIN + 8) };
+  return { bands, key: { ...size, x: width - MARGIN - size.width }, panel: { ...size, x: left + 4 } };
+}
+
+/** How `seats` stand in a field so that their dots are largest: {columns, width, height: of a seat, x, y: of the first one in the field,
+ *  caption: the height kept for words under them, inset: between a seat's edge and its dots}. */
+function gridOf(field, seats, size, scale) {
+  const caption = field.width >= 34 && field.height >= 64 ? Math.round(20 * scale) : 0;
+  const padding = Math.min(6, Math.floor(field.width * 0.03), Math.floor(field.height * 0.05));
+  const [across, down] = [field.width - 2 * padding, field.height - caption - (caption ? 1 : 2) * padding];
+  const inset = size > 1 ? Math.min(size < 100 ? 2 : 1, Math.floor(across / 24), Math.floor(down / 50)) : 0;
+  let best = null;
+  for (let columns = 1; columns <= seats; columns += 1) {
+    const rows = Math.ceil(seats / columns);
+    const [width, height] = [across / columns, down / rows].map((length) => Math.max(1, Math.floor(Math.min(length, size === 1 ? SEAT_WIDEST * scale : Infinity))));
+    const { pitch } = dotsIn(width - 2 * inset, height - 2 * inset, size);
+    const shapely = (seats % columns ? 1 : 1.12) * Math.min(width / height, height / width) ** 0.05; // full rows and square seats are worth somewhat smaller dots
+    const worth = rows > down || columns > across ? 0 : pitch * shapely;
+    if (!best || worth > best.worth) best = { worth, columns, rows, ...snug(width, height, inset, size) };
+  }
+  const { columns, rows, width, height } = best;
+  return { columns, width, height, caption, inset, x: Math.floor((field.width - columns * width) / 2), y: padding + Math.floor((down - rows * height) / 2) };
+}
+
+/** A seat of this size at most, without much more room than its dots take. */
+function snug(width, height, inset, size) {
+  const { columns, rows, pitch } = dotsIn(width - 2 * inset, height - 2 * inset, size);
+  const needed = (dots) => Math.ceil((dots + 0.6) * (pitch + 1)) + 2 * inset;
+  return { width: Math.min(width, needed(columns)), height: Math.min(height, needed(rows)) };
+}
+
+/** Where the line before the broker in `card` stands: beside it where `beside` px are free there, else in the gap above the box `below`. */
+export function lineArea(card, beside, below) {
+  if (beside >= LINE_BESIDE_FROM) return { x: card.x + card.width + 12, y: card.y, width: beside - 24, height: card.height + 18 };
+  const y = card.y + card.height + 3;
+  return { x: below.x, y, width: below.width, height: below.y - y };
+}
+
+/** The box of seat number `seat` at the site number `site`. */
+export function seatBox({ fields, grid }, site, seat) {
+  const { x, y } = fields[site];
+  return { x: x + grid.x + (seat % grid.columns) * grid.width, y: y + grid.y + Math.floor(seat / grid.columns) * grid.height, width: grid.width, height: grid.height };
+}
+
+/** A seat for each device, out of `seats` at each site. `homes` and `sites`: where each began and where it is. Who is at home
+ *  has its own seat; a visitor takes a free one, and prefers those that are nobody's. */
+export function seatsOf(homes, sites, seats) {
+  const residents = new Map();
+  const own = homes.map((home) => residents.set(home, (residents.get(home) ?? 0) + 1).get(home) - 1);
+  const isHome = (nth) => sites[nth] === homes[nth] && own[nth] < seats;
+  const taken = new Set(own.flatMap((seat, nth) => (isHome(nth) ? [`${sites[nth]} ${seat}`] : [])));
+  return sites.map((site, nth) => {
+    if (isHome(nth)) return own[nth];
+    const first = Math.min(seats, residents.get(site) ?? 0);
+    const spare = Array.from({ length: seats - first }, (_, step) => first + ((nth + step) % (seats - first)));
+    const seat = [...spare, ...Array(first).keys()].find((one) => !taken.has(`${site} ${one}`)) ?? 0;
+    taken.add(`${site} ${seat}`);
+    return seat;
+  });
+}
+
+/** The points of a link that leaves `upper` downwards, at `share` of its width, and comes down on [x, y]. */
+export function descent(upper, share, [x, y]) {
+  const [x0, y0] = [upper.x + upper.width * share, upper.y + upper.height];
+  const points = new Float32Array(2 * (STEPS + 1));
+  for (let step = 0; step <= STEPS; step += 1) {
+    const s = step / STEPS;
+    points.set([x0 + (x - x0) * s * s * (3 - 2 * s), y0 + (y - y0) * (1.5 * s * (1 - s) + s * s * s)], 2 * step);
+  }
+  return points;
+}

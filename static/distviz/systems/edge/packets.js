@@ -1,0 +1,89 @@
+// MQTT packets on their ways: a reading in the shape and colour of its age, all others as dots; named where there are few.
+
+import { t } from "../../lib/text.js";
+import { drawSign } from "./devices.js";
+import { dead, waiting } from "../../marks/letter.js";
+import { CanvasPen } from "../../marks/pen.js";
+import { widthOf } from "./sites.js";
+import { gradeOf } from "./ages.js";
+import { LOOK, findMessage } from "../../trace/messages.js";
+import { Couriers } from "../../pictures/message_layer.js";
+
+const NAMED_UP_TO = 10;
+const WILLS_NAMED_UP_TO = 3;
+const LARGE_UP_TO = 60;
+const KEPT_AT_MOST = 20_000;
+
+/** What a message is, from `findMessage`: {name, sort: "reading" | "will" | "connect" | "task" | "news" | "answer", made_ns: of a reading}. */
+export function packetOf({ kind, title, body }) {
+  const name = kind.toUpperCase();
+  if (name === "TASK" || name === "RESULT") return { name: title, sort: "task" };
+  if (name === "RESET") return { name: title, sort: "answer" };
+  if (name !== "PUBLISH") return { name: body.packet ? `${name} #${body.packet}` : name, sort: name === "CONNECT" ? "connect" : "answer" };
+  const { topic, payload } = body.message;
+  const subject = topic.split("/")[0];
+  const flags = `QoS ${body.qos}${body.qos ? ` #${body.packet}` : ""}${body.dup ? " DUP" : ""}`;
+  if (subject === "reading") return { name: `${name} ${flags}`, sort: "reading", made_ns: payload.made_ns };
+  return payload.online === false ? { name: t("will: {topic}", { topic }), sort: "will" } : { name: `${name} ${topic}`, sort: "news" };
+}
+
+export class Packets extends Couriers {
+  /** Of the ages of readings (see systems/edge/ages.js), and how much larger than usual things are drawn. */
+  bounds = [];
+  scale = 1;
+  #known = new Map();
+
+  #packet(store, id, t_ns) {
+    if (this.store !== store || this.#known.size > KEPT_AT_MOST) this.#known.clear();
+    this.store = store;
+    if (!this.#known.has(id)) {
+      const found = findMessage(store, id, t_ns);
+      if (!found) return { name: "", sort: "answer" };
+      this.#known.set(id, { ...packetOf(found), sent_ns: found.sent_ns });
+    }
+    return this.#known.get(id);
+  }
+
+  draw(context, { store, t_ns, message }, width, boxes, theme) {
+    const { count, id, look } = this.buffer;
+    const pen = new CanvasPen(context, theme);
+    const size = this.scale * (this.tiny ? 3 : count <= NAMED_UP_TO ? 7 : count <= LARGE_UP_TO ? 5 : 3.6);
+    const seen = Array.from({ length: count }, (_, at) => at).filter((at) => !Number.isNaN(this.x[at]))
+      .map((at) => ({ ...this.#packet(store, id[at], t_ns), x: this.x[at], y: this.y[at], look: look[at], chosen: id[at] === message }));
+    for (const packet of seen) if (packet.sort === "answer") this.#paint(pen, packet, size * 0.62);
+    for (const packet of seen) if (packet.sort !== "answer") this.#paint(pen, packet, size);
+    const named = seen.length <= (width < 520 ? NAMED_UP_TO / 2 : NAMED_UP_TO) && !this.tiny;
+    const wills = seen.filter(({ sort }) => sort === "will");
+    this.#name(pen, named ? seen : [...seen.filter(({ chosen }) => chosen), ...(wills.length <= WILLS_NAMED_UP_TO ? wills : [])], size, width, boxes);
+    for (const { x, y, chosen } of seen) if (chosen) pen.ring(x, y, size + 4, theme.focus, 2.5);
+  }
+
+  #paint(pen, { x, y, look, sort, made_ns, sent_ns }, size) {
+    const { context, theme } = pen;
+    const colour = { will: theme.ink, connect: theme.hues[3], task: theme.hues[7], news: theme.accent }[sort] ?? theme.ink3;
+    if (look === LOOK.DEAD) return dead(context, x, y, Math.max(4.5, size), theme.failed, theme);
+    if (look === LOOK.WAITING) return waiting(context, x, y, size, colour);
+    if (sort === "reading") return drawSign(context, x, y, size * 2.7, { grade: gradeOf(sent_ns - made_ns, this.bounds) }, theme);
+    if (sort === "answer") return pen.ring(x, y, size, colour, 0, colour);
+    pen.ring(x, y, size * 1.1, colour, 0, colour);
+    return pen.ring(x, y, size * 0.4, colour, 0, theme.surface);
+  }
+
+  /** Names beside their packets, where they cover neither a card nor each other. */
+  #name(pen, packets, size, width, boxes) {
+    const { theme } = pen;
+    const letters = (width >= 820 && packets.length <= 3 ? 15 : 12) * this.scale;
+    const taken = [...boxes];
+    const isFree = (one) => one.x >= 0 && one.x + one.width <= width
+      && !taken.some((other) => one.x < other.x + other.width && other.x < one.x + one.width && one.y < other.y + other.height && other.y < one.y + one.height);
+    for (const { x, y, name, sort, look } of packets) {
+      const words = look === LOOK.DEAD ? t("{packet}, lost", { packet: name }) : name;
+      const length = widthOf(pen, words, letters, 620);
+      const sides = [x + size + 6, x - size - 6 - length];
+      const box = (sort === "answer" ? sides.reverse() : sides).map((left) => ({ x: left, y: y - letters / 2, width: length, height: letters })).find(isFree);
+      if (!box) continue;
+      taken.push(box);
+      pen.text(box.x, y + 0.5, words, { size: letters, weight: 620, colour: look === LOOK.DEAD ? theme.failed : sort === "answer" ? theme.ink2 : theme.ink, halo: theme.surface });
+    }
+  }
+}

@@ -1,0 +1,157 @@
+// The picture of federated learning: what the model has learned, the clients as the digits that they hold, and their server between them.
+
+import { enlarged } from "../../lib/canvas.js";
+import { number, percent, three } from "../../lib/format.js";
+import { t } from "../../lib/text.js";
+import { arrangeFederation, federationWay } from "./layout.js";
+import { drawClient, drawPrivacy, drawProgress, drawServer, drawTraffic } from "./marks.js";
+import { clientState, holdingWords, roundShown, serverState, trafficWords } from "./format.js";
+import { drawDirections, drawLabels, drawRounds } from "./learning_charts.js";
+import { disc } from "../../marks/letter.js";
+import { drawWire } from "../../marks/wire.js";
+import { Picture as Cards } from "../../pictures/cards.js";
+import { Wires } from "../../pictures/link_layer.js";
+import { Couriers } from "../../pictures/message_layer.js";
+import { countOf, federationOf } from "./federation.js";
+import { DigitPad } from "./digit_pad.js";
+import { Told } from "./screen_reader_text.js";
+import { standingOf } from "./status.js";
+
+const LETTERED_FROM = 56; // of a client's height
+const LIT_UP_TO = 40;
+
+/** The links of a star. */
+class Spokes extends Wires {
+  constructor(plan, ...more) {
+    super(plan.boxes, ...more);
+    this.plan = plan;
+  }
+
+  between(a, b) {
+    const [low, high] = a < b ? [a, b] : [b, a];
+    const key = `${low}/${high}`;
+    if (!this.ways.has(key)) this.ways.set(key, federationWay(this.plan, low, high));
+    return this.ways.get(key);
+  }
+}
+
+/** No ballot gives these messages a hue: they have the colour of the updates' arrows. */
+class Updates extends Couriers {
+  draw(context, view, width, boxes, theme) {
+    super.draw(context, view, width, boxes, { ...theme, ink3: theme.ok });
+  }
+}
+
+export class Picture extends Cards {
+  couriers = new Updates();
+
+  place(nodes) {
+    this.plan = arrangeFederation(nodes, this.width, this.height);
+    this.couriers.tiny = this.plan.boxes.some(({ height }, place) => place !== this.plan.server && height < LETTERED_FROM);
+    return this.plan.boxes;
+  }
+
+  wire(nodes) {
+    return new Spokes(this.plan, nodes, this.talk, this.room);
+  }
+
+  know({ nodes }, { run }) {
+    this.config = run?.config;
+    if (this.federation === federationOf(nodes)) return;
+    this.federation = federationOf(nodes);
+    this.clients = new Map(this.federation.clients.map((client) => [client.node.id, client]));
+  }
+
+  particulars({ id }) {
+    const { activity, update } = this.clients.get(id) ?? {};
+    return { activity, update };
+  }
+
+  reachOf() {
+    return 0.9;
+  }
+
+  drawOne(context, box, view) {
+    const client = this.clients.get(view.node.id);
+    enlarged(context, box, (usual) => (client ? drawClient(context, usual, client, view, this.theme) : drawServer(context, usual, this.federation, view, this.theme)));
+  }
+
+  underSign({ gauges }, { selection, nodes = [] }) {
+    const { held, clients, before } = this.federation;
+    const lying = clients.filter(({ lies }) => lies).map(({ node }) => node.id);
+    return [held.round, held.rounds, held.phase, held.began_ns, held.accuracy, before?.round, lying, selection, nodes, gauges.traffic, gauges.energy].join("/");
+  }
+
+  drawUnder(context, shown, marked, { selection, nodes = [] }) {
+    const { federation, theme, plan: { charts, meters } } = this;
+    const draw = (box, paint, ...what) => box && enlarged(context, box, (usual) => paint(context, usual, ...what, theme));
+    draw(charts.rounds, drawRounds, federation);
+    draw(charts.labels, drawLabels, federation);
+    draw(charts.directions, drawDirections, federation, [selection, ...nodes]);
+    draw(meters.traffic, drawTraffic, shown.gauges);
+    draw(meters.privacy, drawPrivacy, federation.held, this.config);
+    this.#lightPicked(context, shown);
+    this.wires.draw(context, shown, marked, { ...theme, line: theme.line2 });
+  }
+
+  /** Where a round asks only some of the clients, the links to these stand out. */
+  #lightPicked(context, { index }) {
+    const { held: { picked }, clients } = this.federation;
+    if (picked.length === clients.length || picked.length > LIT_UP_TO) return;
+    for (const id of picked) drawWire(context, this.wires.between(this.plan.server, index.get(id)).points, this.theme.accent, 3);
+  }
+
+  /** How far each client is with its work, and the server with its wait for them. */
+  drawTimers(context, { index, t_ns }) {
+    const { server, held, clients } = this.federation;
+    const bar = ({ id, state }, from_ns, until_ns, colour) => state === "up" && from_ns <= t_ns && t_ns < until_ns
+      && enlarged(context, this.boxes[index.get(id)], (box) => drawProgress(context, box, (t_ns - from_ns) / (until_ns - from_ns), colour));
+    for (const { node, held: own, activity, lies } of clients) {
+      if (own.doing === "training") bar(node, own.from_ns, own.until_ns, lies || activity === "late" ? this.theme.line2 : this.theme.accent);
+    }
+    if (held.phase === "training") bar(server, held.began_ns, held.deadline_ns, this.theme.unknown);
+  }
+
+  tip({ node }) {
+    if (node === undefined) return null;
+    const client = this.clients.get(node);
+    return t("{what}: {value}", { what: node, value: client ? [clientState(client), holdingWords(client.held)].join(t("; ")) : serverState(this.federation) });
+  }
+}
+
+/** How far the training is, what it has cost, and who does not play along; see stage/adapters.js. */
+export function headline({ nodes, gauges }) {
+  const federation = federationOf(nodes);
+  const { held, clients } = federation;
+  const some = (key, title, count, tone) => count > 0 && { key, title, value: number(count), tone };
+  return [
+    { key: "round", title: t("round"), value: t("{done} of {all}", { done: number(roundShown(federation)), all: number(held.rounds) }) },
+    { key: "traffic", title: t("sent"), value: Number.isFinite(gauges.traffic) ? trafficWords(gauges.traffic) : t("unknown") },
+    held.epsilon > 0 && { key: "epsilon", title: t("privacy spent"), value: `ε ${three(held.epsilon)}` },
+    some("lying", t("lying"), clients.filter(({ lies }) => lies).length, "bad"),
+    some("late", t("late"), countOf(federation, "late"), "warn"),
+    some("dropped", t("gave up"), countOf(federation, "dropped"), "warn"),
+  ].filter(Boolean);
+}
+
+/** What else of the stage speaks of learning; see stage/adapters.js. */
+export function adapt(kernel) {
+  const hands = () => ({ ...kernel.hands(), signs: [
+    t("The bars of a client are its examples of the digits 0 to 9. The ten patterns of the server show where ink speaks for each digit."),
+    t("An arrow is an update, seen in a plane in which most clients point to the right. It is as long as the root of the update's length, and dashed where the server ignored it."),
+    ...kernel.hands().signs,
+  ] });
+  const signs = () => [[(context, theme) => disc(context, 10, 10, 5, theme.ok, "", theme), t("a message in flight")], ...kernel.signs().slice(1)];
+  const whole = (share) => percent(share);
+  const noisy = ({ config }) => config?.privacy?.protection === "noise"; // without noise there is no epsilon, though older engines recorded 0
+  const metrics = (system) => kernel.metrics(system, { accuracy: whole, worst_label: whole, traffic: trafficWords })
+    .map((metric) => (metric.gauge === "epsilon" ? { ...metric, in: noisy } : metric));
+  return { metrics, ...standingOf(kernel), Told, Beside: DigitPad, hands, signs };
+}
+
+export const fieldLabels = () => ({
+  accuracy: t("accuracy"), before_attack: t("before the attack"), by_label: t("by digit"), curve: t("learning curve"),
+  directions: t("directions"), energy_j: t("energy (J)"), examples: t("examples"), fingerprint: t("fingerprint"),
+  labels: t("examples by digit"), lied_from: t("lied from round"), model: t("model"), norm: t("length"), picked: t("picked"),
+  scale: t("factor"), sent_bytes: t("bytes sent"), weights: t("weights"),
+});

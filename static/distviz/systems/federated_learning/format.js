@@ -1,0 +1,58 @@
+// What the nodes of a federation do and hold, in the reader's language.
+
+import { number, percent, three } from "../../lib/format.js";
+import { t } from "../../lib/text.js";
+import { mainDigits } from "./federation.js";
+
+/** See `activityOf` in systems/federated_learning/federation.js. */
+export function activityWord(activity) {
+  return {
+    down: () => t("crashed"), paused: () => t("paused"), removed: () => t("removed"), dropped: () => t("gave up"), late: () => t("late"),
+    keys: () => t("key setup"), training: () => t("training"), sending: () => t("sending"), answered: () => t("delivered"), ignored: () => t("ignored"),
+    asked: () => t("picked"), idle: () => t("idle"),
+  }[activity]();
+}
+
+/** What a client does, and whether it lies. */
+export function clientState({ activity, lies }) {
+  return lies ? [t("lying"), activityWord(activity)].join(t(", ")) : activityWord(activity);
+}
+
+/** How many examples a client holds, and of which digits. */
+export function holdingWords({ labels = [] }) {
+  const count = number(labels.reduce((sum, one) => sum + one, 0));
+  const main = mainDigits(labels);
+  const digits = (main.length ? main : labels.flatMap((held, digit) => (held ? [digit] : []))).join(t(", "));
+  if (main.length) return t("{count} examples, mostly of {digits}", { count, digits });
+  return labels.every(Boolean) ? t("{count} examples of all digits", { count }) : t("{count} examples of {digits}", { count, digits });
+}
+
+/** Where an update pointed, and what came of it. */
+export function updateWords({ x, y, norm, weight }) {
+  const angle = number((Math.abs(Math.atan2(y, x)) * 180) / Math.PI);
+  return t("length {length}, {angle}° from the majority, {share} of the step", { length: three(norm), angle, share: percent(weight) });
+}
+
+/** What the server is doing. */
+export function serverState({ server, held: { phase, picked, answered } }) {
+  if (server.state !== "up") return activityWord(server.state);
+  const words = {
+    keys: () => t("key exchange"), shares: () => t("key exchange"), unmasking: () => t("unmasking"), done: () => t("done"), spent: () => t("budget spent"),
+  };
+  return words[phase]?.() ?? (picked.length ? t("{answered} of {picked} in", { answered: number(answered.length), picked: number(picked.length) }) : t("idle"));
+}
+
+/** The round that is under way, else the last one. */
+export function roundShown({ held: { phase, round } }) {
+  return ["keys", "shares", "training", "unmasking"].includes(phase) ? round + 1 : round;
+}
+
+/** "52 kB", "1.04 MB". */
+export function trafficWords(kilobytes) {
+  return kilobytes < 1000 ? `${three(kilobytes)} kB` : `${three(kilobytes / 1000)} MB`;
+}
+
+/** "2.1 of 8", or "2.1" where there is no budget. */
+export function privacyWords(epsilon, budget) {
+  return budget ? t("{done} of {all}", { done: three(epsilon), all: three(budget) }) : three(epsilon);
+}

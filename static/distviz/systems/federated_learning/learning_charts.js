@@ -1,0 +1,160 @@
+// The charts of a federation: accuracy round by round, accuracy digit by digit, and where the updates of a round point.
+
+import { roundRect } from "../../lib/canvas.js";
+import { number, percent, roundStep } from "../../lib/format.js";
+import { t } from "../../lib/text.js";
+import { DIGITS } from "./digit_model.js";
+import { hasFallen, weakestOf } from "./federation.js";
+import { arrowHead } from "../../marks/arrow.js";
+import { caption, fits } from "./caption.js";
+import { CanvasPen } from "../../marks/pen.js";
+import { drawWire } from "../../marks/wire.js";
+
+const ROOMY_FROM = 150; // of a chart's height
+const POOR = 0.5;
+const FOOT = 18;
+
+/** The colour of a digit, the same in the charts and on the clients. */
+export function digitColour(theme, digit) {
+  return [...theme.hues, theme.accent, theme.ink2][digit];
+}
+
+/** Write a chart's title; returns the box that is left for the chart. */
+function titled(context, { x, y, width, height }, titles, theme, taken = 0) {
+  const roomy = height >= ROOMY_FROM;
+  const style = { size: roomy ? 14 : 12, weight: 620, colour: theme.ink, room: width - taken };
+  const head = roomy ? 38 : 22;
+  caption(context, titles.find((title) => fits(context, title, theme, style)) ?? titles.at(-1), x, y + head / 2 - 3, theme, style);
+  return { x, y: y + head, width, height: height - head - FOOT, roomy };
+}
+
+/** The accuracy after each round, that of the weakest digit below it, and where the attack began. */
+export function drawRounds(context, box, federation, theme) {
+  const { held: { curve, rounds }, last, before } = federation;
+  const roomy = box.height >= ROOMY_FROM;
+  const colour = hasFallen(federation) ? theme.failed : theme.accent;
+  const taken = caption(context, percent(last.accuracy), box.x + box.width, box.y + (roomy ? 16 : 9), theme, { size: roomy ? 32 : 18, weight: 700, colour, align: "right" });
+  const area = titled(context, box, [t("Accuracy by round"), t("Accuracy")], theme, taken + 6);
+  const plot = { ...area, x: area.x + 28, width: area.width - 34 };
+  const most = Math.max(1, rounds, last.round);
+  const at = (round, share) => [plot.x + (plot.width * round) / most, plot.y + plot.height * (1 - share)];
+  const pen = new CanvasPen(context, theme);
+  drawAxes(pen, plot, most, at, before ? at(before.round, 0)[0] : -Infinity);
+  if (!curve.length) return;
+  const line = curve.flatMap(({ round, accuracy }) => at(round, accuracy));
+  pen.poly([...at(0, 0), ...line, ...at(last.round, 0)], theme.accent, 0.1);
+  drawWire(context, curve.flatMap((one) => at(one.round, weakestOf(one).share)), theme.ink3, 1.5, [4, 3]);
+  if (before) drawAttack(pen, at(before.round, 1)[0], plot);
+  drawWire(context, line, theme.accent, roomy ? 3.5 : 2.5);
+  pen.ring(...line.slice(-2), roomy ? 5.5 : 4, theme.surface, 1.5, colour);
+  if (roomy && plot.width > 220 && last.round > 0) nameWeakest(context, at(last.round, weakestOf(last).share), at(last.round, last.accuracy)[1], plot, theme);
+}
+
+/** `attack`: the place of its name among those of the rounds. */
+function drawAxes(pen, plot, most, at, attack) {
+  const { context, theme } = pen;
+  for (const share of plot.height >= 50 ? [0, 0.5, 1] : [0, 1]) {
+    const [, y] = at(0, share);
+    pen.line(plot.x, y, plot.x + plot.width, y, share ? theme.line : theme.line2);
+    caption(context, number(100 * share), plot.x - 6, y, theme, { size: 11, colour: theme.ink3, align: "right" });
+  }
+  const step = Math.max(1, roundStep(most, plot.width / 48));
+  for (let round = step; round <= most; round += step) {
+    const [x] = at(round, 0);
+    if (Math.abs(x - attack) > 34) caption(context, number(round), x, plot.y + plot.height + 11, theme, { size: 11, colour: theme.ink3, align: "center" });
+  }
+}
+
+function drawAttack(pen, x, plot) {
+  const { context, theme } = pen;
+  pen.line(x, plot.y, x, plot.y + plot.height, theme.failed, 1.5, 1, [3, 3]);
+  caption(context, t("attack"), Math.min(x, plot.x + plot.width - 16), plot.y + plot.height + 11, theme, { weight: 700, colour: theme.failed, align: "center" });
+}
+
+/** Behind the end of its line while there is room, else below or above it; `other`: the height of the other line's end. */
+function nameWeakest(context, [x, y], other, plot, theme) {
+  const low = y > plot.y + plot.height - 24;
+  const behind = x < plot.x + plot.width - 90;
+  if (low && y - other < 24) return;
+  const down = low ? -10 : behind ? 5 : 17;
+  new CanvasPen(context, theme).text(x + (behind ? 9 : 0), y + down, t("weakest digit"), { size: 11, colour: theme.ink3, align: behind ? "left" : "right", halo: theme.surface });
+}
+
+/** A bar for each digit: how many of its test examples the model reads correctly. */
+export function drawLabels(context, box, { last }, theme) {
+  const plot = titled(context, box, [t("Accuracy by digit"), t("By digit")], theme);
+  const pen = new CanvasPen(context, theme);
+  const pitch = plot.width / DIGITS.length;
+  const width = pitch * 0.84;
+  for (const digit of DIGITS) {
+    const share = last.by_label[digit] ?? 0;
+    const [x, middle] = [plot.x + digit * pitch, plot.x + digit * pitch + width / 2];
+    const top = plot.y + plot.height * (1 - share);
+    const poor = last.round > 0 && share < POOR;
+    pen.rect(x, plot.y, width, plot.height, poor ? theme.failedSoft : theme.stoppedSoft, 1, 3);
+    if (share > 0) pen.rect(x, top, width, plot.height * share, digitColour(theme, digit), 1, 3);
+    caption(context, String(digit), middle, plot.y + plot.height + 11, theme, { size: plot.roomy && pitch >= 18 ? 16 : 12, weight: 700, colour: poor ? theme.failed : theme.ink, align: "center" });
+    const value = number(100 * share);
+    const styles = poor ? [{ size: 14, weight: 700 }, { size: 11, weight: 700 }] : [{ size: 11, weight: 600 }, { size: 11, weight: 400 }];
+    const style = last.round > 0 && pitch >= 18 && styles.find((one) => fits(context, value, theme, { ...one, room: width + 0.5 }));
+    if (style) caption(context, value, middle, top + (poor ? -9 : 9), theme, { ...style, colour: poor ? theme.failed : theme.surface, align: "center" });
+  }
+}
+
+/** The colour of a client's update: a liar's stands out, and one that the server ignored is pale. */
+export function updateColour({ lies, update }, theme) {
+  return lies ? theme.failed : update.kept ? theme.ok : theme.stopped;
+}
+
+/** An arrow from x, y by dx, dy; dashed where the update was ignored. */
+export function drawArrow(pen, [x, y], [dx, dy], colour, width, { dashed = false, alpha = 1 } = {}) {
+  const long = Math.hypot(dx, dy);
+  if (long < 2) return pen.ring(x, y, width, colour, 0, colour);
+  const head = Math.min(2 + 1.3 * width, long / 2.2);
+  const shaft = 1 - (1.4 * head) / long;
+  pen.line(x, y, x + dx * shaft, y + dy * shaft, colour, width, alpha, dashed ? [3, 2.5] : null);
+  return arrowHead(pen, x, y, x + dx, y + dy, head, colour, alpha);
+}
+
+/** Where the arrows of a round begin and end in `plot`: {origin, reach(update) -> [dx, dy]}. They are as long as the root of their lengths,
+ *  so that honest ones can be seen beside a liar's. */
+export function fanOf(updates, plot) {
+  const rooted = ({ x, y }) => [x, -y].map((part) => part / (Math.sqrt(Math.hypot(x, y)) || 1));
+  const ends = [[0, 0], ...updates.map(rooted)];
+  const [[left, right], [top, bottom]] = [0, 1].map((axis) => [Math.min, Math.max].map((end) => end(...ends.map((one) => one[axis]))));
+  const scale = Math.min(plot.width / (right - left || 1e-9), plot.height / (bottom - top || 1e-9));
+  return {
+    origin: [plot.x + (plot.width - scale * (left + right)) / 2, plot.y + (plot.height - scale * (top + bottom)) / 2],
+    reach: (update) => rooted(update).map((part) => part * scale),
+  };
+}
+
+/** The updates of the last round as arrows, and the step that the server made of them. `marked`: ids of clients to be pointed out. */
+export function drawDirections(context, box, { held: { step }, last, clients }, marked, theme) {
+  const plot = titled(context, box, [t("Updates of round {round}", { round: number(last.round) }), t("Updates")].slice(last.round ? 0 : 1), theme);
+  roundRect(context, plot.x, plot.y, plot.width, plot.height, 6);
+  context.fillStyle = theme.ground;
+  context.fill();
+  const sent = clients.filter(({ update }) => update).sort((a, b) => a.lies - b.lies);
+  const middle = [plot.x + plot.width / 2, plot.y + plot.height / 2];
+  if (!sent.length) return void caption(context, last.round ? t("hidden by masks") : t("none yet"), ...middle, theme, { colour: theme.ink3, align: "center", room: plot.width - 4 });
+  const pen = new CanvasPen(context, theme);
+  const { origin, reach } = fanOf([...sent.map(({ update }) => update), ...(step ? [step] : [])], { x: plot.x + 10, y: plot.y + 8, width: plot.width - 20, height: plot.height - 16 });
+  const one = (client, width, alpha) => drawArrow(pen, origin, reach(client.update), updateColour(client, theme), width, { dashed: !client.update.kept, alpha });
+  const pointed = sent.filter(({ node }) => marked.includes(node.id));
+  for (const client of sent) one(client, client.lies ? 2.2 : 1.5, pointed.length ? 0.25 : 0.8);
+  if (step) drawArrow(pen, origin, reach(step), theme.ink, plot.roomy ? 4.5 : 3);
+  for (const client of pointed) one(client, 3, 1);
+  return drawDirectionsKey(pen, plot, sent.some(({ lies }) => lies));
+}
+
+function drawDirectionsKey(pen, plot, lying) {
+  const { context, theme } = pen;
+  const y = plot.y + plot.height + 11;
+  let { x } = plot;
+  for (const [word, colour, width] of [[t("server"), theme.ink, 3], lying && [t("liar"), theme.failed, 2], [t("client"), theme.ok, 1.5]].filter(Boolean)) {
+    if (!fits(context, word, theme, { size: 11, room: plot.x + plot.width - x - 17 })) return;
+    drawArrow(pen, [x, y], [14, 0], colour, width);
+    x += 24 + caption(context, word, x + 17, y, theme, { size: 11, colour: theme.ink2 });
+  }
+}

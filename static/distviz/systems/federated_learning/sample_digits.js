@@ -1,0 +1,37 @@
+// The ten digits as a hand draws them, for those who do not draw: strokes through points on a paper of 100 x 100.
+
+const SAMPLES = [
+  "50,12 31,24 25,54 34,82 52,88 69,73 74,43 64,18 47,13",
+  "40,26 54,12|54,12 53,50 52,88",
+  "28,30 39,14 60,13 69,30 56,55 26,85|26,85 50,84 77,85",
+  "29,21 48,12 66,22 61,40 44,48|44,48 66,55 71,73 52,88 28,80",
+  "58,12 23,64|23,64 79,64|61,13 61,88",
+  "71,13 34,14|34,14 31,45|31,45 52,40 69,53 68,77 48,88 28,80",
+  "63,13 42,25 29,55 34,82 53,88 69,72 61,53 43,53 31,65",
+  "25,15 76,15|76,15 58,50 43,88",
+  "64,21 48,12 32,25 42,43 64,60 68,78 48,88 31,77 39,57 60,40 64,21",
+  "68,24 52,12 32,21 32,42 52,47 70,33|69,22 70,58 58,84 33,86",
+];
+const BETWEEN = 6; // points from one given point to the next
+
+/** The strokes of a digit, as systems/federated_learning/handwriting.js takes them. */
+export function sampleOf(digit) {
+  return strokesOf(SAMPLES[digit]);
+}
+
+/** "x,y x,y ...|x,y ...": a smooth stroke through each run of points. */
+export function strokesOf(text) {
+  return text.split("|").map((stroke) => smooth(stroke.split(" ").map((point) => point.split(",").map(Number))));
+}
+
+/** A Catmull-Rom spline. */
+function smooth(points) {
+  const at = (place) => points[Math.max(0, Math.min(points.length - 1, place))];
+  return Array.from({ length: (points.length - 1) * BETWEEN + 1 }, (_, step) => {
+    const [place, s] = [Math.floor(step / BETWEEN), (step % BETWEEN) / BETWEEN];
+    return [0, 1].map((axis) => {
+      const [a, b, c, d] = [-1, 0, 1, 2].map((more) => at(place + more)[axis]);
+      return b + (s * (c - a + s * (2 * a - 5 * b + 4 * c - d + s * (3 * (b - c) + d - a)))) / 2;
+    });
+  });
+}

@@ -1,0 +1,67 @@
+// A small picture of a federation: clients with the kind of data that they hold, on both sides of their server, and what will happen to them.
+
+import { html } from "../../lib/html.js";
+import { Timeline, dice, toneOf } from "../../gallery/thumbnail_actors.js";
+
+const WIDTH = 320;
+const HEIGHT = 120;
+const SHOWN = 20;
+const CARD = [26, 24];
+const PITCH = 30;
+const SERVER = { x: WIDTH / 2, y: 56, width: 64, height: 16 };
+const DIGITS = Array.from({ length: 10 }, (_, digit) => digit);
+
+/** `card`: {key, nodes: [{id, role}], config, actions, duration_s}. */
+export function Sketch({ card }) {
+  const chance = dice(card.key ?? "");
+  const hurt = new Map((card.actions ?? []).map(({ target, kind }) => [target, { attack: "lying", pace: "slow" }[kind] ?? toneOf(kind)]));
+  const clients = clientsOf(card, hurt);
+  const roads = clients.map(({ x, y }) => roadTo(x, y));
+  return html`<svg viewBox="0 0 ${WIDTH} ${HEIGHT}" focusable="false">
+    ${roads.map((road) => html`<path class="sketch-road" d=${road} />`)}
+    <g class="sketch-moving">${roads.filter((_, place) => place % 3 === 0).map((road) => html`<circle class="sketch-request" r="2.6">
+      <animateMotion path=${road} dur="1.8s" begin="-${(1.8 * chance()).toFixed(2)}s" repeatCount="indefinite" /></circle>`)}</g>
+    <g class="sketch-server ${hurt.get("server-0") ?? ""}">
+      <rect x=${SERVER.x - SERVER.width / 2} y=${SERVER.y - SERVER.height / 2} width=${SERVER.width} height=${SERVER.height} rx="5" />
+      <text x=${SERVER.x} y=${SERVER.y + 3} text-anchor="middle">${DIGITS.join("")}</text></g>
+    ${clients.map((client) => html`<${Client} ...${client} shares=${sharesOf(card.config.data ?? {}, client, chance)} />`)}
+    ${card.actions?.length > 0 && html`<${Timeline} card=${card} />`}
+  </svg>`;
+}
+
+/** Liars are the first clients and stragglers the last: of too many, both ends are shown. */
+function clientsOf({ nodes = [], config: { attack, devices } }, hurt) {
+  const all = nodes.filter(({ role }) => role === "client").map(({ id }, place, { length }) => {
+    const straggles = place >= length - (devices?.stragglers ?? 0);
+    return { straggles, tone: hurt.get(id) ?? (place < attack?.attackers ? "lying" : straggles ? "slow" : "") };
+  });
+  const shown = all.length > SHOWN ? [...all.slice(0, SHOWN / 2), ...all.slice(-SHOWN / 2)] : all;
+  const upper = Math.ceil(shown.length / 2);
+  return shown.map((client, place) => {
+    const [at, count, y] = place < upper ? [place, upper, 19] : [place - upper, shown.length - upper, 93];
+    return { ...client, x: WIDTH / 2 + (at - (count - 1) / 2) * PITCH, y };
+  });
+}
+
+function roadTo(x, y) {
+  const side = Math.sign(y - SERVER.y);
+  const [fromX, fromY, untilY] = [SERVER.x + (x - SERVER.x) / 5, SERVER.y + (side * SERVER.height) / 2, y - (side * CARD[1]) / 2];
+  return `M${fromX} ${fromY}C${fromX} ${(fromY + untilY) / 2} ${x} ${(fromY + untilY) / 2} ${x} ${untilY}`;
+}
+
+/** Bars from 0 to 1 that are typical of the split; those of the run itself are not known before it. */
+function sharesOf({ split, shards = 2, digit: rare = 9 }, { straggles }, chance) {
+  if (split === "dirichlet") return DIGITS.map(() => chance() ** 3);
+  if (split === "late_label") return DIGITS.map((digit) => (digit === rare ? Number(straggles) : 0.3 + 0.2 * chance()));
+  if (split !== "shards") return DIGITS.map(() => 0.45 + 0.25 * chance());
+  const held = Array.from({ length: shards }, () => Math.floor(10 * chance()));
+  return DIGITS.map((digit) => Number(held.includes(digit)));
+}
+
+function Client({ x, y, tone, shares }) {
+  const [left, floor] = [x - 9, y + CARD[1] / 2 - 3];
+  return html`<g class="sketch-server ${tone === "lying" ? "failed" : tone}">
+    <rect x=${x - CARD[0] / 2} y=${y - CARD[1] / 2} width=${CARD[0]} height=${CARD[1]} rx="4" />
+    ${shares.map((share, digit) => share > 0.02
+      && html`<line x1=${left + 2 * digit} x2=${left + 2 * digit} y1=${floor} y2=${(floor - 17 * share).toFixed(1)} stroke="var(--hue-${digit % 8})" stroke-width="1.8" />`)}</g>`;
+}

@@ -1,0 +1,10 @@
+// The stage of a load balancer.
+
+import { traffic } from "./adapter_traffic.js";
+import { withOwn } from "../../stage/adapters.js";
+import { start as begin } from "../../stage/stage.js";
+
+/** `own`: the module of the system's own file, if there is one. */
+export function start(root, data, own) {
+  begin(root, data, withOwn(traffic, own));
+}

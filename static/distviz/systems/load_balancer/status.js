@@ -1,0 +1,94 @@
+// The status line of a load balancer: requests that fail or hang, queues that grow, and the servers that are to blame.
+
+import { number, three } from "../../lib/format.js";
+import { DEGRADED, FAILED, HEALTHY, OUTAGE, byLane, cause, finding, named, statusOf } from "../../lib/status.js";
+import { t, tn } from "../../lib/text.js";
+import { frame } from "../../trace/frame.js";
+import { lastSample } from "../../trace/gauges.js";
+import { latched, progressAt, switched, windowOf } from "../../trace/progress.js";
+import { isServed } from "../../results/service.js";
+import { REQUESTS, fewFailures, serviceFindings } from "../../stage/standing.js";
+
+const LONG = 10; // queued requests for each slot of one server; half as many for each slot of all
+
+const rows = ({ tables: { samples } }) => Array.from(samples.t_ns, (t_ns, row) => [t_ns, samples.ok[row], samples.failed[row], samples.in_system?.[row] ?? 0, 1e6 * samples.mean_ms?.[row]]);
+
+/** See adapters.js. At the end the verdict on the whole run leads, unless the state is worse. */
+export function standing(lane, t_ns, { duration_ns }) {
+  const { run, store } = lane;
+  const { summary } = run;
+  const now = frame(store, t_ns);
+  if (!now) return null;
+  const progress = progressAt(lane, { rows }, t_ns);
+  const byAction = ({ id }) => [...run.actions ?? [], ...run.journal ?? []].some(({ kind, target, at_ns }) => kind === "pause" && target === id && at_ns <= t_ns);
+  const faults = faultsOf(now, byAction);
+  const trouble = [...unavailable(now, byAction), ...serviceFindings(store, t_ns, progress, faults.length > 0, REQUESTS), backlog(store, now)].filter(Boolean);
+  const status = statusOf([
+    ...trouble, ...(trouble.length ? faultsOf(now, () => true) : faults),
+    finding(HEALTHY, t("{rate} requests a second, {count} queued", { rate: three(now.rate_per_s), count: number(now.queued) }), { ifHealthy: trouble.length > 0 }),
+    fewFailures(progress, REQUESTS),
+  ]);
+  if (t_ns < duration_ns || !summary || status.level > (isServed(summary) ? HEALTHY : FAILED)) return status;
+  const words = summary.stable ? summary.service ?? summary.stability : summary.stability;
+  return { ...statusOf([finding(isServed(summary) ? HEALTHY : FAILED, words)]), words };
+}
+
+function unavailable({ servers, balancers }, counts) {
+  const noneUp = (nodes) => !nodes.some((node) => node.state === "up" || node.state === "draining" || (node.state === "paused" && !counts(node)));
+  return [noneUp(balancers) && finding(OUTAGE, t("no load balancer is running")), noneUp(servers) && finding(OUTAGE, t("no server is running"))];
+}
+
+/** `counts(node)`: whether its pause is worth naming. Those of a garbage collector come and go, and matter only if requests suffer. */
+function faultsOf({ servers, balancers }, counts) {
+  const some = (nodes, fits, words, remedy) => {
+    const those = nodes.filter(fits);
+    return those.length > 0 && cause(words(those.length, { nodes: named(those) }), remedy?.(those[0].id));
+  };
+  const restart = (node) => ({ title: t("Restart {node}", { node }), action: { kind: "restart", target: node } });
+  const all = [...balancers, ...servers];
+  const unnoticed = ({ state, known_down: known }) => state === "down" && known === false;
+  return [
+    some(servers, unnoticed, (count, values) => tn("{nodes} is down but still in rotation", "{nodes} are down but still in rotation", count, values), restart),
+    some(all, (node) => node.state === "down" && !unnoticed(node), (count, values) => tn("{nodes} is down", "{nodes} are down", count, values), restart),
+    some(all, (node) => node.state === "paused" && counts(node), (count, values) => tn("{nodes} is paused", "{nodes} are paused", count, values)),
+    some(servers, ({ state, slow }) => state === "up" && slow > 1, (count, values) => tn("{nodes} is slow", "{nodes} are slow", count, values)),
+    some(servers, ({ state, known_down: out }) => state === "up" && out, (count, values) => tn("{nodes} is out of rotation", "{nodes} are out of rotation", count, values)),
+  ].filter(Boolean);
+}
+
+/** A long queue at one server or at all; an overload from when it grows until it drains. */
+function backlog(store, { t_ns, servers, queue, queued }) {
+  const slots = Math.max(1, servers.reduce((sum, server) => sum + (server.state === "up" ? server.slots : 0), 0));
+  const depth = (queues, all) => Math.max(all / slots / (LONG / 2), ...servers.map((server, place) => (queues[place] ?? 0) / server.slots / LONG));
+  const past = (at_ns) => {
+    const found = lastSample(store, at_ns);
+    if (!found) return { depth: 0, queued: 0 };
+    const { row, samples, servers: columns } = found;
+    const width = columns.queue.length / samples.t_ns.length;
+    return { depth: depth(columns.queue.subarray(row * width, (row + 1) * width), samples.queued[row]), queued: samples.queued[row] };
+  };
+  const window_ns = windowOf(store);
+  const long = latched(store, t_ns, (at_ns) => switched(Math.min(past(at_ns).depth, past(at_ns - window_ns / 2).depth) >= 1 || past(at_ns).depth >= 3, past(at_ns).depth < 0.5));
+  if (!queued || !(long || depth(queue, queued) >= 3)) return null;
+  const growing = latched(store, t_ns, (at_ns) => {
+    const [now, before, earlier, earliest] = [0, 1, 2, 3].map((windows) => past(at_ns - windows * window_ns));
+    const draining = now.queued < 0.6 * earlier.queued || (now.queued < before.queued && before.queued < earlier.queued && earlier.queued < earliest.queued);
+    return switched(now.depth >= 3 && now.queued > before.queued && now.queued > 1.1 * earliest.queued, now.depth < 1.5 || draining);
+  });
+  const place = queue.reduce((most, count, index) => (count > queue[most] ? index : most), 0);
+  const longest = Math.round(queue[place]);
+  const values = { server: servers[place].id, count: number(queued), there: number(longest), others: number(Math.max(0, queued - longest)) };
+  if (servers.length > 1 && longest > queued / 2) {
+    return growing ? finding(FAILED, t("{server} cannot keep up, with {there} requests queued there and {others} elsewhere", values), { label: t("Overload") })
+      : finding(DEGRADED, t("{there} requests are queued at {server} and {others} elsewhere", values));
+  }
+  return growing ? finding(FAILED, t("the servers cannot keep up, with {count} requests queued", values), { label: t("Overload") })
+    : finding(DEGRADED, tn("{count} request is queued", "{count} requests are queued", queued, values));
+}
+
+/** See adapters.js: the failed requests if the lanes differ in them, else the queued ones. */
+export function figures(lanes, t_ns) {
+  const frames = lanes.map(({ store }) => frame(store, t_ns));
+  const differ = frames.some(({ totals }) => totals.failed !== frames[0].totals.failed);
+  return byLane(differ ? t("Failed requests so far") : t("Queued requests"), lanes, (_, place) => number(differ ? frames[place].totals.failed : frames[place].queued));
+}

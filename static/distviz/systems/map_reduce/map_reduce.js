@@ -1,0 +1,177 @@
+// The picture of a MapReduce cluster: tasks as bars in time, a row for each worker, and the pieces that travel between them.
+
+import { number, span } from "../../lib/format.js";
+import { t } from "../../lib/text.js";
+import { arrangeGantt, ganttWay } from "./layout.js";
+import { barOf, drawEnded, drawHead, drawKey, drawRunning, drawScale, drawSquare, headWords, placeOf } from "./gantt.js";
+import { levelOf } from "../../marks/node.js";
+import { Picture as Cards } from "../../pictures/cards.js";
+import { Wires } from "../../pictures/link_layer.js";
+import { beginOf, endedOf, linesOf, masterOf, nameOf, runningOf, spanAt } from "./tasks.js";
+import { figures, jobFindings } from "./status.js";
+
+const LATE = 1.5;
+
+/** The links are there to be travelled: they are drawn only where something is the matter with them. */
+class Ways extends Wires {
+  constructor(plan, ...more) {
+    super(plan.boxes, ...more, { quiet: true });
+    this.plan = plan;
+    this.known = new Map();
+  }
+
+  between(a, b) {
+    const key = a < b ? `${a}/${b}` : `${b}/${a}`;
+    if (!this.known.has(key)) this.known.set(key, ganttWay(this.plan, Math.min(a, b), Math.max(a, b), this.area));
+    return this.known.get(key);
+  }
+}
+
+/** As the picture of any actor system, where there are too many workers for rows. */
+export class Picture extends Cards {
+  place(nodes) {
+    this.plan = nodes.some(({ fields }) => Array.isArray(fields.ended)) ? arrangeGantt(nodes, this.width, this.height) : null;
+    return this.plan ? this.plan.boxes : super.place(nodes);
+  }
+
+  wire(nodes) {
+    return this.plan ? new Ways(this.plan, nodes, this.talk, [this.width, this.height]) : super.wire(nodes);
+  }
+
+  know({ nodes, t_ns }) {
+    this.#learn(nodes);
+    if (this.plan) this.span = spanAt(t_ns - this.plan.chart.from_ns);
+  }
+
+  #learn(nodes) {
+    if (this.seen === nodes && this.seenIn === this.plan) return; // a resize or a new theme makes a new plan for the same nodes
+    Object.assign(this, { seen: nodes, seenIn: this.plan });
+    this.lost = masterOf(nodes)?.fields.lost ?? [];
+    if (!this.plan) return;
+    this.ended = endedOf(nodes);
+    const over = new Set(this.ended.map(({ attempt }) => attempt));
+    this.running = runningOf(nodes).filter(({ attempt }) => !over.has(attempt));
+    this.plan.chart.from_ns = beginOf([...this.ended, ...this.running]);
+    this.lines = linesOf([...this.ended.map((one) => ({ ...one, until: one.until_ns })), ...this.running.map((one) => ({ ...one, until: Infinity }))]);
+  }
+
+  particulars({ id, role }) {
+    return role === "worker" ? { lost: this.lost.includes(id) } : {};
+  }
+
+  reachOf(box, place) {
+    return this.plan?.rows.has(place) ? 1.5 : super.reachOf(box, place);
+  }
+
+  drawOne(context, box, view, place) {
+    if (this.plan?.rows.has(place)) drawHead(context, box, view, this.theme);
+    else if (view.node.role === "worker" && levelOf(box) === "cell") drawSquare(context, box, view, this.theme);
+    else super.drawOne(context, box, view, place);
+  }
+
+  underSign() {
+    return this.plan ? `${this.plan.chart.from_ns}/${this.span}/${this.ended.length}/${this.lost.join()}/${this.lines.most.map}/${this.lines.most.reduce}` : "";
+  }
+
+  drawUnder(context, shown, marked) {
+    if (!this.plan) return super.drawUnder(context, shown, marked);
+    drawScale(context, this.plan, this.span, this.theme);
+    drawKey(context, this.plan, this.theme);
+    for (const one of this.ended) {
+      const box = this.#barAt(shown.index, one, one.until_ns);
+      if (box) drawEnded(context, box, one, one.how === "done" && nameOf(one.attempt).kind === "map" && this.lost.includes(one.worker), this.theme);
+    }
+    return this.wires.draw(context, shown, marked, this.theme);
+  }
+
+  /** What runs changes all the time, and is drawn with the messages. */
+  drawTimers(context, shown, timers) {
+    if (!this.plan) return super.drawTimers(context, shown, timers);
+    const { chart } = this.plan;
+    const late = lateOnes(this.ended, this.running, shown.t_ns);
+    for (const one of this.running) {
+      const box = this.#barAt(shown.index, one, shown.t_ns);
+      if (box) drawRunning(context, box, one.state === "up" ? placeOf(chart, this.span, one.until_ns) : 0, one, late.has(one.attempt), this.theme);
+    }
+    context.fillStyle = this.theme.ink2;
+    context.fillRect(placeOf(chart, this.span, shown.t_ns) - 0.75, chart.y - 6, 1.5, chart.height + 8);
+    return undefined;
+  }
+
+  #barAt(index, { attempt, worker, since_ns: since }, until_ns) {
+    const row = this.plan.rows.get(index.get(worker));
+    if (!row) return null;
+    const x = placeOf(this.plan.chart, this.span, since);
+    return { x, width: Math.max(2, placeOf(this.plan.chart, this.span, until_ns) - x - 1), ...barOf(row, attempt, this.lines) };
+  }
+
+  /** What is at a point: as `Cards.hit`, or {node, attempt} in a worker's row. */
+  hit(x, y, shown, reach = 8) {
+    const found = super.hit(x, y, shown, reach);
+    if (found || !this.plan || !shown || x < this.plan.chart.x) return found;
+    const inside = (box) => box && x >= box.x && x <= box.x + box.width && y >= box.y && y <= box.y + box.height;
+    const one = [...this.running, ...this.ended].find((some) => inside(this.#barAt(shown.index, some, some.how ? some.until_ns : shown.t_ns)));
+    return one ? { node: one.worker, attempt: one.attempt } : null;
+  }
+
+  tip({ node, attempt }, shown) {
+    const place = shown.index.get(node);
+    if (!this.plan?.rows.has(place)) return null;
+    if (!attempt) return `${node}: ${headWords(shown.nodes[place], [], this.lost.includes(node))}`;
+    const over = this.ended.find((one) => one.attempt === attempt);
+    const since = (over ?? this.running.find((one) => one.attempt === attempt))?.since_ns ?? shown.t_ns;
+    const { task, nth } = nameOf(attempt);
+    const told = { task, nth: number(nth + 1), time: span((over?.until_ns ?? shown.t_ns) - since), how: howWords(over?.how) };
+    return t("{task}, attempt {nth}: {how}, {time}", told);
+  }
+}
+
+function howWords(how) {
+  const words = { done: () => t("done"), killed: () => t("stopped, another one was first"), failed: () => t("failed"), lost: () => t("lost") };
+  return words[how]?.() ?? t("running");
+}
+
+/** Attempts that run much longer than those took that are done, or will: the others wait for them. */
+function lateOnes(ended, running, t_ns) {
+  const late = new Set();
+  for (const kind of ["map", "reduce"]) {
+    const took = ended.filter(({ how, attempt }) => how === "done" && nameOf(attempt).kind === kind).map(({ since_ns: since, until_ns: until }) => until - since);
+    if (!took.length) continue;
+    const usual = took.reduce((sum, one) => sum + one, 0) / took.length;
+    for (const { attempt, since_ns: since, until_ns: until, phase } of running) {
+      if (nameOf(attempt).kind === kind && phase !== "copy" && Math.max(t_ns, until) - since > LATE * usual) late.add(attempt);
+    }
+  }
+  return late;
+}
+
+/** How far the job is, and for whom it waits; see stage/adapters.js. */
+export function headline({ nodes, t_ns, gauges }) {
+  const master = masterOf(nodes);
+  if (!master) return [];
+  const { fields } = master;
+  const copies = Number.isFinite(gauges.copies) ? gauges.copies : fields.copies;
+  const running = runningOf(nodes).filter(({ state }) => state === "up");
+  const ended = endedOf(nodes);
+  const late = [...lateOnes(ended, running, t_ns)].filter((attempt) => !ended.some((one) => one.attempt === attempt));
+  const share = (done, all) => t("{done} of {all}", { done: number(done), all: number(all) });
+  return [
+    { key: "maps", title: t("maps"), value: share(gauges.maps_done, fields.maps) },
+    { key: "reducers", title: t("reducers"), value: share(gauges.reduces_done, fields.reduces) },
+    copies > 0 && { key: "copies", title: t("backup copies"), value: number(copies) },
+    late.length > 0 && late.length < 4 && { key: "late", title: t("late"), value: late.map((attempt) => nameOf(attempt).task).join(t(", ")), tone: "warn", hint: t("These tasks take much longer than others did.") },
+    fields.phase === "done" && { key: "job", title: t("job"), value: t("done"), tone: "busy" },
+    fields.phase === "failed" && { key: "job", title: t("job"), value: t("failed"), tone: "bad" },
+    master.state !== "up" && { key: "master", title: t("master"), value: t("none running"), tone: "bad" },
+  ].filter(Boolean);
+}
+
+/** See stage/adapters.js. */
+export function adapt() {
+  return { findings: jobFindings(lateOnes), figures };
+}
+
+export const fieldLabels = () => ({
+  ailment: t("ailment"), job: t("job"), maps: t("maps"), maps_done: t("maps done"), outputs: t("outputs"), reduce: t("reduce"),
+  reduces: t("reducers"), reduces_done: t("reducers done"), slowness: t("slowness"),
+});

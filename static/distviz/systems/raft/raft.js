@@ -1,0 +1,31 @@
+// The stage of Raft: the usual picture, and a status line about leaders and quorums.
+
+import { OUTAGE, finding } from "../../lib/status.js";
+import { t } from "../../lib/text.js";
+import { leaderFindings } from "../consensus/status.js";
+
+/** The members as the leader has them; without a leader, as the server with the newest configuration has them. */
+function voters(servers, leader) {
+  const [newest] = servers.filter(({ fields }) => fields.members?.length).sort((a, b) => b.fields.members_index - a.fields.members_index);
+  const members = (leader ?? newest)?.fields.members;
+  return members ? servers.filter(({ id }) => members.includes(id)) : servers;
+}
+
+const findings = leaderFindings({
+  leads: ({ standing }) => standing === "leader",
+  round: ({ term }) => term,
+  voters,
+  used: ({ log, snapshot }) => log?.length > 0 || snapshot?.last_index > 0,
+  numbered: (node, term) => t("{node} (term {term})", { node, term }),
+  contested: (term) => finding(OUTAGE, t("elections keep failing, and term {term} has no leader either", { term }), { label: t("No leader") }),
+});
+
+/** See stage/adapters.js. */
+export function adapt() {
+  return { findings };
+}
+
+export const fieldLabels = () => ({
+  last_applied: t("last applied"), match_index: t("match index"), members_index: t("members index"), next_index: t("next index"),
+  pre_votes: t("pre-votes"),
+});

@@ -1,0 +1,149 @@
+// Partitions of a replicated log, a row each: who keeps it, its records in the hue of their leader's epoch, full up to the high watermark,
+// the place of each consumer, and what is still to be read as a heap.
+
+import { fitText, roundRect, textWidth } from "../../lib/canvas.js";
+import { number } from "../../lib/format.js";
+import { t } from "../../lib/text.js";
+import { hueColour } from "../../marks/hue.js";
+import { queueHeap } from "../../marks/queue.js";
+
+const CHIP = 18;
+const APART = 7; // px of a record that has a gap beside it
+const LONG = 1000; // records to be read that are many
+const READER = 22; // px: a triangle with its number
+
+/** Draw `partitions` (see systems/replicated_log/partitions.js) into `area` (systems/replicated_log/layout.js); each record is `step` px wide; left: how many are not shown. */
+export function drawPartitions(context, area, partitions, { step, left }, theme) {
+  context.clearRect(area.x - 8, area.y - 2, area.width + 16, area.height + 4);
+  context.textBaseline = "middle";
+  partitions.forEach((one, nth) => {
+    const y = area.y + nth * area.row;
+    drawName(context, area, y, one, theme);
+    one.replicas.forEach((broker, place) => drawReplica(context, area.x + area.label + (place + 0.5) * CHIP, y + area.row / 2, broker, one, theme));
+    drawRecords(context, { x: area.x + area.label + area.chips, y: y + 3, width: area.records, height: area.row - 8 }, one, step, theme);
+    drawLag(context, { x: area.x + area.width - area.heap + 8, y: y + 3, width: area.heap - 8, height: area.row - 8 }, one, theme);
+  });
+  drawMeaning(context, area, left, theme);
+}
+
+function drawName(context, { x, row, label }, y, { name, leader }, theme) {
+  context.textAlign = "left";
+  context.font = `600 ${Math.max(11, Math.min(15, row * 0.45))}px ${theme.font}`;
+  context.fillStyle = leader === null ? theme.failed : theme.ink;
+  context.fillText(fitText(context, name, label - 4), x, y + row / 2);
+}
+
+/** The leader is full, who is in sync has a firm edge, who may lead all the same a broken one; the others are struck out. */
+function drawReplica(context, x, y, broker, { leader, epoch, isr, elr }, theme) {
+  const leads = broker === leader;
+  const inSync = isr.includes(broker);
+  const eligible = elr.includes(broker);
+  context.beginPath();
+  context.arc(x, y, 7.5, 0, 2 * Math.PI);
+  if (leads) {
+    context.fillStyle = hueColour(theme, epoch);
+    context.fill();
+  }
+  context.strokeStyle = inSync ? hueColour(theme, epoch) : eligible ? theme.unknown : theme.stopped;
+  context.lineWidth = inSync ? 2 : 1.5;
+  if (eligible) context.setLineDash([3, 2.5]);
+  context.stroke();
+  context.setLineDash([]);
+  context.font = `700 11px ${theme.font}`;
+  context.textAlign = "center";
+  context.fillStyle = leads ? theme.ground : inSync || eligible ? theme.ink : theme.ink3;
+  context.fillText(String(broker), x, y + 0.5);
+  if (inSync || eligible) return;
+  context.beginPath();
+  context.moveTo(x - 6, y + 6);
+  context.lineTo(x + 6, y - 6);
+  context.stroke();
+}
+
+function drawRecords(context, box, { batches, start, end, mark, readers }, step, theme) {
+  const { x, y, width, height } = box;
+  const at = (offset) => x + Math.max(0, Math.min(width, (offset - start) * step));
+  roundRect(context, x, y, width, height, 3);
+  context.fillStyle = theme.sunken;
+  context.fill();
+  for (const { base, records, epoch, kind } of batches) {
+    context.fillStyle = kind === "commit" || kind === "abort" ? theme.ink2 : hueColour(theme, epoch);
+    const each = step >= APART ? 1 : records;
+    for (let offset = base; offset < base + records; offset += each) {
+      context.globalAlpha = offset < mark ? 1 : 0.3;
+      context.fillRect(at(offset), y, Math.max(0.5, at(offset + each) - at(offset) - (step * each >= 3 ? 1 : 0)), height);
+    }
+  }
+  context.globalAlpha = 1;
+  if (start > 0) drawOffset(context, x + (readers.some((reader) => at(reader.at) < x + READER) ? READER : 3), y + height / 2, start, theme);
+  if (end > start) drawMark(context, at(mark), y, height, theme);
+  for (const reader of readers) drawReader(context, at(reader.at), y + height, reader, theme);
+}
+
+/** The high watermark: a line that stands out above and below. */
+function drawMark(context, x, y, height, theme) {
+  context.fillStyle = theme.ink;
+  context.fillRect(x - 1, y - 3, 2.5, height + 5);
+}
+
+function drawReader(context, x, y, { number: reader }, theme) {
+  context.beginPath();
+  context.moveTo(x, y - 6);
+  context.lineTo(x - 6, y + 4);
+  context.lineTo(x + 6, y + 4);
+  context.closePath();
+  context.fillStyle = theme.accent;
+  context.strokeStyle = theme.ground;
+  context.lineWidth = 1.5;
+  context.stroke();
+  context.fill();
+  context.font = `700 11px ${theme.font}`;
+  context.textAlign = "left";
+  context.lineWidth = 3; // so that it can be read on records, too
+  context.strokeText(String(reader), x + 8, y - 1);
+  context.fillStyle = theme.ink;
+  context.fillText(String(reader), x + 8, y - 1);
+}
+
+/** The offset of the first record that is shown, where others were before it. */
+function drawOffset(context, x, y, start, theme) {
+  const words = `… ${number(start)}`;
+  context.font = `600 11px ${theme.font}`;
+  context.textAlign = "left";
+  context.fillStyle = theme.sunken;
+  roundRect(context, x - 1, y - 7, textWidth(context, words) + 6, 14, 3);
+  context.fill();
+  context.fillStyle = theme.ink2;
+  context.fillText(words, x + 2, y + 0.5);
+}
+
+function drawLag(context, box, { readers, lags = readers, lag }, theme) {
+  if (!lags.length) return;
+  context.font = `600 12px ${theme.font}`;
+  const words = number(lag);
+  const room = textWidth(context, words) + 6;
+  context.textAlign = "right";
+  context.fillStyle = lag >= LONG ? theme.failed : theme.ink2;
+  context.fillText(words, box.x + box.width, box.y + box.height / 2);
+  if (box.width - room > 12) queueHeap(context, { ...box, width: box.width - room }, lag, lag >= LONG, theme);
+}
+
+function drawMeaning(context, { x, y, width, height, foot }, left, theme) {
+  if (foot < 16) return;
+  context.font = `400 11px ${theme.font}`;
+  context.textAlign = "left";
+  context.fillStyle = theme.ink3;
+  const signs = t("Circles: full leads, firm is in sync, broken may lead. Line: high watermark. Triangle: a consumer. Heap: still to be read.");
+  const words = left ? `${t("{count} more partitions.", { count: number(left) })} ${signs}` : signs;
+  context.fillText(fitText(context, words, width), x, y + height - 7);
+}
+
+/** A partition in a line, for the pointer. */
+export function partitionWords({ name, leader, epoch, isr, elr, end, mark, lag }) {
+  const values = { name, leader, epoch: number(epoch), isr: isr.join(t(", ")) || t("nobody"), elr: elr.join(t(", ")), end: number(end), mark: number(mark), lag: number(lag) };
+  const parts = [
+    leader === null ? t("{name}: nobody leads", values) : t("{name}: broker {leader} leads epoch {epoch}", values), t("in sync: {isr}", values),
+    elr.length && t("eligible: {elr}", values), t("{end} records, high watermark {mark}", values), lag > 0 && t("{lag} still to be read", values),
+  ];
+  return parts.filter(Boolean).join(t("; "));
+}

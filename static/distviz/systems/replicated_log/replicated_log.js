@@ -1,0 +1,106 @@
+// The picture of a replicated log: cards as ever, and below them the partitions with their records, marks and readers; and how they are.
+
+import { number, three } from "../../lib/format.js";
+import { t } from "../../lib/text.js";
+import { chosen, partitionArea, recordWidth } from "./layout.js";
+import { drawPartitions, partitionWords } from "./marks.js";
+import { refinements } from "../../trace/cluster.js";
+import { groupsOf } from "./consumer_groups.js";
+import { partitionsOf } from "./partitions.js";
+import { Picture as Cards } from "../../pictures/cards.js";
+
+export { adapt } from "./status.js";
+
+const LONG = 1000; // records to be read that are many
+const FOUR_LINES = 240; // px of height for controllers, brokers, producers and consumers, a line each
+
+// The lag is the sum of what the rows of the picture show, also in runs that have their gauges only at samples.
+refinements.set("replicated_log", ({ nodes, gauges }, { config }) => ({
+  gauges() {
+    const lags = partitionsOf(nodes, config).flatMap((partition) => partition.lags);
+    return lags.length ? { ...gauges(), lag: lags.reduce((sum, lag) => sum + lag, 0), lag_max: Math.max(...lags) } : gauges();
+  },
+}));
+
+export class Picture extends Cards {
+  draw(view) {
+    const shown = super.draw(view);
+    if (shown && this.area && (this.told !== shown.nodes || !this.painted.length || this.stale)) this.#drawRows(shown, view.store.config);
+    return shown;
+  }
+
+  cardsOf(nodes) {
+    const partitions = partitionsOf(nodes);
+    const replicas = Math.max(1, ...partitions.map((one) => one.replicas.length));
+    this.area = partitionArea(partitions.length, replicas, this.width, this.height);
+    this.stale = true;
+    return this.system.cards;
+  }
+
+  /** Where the partitions leave little room, producers and consumers stand in one line. */
+  place(nodes) {
+    if (this.room[1] >= FOUR_LINES || this.width >= 560) return super.place(nodes);
+    return super.place(nodes.map((node) => (node.role === "consumer" ? { ...node, role: "producer" } : node)));
+  }
+
+  drawOne(context, box, view, place) {
+    super.drawOne(context, box, { ...view, node: plainNode(view.node) }, place);
+  }
+
+  get room() {
+    return [this.width, this.height - (this.area?.height ?? 0)];
+  }
+
+  #drawRows(shown, config) {
+    const all = partitionsOf(shown.nodes, config);
+    this.rows = chosen(all, this.area.rows);
+    Object.assign(this, { told: shown.nodes, stale: false });
+    const step = recordWidth(this.rows, this.area.records);
+    drawPartitions(this.contexts[1], this.area, this.rows, { step, left: all.length - this.rows.length }, this.theme);
+  }
+
+  /** What is at a point: as `Cards.hit`, or of a partition {node: its leader, partition: its name}. */
+  hit(x, y, shown, reach = 8) {
+    if (!this.area || !shown || y < this.area.y) return super.hit(x, y, shown, reach);
+    const one = this.rows?.[Math.floor((y - this.area.y) / this.area.row)];
+    return one ? { node: `broker-${one.leader ?? one.replicas[0]}`, partition: one.name } : null;
+  }
+
+  tip({ partition }) {
+    const one = partition === undefined ? undefined : this.rows?.find(({ name }) => name === partition);
+    return one ? partitionWords(one) : null;
+  }
+}
+
+/** A node as its card shows it. A broker: which partitions it leads and which groups it coordinates; while it is down, which ones are on its disk. */
+export function plainNode(node) {
+  const { standing: _standing, ...rest } = node.fields;
+  const fields = node.state === "down" ? rest : node.fields; // what it was doing is over
+  if (node.role !== "broker") return { ...node, fields };
+  const { leads = {}, groups = {}, logs = {}, ...others } = fields;
+  const own = (partitions) => Object.keys(partitions).filter((name) => !name.startsWith("__"));
+  const coordinated = Object.keys(groups);
+  const shown = { ...others, leads: own(leads), ...(coordinated.length && { groups: coordinated }) };
+  return { ...node, fields: shown, durable: own(logs).length ? { logs: own(logs) } : {} };
+}
+
+/** How the partitions are; see stage/adapters.js. */
+export function headline({ nodes, gauges }) {
+  if (!partitionsOf(nodes).length) return [];
+  const counted = (key, title, tone, least = 0) => (Number.isFinite(gauges[key]) ? [{ key, title, value: number(gauges[key]), tone: gauges[key] > least ? tone : "" }] : []);
+  return [
+    ...counted("offline", t("offline partitions"), "bad").map((line) => ({ ...line, hint: t("As the controller sees it: a crashed leader counts once it is fenced.") })),
+    ...counted("under_replicated", t("under-replicated"), "warn"),
+    ...counted("lag", t("still to be read"), "warn", LONG),
+    ...(gauges.lag > LONG && gauges.lag_gone_in !== 0 ? [{ key: "lag_gone_in", title: t("caught up"), value: prospect(gauges.lag_gone_in), tone: "" }] : []),
+    ...groupsOf(nodes).filter(({ phase }) => phase !== "Stable").map(({ name, phase }) => ({ key: name, title: name, value: phase, tone: "warn" })),
+  ];
+}
+
+const prospect = (seconds) => (seconds > 0 ? t("in {count} s", { count: three(seconds) }) : t("never at this pace"));
+
+export const fieldLabels = () => ({
+  brokers: t("brokers"), directory: t("directory"), fenced: t("fenced"), generation: t("generation"), groups: t("groups"),
+  high_watermarks: t("high watermarks"), joining: t("joining"), member: t("member"), partitions: t("partitions"),
+  positions: t("positions"), prospective: t("prospective"), registration: t("registration"), starting: t("starting"), voter: t("voter"),
+});

@@ -1,0 +1,62 @@
+// The picture of a replicated store: cards by role, and on each replica the values of its keys, marked where replicas disagree.
+
+import { number } from "../../lib/format.js";
+import { t } from "../../lib/text.js";
+import { copiesText } from "../../marks/value.js";
+import { differs, drawCopies } from "./marks/copies.js";
+import { copiesOf } from "./trace/copies.js";
+import { Picture as Cards } from "../../pictures/cards.js";
+import { Stalenesses } from "./staleness.js";
+import { findings, workloadOf } from "./status.js";
+
+const NAMED_AT_MOST = 4;
+const FIELDS = new Set(["store", "hints"]);
+
+export class Picture extends Cards {
+  know({ nodes }) {
+    if (this.known === nodes) return;
+    const before = this.copies;
+    this.known = nodes;
+    this.copies = new Map([...copiesOf(nodes, copiesText)].map(([id, { keys, hints }]) => {
+      const sign = `${hints}/${keys.map(({ key, text, group }) => `${key} ${text} ${group}`).join()}`;
+      const old = before?.get(id);
+      const draw = (context, area, theme) => drawCopies(context, area, { keys, hints }, theme);
+      return [id, old?.sign === sign ? old : { sign, draw, differs: differs({ keys }), fields: FIELDS }];
+    }));
+  }
+
+  particulars({ id }) {
+    return { copies: this.copies.get(id) };
+  }
+}
+
+/** Where the replicas disagree; see stage/adapters.js. */
+export function headline({ nodes, gauges: { divergent } }) {
+  const copies = copiesOf(nodes, copiesText);
+  if (!copies.size) return [];
+  const keys = divergent > NAMED_AT_MOST ? [] : divergentKeys(nodes, divergent);
+  const hints = [...copies.values()].reduce((sum, one) => sum + one.hints, 0);
+  return [
+    { key: "differ", title: t("keys on which replicas disagree"), tone: divergent > 0 ? "bad" : "", hint: t("Among the replicas that are running."),
+      value: keys.length ? t("{count} ({keys})", { count: number(divergent), keys: keys.join(t(", ")) }) : Number.isFinite(divergent) ? number(divergent) : t("unknown") },
+    ...(hints || nodes.some(({ fields }) => "hints" in fields) ? [{ key: "hints", title: t("hints kept for other replicas"), value: number(hints), tone: hints ? "warn" : "" }] : []),
+  ];
+}
+
+/** The `count` keys that the gauge has counted; none if the stores do not tell which. A missing key counts only at a replica that owns it. */
+function divergentKeys(nodes, count) {
+  const stores = nodes.filter(({ state, fields }) => (state === "up" || state === "paused") && fields.store).map(({ fields }) => fields.store);
+  const keys = [...new Set(stores.flatMap(Object.keys))].sort();
+  const differs = (key, among) => new Set(among.map((store) => JSON.stringify(store[key]))).size > 1;
+  const candidates = [keys.filter((key) => differs(key, stores.filter((store) => key in store))), keys.filter((key) => differs(key, stores))];
+  return candidates.find(({ length }) => length === count) ?? [];
+}
+
+/** See stage/adapters.js. */
+export function adapt(kernel) {
+  return { findings, workload: { ...kernel.workload, of: workloadOf }, ExtraCharts: Stalenesses };
+}
+
+export const fieldLabels = () => ({
+  added: t("added"), contexts: t("contexts"), hints: t("hints"), mended: t("repaired"), mending: t("mending"), repairs: t("repairs"),
+});

@@ -1,0 +1,34 @@
+// The stage of atomic commit: the usual picture, and a status line about participants that are blocked in doubt.
+
+import { number } from "../../lib/format.js";
+import { DEGRADED, OUTAGE, finding, named } from "../../lib/status.js";
+import { t, tn } from "../../lib/text.js";
+import { reachable } from "../consensus/quorum.js";
+import { TRANSACTIONS } from "../consensus/transactions.js";
+
+/** Blocked: in doubt for far longer than a transaction takes, or, in 2PC, without its coordinator after asking the other participants
+ *  has had time to help. 3PC and Paxos Commit decide without the coordinator. */
+function findings({ frame: { t_ns, nodes, cut }, run: { config }, progress: { patience_ns }, service, faults }) {
+  const asking_ns = Math.min(patience_ns, 1.5e6 * config.doubt_timeout_ms);
+  const isBlocked = (node) => Object.entries(node.fields.in_doubt ?? {}).some(([txn, since_ns]) => {
+    const age_ns = t_ns + node.skew_ms * 1e6 - since_ns;
+    const alone = !reachable(node, nodes, cut).some(({ id }) => id === node.fields.branches[txn]?.coordinator);
+    return age_ns >= asking_ns + (alone && config.protocol.name === "two_phase" ? 0 : patience_ns);
+  });
+  const blocked = nodes.filter((node) => node.state === "up" && isBlocked(node));
+  if (!blocked.length) return [...service, ...faults];
+  const who = blocked.length > 2 ? t("{count} participants", { count: number(blocked.length) }) : named(blocked);
+  return [
+    finding(OUTAGE, tn("{nodes} is in doubt and holds its locks", "{nodes} are in doubt and hold their locks", blocked.length, { nodes: who }), { label: t("Blocked") }),
+    ...service.filter(({ level }) => level > DEGRADED), ...faults,
+  ];
+}
+
+/** See stage/adapters.js. */
+export function adapt(kernel) {
+  return { findings, workload: { ...kernel.workload, ...TRANSACTIONS } };
+}
+
+export const fieldLabels = () => ({
+  heuristic: t("heuristic"), in_doubt: t("in doubt"), recovered: t("recovered"), vetoes: t("vetoes"),
+});
