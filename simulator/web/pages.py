@@ -232,7 +232,6 @@ def _stage(request: HttpRequest, who, rows, comparison: Comparison | None):
     t_ns = start_ns(request.GET.get("t"), lanes[0]["duration_ns"])
     return render(request, "stage.html", {
         "title": (together or lanes[0])["title"], "runs": lanes,
-        "main_module": f"stage/stage_{system['kernel']}.js", "own_module": f"systems/{lanes[0]['system']}.js",
         "page_data": data_of(
             request, runs=lanes, comparison=together, system=system, trial=None if comparison else trial(rows[0], system, who),
             loopback=on_loopback(request), system_module=system_module(lanes[0]["system"]), t_ns=t_ns, first=[shown.first_segment(row, t_ns or 0) for row in rows],

@@ -54,7 +54,4 @@ def compare(request: HttpRequest, id: UUID) -> HttpResponse:
 def _stage(request: HttpRequest, thing: Run | Comparison, address: str) -> HttpResponse:
     data = display.data(thing, display.lanes_of(thing))
     data |= {"socket": "/ws/", "t_ns": start_ns(request.GET.get("t"), data["runs"][0]["duration_ns"]), "original": address}
-    return HttpResponse(render_to_string("embed.html", {
-        "title": display.title_of(thing), "page_data": data,
-        "main_module": f"stage/stage_{data['system']['kernel'] if data['system'] else 'traffic'}.js",
-        "own_module": f"systems/{data['runs'][0]['system']}.js"}))
+    return HttpResponse(render_to_string("embed.html", {"title": display.title_of(thing), "page_data": data}))

@@ -1,11 +1,10 @@
 // The gallery: pictures and facts on the cards that the server has written.
 
 import { span } from "../lib/format.js";
-import { byKernel } from "../lib/kernel.js";
+import { systemPart } from "../lib/kernel.js";
 import { runInPlace } from "../lib/run_form.js";
 import { expect } from "../lib/visit.js";
-import { facts as actors } from "./facts_actors.js";
-import { facts as traffic } from "./facts_traffic.js";
+import { facts } from "./facts_actors.js";
 import { drawSketches } from "./thumbnail.js";
 
 /** Adds to every card below `root` what only the script can draw. */
@@ -13,7 +12,7 @@ export function dressCards(root, cards) {
   for (const card of cards.filter((each) => each.config)) {
     for (const line of root.querySelectorAll(`[data-facts="${CSS.escape(card.key)}"]`)) {
       line.querySelector("[data-duration]").textContent = span(card.duration_s * 1e9);
-      line.append(...byKernel(card, { actors, traffic })(card).map(chip));
+      line.append(...(systemPart(card.system, "thumbnail").facts ?? facts)(card).map(chip));
     }
   }
   drawSketches(root, cards);
