@@ -12,7 +12,7 @@ from simulator.judges.objective import Objective
 from simulator.scenarios.action_validation import check_action, check_actions, same_cast
 from simulator.scenarios.checked import check_stored_size, checked, dotted, loaded
 from simulator.scenarios.content import (  # noqa: F401  some are only passed on
-    Beat, Hints, Lane, Line, Lines, Part, Points, Prose, Proses, ScheduledAction, Turn, in_language, lanes_told)
+    Beat, Hints, Label, Lane, Line, Lines, Part, Points, Prose, Proses, ScheduledAction, Turn, in_language, lanes_told)
 from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.scenarios.size import check_size
 from simulator.scenarios.stories import borrowed
@@ -29,8 +29,9 @@ MAX_SEED = 2**53 - 1
 class ScenarioDocument(Part):
     """A Scenario as JSON. Made by `parse`, which also checks Config and Actions and fills in defaults.
 
-    `order` is the place in the gallery, `compare` the lanes of a Comparison that the Scenario suggests, `objective` what its
-    clients are promised: every judge of its load goes by it. `beats` tell its story, in order of time; the last may ask for something.
+    `summary` is its line in the gallery, `concepts` its tags for the search (keys of the glossary, or any words).
+    `order` is the place in the gallery, `compare` the lanes of a Comparison that the Scenario suggests, `objective` its
+    SLO, against which its load is checked. `beats` tell its story, in order of time; the last may ask for something.
     `keep_beats` keeps the beats of a built-in Scenario although the setup differs from the one that they were written for.
     After `parse`, `config` is canonical: every default is spelled out, so equal set-ups are equal.
     """
@@ -39,6 +40,7 @@ class ScenarioDocument(Part):
     system: str = Field(max_length=100)
     title: Line | Lines = "Untitled"
     summary: Line | Lines | None = None
+    concepts: list[Label] | None = Field(default=None, max_length=20)
     text: Prose | Proses = ""
     watch_for: Prose | Points | Hints = ""
     config: dict[str, Any] = Field(default_factory=dict)
@@ -174,7 +176,7 @@ def merged(config: dict, overrides: dict) -> dict:
 
 def bare(raw: dict[str, Any]) -> dict[str, Any]:
     """A Scenario as JSON without what holds for it alone, and for nothing that is made from it: its lanes and its story."""
-    return {name: value for name, value in raw.items() if name not in ("compare", "beats", "keep_beats")}
+    return {name: value for name, value in raw.items() if name not in ("compare", "beats", "keep_beats", "summary")}
 
 
 def with_config(document: ScenarioDocument, overrides: dict, prefix: str = "config") -> ScenarioDocument:

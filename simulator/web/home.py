@@ -14,7 +14,7 @@ from django.utils.translation import gettext as _
 
 from simulator.runs import Mistake, service
 from simulator.runs.access import Who
-from simulator.runs.gallery import catalogue, demonstration, home_choice
+from simulator.runs.gallery import catalogue, demonstration, home_choice, search_index
 from simulator.runs.gallery.catalogue import Line
 from simulator.runs.gallery.demonstration import home
 from simulator.runs.gallery.home_choice import Choice
@@ -42,9 +42,16 @@ def shown(who: Who) -> dict[str, Any]:
 
 @page("GET")
 def texts(request: HttpRequest) -> HttpResponse:
-    """What the search looks through: {address of a scenario: all that it tells}."""
+    """The texts of all scenarios by their URL."""
     found = catalogue.texts(remembered(request))
     return JsonResponse({reverse("scenario", args=[key]): text for key, text in found.items()})
+
+
+@page("GET")
+def index(request: HttpRequest) -> HttpResponse:
+    """The search index: {"concepts": {key: ConceptEntry}, "scenarios": {URL: ScenarioEntry}}."""
+    scenarios = {reverse("scenario", args=[entry["key"]]): entry for entry in search_index.scenario_entries(remembered(request))}
+    return JsonResponse({"concepts": search_index.concept_entries(), "scenarios": scenarios}, json_dumps_params={"ensure_ascii": False})
 
 
 @page("POST")

@@ -106,6 +106,7 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 
 from simulator.runs import Mistake, access, service
+from simulator.runs.gallery.search_index import tag_titles
 from simulator.runs.models import UNFINISHED, Comparison, Experiment, Recording, Run, Scenario
 from simulator.runs.owners.owner_keys import LOCAL
 from simulator.runs.owners.ownership import has_work
@@ -144,7 +145,7 @@ def scenario(request: HttpRequest, key: str):
     card = shown.whole_card(row, who)
     system = shown.system(card["system"])
     return render(request, "scenario.html", {
-        "scenario": card, "system": system,
+        "scenario": card, "system": system, "tags": tag_titles(card["document"].get("concepts", [])),
         "page_data": data_of(request, scenario=card, system=system, recordings=_recordings(who)),
     })
 

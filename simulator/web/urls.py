@@ -22,6 +22,7 @@ admin.autodiscover()
 urlpatterns = [
     path("", pages.gallery, name="gallery"),
     path("texts/", home.texts, name="texts"),
+    path("search-index/", home.index, name="search-index"),
     path("demonstration/", home.demonstrate, name="demonstration"),
     path("scenarios/<slug:key>/", pages.scenario, name="scenario"),
     path("runs/", pages.runs, name="runs"),

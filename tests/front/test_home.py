@@ -21,9 +21,10 @@ FRAMES = """async (frames) => {
     return window.player.at.value - begun;
 }"""
 LINES = """<a href="#system-raft">Understand Raft</a><a href="#find">Find</a><section id="find" class="catalogue">
-    <form data-texts="/texts/"><input type="search" name="q">
+    <form data-index="/search-index/"><input type="search" name="q">
         <a href="#system-raft" data-system="raft">Raft</a><a href="#system-paxos" data-system="paxos">Paxos</a>
         <label><input type="checkbox" name="bug">bug</label></form><p class="empty" hidden>none</p>
+    <section class="catalogue-matches" hidden><dl></dl><ul></ul></section>
     <section id="system-raft"><h3>Raft</h3>
         <ul><li>Split votes<p>Six servers.</p><a href="/scenarios/raft-split-vote/">Set up</a></li>
             <li>Old value<p>A lease.<em>a bug to find</em></p></li></ul></section>
@@ -79,7 +80,8 @@ def test_a_server_is_chosen_with_the_mouse_in_any_lane_and_with_the_keyboard(pla
 def lines(page, site):
     """lines(query) -> the titles that are shown, on a page with three scenarios. above: what else stands on it."""
     def shown(query: str = "", above: str = "") -> list[str]:
-        site.answer("/texts/", lambda _one: told({"/scenarios/raft-split-vote/": "All stand, and Nobody wins."}))
+        entry = {"key": "raft-split-vote", "system": "raft", "tags": [], "text": "All stand, and Nobody wins."}
+        site.answer("/search-index/", lambda _one: told({"concepts": {}, "scenarios": {"/scenarios/raft-split-vote/": entry}}))
         site.answer("/home.html", lambda _one: Answer(pages.html("home", {}, above + LINES)))
         page.goto(f"{site}/home.html{query}")
         expect(page.locator(".player")).to_be_visible()
@@ -97,8 +99,8 @@ def titles(page) -> list[str]:
 @pytest.mark.proof
 def test_scenarios_are_found_by_all_that_they_tell_and_by_their_system(page, lines):
     every = lines()
-    assert every == ["Split votes", "Old value", "Paxos: duelling proposers cause a livelock"]
-    for words, found in (("raft lease", ["Old value"]), ("PROPOSERS", ["Paxos: duelling proposers cause a livelock"]),
+    assert every == ["Split votes", "Old value", "The duel"]
+    for words, found in (("raft lease", ["Old value"]), ("PROPOSERS", ["The duel"]),
                          ("nobody", ["Split votes"]),
                          ("", every), ("nothing", [])):
         page.get_by_role("searchbox").fill(words)
@@ -116,12 +118,12 @@ def test_a_system_and_a_bug_narrow_the_list_and_stand_in_the_address(page, lines
     page.get_by_role("link", name="Raft", exact=True).click()
     page.get_by_label("bug").uncheck()
     assert len(titles(page)) == 3 and page.url.endswith("/home.html")
-    assert lines("?q=duel") == ["Paxos: duelling proposers cause a livelock"] and lines("?system=paxos") == [
-        "Paxos: duelling proposers cause a livelock"]
+    assert lines("?q=duel") == ["The duel"] and lines("?system=paxos") == [
+        "The duel"]
 
 
 def test_links_on_the_page_lead_to_the_search_and_to_a_system_that_it_has_hidden(page, lines):
-    assert lines("?system=paxos&q=duel") == ["Paxos: duelling proposers cause a livelock"]
+    assert lines("?system=paxos&q=duel") == ["The duel"]
     page.get_by_role("link", name="Find").click()
     expect(page.get_by_role("searchbox")).to_be_focused()
     page.get_by_role("link", name="Understand Raft").click()
@@ -133,6 +135,6 @@ def test_links_on_the_page_lead_to_the_search_and_to_a_system_that_it_has_hidden
 def test_a_folder_of_ones_own_systems_stands_above_the_search_and_disturbs_nothing(page, lines):
     ring = {"file": "ring.py", "title": "Token ring", "about": "", "kernel": "actors", "run": "/scenarios/ring/", "url": ""}
     own = render_to_string("_own_folder.html", {"folder": {"path": "/own", "files": [ring]}})
-    assert lines("?q=duel", own)[1:] == ["Paxos: duelling proposers cause a livelock"]
+    assert lines("?q=duel", own)[1:] == ["The duel"]
     with page.expect_request("**/stage/stage_actors.js"):
         page.get_by_role("button", name="Run: Token ring").hover()

@@ -14,14 +14,14 @@ from simulator.runs.told import in_language
 
 SENTENCE = re.compile(r".*?(?:[.!?](?=\s|$)|[。！？])", re.DOTALL)
 LONGEST = 140
-WANTED = {"title": "title", "text": "text", "system": "system", "place": "order",
+WANTED = {"title": "title", "summary": "summary", "text": "text", "system": "system", "place": "order",
           "faulty": "config__faulty", "replays": "config__arrivals__recording"}
 """What a line needs, and where it stands in a document."""
 
 
 @dataclass(frozen=True, slots=True)
 class Line:
-    """A Scenario in the language in force. `about`: the first sentence of its text; `bug`: whether a rule is missing on purpose;
+    """A Scenario in the language in force. `about`: its summary, else the first sentence of its text; `bug`: whether a rule is missing on purpose;
     `playable`: whether the log that it replays is there; `public`: whether everybody may see it."""
 
     key: str
@@ -43,7 +43,7 @@ def lines(who: Who) -> list[Line]:
     keys = {row.replays for row in rows if row.replays}
     there = set(visible(who, Recording.objects.filter(key__in=keys)).values_list("key", flat=True)) if keys else set()
     return [Line(
-        key=row.key, title=_readable(told(row.title), row, who), about=first_sentence(_readable(told(row.text or ""), row, who)),
+        key=row.key, title=_readable(told(row.title), row, who), about=_about(row, who),
         system=row.system, place=int(row.place or 0), bug=(row.faulty or "none") != "none",
         playable=not row.replays or row.replays in there, builtin=row.builtin, mine=not row.builtin and who.made(row),
         public=row.builtin or row.visibility == Visibility.PUBLIC) for row in rows]
@@ -57,6 +57,10 @@ def texts(who: Who) -> dict[str, str]:
         replays=KT(f"document__{WANTED['replays']}"), **{f"told_{name}": text for name, text in wanted.items()})
     return {row.key: " ".join(_readable(told(text), row, who) for name in told_in if (text := getattr(row, f"told_{name}")))
             for row in visible(who, rows)}
+
+
+def _about(row: Scenario, who: Who) -> str:
+    return _readable(told(row.summary), row, who) if row.summary else first_sentence(_readable(told(row.text or ""), row, who))
 
 
 def _readable(text: str, row: Scenario, who: Who) -> str:

@@ -1,17 +1,21 @@
-// Narrows the list of scenarios down to what is searched for: words, a system, a bug to find. The address holds it: /?q=lease, /?system=raft, /?bug=1.
+// Searches and filters the list of scenarios. The address holds the state: /?q=lease, /?system=raft, /?bug=1.
 
-/** `place`: the part of the page with the form and a section of lines for each system. */
+import { searcher } from "./search.js";
+
+/** `place`: the part of the page with the form, the section for matches, and a section of lines for each system. */
 export function keepFiltering(place) {
   const form = place.querySelector("form");
   const systems = [...form.querySelectorAll("[data-system]")];
-  const asked = new URLSearchParams(location.search);
-  let system = asked.get("system") ?? "";
-  form.elements.q.value = asked.get("q") ?? "";
-  form.elements.bug.checked = asked.has("bug");
-  let texts = {};
+  const params = new URLSearchParams(location.search);
+  const lines = linesOf(place);
+  let system = params.get("system") ?? "";
+  let search = searcher({}, lines); // titles and summaries only, until the index has arrived
+  form.elements.q.value = params.get("q") ?? "";
+  form.elements.bug.checked = params.has("bug");
   const filter = () => {
-    const shown = narrow(place, { texts, words: wordsOf(form.elements.q.value), bug: form.elements.bug.checked, system });
-    place.querySelector(".empty").hidden = shown > 0;
+    const query = form.elements.q.value.trim();
+    const passes = (line) => (!system || line.section.id === `system-${system}`) && (!form.elements.bug.checked || line.bug);
+    show(place, lines, passes, query ? search(query) : null);
     for (const link of systems) link.setAttribute("aria-current", String(link.dataset.system === system));
   };
   const changed = () => {
@@ -21,12 +25,13 @@ export function keepFiltering(place) {
     history.replaceState({}, "", address);
     filter();
   };
-  const fetchTexts = async () => {
-    texts = await (await fetch(form.dataset.texts)).json();
+  const loadIndex = async () => {
+    const index = await (await fetch(form.dataset.index)).json();
+    search = searcher(index.concepts, lines.map((line) => ({ ...line, ...index.scenarios[line.address] })));
     filter();
   };
-  if (form.elements.q.value) fetchTexts();
-  else form.elements.q.addEventListener("focus", fetchTexts, { once: true });
+  if (form.elements.q.value) loadIndex();
+  else form.elements.q.addEventListener("focus", loadIndex, { once: true });
   form.addEventListener("input", changed);
   form.addEventListener("submit", (event) => event.preventDefault());
   for (const link of systems) {
@@ -47,25 +52,36 @@ export function keepFiltering(place) {
   filter();
 }
 
-function wordsOf(text) {
-  return text.toLowerCase().split(/\s+/).filter(Boolean);
+/** The lines as the server wrote them, in the form that search.js takes. */
+function linesOf(place) {
+  return [...place.querySelectorAll("section li")].map((element) => {
+    const section = element.closest("section");
+    element.dataset.kernel = section.dataset.kernel ?? ""; // a match is moved out of its section
+    return {
+      element, section, address: element.lastElementChild.getAttribute("href"), bug: element.querySelector("em") !== null,
+      title: element.firstChild.textContent, summary: element.querySelector("p").textContent,
+      heading: section.querySelector("h3").firstChild.textContent.trim(), tags: [], text: "",
+    };
+  });
 }
 
-/** Hide what does not match; how many lines stay. A line is found by its own words, those of its heading, and all that its scenario
- *  tells: `texts`, by its address. */
-function narrow(place, { texts, words, bug, system }) {
-  let shown = 0;
-  for (const section of place.querySelectorAll("section")) {
-    const heading = section.querySelector("h3").textContent;
-    const wanted = !system || section.id === `system-${system}`;
-    let here = 0;
-    for (const line of section.querySelectorAll("li")) {
-      const text = `${heading} ${line.textContent} ${texts[line.lastElementChild.getAttribute("href")] ?? ""}`.toLowerCase();
-      line.hidden = !wanted || (bug && !line.querySelector("em")) || !words.every((word) => text.includes(word));
-      here += line.hidden ? 0 : 1;
-    }
-    section.hidden = here === 0;
-    shown += here;
+/** Without a query every line stays under its system. The matches of a query form one list, best first, below their definitions. */
+function show(place, lines, passes, found) {
+  const matches = place.querySelector(".catalogue-matches");
+  const shown = (found?.scenarios ?? lines).filter(passes);
+  if (!matches.hidden) for (const { element, section } of lines) section.querySelector("ul").append(element);
+  for (const { element } of lines) element.hidden = true;
+  for (const { element } of shown) element.hidden = false;
+  for (const section of new Set(lines.map((line) => line.section))) {
+    section.hidden = found !== null || !shown.some((line) => line.section === section);
   }
-  return shown;
+  matches.hidden = found === null || shown.length === 0;
+  if (!matches.hidden) {
+    matches.querySelector("ul").append(...shown.map((line) => line.element));
+    matches.querySelector("dl").replaceChildren(...found.concepts.flatMap(({ title, definition }) => [
+      Object.assign(document.createElement("dt"), { textContent: title }),
+      Object.assign(document.createElement("dd"), { textContent: definition }),
+    ]));
+  }
+  place.querySelector(".empty").hidden = shown.length > 0;
 }

@@ -1,0 +1,91 @@
+"""The search finds the right scenarios first for the terms of a textbook's index, in both languages. Deno runs the browser's module."""
+
+import json
+import subprocess
+from pathlib import Path
+
+import pytest
+from deno import find_deno_bin
+
+from simulator.engine.system import registered
+from simulator.scenarios.concepts import concepts
+from tests import builtin
+from tests.builtin_rows import load_builtin
+from tests.web.conftest import who_of
+
+SEARCH = Path(__file__).parents[2] / "static/distviz/home/search.js"
+FIRST = {
+    "log-first-records": ["Kafka", "apache kafka", "kafk", "middleware", "中间件", "what is Kafka?"],
+    "architecture-functions-or-servers": ["serverless", "Lambda", "无服务器", "FaaS"],
+    "resize-modulo": ["sharding", "consistent hashing", "数据分片", "一致性哈希", "consistent hash", "一致性哈希算法"],
+    "store-eventual": ["eventual consistency", "最终一致性", "read-your-writes", "monotonic reads", "eventual"],
+    "store-sequential": ["sequential consistency", "顺序一致性"],
+    "store-cut-consistent": ["CAP", "强一致性", "linearizability", "linearisability", "CAP定理"],
+    "store-causal": ["vector clocks", "Lamport timestamps", "happens-before", "向量时钟"],
+    "a-cache-in-front": ["reverse proxy", "反向代理", "reverse proxies"],
+    "architecture-out-or-up": ["horizontal", "水平扩展", "scale-out"],
+    "raft-first-election": ["fault tolerance", "容错", "Raft", "leader election", "Raft consensus algorithm", "heartbeats"],
+    "architecture-three-layers": ["RPC", "remote procedure calls"],
+    "architecture-false-payments": ["security", "replay attack"],
+    "architecture-half-open": ["DDoS", "denial-of-service", "SYN flood"],
+    "architecture-shop-checkout": ["microservices", "微服务", "saga pattern"],
+    "commit-one-transaction": ["2PC", "\uff12\uff30\uff23", "two-phase commit", "two phase commit protocol", "两阶段提交协议"],
+    "architecture-cold-starts": ["cold start", "冷启动"],
+    "autoscaler": ["autoscaling", "auto-scaling"],
+    "architecture-stolen-passwords": ["rate limit", "限流"],
+    "paxos-one-proposer": ["Paxos", "consensus", "共识"],
+    "hdfs-pipeline": ["HDFS"], "record-append": ["GFS"], "mapreduce-word-count": ["Hadoop", "MapReduce"],
+    "one-slow-server": ["load balancing", "负载均衡"], "edge-where-tasks-run": ["edge"], "federated-first-rounds": ["federated learning"],
+    "raft-lease-and-clock": ["raft lease"], "log-group-joins": ["kafka rebalance"], "store-write-skew": ["serializability"],
+}
+
+
+def searched(client, language: str, queries: list[str]) -> dict[str, list[str]]:
+    """The keys that each query finds, best first."""
+    index = client.get("/search-index/", headers={"accept-language": language}).json()
+    documents = builtin.builtin()
+    order = {key: place for place, key in enumerate(documents)}
+    scenarios = sorted(index["scenarios"].values(), key=lambda entry: order.get(entry["key"], len(order)))
+    for entry in scenarios:
+        document = documents[entry["key"]].document() if entry["key"] in documents else {}
+        entry |= {name: document.get(name, {}).get(language, "") for name in ("title", "summary")} | {"heading": ""}
+    script = f"""import {{ searcher }} from "{SEARCH.as_uri()}";
+        const search = searcher({json.dumps(index["concepts"])}, {json.dumps(scenarios)});
+        console.log(JSON.stringify({json.dumps(queries)}.map((query) => search(query).scenarios.map(({{ key }}) => key))));"""
+    done = subprocess.run([find_deno_bin(), "run", "--no-config", "--allow-read", "-"], input=script, capture_output=True, text=True,
+                          check=True)
+    return dict(zip(queries, json.loads(done.stdout), strict=True))
+
+
+@pytest.mark.django_db
+@pytest.mark.quick_rows("en")
+@pytest.mark.parametrize("language", ["en", "zh-hans"])
+def test_a_term_finds_its_scenario_first(visitor, language):
+    load_builtin()
+    expected = {term: concept.start for concept in concepts().values() for term in (*concept.terms.en, *concept.terms.zh_hans)}
+    expected |= {query: key for key, queries in FIRST.items() for query in queries}
+    found = searched(visitor, language, [*expected, "blockchain", "区块链", "constructor __proto__", "?!"])
+    assert {query: found[query][:3] for query, key in expected.items() if found[query][:1] != [key]} == {}
+    assert found["blockchain"] == found["区块链"] == found["constructor __proto__"] == found["?!"] == []
+    assert all(key.startswith("store-") for key in found["CAP"]), "CAP is not the beginning of capacity"
+    kafka = [key for key, document in builtin.builtin().items() if document.system == "replicated_log"]
+    assert set(found["Kafka"][:len(kafka)]) == set(kafka)
+
+
+@pytest.mark.django_db
+@pytest.mark.proof
+def test_a_saved_scenario_is_found_by_its_tags_and_only_by_its_owner(visitor, client_of, person, scenario_of):
+    mine = scenario_of(who_of(visitor), concepts=["sharding", "week <3>"])
+    assert searched(visitor, "en", ["分片", "week 3"]) == {"分片": [mine.key], "week 3": [mine.key]}
+    assert searched(client_of(person("ada")), "en", ["sharding"]) == {"sharding": []}
+    page = visitor.get(f"/scenarios/{mine.key}/").content.decode()
+    assert '?q=Sharding#find">Sharding</a>' in page and '?q=week%20%3C3%3E#find">week &lt;3&gt;</a>' in page
+
+
+def test_every_scenario_has_a_summary_and_known_concepts():
+    for key, document in builtin.builtin().items():
+        summary = document.document()["summary"]
+        assert 40 <= len(summary["en"]) <= 110 and len(summary["zh-hans"]) >= 12, key
+        assert document.concepts and set(document.concepts) <= set(concepts()), key
+    for key, concept in concepts().items():
+        assert key in builtin.builtin()[concept.start].concepts and set(concept.systems) <= set(registered()), key
