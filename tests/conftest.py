@@ -1,6 +1,7 @@
 """What all tests share."""
 
 import gc
+import os
 
 import pytest
 from django.utils import translation
@@ -13,8 +14,9 @@ from tests.tools import chromium
 
 pytest_plugins = ["tests.suite.selection", "tests.suite.scheduling", "tests.suite.recording"]
 
-PATIENCE_MS = 60_000
-"""How long a state is waited for in a browser. Some tests wait over 10 s for playback in real time, and a busy machine drops frames."""
+PATIENCE_MS = int(os.environ.get("BROWSER_WAIT_MS", 60_000))
+"""How long a state is waited for in a browser. Some tests wait over 10 s for playback in real time, and a busy machine drops frames.
+BROWSER_WAIT_MS=5000 makes failing tests end sooner."""
 
 expect.set_options(timeout=PATIENCE_MS)
 

@@ -62,7 +62,7 @@ def test_a_scenario_whose_log_is_gone_asks_for_it(visitor, scenario_of, recordin
     assert f'formaction="/scenarios/{key}/"' in visitor.get("/").content.decode()
     recording.delete()
     page = visitor.get("/").content.decode()
-    assert "Replay: Import its recording" in page and f'formaction="/scenarios/{key}/"' not in page
+    assert "Replay: Import the recording" in page and f'formaction="/scenarios/{key}/"' not in page
 
 
 def test_the_search_is_given_all_that_a_scenario_tells_in_the_language_of_the_page(visitor):

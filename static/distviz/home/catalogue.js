@@ -56,7 +56,8 @@ export function keepFiltering(place) {
 function linesOf(place) {
   return [...place.querySelectorAll("section li")].map((element) => {
     const section = element.closest("section");
-    element.dataset.kernel = section.dataset.kernel ?? ""; // a match is moved out of its section
+    element.dataset.kernel = section.dataset.kernel ?? ""; // a match is moved out of its section and its form
+    element.querySelector("button")?.setAttribute("form", "run");
     return {
       element, section, address: element.lastElementChild.getAttribute("href"), bug: element.querySelector("em") !== null,
       title: element.firstChild.textContent, summary: element.querySelector("p").textContent,
