@@ -2,7 +2,7 @@
 #             SYSTEMS=DIR takes systems of one's own from a folder, whenever they change; SHARED=1 gives each browser its own work
 # make test   runs the quick tests; make proof one share of the others, ONLY=raft those of a subject, FULL=1 all (docs/testing.md)
 # make lint checks new files; make costs and make witnesses update the tests' tables
-# make bench measures; make messages compiles the translations
+# make bench measures; make messages compiles the translations; make docs generates the manual's tables
 # make lock updates the lock files; make wheels and make ranges check them and the version ranges (docs/install.md)
 
 PORT ?= 8000
@@ -21,7 +21,7 @@ VENV = PYTHONDONTWRITEBYTECODE= .venv/bin/python
 PYTEST = $(VENV) -m pytest --numprocesses=logical --maxprocesses=4 --dist=loadgroup --no-loadscope-reorder
 SHARE ?= commit
 
-.PHONY: run tools chromium kernels test proof costs witnesses bench messages lint lock wheels ranges
+.PHONY: run tools chromium kernels test proof costs witnesses bench docs messages lint lock wheels ranges
 
 run:
 	$(INSTALL) requirements.txt
@@ -52,6 +52,9 @@ witnesses: tools
 
 bench: tools
 	@.venv/bin/python -m tests.bench
+
+docs: tools
+	@$(VENV) -m tests.tools.doc_tables
 
 messages: tools
 	@.venv/bin/python -m tests.tools.messages

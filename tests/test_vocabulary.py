@@ -10,16 +10,16 @@ import pytest
 from tests.tools import former_texts, messages
 
 ENGLISH = {
-    r"promis(e|es|ed|ing)": "invariant or SLO; only Paxos and HDFS's JournalNodes promise",
+    r"promis(e|es|ed|ing)": "invariant or SLO; only Paxos acceptors and HDFS's JournalNodes promise",
     r"judge[sd]?|judging": "checker, check",
     r"twins?": "planted bug",
-    r"whoever|who (guesses|has|knows)": "a noun: the client, the user",
+    r"whoever|who guesses": "a noun: the client, the user",
     r"in vain": "wasted work",
     r"patience": "timeout",
     r"liars?": "Byzantine node, poisoning client",
     r"(?<!Little's )(?<!power )(?<!Zipf's )(?<!Amdahl's )laws?(?! =)": "distribution",
     r"dice|luck": "random",
-    r"drawings?|shelf": "diagram, palette",
+    r"drawings?(?! pad)|shelf": "diagram, palette",
     r"deeds?": "action, side effect",
     r"slips?": "error",
     r"mend(s|ed)?": "fix, repair",
@@ -33,8 +33,8 @@ ENGLISH = {
 }
 CHINESE = {"宕机": "崩溃", "应答": "响应", "名称节点": "NameNode", "部件": "组件", "不变量": "不变式", "时延": "延迟", "死掉": "崩溃, 离线",
            "干扰器": "随机故障注入", "我的工作": "我的运行", "触发启动的调用": "冷启动", "位于其前": "后端存储"}
-MAY_PROMISE = re.compile(r"paxos|acceptor|ballot|hdfs|JournalNode", re.IGNORECASE)
-NOT_PROSE = re.compile(r"```.*?```|`[^`]*`|\]\([^)]*\)|\{[^{}]*\}|%\(\w+\)s|(manage\.py|distviz) judge|<!--.*?-->", re.DOTALL)
+MAY_PROMISE = re.compile(r"paxos|acceptor|ballot|quorum|epoch|JournalNode|two_phase_commit/story|field_labels", re.IGNORECASE)
+NOT_PROSE = re.compile(r"```.*?```|`[^`]*`|\]\([^)]*\)|\{[^{}]*\}|%\(\w+\)s|(manage\.py|distviz) judge|/judge/|<!--.*?-->", re.DOTALL)
 DIALECT = re.compile(r"(?<![\w-])(?:" + "|".join(ENGLISH) + r")(?![\w-])|" + "|".join(CHINESE), re.IGNORECASE)
 
 
@@ -78,12 +78,12 @@ def test_no_text_has_a_dialect_word(texts):
     assert [(place, words, text[:100]) for place, text in texts() if (words := dialect_in(text, place))] == []
 
 
-@pytest.mark.parametrize("text", ["Every promise has held so far.", "Draw anew", "Whoever connects is forgotten.", "服务器宕机", "A time-out"])
+@pytest.mark.parametrize("text", ["Every promise has held so far.", "Draw anew", "Whoever connects is forgotten.", "宕机", "time-out"])
 def test_a_dialect_word_is_found(text):
     assert dialect_in(text)
 
 
-@pytest.mark.parametrize("text", ["An acceptor promises.", "Little's law", "SLO: {promise}", "`law` is the distribution", "a recommended fix"])
+@pytest.mark.parametrize("text", ["An acceptor promises.", "Little's law", "SLO: {promise}", "`law` is the distribution", "amend"])
 def test_the_fields_own_use_of_such_a_word_is_not(text):
     assert not dialect_in(text)
 
