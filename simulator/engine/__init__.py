@@ -1,6 +1,6 @@
 """The simulation engine: time, chance, Actions, the Trace and the contract every kernel keeps.
 
-Plain Python, standard library only. Nothing here reads a wall clock or a file.
+Plain Python, with NumPy for vectorised draws. No simulation reads a wall clock or a file.
 """
 
 ENGINE_VERSION = "7"

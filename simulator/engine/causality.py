@@ -13,7 +13,7 @@ from typing import NamedTuple
 from simulator.engine.chronicle import Chronicle, Event
 from simulator.engine.clock import S
 from simulator.engine.news import told_news, told_request, words
-from simulator.engine.narration import retold
+from simulator.engine.narration import narrate
 from simulator.engine.why import Why
 from simulator.engine.words import N_
 
@@ -173,7 +173,7 @@ class Causality:
     def _reason(self, number: int, watch: tuple[str, ...]) -> Reason:
         event = self.story.event(number)
         changes = sorted(self._why.news.of(number), key=lambda change: change[0] not in watch)  # stable: those asked about first
-        own = retold(event, self.story.action(number).get("target", ""), changes, self._words, self._times) if self._words else None
+        own = narrate(event, self.story.action(number).get("target", ""), changes, self._words, self._times) if self._words else None
         said = [own] if own else [self._dry(event, changes)]
         if not own or not changes:
             said += [(note["template"], note["values"]) for note in self.story.notes.get(number, ())[:2]]

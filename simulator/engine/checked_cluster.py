@@ -195,5 +195,5 @@ class _ClassAttributes:
 
 
 def _is_pythons(name: str) -> bool:
-    """Whether Python itself keeps this attribute of a class."""
+    """Whether Python itself manages this class attribute."""
     return name.endswith("__") or name == "_abc_impl"

@@ -14,7 +14,7 @@ from simulator.engine.properties import Property
 from simulator.engine.words import N_
 
 EVENTS = ("operations", "health")
-"""What a property may watch beside fields."""
+"""Events that a property may watch besides fields."""
 NOT_WATCHED = N_("{property} would never be checked: it watches {name}, which is not a field of any node.")
 TAKEN_HANDLER = N_("The message {name} would be handled by {handler}, which the engine calls without a message: rename the message.")
 

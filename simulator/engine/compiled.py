@@ -1,4 +1,4 @@
-"""Machine code: what this process had to compile instead of finding it on disk, and whether it may compile at all."""
+"""Compiler state of this process: the functions that it had to compile, and whether it may compile at all."""
 
 from collections.abc import Callable
 from importlib.util import find_spec
@@ -9,14 +9,14 @@ POSSIBLE = find_spec("numba") is not None
 names: list[str] = []
 
 begun: Callable[[str], None] | None = None
-"""Is told the name of each function when its compilation begins."""
+"""Called with the name of each function when its compilation starts."""
 
 quickly = [False]
-"""Whether only what takes seconds is compiled now: what takes minutes raises NotCompiled."""
+"""Whether only quick compilations (seconds) are allowed now. Those that take minutes raise NotCompiled."""
 
 elsewhere = [False]
-"""Whether another process compiles, so that nobody waits here: what is not there yet runs in plain Python, or raises NotCompiled."""
+"""Whether another process does the compiling. A kernel that is not ready then runs in plain Python, or raises NotCompiled."""
 
 
 class NotCompiled(Exception):
-    """Too much is asked for plain Python, and there is no machine code for it yet."""
+    """The run is too large for plain Python, and its kernel is not compiled yet."""

@@ -17,10 +17,10 @@ LOWER = N_("reduce {field}")
 
 @dataclass(frozen=True, slots=True)
 class Cost:
-    """What one option costs. `option` is its dotted path in the config, `cpu_s` is on the reference machine.
+    """The cost of one option. `option` is its dotted path in the config, `cpu_s` is on the reference machine.
 
     `advice` ends the sentence that refuses the run. It is marked with N_ and may contain {field}.
-    `of_overload`: an action may avoid this cost, so it counts only in a scenario without any.
+    `of_overload`: an action may avoid this cost, so it counts only in a scenario without actions.
     """
 
     option: str

@@ -1,4 +1,4 @@
-"""Draws of a stream of chance all at once, the same that chance.py gives one by one."""
+"""Vectorised draws from a random stream: the same values that chance.py produces one at a time."""
 
 import numpy as np
 from numpy.typing import NDArray
@@ -7,7 +7,7 @@ from simulator.engine.chance import GOLDEN, UNIT
 
 
 def bits(stream: int, first: int, count: int) -> NDArray[np.uint64]:
-    """64 bits each, from draw number `first` on, of the stream with this key."""
+    """`count` draws of 64 bits, starting at index `first`, from the stream with this key."""
     return _bits(stream, np.arange(first + 1, first + count + 1, dtype=np.uint64))
 
 
@@ -22,7 +22,7 @@ def uniforms_at(stream: int, places: NDArray[np.int64]) -> NDArray[np.float64]:
 
 
 def _bits(stream: int, numbers: NDArray[np.uint64]) -> NDArray[np.uint64]:
-    """The draws with these numbers, from 1."""
+    """The draws with these 1-based indices."""
     with np.errstate(over="ignore"):
         z = numbers * np.uint64(GOLDEN) + np.uint64(stream)
         z = (z ^ (z >> np.uint64(30))) * np.uint64(0xBF58476D1CE4E5B9)

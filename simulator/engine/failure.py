@@ -1,17 +1,23 @@
-"""Where code of a system's own failed: an error in a handler or a property carries one sentence that says so.
+"""Locates errors in a system's code: an exception from a handler or a property gets a note that names it, the seed and the time.
 
-The sentence is a note of the error, so every traceback shows it; `place_of` gives it to those who want to say it first.
+Every traceback shows the note; `place_of` returns it for callers that report it first.
 """
 
 from collections.abc import Callable
 from functools import wraps
 from traceback import walk_tb
-from typing import Any
+from typing import TYPE_CHECKING, ParamSpec, TypeVar
 
 from simulator.engine.action import ActionRefused
 from simulator.engine.actor import Node
 from simulator.engine.agenda import starting
 from simulator.engine.properties import Property
+
+if TYPE_CHECKING:
+    from simulator.engine.cluster import Cluster
+
+P = ParamSpec("P")
+Result = TypeVar("Result")
 
 NAMED_AT_MOST = 3
 
@@ -27,14 +33,14 @@ def place_of(error: BaseException) -> str:
     return next((str(note) for note in getattr(error, "__notes__", ()) if isinstance(note, Place)), "")
 
 
-def located(run: Callable[..., Any]) -> Callable[..., Any]:
-    """Have errors that handlers raise within the decorated function say which handler it was."""
+def located(run: Callable[P, Result]) -> Callable[P, Result]:
+    """Decorator: an exception that a handler raises inside the function gets a note that names the handler."""
     @wraps(run)
-    def noting(*arguments: Any, **more: Any) -> Any:
+    def noting(*arguments: P.args, **more: P.kwargs) -> Result:
         try:
             return run(*arguments, **more)
         except ActionRefused:
-            raise  # an answer, not an error
+            raise  # a normal outcome, not an error
         except Exception as error:
             note_handler(error)
             raise
@@ -50,21 +56,21 @@ def note_handler(error: Exception) -> None:
         node = frame.f_locals.get(first[0]) if first else None
         if isinstance(node, Node) and name.startswith(("begin", "on_", "do_")):
             world = node.cluster
-            error.add_note(Place(f"{_when(world)}, {type(node).__name__}.{name} of {node.id} raised {_told(error)}."))
+            error.add_note(Place(f"{_when(world)}, {type(node).__name__}.{name} of {node.id} raised {_describe(error)}."))
             return
 
 
-def note_property(error: Exception, world: Any, one: Property) -> None:
-    """Note that the check of `one` raised `error`, and which nodes had not started yet."""
+def note_property(error: Exception, world: "Cluster", prop: Property) -> None:
+    """Note that the check of `prop` raised `error`, and which nodes had not started yet."""
     early = starting(world)
     shown = ", ".join(early[:NAMED_AT_MOST]) + (f" and {len(early) - NAMED_AT_MOST} more" if len(early) > NAMED_AT_MOST else "")
-    hint = f"; {shown} had not started yet (declare the property with started=True to have it asked later)" if early else ""
-    error.add_note(Place(f"{_when(world)}, the property {one.key} (“{one.sentence}”) raised {_told(error)}{hint}."))
+    hint = f"; {shown} had not started yet (declare the property with started=True to check it later)" if early else ""
+    error.add_note(Place(f"{_when(world)}, the property {prop.key} (“{prop.sentence}”) raised {_describe(error)}{hint}."))
 
 
-def _when(world: Any) -> str:
+def _when(world: "Cluster") -> str:
     return f"With seed {world.seed}, at {world.now_ns / 1e9:.9f} s"
 
 
-def _told(error: Exception) -> str:
+def _describe(error: Exception) -> str:
     return f"{type(error).__name__}: {error}" if str(error) else type(error).__name__

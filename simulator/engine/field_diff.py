@@ -1,9 +1,8 @@
-"""What a change did to a field: of a collection only what went and what came, so that a log costs what it grows by.
+"""Diffs of node fields. For a collection the trace stores only what was removed and added, so a log costs only its growth.
 
-An edit of a tuple is a row of (place, how many go, what comes), one after the other; one of a dict is
-(keys that go, [(key, value)] that come or change), and one of a dict of logs has [(key, edit)] of those that grew beside
-them. `told` makes JSON of them. Who reads a trace gets whole values of them by `whole_changes` and `whole_disk`, whose
-twin is trace/edits.js.
+The diff of a tuple is a sequence of splices (position, number removed, items added), applied in order. The diff of a dict is (removed
+keys, [(key, value)] added or changed). A dict of logs also has [(key, splices)] for the logs that grew. `to_json` serialises a diff.
+Readers of a trace restore whole values with `whole_changes` and `whole_disk`; the browser does the same in trace/edits.js.
 """
 
 from collections.abc import Iterable, Iterator
@@ -15,17 +14,17 @@ from simulator.engine.log import Log
 from simulator.engine.plain import named, plain
 
 FEW = 4
-"""A tuple of so many items is written whole."""
+"""A tuple with at most this many items is stored whole."""
 
 _NOTHING = object()
 Edit = tuple[int, Any]
-"""(what it is, the edit itself)."""
+"""(kind, payload)."""
 WHOLE, ITEMS, ENTRIES, LOGS = range(4)
-"""What an Edit is: the value itself, an edit of a tuple, an edit of a dict, one of a dict of logs."""
+"""The kinds of Edit: the whole value, the diff of a tuple, of a dict, and of a dict of logs."""
 
 
 def edit(before: Any, after: Any) -> Edit:
-    """What makes `after` of `before`: the whole of it where that is no longer."""
+    """The diff from `before` to `after`, or the whole value if the diff would be no shorter."""
     kind = after.__class__
     if kind is not before.__class__:
         return WHOLE, after
@@ -36,14 +35,14 @@ def edit(before: Any, after: Any) -> Edit:
     if kind is dict and before and after:
         return _entries(before, after)
     if kind is list:
-        plain(after)  # which says that a state cannot hold one
+        plain(after)  # raises: a node's state cannot hold a list
     return WHOLE, after
 
 
-def _entries(before: dict[Any, Any], after: dict[Any, Any]) -> Edit:
+def _entries(before: dict[object, object], after: dict[object, object]) -> Edit:
     was = before.get
-    pairs: Iterable[tuple[Any, Any]] = after.items()
-    if len(before) == len(after) and [*before] == [*after]:  # as a rule a few values are new
+    pairs: Iterable[tuple[object, object]] = after.items()
+    if len(before) == len(after) and [*before] == [*after]:  # the usual case: the same keys, a few new values
         pairs = compress(pairs, map(is_not, after.values(), before.values()))
     came = tuple([pair for pair in pairs if (old := was(pair[0], _NOTHING)) is not pair[1] and old != pair[1]])
     logs = came and came[0][1].__class__ is Log
@@ -53,15 +52,15 @@ def _entries(before: dict[Any, Any], after: dict[Any, Any]) -> Edit:
     return _logs(before, came, gone) if logs else (ENTRIES, (gone, came))
 
 
-def _logs(before: dict[Any, Any], came: tuple[Any, ...], gone: tuple[Any, ...]) -> Edit:
-    """Of a log that was there already only what it grew by, or lost."""
+def _logs(before: dict[object, object], came: tuple[tuple[object, object], ...], gone: tuple[object, ...]) -> Edit:
+    """The diff of a dict of logs: an existing log contributes only its own splices."""
     edits = [(key, value, edit(before[key], value) if key in before else (WHOLE, value)) for key, value in came]
     return LOGS, (gone, tuple([(key, value) for key, value, how in edits if how[0] == WHOLE]),
                   tuple([(key, how[1]) for key, _value, how in edits if how[0] == ITEMS]))
 
 
 def _log(before: Log, after: Log) -> Edit:
-    """Without a look at what both share."""
+    """The diff of two logs, without comparing the entries that they share."""
     shared_until, until = before.start + before.size, after.start + after.size
     if not before or not after or after.start >= shared_until:
         return WHOLE, after
@@ -71,13 +70,13 @@ def _log(before: Log, after: Log) -> Edit:
     return ITEMS, (*(((0, gone, ()),) if gone else ()), (same - after.start, shared_until - same, tuple(after.items[same:until])))
 
 
-def _items(before: tuple[Any, ...], after: tuple[Any, ...]) -> Edit:
-    """A beginning may have gone, and then one stretch may have been replaced: by nothing, or at the end, among others."""
+def _items(before: tuple[object, ...], after: tuple[object, ...]) -> Edit:
+    """At most two splices: a dropped prefix, and one replaced range."""
     start = before.index(after[0]) if before[0] is not after[0] and after[0] in before else 0
     kept = before[start:] if start else before
-    same = _alike(kept, after)
+    same = _common_prefix(kept, after)
     end = min(len(kept), len(after)) - same
-    tail = _alike(kept[:-end - 1:-1], after[:-end - 1:-1]) if end else 0
+    tail = _common_prefix(kept[:-end - 1:-1], after[:-end - 1:-1]) if end else 0
     came = after[same:len(after) - tail]
     if 2 * len(came) > len(after):
         return WHOLE, after
@@ -87,23 +86,23 @@ def _items(before: tuple[Any, ...], after: tuple[Any, ...]) -> Edit:
     return ITEMS, edits
 
 
-def _alike(one: tuple[Any, ...], other: tuple[Any, ...]) -> int:
-    """How many items at the beginning are the same: by halves, for tuples are compared fast."""
-    low, high = 0, min(len(one), len(other))
-    if one[:high] == other[:high]:
+def _common_prefix(first: tuple[object, ...], other: tuple[object, ...]) -> int:
+    """The length of the common prefix. It bisects, because slices of tuples compare fast."""
+    low, high = 0, min(len(first), len(other))
+    if first[:high] == other[:high]:
         return high
     while low < high:
         middle = (low + high + 1) // 2
-        if one[low:middle] == other[low:middle]:
+        if first[low:middle] == other[low:middle]:
             low = middle
         else:
             high = middle - 1
     return low
 
 
-def told(made: Edit, known: dict[Any, Any] | None = None) -> dict[str, Any]:
-    """An Edit as the part of a row that tells of it, as JSON: {"value"} or {"edit"}. known: see plain."""
-    kind, what = made
+def to_json(diff: Edit, known: dict[int, object] | None = None) -> dict[str, object]:
+    """An Edit as the JSON part of a trace row: {"value"} or {"edit"}. `known` is the memo of `plain`."""
+    kind, what = diff
     if kind == WHOLE:
         return {"value": plain(what, known)}
     if kind == ITEMS:
@@ -114,7 +113,7 @@ def told(made: Edit, known: dict[Any, Any] | None = None) -> dict[str, Any]:
 
 
 def edited(before: Any, how: Any) -> Any:
-    """What the "edit" of a row makes of the value `before`, both as JSON; `before` stays as it is."""
+    """Apply the "edit" of a row to `before`, both JSON. `before` is not modified."""
     if isinstance(how, dict):
         grew = {key: edited(before[key], inner) for key, inner in how.get("grew", {}).items()}
         return {key: value for key, value in before.items() if key not in how["gone"]} | how["came"] | grew
@@ -128,7 +127,7 @@ Row = dict[str, Any]
 
 
 def whole_changes(nodes: Iterable[Row], rows: Iterable[Row]) -> Iterator[Row]:
-    """The rows of the table `changes` with whole values. nodes: as the keyframe has them, and those that joined."""
+    """The rows of the table `changes` with whole values. `nodes` are those of the keyframe and those that joined later."""
     now = {(node["id"], field): value for node in nodes for field, value in node["fields"].items()}
     for row in rows:
         place = row["node"], row["field"]
@@ -143,4 +142,4 @@ def whole_disk(nodes: Iterable[Row], rows: Iterable[Row]) -> Iterator[Row]:
         held = now[row["node"]]
         fields = row["fields"] | {field: edited(held[field], how) for field, how in row.get("edits", {}).items()}
         now[row["node"]] = {} if row.get("wiped") else held | fields
-        yield {name: fields if name == "fields" else told for name, told in row.items() if name != "edits"}
+        yield {name: fields if name == "fields" else value for name, value in row.items() if name != "edits"}

@@ -60,18 +60,18 @@ def unsupported(value: object, finite: bool) -> object | None:
     return None
 
 
-def identical(one: object, other: object) -> bool:
+def identical(first: object, other: object) -> bool:
     """Of two equal values, whether they also agree in what `==` ignores: the classes of tuples, True or 1, the order of a dict."""
-    if one is other or {one.__class__, other.__class__} <= {int, float}:
+    if first is other or {first.__class__, other.__class__} <= {int, float}:
         return True
-    if one.__class__ is not other.__class__:
+    if first.__class__ is not other.__class__:
         return False
-    if isinstance(one, frozenset) and isinstance(other, frozenset):
-        twins = {item: item for item in other}
-        return all(identical(item, twins[item]) for item in one)
-    if isinstance(one, dict) and isinstance(other, dict):
-        return list(one) == list(other) and all(map(identical, one.items(), other.items()))
-    return not (isinstance(one, (tuple, Log)) or _is_record(one)) or all(map(identical, _items(one), _items(other)))
+    if isinstance(first, frozenset) and isinstance(other, frozenset):
+        counterparts = {item: item for item in other}
+        return all(identical(item, counterparts[item]) for item in first)
+    if isinstance(first, dict) and isinstance(other, dict):
+        return list(first) == list(other) and all(map(identical, first.items(), other.items()))
+    return not (isinstance(first, (tuple, Log)) or _is_record(first)) or all(map(identical, _items(first), _items(other)))
 
 
 def immutable(value: object) -> bool:

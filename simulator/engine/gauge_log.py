@@ -116,7 +116,7 @@ def _value(gauge: Gauge, cluster: Cluster) -> float:
 
 
 def _growth(gauge: Gauge, cluster: Cluster, value: float, units_per_second: float) -> float:
-    """By how much an age grows per second; 0 for any other gauge."""
+    """The rate at which an age grows per second; 0 for any other gauge."""
     cluster.now_ns += MS
     try:
         per_s = (_value(gauge, cluster) - value) * (S / MS)

@@ -1,6 +1,6 @@
-"""Systems that come, change and go while distviz runs: those in a folder of one's own.
+"""Hot reloading of custom systems.
 
-Whoever loads them does so `apart`, and offers all of them at once: nobody ever sees half of what a file registers.
+The loader imports a file inside `staging()` and then publishes everything at once, so no task sees a half-registered file.
 """
 
 from collections.abc import Callable, Iterator
@@ -8,42 +8,42 @@ from contextlib import contextmanager
 from typing import Any, Protocol, TypeVar
 
 
-class Kept(Protocol):
-    """A function with a cache, as functools makes them."""
+class Cached(Protocol):
+    """A function decorated with functools.cache."""
 
     def cache_clear(self) -> None:
-        """Forget all answers."""
+        """Empty the cache."""
 
 
-K = TypeVar("K", bound=Kept)
+Entry = TypeVar("Entry")
+Function = TypeVar("Function", bound=Cached)
 
-_apart: list[dict[str, Any]] = []
+_staged: list[dict[str, Any]] = []
 _derived: list[Callable[[], None]] = []
 
 
 @contextmanager
-def apart() -> Iterator[dict[str, Any]]:
-    """What registers itself meanwhile is in the dict that this yields, by key, and nowhere else."""
-    found: dict[str, Any] = {}
-    _apart.append(found)
+def staging() -> Iterator[dict[str, Any]]:
+    """Divert all registrations into the yielded dict, by key."""
+    _staged.append({})
     try:
-        yield found
+        yield _staged[-1]
     finally:
-        _apart.pop()
+        _staged.pop()
 
 
-def place(known: dict[str, Any]) -> dict[str, Any]:
-    """Where a system registers itself now: `known`, unless it is loaded `apart`."""
-    return _apart[-1] if _apart else known
+def target_registry(registry: dict[str, Entry]) -> dict[str, Entry]:
+    """The dict in which to register now: the staging dict if there is one, otherwise `registry`."""
+    return _staged[-1] if _staged else registry
 
 
-def derived(function: K) -> K:
-    """Decorates a function whose cache holds what follows from all that is registered: `forget` empties it."""
+def derived(function: Function) -> Function:
+    """Decorator for a cached function that depends on the registry, so that `clear_derived` empties its cache."""
     _derived.append(function.cache_clear)
     return function
 
 
-def forget() -> None:
-    """Something else is registered now: forget what followed from what was."""
+def clear_derived() -> None:
+    """Empty all caches that depend on the registry. Call it after the registry has changed."""
     for clear in _derived:
         clear()

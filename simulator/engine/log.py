@@ -1,48 +1,59 @@
-"""A log in a node's state: as immutable as a tuple, but one more entry costs the same however long it is."""
+"""A persistent log for a node's state: immutable like a tuple, but appending takes amortised constant time."""
 
 from collections.abc import Iterable, Iterator
-from typing import Any
+from typing import TYPE_CHECKING, Any, Generic, TypeVar, overload
+
+if TYPE_CHECKING:
+    import typing_extensions
+
+    Entry = typing_extensions.TypeVar("Entry", default=Any)
+else:
+    Entry = TypeVar("Entry")
 
 
-class Log:
-    """Entries in their order, `items[start:start + size]`. Logs that grew from one another share `items`, and each sees its part."""
+class Log(Generic[Entry]):
+    """A view of `items[start:start + size]`. Logs that were appended from one another share `items`."""
 
     __slots__ = ("items", "size", "start")
     __hash__ = None  # type: ignore[assignment]
 
-    def __init__(self, items: Iterable[Any] = ()):
+    def __init__(self, items: Iterable[Entry] = ()):
         self.items, self.start = list(items), 0
         self.size = len(self.items)
 
-    def plus(self, entries: Iterable[Any]) -> "Log":
+    def plus(self, entries: Iterable[Entry]) -> "Log[Entry]":
         """This log with `entries` at its end."""
         items, start, end = self.items, self.start, self.start + self.size
-        if end < len(items) or start > self.size:  # another one has gone on from here, or most of it is forgotten
+        if end < len(items) or start > self.size:  # another log has been appended here, or most of `items` is compacted
             items, start = items[start:end], 0
         items.extend(entries)
-        return _seen(items, start, len(items) - start)
+        return _view(items, start, len(items) - start)
 
-    def part(self, first: int, end: int) -> "Log":
-        """The entries from place `first` up to `end`, as a log."""
+    def part(self, first: int, end: int) -> "Log[Entry]":
+        """The entries from index `first` up to `end`, as a log."""
         first, end = min(first, self.size), min(end, self.size)
-        return _seen(self.items, self.start + first, max(0, end - first))
+        return _view(self.items, self.start + first, max(0, end - first))
 
-    def begins_with(self, other: "Log") -> bool:
-        """Whether `other` is the beginning of this log."""
+    def begins_with(self, other: "Log[Entry]") -> bool:
+        """Whether `other` is a prefix of this log."""
         if self.items is other.items and self.start == other.start:
             return self.size >= other.size
         return self[:other.size] == other[:]
 
     def grew_from(self, other: object) -> bool:
-        """Whether `other` is known to be its beginning without a look at the entries."""
+        """Whether `other` is known to be a prefix of this log without comparing entries."""
         return isinstance(other, Log) and self.items is other.items and self.start == other.start and self.size >= other.size
 
     def __len__(self) -> int:
         return self.size
 
-    def __getitem__(self, place: Any) -> Any:
-        """An entry; of a slice a tuple."""
-        if place.__class__ is int and 0 <= place < self.size:
+    @overload
+    def __getitem__(self, place: int) -> Entry: ...
+    @overload
+    def __getitem__(self, place: slice) -> tuple[Entry, ...]: ...
+    def __getitem__(self, place: int | slice) -> Entry | tuple[Entry, ...]:
+        """An entry, or a tuple of entries for a slice."""
+        if type(place) is int and 0 <= place < self.size:
             return self.items[self.start + place]
         if isinstance(place, slice):
             first, end, step = place.indices(self.size)
@@ -51,10 +62,10 @@ class Log:
             raise IndexError(place)
         return self.items[self.start + (place if place >= 0 else self.size + place)]
 
-    def __iter__(self) -> Iterator[Any]:
+    def __iter__(self) -> Iterator[Entry]:
         return iter(self.items[self.start:self.start + self.size])
 
-    def __reversed__(self) -> Iterator[Any]:
+    def __reversed__(self) -> Iterator[Entry]:
         return (self.items[place] for place in range(self.start + self.size - 1, self.start - 1, -1))
 
     def __eq__(self, other: object) -> bool:
@@ -68,7 +79,7 @@ class Log:
         return repr(self[:])
 
 
-def _seen(items: list[Any], start: int, size: int) -> Log:
-    log = Log.__new__(Log)
+def _view(items: list[Entry], start: int, size: int) -> Log[Entry]:
+    log: Log[Entry] = Log.__new__(Log)
     log.items, log.start, log.size = items, start, size
     return log

@@ -1,21 +1,23 @@
-"""Measures: the numbers of a summary by which two runs are told apart. Each system says which are its own."""
+"""Measures: the metrics of a summary by which two runs are compared. Each system declares its own."""
 
 from collections.abc import Iterator
 from dataclasses import dataclass
 from math import isfinite
-from typing import Any
+from typing import TypedDict
 
 OF_SYSTEM = "metrics."
-"""How `at` begins for a number that the system itself tells in its `metrics`; the key of that follows."""
+"""The prefix of `Measure.at` for a value from the system's own `metrics`; the metric's key follows."""
 
 
 @dataclass(frozen=True, slots=True)
 class Measure:
-    """at: where the number lies in the summary, a dotted path; of a list, how long it is counts, and yes and no are numbers too.
+    """A metric to compare.
 
-    title: may be left out where the system tells it with its `metrics`. unit: "ms", "s", "1/s", "share" (shown in %), "yes" (yes or
-    no), or what follows the number. better: 1 more, -1 less, 0 neither. grows: it counts what has happened from the beginning
-    on, so that of a part of the run the increase counts; else it says how things stand at the end.
+    at: its dotted path in the summary. A list counts as its length, a boolean as 0 or 1.
+    title: may be empty if the system's `metrics` supply it.
+    unit: "ms", "s", "1/s", "share" (shown in %), "yes" (shown as yes or no), or any suffix.
+    better: 1 if higher is better, -1 if lower is, 0 if neither.
+    grows: whether it is a cumulative counter, so that an interval of the run reports its increase instead of its final value.
     """
 
     at: str
@@ -25,24 +27,33 @@ class Measure:
     grows: bool = False
 
 
-def compared(measures: tuple[Measure, ...], before: object, after: object) -> list[dict[str, Any]]:
-    """[{"key", "title", "unit", "better", "before", "after"}] of all that either summary has a number for.
+class MeasureChange(TypedDict):
+    """A measure with its values in two summaries."""
 
-    What a system itself tells in its `metrics` comes last.
-    """
+    key: str
+    title: str
+    unit: str
+    better: int
+    before: float | None
+    after: float | None
+
+
+def compared(measures: tuple[Measure, ...], before: object, after: object) -> list[MeasureChange]:
+    """The measures for which either summary has a value. The system's own metrics come last."""
     old, new = _measured(measures, before), _measured(measures, after)
-    rows = []
-    for key, (one, _value) in (old | new).items():
+    rows: list[MeasureChange] = []
+    for key, (measure, _value) in (old | new).items():
         values = [side[key][1] if key in side else None for side in (old, new)]
         if values != [None, None]:
-            rows.append({"key": key, "title": one.title, "unit": one.unit, "better": one.better, "before": values[0], "after": values[1]})
+            rows.append({"key": key, "title": measure.title, "unit": measure.unit, "better": measure.better, "before": values[0],
+                         "after": values[1]})
     return rows
 
 
 def _measured(measures: tuple[Measure, ...], summary: object) -> dict[str, tuple[Measure, float | None]]:
-    """Each Measure with its value in `summary`, whatever that is."""
-    better = {one.at: one.better for one in measures}
-    found = {one.at: (one, _number(_at(summary, one.at))) for one in measures if not one.at.startswith(OF_SYSTEM)}
+    """Each measure with its value in `summary`, which may have any shape."""
+    better = {measure.at: measure.better for measure in measures}
+    found = {measure.at: (measure, _number(_at(summary, measure.at))) for measure in measures if not measure.at.startswith(OF_SYSTEM)}
     return found | {key: (Measure(key, title, unit, better.get(key, 0)), value) for key, title, unit, value in _metrics(summary)}
 
 

@@ -1,29 +1,27 @@
-"""What happened, in a system's own words: "server-2 wins term 1 with the vote of server-1" instead of the fields that changed.
+"""Narrates events in a system's own terms: "server-2 wins term 1 with the vote of server-1" instead of a list of changed fields.
 
-A system tells of a kind of event (a message's class, a timer's name, an Action's kind, STARTS or STORED) in lines, of
-which the first that fits is said. A line is a template, or (conditions, template). A condition names a field of the
-message, or one that the event changed, and the value that it must have; ANY is any but an empty one.
+For each kind of event (a message class, a timer name, an action kind, STARTS or STORED) a system gives lines, and the first that matches
+is used. A line is a template or (conditions, template). A condition maps a field of the message, or a field that the event changed, to the
+required value; ANY matches every non-empty value.
 
-In a template stand {node}, {src} of a message, {target} of an Action, the message's fields, the fields that changed and what
-they now hold, and parts of whatever is new in them: after an entry was added to a log, its {index}. {entry} is the key
-of what is new in a dict.
+A template can use {node}, a message's {src}, an action's {target}, the message's fields, the new values of changed fields, and the parts
+of whatever was added to them, such as the {index} of a new log entry. {entry} is the key that was added to a dict.
 """
 
 from collections.abc import Mapping
 from string import Formatter
-from typing import Any
 
 from simulator.engine.chronicle import Event
 from simulator.engine.news import SHOWN, entries, told
 from simulator.engine.words import N_
 
 ANY = ...
-Line = str | tuple[dict[str, Any], str]
+Line = str | tuple[dict[str, object], str]
 
 STARTS, STORED = "@starts", "@stored"
-"""A node starts; what it wrote is on its disk."""
+"""The event kinds "a node starts" and "a disk write completes"."""
 
-USUAL: dict[str, str] = {
+DEFAULT_LINES: dict[str, str] = {
     STARTS: N_("{node} starts."),
     STORED: N_("{node} completes a disk write."),
     "crash": N_("{target} crashes."),
@@ -50,26 +48,26 @@ USUAL: dict[str, str] = {
     "delay": N_("A message is delayed manually."),
     "deliver": N_("A message is delivered manually."),
 }
-"""What every system has."""
+"""Default lines for the events that all systems have."""
 
 
-def retold(event: Event, target: str, changes: list[tuple[str, Any, Any]], lines: Mapping[str, tuple[Line, ...]],
+def narrate(event: Event, target: str, changes: list[tuple[str, object, object]], lines: Mapping[str, tuple[Line, ...]],
            times: tuple[str, ...]) -> tuple[str, dict[str, str]] | None:
-    """(template, values), or None where the system has no words for it.
+    """(template, values), or None if the system has no line for the event.
 
-    changes: (field, value before, value after). lines: the system's. times: its fields that hold times.
+    changes: (field, value before, value after). lines: the system's lines. times: its fields that hold times.
     """
-    known = _known(event, target, changes)
+    variables = _variables(event, target, changes)
     kind = {"start": STARTS, "write": STORED}.get(event.what, event.kind)
     for line in lines.get(kind, ()):
         conditions, template = line if isinstance(line, tuple) else ({}, line)
-        if all(_fits(known, name, wanted) for name, wanted in conditions.items()):
-            return _said(template, known, times)
-    return _said(USUAL[kind], known, times) if event.what not in ("deliver", "timer") and kind in USUAL else None
+        if all(_matches(variables, name, wanted) for name, wanted in conditions.items()):
+            return _fill(template, variables, times)
+    return _fill(DEFAULT_LINES[kind], variables, times) if event.what not in ("deliver", "timer") and kind in DEFAULT_LINES else None
 
 
-def _known(event: Event, target: str, changes: list[tuple[str, Any, Any]]) -> dict[str, Any]:
-    parts: dict[str, Any] = {}
+def _variables(event: Event, target: str, changes: list[tuple[str, object, object]]) -> dict[str, object]:
+    parts: dict[str, object] = {}
     for _name, before, after in changes:
         new = entries(before, after)
         if new:
@@ -83,26 +81,26 @@ def _known(event: Event, target: str, changes: list[tuple[str, Any, Any]]) -> di
     return {**parts, **changed, **event.body, "node": event.node, "src": event.src, "target": target}
 
 
-def _flatten(value: object, into: dict[str, Any]) -> None:
+def _flatten(value: object, into: dict[str, object]) -> None:
     if isinstance(value, dict):
         for name, part in value.items():
             into.setdefault(name, part)
             _flatten(part, into)
 
 
-def _fits(known: dict[str, Any], name: str, wanted: object) -> bool:
+def _matches(variables: dict[str, object], name: str, wanted: object) -> bool:
     if wanted is ANY:
-        return known.get(name) not in (None, "", [], {})
-    return name in known and known[name] == wanted
+        return variables.get(name) not in (None, "", [], {})
+    return name in variables and variables[name] == wanted
 
 
-def _said(template: str, known: dict[str, Any], times: tuple[str, ...]) -> tuple[str, dict[str, str]]:
+def _fill(template: str, variables: dict[str, object], times: tuple[str, ...]) -> tuple[str, dict[str, str]]:
     names = [name for _text, name, _spec, _conversion in Formatter().parse(template) if name]
-    return template, {name: _shown(known.get(name), name, times) for name in names}
+    return template, {name: _format(variables.get(name), name, times) for name in names}
 
 
-def _shown(value: object, name: str, times: tuple[str, ...]) -> str:
-    if isinstance(value, dict) and list(value) == ["number", "node"]:  # a ballot, as its node shows it
+def _format(value: object, name: str, times: tuple[str, ...]) -> str:
+    if isinstance(value, dict) and list(value) == ["number", "node"]:  # a ballot, in the notation of the node's card
         return f"{value['number']}.{value['node']}"
     text = told(value, name, times)
     return text if len(text) <= SHOWN else text[:SHOWN - 1] + "…"

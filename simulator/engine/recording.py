@@ -6,7 +6,7 @@ from operator import add
 
 from simulator.engine.clock import NEVER
 from simulator.engine.cluster import BURST
-from simulator.engine.field_diff import edit, told
+from simulator.engine.field_diff import edit, to_json
 from simulator.engine.gauge_log import GaugeLog
 from simulator.engine.plain import ATOMS, plain
 from simulator.engine.rows import CANCELLED, DELIVERED, DOWN, FATE, FATES, IN_FLIGHT, MESSAGE, OUTSIDE, ROW, SIZE, TIMER, WAITING
@@ -95,7 +95,7 @@ class Recording:
         gauges, gauges_meta = self.gauges.take()
         made = {**messages, **timers, **gauges, "disk": disk, "samples": self._sampled(), "meta": {"messages": meta, **gauges_meta}}
         made |= {name: rows.get(name, []) for name in ROWS}
-        made["changes"] = [Change({"at_ns": at_ns, "node": id, "field": name, **told((kind, what), self.known), "event": event}, value)
+        made["changes"] = [Change({"at_ns": at_ns, "node": id, "field": name, **to_json((kind, what), self.known), "event": event}, value)
                            for (at_ns, id, name, kind, what, event), value in zip(made["changes"], cluster.telling.values, strict=True)]
         cluster.telling.values = []
         if self.at_most is None:
@@ -154,7 +154,7 @@ class Recording:
         rows = []
         for node in self._cluster.ordered:
             for at_ns, before, values in node.disk.history:
-                written = {name: told(edit(before.get(name), value), self.known) for name, value in (values or {}).items()
+                written = {name: to_json(edit(before.get(name), value), self.known) for name, value in (values or {}).items()
                            if name[0] != "_"}  # a keyframe has none of those either
                 row = {"at_ns": at_ns, "node": node.id, "fields": {name: how["value"] for name, how in written.items() if "value" in how}}
                 edits = {name: how["edit"] for name, how in written.items() if "edit" in how}

@@ -8,7 +8,7 @@ from simulator.engine.action import ActionSpec
 from simulator.engine.cost import NODES_AT_MOST
 from simulator.engine.keyword_aliases import with_aliases
 from simulator.engine.measure import Measure
-from simulator.engine.hot_reload import place
+from simulator.engine.hot_reload import target_registry
 from simulator.engine.preset import Preset
 
 _systems: dict[str, "System"] = {}
@@ -172,7 +172,7 @@ def system(**facts) -> Callable:
 
 def enlist(one: System) -> None:
     """Offer a System."""
-    known = place(_systems)
+    known = target_registry(_systems)
     if one.key in known:
         raise AssertionError(f"two systems are called {one.key}")
     known[one.key] = one

@@ -1,39 +1,42 @@
-"""The timers of nodes: set by a node's own clock, and one row each.
+"""Node timers. They run on the node's own clock, and each has a row in the trace.
 
-`node.timers` holds them by key, (name, about). What is to happen at once, as an event of its own, is kept there too, and so
-dies with its node.
+`node.timers` holds them by (name, about). Callbacks scheduled with `soon` are kept there too, so that a crash cancels them.
 """
 
+from __future__ import annotations
+
+from collections.abc import Callable, Hashable
 from functools import partial
 from heapq import heappush
-from typing import Any, NamedTuple
+from typing import TYPE_CHECKING, NamedTuple
 
 from simulator.engine.clock import MAX_NS, NEVER
 from simulator.engine.rows import CANCELLED, ENGINE, FATE, IN_FLIGHT, SIZE, TIMER, WHAT, pack
 
-Key = tuple[Any, ...]
+if TYPE_CHECKING:
+    from simulator.engine.actor import Node
+
+Key = tuple[str, *tuple[Hashable, ...]]
 
 
 class Timer(NamedTuple):
-    """A timer that is set: due when the node's clock shows `due_ns`. event: its row's number."""
+    """A pending timer, due when the node's clock shows `due_ns`. `event` is the number of its row."""
 
     due_ns: int
     event: int
 
 
-made = partial(tuple.__new__, Timer)
-"""A Timer of a pair, in half the time: one is made for nearly every message."""
+_new_timer = partial(tuple.__new__, Timer)
+"""Builds a Timer from a pair in half the usual time. Nearly every message sets one."""
 
 
-def clock_of(node: Any) -> int:
-    """See Node.clock, which a field of that name may hide."""
-    now: int = node.cluster.now_ns
-    drift: int = round((now - node.skew_since_ns) * node.drift_ppm / 1e6)
-    skew: int = node.skew_ns
-    return now + skew + drift
+def clock_of(node: Node) -> int:
+    """The same as Node.clock, which a field of that name may shadow."""
+    now = node.cluster.now_ns
+    return now + node.skew_ns + round((now - node.skew_since_ns) * node.drift_ppm / 1e6)
 
 
-def set_timer(node: Any, name: str, after_ns: int, about: Any) -> None:
+def set_timer(node: Node, name: str, after_ns: int, about: Hashable) -> None:
     """See Node.set_timer."""
     cluster, key = node.cluster, (name, about)
     if key in node.timers:
@@ -44,7 +47,7 @@ def set_timer(node: Any, name: str, after_ns: int, about: Any) -> None:
         _put(node, key, cluster.now_ns + node.skew_ns + after_ns, cluster.now_ns + after_ns)
 
 
-def cancel_timer(node: Any, key: Key) -> None:
+def cancel_timer(node: Node, key: Key) -> None:
     """See Node.cancel_timer."""
     timer = node.timers.pop(key, None)
     if timer is not None:
@@ -54,8 +57,8 @@ def cancel_timer(node: Any, key: Key) -> None:
             cluster.ends[timer.event] = cluster.now_ns
 
 
-def change_clock(node: Any, skew_ns: int, drift_ppm: float) -> None:
-    """The clock of `node` jumps by `skew_ns` and runs on with this drift; its timers go off by the new one."""
+def change_clock(node: Node, skew_ns: int, drift_ppm: float) -> None:
+    """Step the node's clock by `skew_ns` and set its drift. Pending timers are rescheduled by the new clock."""
     cluster = node.cluster
     node.skew_ns = clock_of(node) - cluster.now_ns + skew_ns
     node.skew_since_ns, node.drift_ppm = cluster.now_ns, drift_ppm
@@ -65,33 +68,33 @@ def change_clock(node: Any, skew_ns: int, drift_ppm: float) -> None:
             _arm(node, key, due_ns)
 
 
-def soon(node: Any, name: str, about: Any) -> None:
-    """Call on_<name> of `node` as an event of its own, now; not if it crashes before."""
+def soon(node: Node, name: str, about: Hashable) -> None:
+    """Call the node's on_<name> as a separate event at the current time, unless the node crashes first."""
     cluster = node.cluster
     event = cluster.row(cluster.now_ns, node.index, node.index, 0, ENGINE)
     key = (name, about, event)
-    node.timers[key] = made((0, event))
+    node.timers[key] = _new_timer((0, event))
     heappush(cluster.heap, (cluster.now_ns, event, node, key, cluster.handler(type(node), f"on_{name}")))
 
 
-def _arm(node: Any, key: Key, due_ns: int) -> None:
-    """Have it go off when the clock of `node` shows `due_ns`."""
+def _arm(node: Node, key: Key, due_ns: int) -> None:
+    """Schedule the timer for when the node's clock shows `due_ns`."""
     real_ns = round(max(0, due_ns - clock_of(node)) / (1.0 + node.drift_ppm / 1e6))
     _put(node, key, due_ns, min(node.cluster.now_ns + real_ns, NEVER))
 
 
-def _put(node: Any, key: Key, due_ns: int, at_ns: int) -> None:
+def _put(node: Node, key: Key, due_ns: int, at_ns: int) -> None:
     cluster, index = node.cluster, node.index
     kind, handler = node.kinds.timers.get(key[0]) or _kind(node, key[0])
     event, cluster.next_event = cluster.next_event, cluster.next_event + 1
     cluster.others += 1
     cluster.rows.extend(pack(cluster.now_ns, at_ns, cluster.event, index, index, kind, IN_FLIGHT, TIMER))
     cluster.bodies.append(key[1])
-    node.timers[key] = made((due_ns, event))
+    node.timers[key] = _new_timer((due_ns, event))
     heappush(cluster.heap, (at_ns, event, node, key, handler))
 
 
-def _kind(node: Any, name: str) -> tuple[int, Any]:
-    """The number of the timers of this name, and their handler."""
+def _kind(node: Node, name: str) -> tuple[int, Callable[..., None]]:
+    """The kind number and the handler of the timers with this name."""
     found = node.kinds.timers[name] = node.cluster.timer_kinds[name], node.cluster.handler(type(node), f"on_{name}_timeout")
     return found

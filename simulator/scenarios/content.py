@@ -1,4 +1,4 @@
-"""What a Scenario document is made of: texts in both languages, scheduled Actions, lanes, and the beats of its story."""
+"""The parts of a scenario document: bilingual texts, scheduled actions, lanes and beats."""
 
 from typing import Annotated, Any, Literal
 
@@ -14,7 +14,7 @@ Points = Annotated[list[Annotated[str, Field(max_length=1000)]], Field(max_lengt
 
 
 class Part(BaseModel):
-    """What all parts of a document share: nothing unknown, nothing changed afterwards."""
+    """The base of all parts of a document: immutable, and unknown fields are rejected."""
 
     model_config = ConfigDict(extra="forbid", frozen=True, populate_by_name=True)
 
@@ -55,7 +55,7 @@ class Hints(Part):
 
 
 class ScheduledAction(Part):
-    """One Action as it stands in a document."""
+    """An action that is scheduled in a document."""
 
     at_ns: int = Field(ge=0, le=MAX_NS)
     kind: str = Field(max_length=50)
@@ -64,14 +64,14 @@ class ScheduledAction(Part):
 
 
 class Lane(Part):
-    """One lane of a Comparison that the Scenario suggests: its title and what it changes in the Config."""
+    """A lane of the comparison that the scenario suggests: its title and its overrides of the config."""
 
     title: Line | Lines
     config: dict[str, Any]
 
 
 class TurnAction(Part):
-    """An Action that a beat offers. It is done at the time of the beat, or at `at_ns`: back there, the viewer tries the other choice."""
+    """An action that a beat offers. It is applied at the beat's time, or at `at_ns` to rewind and try the alternative."""
 
     at_ns: int | None = Field(default=None, ge=0, le=MAX_NS)
     kind: str = Field(max_length=50)
@@ -80,9 +80,9 @@ class TurnAction(Part):
 
 
 class Turn(Part):
-    """What the viewer is asked to do, and the words of the button that does it.
+    """The task that the last beat gives the viewer, and the label of its button.
 
-    Exactly one of `action`, `compare` (the lanes of a Comparison) and `view` (a tab of the stage to be opened, or "hunt" for its page).
+    It has exactly one of `action`, `compare` (the lanes of a comparison) and `view` (a tab of the stage, or "hunt" for that page).
     """
 
     label: Label | Labels
@@ -90,35 +90,35 @@ class Turn(Part):
     compare: list[Lane] | None = Field(default=None, min_length=2, max_length=4)
     view: Literal["history", "hunt", "results", "spacetime"] | None = None
 
-    def told(self, language: str) -> dict[str, Any]:
-        """The same in `language`, as plain data: {"label", "action" | "compare" | "view"}."""
-        wish = self.model_dump(include={"action", "view"}, exclude_none=True)
+    def told(self, language: str) -> dict[str, object]:
+        """Plain data in `language`: {"label", "action" | "compare" | "view"}."""
+        task = self.model_dump(include={"action", "view"}, exclude_none=True)
         if self.compare:
-            wish["compare"] = lanes_told(self.compare, language)
-        return {"label": in_language(self.label, language), **wish}
+            task["compare"] = lanes_told(self.compare, language)
+        return {"label": in_language(self.label, language), **task}
 
 
 class Beat(Part):
-    """A moment of the story: what is to be seen then. `title` names its mark on the scrubber in a word or three."""
+    """A step of the story. `title` labels its mark on the timeline in a few words."""
 
     at_ns: int = Field(ge=0, le=MAX_NS)
     title: Label | Labels
     text: Sentence | Sentences
     turn: Turn | None = None
 
-    def told(self, language: str) -> dict[str, Any]:
+    def told(self, language: str) -> dict[str, object]:
         """The beat in `language`, as plain data."""
         return {"at_ns": self.at_ns, "title": in_language(self.title, language), "text": in_language(self.text, language),
                 "turn": self.turn and self.turn.told(language)}
 
 
-def lanes_told(lanes: list[Lane] | None, language: str) -> list[dict[str, Any]]:
+def lanes_told(lanes: list[Lane] | None, language: str) -> list[dict[str, object]]:
     """Lanes as {"title", "config"}, titles in `language`."""
     return [{"title": in_language(lane.title, language), "config": lane.config} for lane in lanes or ()]
 
 
 def in_language(text: Any, language: str) -> Any:
-    """`text` in `language` where it has both, else as it is."""
+    """A bilingual text in `language`; any other value unchanged."""
     if not isinstance(text, Part):
         return text
     return getattr(text, "zh_hans" if language.lower().startswith("zh") else "en")

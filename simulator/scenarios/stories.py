@@ -1,10 +1,11 @@
-"""Whose story a Scenario tells: programs and forms take a built-in Scenario, change its options, and send its beats along."""
+"""Detects beats that were copied from a built-in scenario whose setup was then changed, so that they may no longer be true."""
 
 import json
 from functools import cache
 from hashlib import sha256
+from operator import itemgetter
 from pathlib import Path
-from typing import Any
+from typing import TypedDict
 
 from simulator.engine.clock import ns_from_s
 from simulator.engine.system import registered
@@ -13,26 +14,36 @@ from simulator.scenarios.checked import checked, loaded
 from simulator.scenarios.files import BUILTIN, json_files, system_folders
 
 
-def borrowed(beats: list[dict[str, Any]], played: dict[str, Any]) -> bool:
-    """Whether `beats` are those of a built-in Scenario in which something else happens.
+class Setup(TypedDict):
+    """The parts of a scenario that decide what happens in a run."""
 
-    played: what decides what happens, checked and with all defaults: system, config, seed, duration_s and actions.
+    system: str
+    config: dict[str, object]
+    seed: int
+    duration_s: float
+    actions: list[dict[str, object]]
+
+
+def borrowed(beats: list[dict[str, object]], setup: Setup) -> bool:
+    """Whether `beats` come from a built-in scenario with a different setup.
+
+    `setup` has system, config, seed, duration_s and actions, validated and with all defaults.
     """
-    original = _told().get(_signature(beats))
-    return original is not None and _in_order(_played(original)) != _in_order(played)
+    original = _files_by_beats().get(_signature(beats))
+    return original is not None and _in_order(_setup_of(original)) != _in_order(setup)
 
 
-def _in_order(played: dict[str, Any]) -> dict[str, Any]:
-    """Forms sort the actions by time, which changes nothing in the run."""
-    return played | {"actions": sorted(played["actions"], key=lambda action: action["at_ns"])}
+def _in_order(setup: Setup) -> Setup:
+    """Sort the actions by time, as the forms do. That changes nothing in the run."""
+    return setup | {"actions": sorted(setup["actions"], key=itemgetter("at_ns"))}
 
 
-def _signature(beats: list[dict[str, Any]]) -> str:
+def _signature(beats: list[dict[str, object]]) -> str:
     return sha256(json.dumps([beat["text"] for beat in beats], sort_keys=True).encode()).hexdigest()[:16]
 
 
 @cache
-def _told() -> dict[str, Path]:
+def _files_by_beats() -> dict[str, Path]:
     """The files of the built-in Scenarios by the signature of their beats, also in the wordings of earlier versions."""
     documents = {file: json.loads(file.read_text(encoding="utf-8")) for file in json_files(system_folders())}
     by_key = {file.stem: file for file in documents}
@@ -41,7 +52,7 @@ def _told() -> dict[str, Path]:
 
 
 @cache
-def _played(file: Path) -> dict[str, Any]:
+def _setup_of(file: Path) -> Setup:
     raw = loaded(file.read_bytes())
     facts = registered()[raw["system"]]
     options = checked(facts.config, raw.get("config", {}), "config")

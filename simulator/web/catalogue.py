@@ -1,15 +1,7 @@
-"""Scenarios to choose from, a line each: on the home page, and wherever something is begun with one.
-
-GROUP   {"key", "title", "kernel", "url" (fidelity sheet, or ""), "lines": [Line (runs/gallery/catalogue.py), ...]}
-
-_scenario_choices.html
-    own         [GROUP, ...] of what people have saved
-    groups      [GROUP, ...] by system
-    begin       name of the address that a choice leads to, with ?scenario=<key>
-"""
+"""Groups scenarios for the home page and for the pages that start a comparison, an experiment or a hunt."""
 
 from collections.abc import Callable, Sequence
-from typing import Any
+from typing import Any, TypedDict
 
 from django.urls import reverse
 from django.utils.translation import gettext as _
@@ -19,19 +11,30 @@ from simulator.runs.access import Who
 from simulator.runs.gallery.catalogue import Line, lines
 from simulator.runs.gallery.home_choice import Choice, choice
 
-Group = dict[str, Any]
 System = dict[str, Any]
 
 
-def choices(who: Who, begin: str, able: Callable[[System], Any] = bool) -> dict[str, Any]:
-    """What _scenario_choices.html is given: Scenarios of the systems that are `able`."""
+class Group(TypedDict):
+    """Scenarios under one heading. `url` is the system's fidelity sheet, and empty for saved scenarios."""
+
+    key: str
+    title: str
+    kernel: str
+    url: str
+    lines: list[Line]
+
+
+def choices(who: Who, begin: str, able: Callable[[System], object] = bool) -> dict[str, object]:
+    """The context of _scenario_choices.html for the systems that are `able`. A choice leads to the URL named `begin`, with
+    ?scenario=<key>.
+    """
     systems = [system for system in service.systems() if able(system)]
     found = listed(who, systems, choice())
     return {"own": own(found), "groups": by_system(found, systems), "begin": begin}
 
 
 def listed(who: Who, systems: Sequence[System], chosen: Choice) -> list[Line]:
-    """The Scenarios of `systems`, in the order that staff have chosen."""
+    """The scenarios of `systems`, in the order that staff have chosen."""
     keys = {system["key"] for system in systems}
     places = {key: place for place, key in enumerate(chosen.order)}
     found = [line for line in lines(who) if line.system in keys]
@@ -39,14 +42,14 @@ def listed(who: Who, systems: Sequence[System], chosen: Choice) -> list[Line]:
 
 
 def by_system(found: list[Line], systems: Sequence[System]) -> list[Group]:
-    """Those that come with distviz."""
+    """The built-in scenarios, grouped by system."""
     return [{"key": system["key"], "title": _(system["title"]), "kernel": system["kernel"],
              "url": reverse("system", args=[system["key"]]), "lines": some}
             for system in systems if (some := [line for line in found if line.builtin and line.system == system["key"]])]
 
 
 def own(found: list[Line]) -> list[Group]:
-    """What people have saved."""
+    """The saved scenarios: the viewer's own, and those that others share."""
     groups = [("mine", _("My scenarios"), [line for line in found if line.mine]),
               ("shared", _("Shared by others"), [line for line in found if not line.builtin and not line.mine])]
     return [{"key": key, "title": title, "kernel": "", "url": "", "lines": some} for key, title, some in groups if some]

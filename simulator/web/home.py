@@ -1,16 +1,10 @@
-"""The home page: a comparison that plays, Scenarios chosen for their moment, and a line for every other.
-
-HOME    {"question", "folder": FOLDER (own_systems.py) | null,
-         "featured": [{"question", "text", "picture", "system", "kernel", "url"}, ...],
-         "groups": [GROUP (catalogue.py), ...], "own": [GROUP, ...], "count"}
-"""
-
-from typing import Any
+"""The home page: a playing comparison, the featured questions, and the list of all scenarios."""
 
 from django.http import HttpRequest, HttpResponse, JsonResponse
 from django.shortcuts import redirect
 from django.urls import reverse
 from django.utils.translation import gettext as _
+from pydantic import BaseModel
 
 from simulator.runs import Mistake, service
 from simulator.runs.access import Who
@@ -27,13 +21,13 @@ from simulator.web.words import in_language
 S = 1_000_000_000
 
 
-def shown(who: Who) -> dict[str, Any]:
-    """HOME as `who` may see it."""
+def shown(who: Who) -> dict[str, object]:
+    """The template context of the home page for `who`."""
     systems = service.systems()
     chosen = home_choice.choice()
     found = listed(who, systems, chosen)
     return {
-        "question": _told(home().demonstration.question), "folder": own_folder(),
+        "question": _localized(home().demonstration.question), "folder": own_folder(),
         "featured": _featured(chosen, {line.key: line for line in found if line.public and line.playable},
                               {system["key"]: {"system": _(system["title"]), "kernel": system["kernel"]} for system in systems}),
         "own": own(found), "groups": by_system(found, systems), "count": len(found),
@@ -56,7 +50,7 @@ def index(request: HttpRequest) -> HttpResponse:
 
 @page("POST")
 def demonstrate(request: HttpRequest) -> HttpResponse:
-    """Open the comparison that the home page plays; with a `server`, at the moment `at_ns` in which that one crashes."""
+    """Open the comparison that the home page plays. With a `server`, that server crashes at `at_ns`, and the stage opens there."""
     who = remembered(request)
     if not who.may_create:
         return redirect(f"{reverse('login')}?next={reverse('gallery')}")
@@ -64,16 +58,16 @@ def demonstrate(request: HttpRequest) -> HttpResponse:
     most = round(home().demonstration.until_s * S)
     if not at.isdecimal() or len(at) > len(str(most)) or int(at) > most:
         raise Mistake("at_ns", _("at_ns must be an integer from 0 to {most:,}.").format(most=most))
-    made = demonstration.start(who, int(at), server)
-    return redirect(reverse("compare", args=[made.pk]) + (f"?t={int(at) / S:.6f}" if server else ""))
+    comparison = demonstration.start(who, int(at), server)
+    return redirect(reverse("compare", args=[comparison.pk]) + (f"?t={int(at) / S:.6f}" if server else ""))
 
 
 def _featured(chosen: Choice, known: dict[str, Line], systems: dict[str, dict[str, str]]) -> list[dict[str, str]]:
     return [{
-        "question": _told(one.question), "text": _told(one.text), "picture": one.picture,
-        "url": reverse("scenario", args=[one.scenario]), **systems[known[one.scenario].system],
-    } for one in home_choice.featured(chosen, known)]
+        "question": _localized(entry.question), "text": _localized(entry.text), "picture": entry.picture,
+        "url": reverse("scenario", args=[entry.scenario]), **systems[known[entry.scenario].system],
+    } for entry in home_choice.featured(chosen, known)]
 
 
-def _told(lines: Any) -> str:
+def _localized(lines: BaseModel) -> str:
     return in_language(lines.model_dump(by_alias=True))

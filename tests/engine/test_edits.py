@@ -3,7 +3,7 @@
 import json
 from random import Random
 
-from simulator.engine.field_diff import edit, edited, told
+from simulator.engine.field_diff import edit, edited, to_json
 from simulator.engine.log import Log
 from simulator.engine.plain import plain
 
@@ -12,7 +12,7 @@ STEPS = 6000
 
 def carried(before, after):
     """`after` as a reader makes it of `before` and of what the trace tells."""
-    row = json.loads(json.dumps(told(edit(before, after))))
+    row = json.loads(json.dumps(to_json(edit(before, after))))
     return row["value"] if "value" in row else edited(plain(before), row["edit"])
 
 
@@ -54,7 +54,8 @@ def test_a_log_is_as_immutable_as_a_tuple_and_told_as_one():
 
 def test_an_entry_more_is_told_by_itself():
     log = tuple(range(1000))
-    assert told(edit(log, (*log, 7))) == told(edit(Log(log), Log(log).plus([7]))) | {"edit": [[1000, 0, [7]]]} == {"edit": [[1000, 0, [7]]]}
-    assert told(edit(log, (*log[1:], 7))) == {"edit": [[0, 1, []], [999, 0, [7]]]}
-    assert told(edit(log, (*log[:5], -1, *log[6:]))) == {"edit": [[5, 1, [-1]]]}
-    assert told(edit({"x": log, "y": 1}, {"x": log, "z": 2})) == {"edit": {"gone": ["y"], "came": {"z": 2}}}
+    assert to_json(edit(log, (*log, 7))) == to_json(edit(Log(log),
+                                                         Log(log).plus([7]))) | {"edit": [[1000, 0, [7]]]} == {"edit": [[1000, 0, [7]]]}
+    assert to_json(edit(log, (*log[1:], 7))) == {"edit": [[0, 1, []], [999, 0, [7]]]}
+    assert to_json(edit(log, (*log[:5], -1, *log[6:]))) == {"edit": [[5, 1, [-1]]]}
+    assert to_json(edit({"x": log, "y": 1}, {"x": log, "z": 2})) == {"edit": {"gone": ["y"], "came": {"z": 2}}}

@@ -3,7 +3,7 @@
 import pytest
 
 from simulator.engine.causality import MOST, SENTENCES, Causality
-from simulator.engine.narration import STARTS, STORED, USUAL
+from simulator.engine.narration import DEFAULT_LINES, STARTS, STORED
 from simulator.engine.system import registered
 from simulator.scenarios.library import builtin
 from simulator.scenarios.play import prepare
@@ -44,7 +44,7 @@ def test_a_system_has_words_for_each_of_its_messages_timers_and_actions(system):
     facts = TOLD[system]
     kinds = {*(message.__name__ for message in facts.messages), *facts.timers}
     actions = {spec.kind for spec in facts.actions}
-    assert (kinds - set(facts.story), actions - set(facts.story) - set(USUAL)) == (set(), set())
+    assert (kinds - set(facts.story), actions - set(facts.story) - set(DEFAULT_LINES)) == (set(), set())
     assert set(facts.story) - kinds - actions - {STARTS, STORED} == set(), "and for nothing else"
 
 

@@ -48,7 +48,7 @@ def searched(client, language: str, queries: list[str]) -> dict[str, list[str]]:
     scenarios = sorted(index["scenarios"].values(), key=lambda entry: order.get(entry["key"], len(order)))
     for entry in scenarios:
         document = documents[entry["key"]].document() if entry["key"] in documents else {}
-        entry |= {name: document.get(name, {}).get(language, "") for name in ("title", "summary")} | {"heading": ""}
+        entry.update({name: document.get(name, {}).get(language, "") for name in ("title", "summary")}, heading="")
     script = f"""import {{ searcher }} from "{SEARCH.as_uri()}";
         const search = searcher({json.dumps(index["concepts"])}, {json.dumps(scenarios)});
         console.log(JSON.stringify({json.dumps(queries)}.map((query) => search(query).scenarios.map(({{ key }}) => key))));"""

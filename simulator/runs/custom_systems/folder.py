@@ -10,7 +10,7 @@ from django.conf import settings
 from simulator.engine import ENGINE_VERSION
 from simulator.engine import system as systems
 from simulator.engine.checked_node import NodeError
-from simulator.engine.hot_reload import forget
+from simulator.engine.hot_reload import clear_derived
 from simulator.runs import Phrase
 from simulator.runs.custom_systems import files
 from simulator.runs.custom_systems.found import Found
@@ -72,7 +72,7 @@ def _loaded(folder: Path, stamp: str, old: Found) -> Folder:
     systems.exchange(old.systems, found.systems)
     if old.strategies or found.strategies:
         hot_reload.exchange(old.strategies, found.strategies)
-    forget()
+    clear_derived()
     made = Folder(folder, stamp, found, {name: files.code(folder, name) for name in files.modules(folder)})
     made.scenarios, slips = scenarios_of(folder, found.systems)
     found.slips |= slips

@@ -11,7 +11,7 @@ from types import CodeType
 from typing import Any
 
 from simulator.engine.actor import Node
-from simulator.engine.hot_reload import apart
+from simulator.engine.hot_reload import staging
 from simulator.engine.system import System, registered
 from simulator.engine.words import N_
 from simulator.parts.balancing import hot_reload
@@ -36,7 +36,7 @@ def load(folder: Path, old: Found) -> Found:
     found = Found()
     _forget(folder)
     _look_in(folder, found.sources)
-    with apart() as systems, hot_reload.apart(old.strategies) as strategies:
+    with staging() as systems, hot_reload.apart(old.strategies) as strategies:
         for name, file in files.modules(folder).items():
             slip = _misnamed(folder, name, file) or _import(folder, name, found.sources)
             if slip is None and name in systems and name in registered().keys() - old.systems.keys():

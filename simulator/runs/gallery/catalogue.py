@@ -1,4 +1,4 @@
-"""Every Scenario that a person may see, in a line each. The database takes out of a document what a line needs: no document is read."""
+"""Lists scenarios, one line each. The database extracts the few fields that a line needs, so no document is parsed."""
 
 import json
 import re
@@ -14,15 +14,18 @@ from simulator.runs.told import in_language
 
 SENTENCE = re.compile(r".*?(?:[.!?](?=\s|$)|[。！？])", re.DOTALL)
 LONGEST = 140
-WANTED = {"title": "title", "summary": "summary", "text": "text", "system": "system", "place": "order",
+FIELDS = {"title": "title", "summary": "summary", "text": "text", "system": "system", "place": "order",
           "faulty": "config__faulty", "replays": "config__arrivals__recording"}
-"""What a line needs, and where it stands in a document."""
+"""The fields of a line and their paths in the document."""
 
 
 @dataclass(frozen=True, slots=True)
 class Line:
-    """A Scenario in the language in force. `about`: its summary, else the first sentence of its text; `bug`: whether a rule is missing on purpose;
-    `playable`: whether the log that it replays is there; `public`: whether everybody may see it."""
+    """A scenario in the current language.
+
+    `about` is its summary, or else the first sentence of its text. `bug`: whether it has a planted bug. `playable`: false if its recording
+    is missing. `public`: whether everyone may see it.
+    """
 
     key: str
     title: str
@@ -37,45 +40,45 @@ class Line:
 
 
 def lines(who: Who) -> list[Line]:
-    """Those that may be listed to `who`, the oldest first."""
-    wanted = {name: KT(f"document__{place}") for name, place in WANTED.items()}
-    rows = list(visible(who, Scenario.objects.defer("document").annotate(**wanted).order_by("created", "key")))
+    """The scenarios that `who` may list, oldest first."""
+    extracted = {name: KT(f"document__{place}") for name, place in FIELDS.items()}
+    rows = list(visible(who, Scenario.objects.defer("document").annotate(**extracted).order_by("created", "key")))
     keys = {row.replays for row in rows if row.replays}
-    there = set(visible(who, Recording.objects.filter(key__in=keys)).values_list("key", flat=True)) if keys else set()
+    available = set(visible(who, Recording.objects.filter(key__in=keys)).values_list("key", flat=True)) if keys else set()
     return [Line(
-        key=row.key, title=_readable(told(row.title), row, who), about=_about(row, who),
+        key=row.key, title=_redacted(_localized(row.title), row, who), about=_about(row, who),
         system=row.system, place=int(row.place or 0), bug=(row.faulty or "none") != "none",
-        playable=not row.replays or row.replays in there, builtin=row.builtin, mine=not row.builtin and who.made(row),
+        playable=not row.replays or row.replays in available, builtin=row.builtin, mine=not row.builtin and who.made(row),
         public=row.builtin or row.visibility == Visibility.PUBLIC) for row in rows]
 
 
 def texts(who: Who) -> dict[str, str]:
-    """By the key of each of those Scenarios all that it tells in the language in force, for a search."""
-    told_in = ("title", "text", "watch_for")
-    wanted = {name: KT(f"document__{name}") for name in told_in}
+    """The searchable text of each of those scenarios in the current language, by key."""
+    names = ("title", "text", "watch_for")
+    extracted = {name: KT(f"document__{name}") for name in names}
     rows = Scenario.objects.defer("document").annotate(
-        replays=KT(f"document__{WANTED['replays']}"), **{f"told_{name}": text for name, text in wanted.items()})
-    return {row.key: " ".join(_readable(told(text), row, who) for name in told_in if (text := getattr(row, f"told_{name}")))
+        replays=KT(f"document__{FIELDS['replays']}"), **{f"text_{name}": text for name, text in extracted.items()})
+    return {row.key: " ".join(_redacted(_localized(text), row, who) for name in names if (text := getattr(row, f"text_{name}")))
             for row in visible(who, rows)}
 
 
 def _about(row: Scenario, who: Who) -> str:
-    return _readable(told(row.summary), row, who) if row.summary else first_sentence(_readable(told(row.text or ""), row, who))
+    return _redacted(_localized(row.summary), row, who) if row.summary else first_sentence(_redacted(_localized(row.text or ""), row, who))
 
 
-def _readable(text: str, row: Scenario, who: Who) -> str:
-    """`text` as `who` may read it. Only here is a document read: that of somebody else's replay of a recording."""
+def _redacted(text: str, row: Scenario, who: Who) -> str:
+    """`text`, redacted for `who`. This loads the document, but only for another user's replay of a recording."""
     return str(discreet(text, row, who)) if row.replays and not (row.builtin or who.made(row)) else text
 
 
-def told(text: str) -> str:
-    """`text` of a document as the database gives it: as it is, or JSON with a text, or several, for each language."""
+def _localized(text: str) -> str:
+    """Localise a text as the database extracts it: a plain string, or JSON with a string or a list for each language."""
     if not text.startswith("{"):
         return text
     try:
         found = in_language(json.loads(text))
     except (json.JSONDecodeError, KeyError):
-        return text  # somebody's own, with a brace before it
+        return text  # a user's plain text that starts with a brace
     return found if isinstance(found, str) else " ".join(found)
 
 

@@ -122,7 +122,8 @@ def _without(value: Any, hidden: Hidden, text: bool, key: str = "") -> Any:
     if isinstance(value, dict):
         if key in ("classes", "requests", "before", "after", "value", "values"):
             value = _anonymous_class(value, hidden)
-        return {name: _without(inner, hidden, text or name in TOLD or _is_scenario_summary(name, inner), name) for name, inner in value.items()}
+        return {name: _without(inner, hidden, text or name in TOLD or _is_scenario_summary(name, inner), name)
+                for name, inner in value.items()}
     if isinstance(value, list):
         return [_without(inner, hidden, text, key) for inner in value]
     if not isinstance(value, str):
