@@ -7,7 +7,7 @@ from pathlib import Path
 
 from simulator.runs.custom_systems import folder
 
-MANUAL = Path(__file__).resolve().parent.parent / "docs"
+MANUAL = Path(__file__).resolve().parent.parent / "docs" / "guides"
 
 
 def example(page: str) -> str:

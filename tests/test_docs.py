@@ -1,4 +1,4 @@
-"""The manual keeps its word: links and paths lead somewhere, examples run, and its tables hold what the code offers."""
+"""Checks the manual against the code: links and paths exist, examples run, and tables are complete."""
 
 import gzip
 import os
@@ -7,10 +7,13 @@ import shlex
 import shutil
 import subprocess
 import sys
+from dataclasses import fields
+from importlib import import_module
 from importlib.util import find_spec
 from io import StringIO
 from pathlib import Path
 from types import ModuleType
+from typing import get_args
 
 import numpy as np
 import pytest
@@ -19,17 +22,24 @@ from django.core.management import call_command, get_commands, load_command_clas
 
 from simulator.engine import ENGINE_VERSION
 from simulator.engine import system as engine_systems
+from simulator.engine.actor import Node
+from simulator.engine.faults import FAULTS
+from simulator.engine.keyword_aliases import ALIASES
+from simulator.engine.world import World
 from simulator.importers.logs.mapping import parse_mapping
 from simulator.judges.consistency.verdict import MODELS
 from simulator.judges.delivery.judging import PROMISES
 from simulator.parts.balancing import strategies as balancing
 from simulator.runs.access import BUDGETS, MB
 from simulator.runs.models import Recording
+from simulator.scenarios.challenges.document import ChallengeDocument
 from simulator.scenarios.challenges.document import parse as parse_challenge
 from simulator.scenarios.challenges.judging import prove
-from simulator.scenarios.document import parse
+from simulator.scenarios.document import ScenarioDocument, parse
 from simulator.scenarios.library import builtin
 from simulator.scenarios.play import simulate
+from simulator.systems.architecture.drawing import Drawn
+from simulator.systems.architecture.steps import Step
 from simulator.web.accounts.models import Scope, Token
 from simulator.web.api.docs import document as openapi
 from tests.builtin_rows import load_builtin
@@ -136,7 +146,7 @@ def lines(start: str) -> list[str]:
 @pytest.fixture
 def files(tmp_path, monkeypatch):
     """A folder with the files that the examples name: a history, the one that the manual shows, a log, traces and a compose file."""
-    (tmp_path / "history.edn").write_text(blocks(page("judge-a-history.md"), "clojure")[0], encoding="utf-8")
+    (tmp_path / "history.edn").write_text(blocks(page("guides/check-a-history.md"), "clojure")[0], encoding="utf-8")
     log = "".join(f'10.0.0.1 - - [17/May/2015:10:05:{second:02} +0000] "GET /{"a" * (second % 2)} HTTP/1.1" 200 10 "-" "-"\n'
                   for second in range(60))
     (tmp_path / "access.log.gz").write_bytes(gzip.compress(log.encode()))
@@ -181,9 +191,10 @@ def test_rest_calls_of_the_manual_succeed(files, live_server, settings, mode):
     load_builtin()
     ada = get_user_model().objects.create_user("ada")
     _row, token = Token.objects.create(ada, name="notebook", scope=Scope.WRITE)
-    with_token, with_session, *rest = blocks(page("rest.md"), "sh")
+    with_token, with_session, *rest = blocks(page("reference/rest.md"), "sh")
     session = [with_session if mode == "open" else with_token, *rest]
-    others = [block for file, text in TEXTS.items() if file != DOCS / "rest.md" for block in blocks(text, "sh") if "$site" in block]
+    others = [block for file, text in TEXTS.items() if file != DOCS / "reference/rest.md"
+              for block in blocks(text, "sh") if "$site" in block]
     script = PRELUDE + "\n".join(session + others).replace(SITE, live_server.url).replace(DEPLOYED, live_server.url)
     environment = os.environ | {"PYTHON": sys.executable, "TMPDIR": str(files), "DISTVIZ_TOKEN": token}
     with tasks_at_once():
@@ -199,7 +210,10 @@ def test_json_of_the_manual_is_read():
     for text in (text for whole in TEXTS.values() for text in blocks(whole, "json")):
         (scenarios if "distviz-scenario" in text else challenges if "distviz-challenge" in text else mappings).append(text)
     assert [prove(parse_challenge(text)) for text in challenges] == [None]
-    assert [parse(text).system for text in scenarios] == ["raft"]
+    assert [parse(text).system for text in scenarios] == ["architecture", "raft"]
+    diagram = simulate(parse(scenarios[0]))
+    assert (diagram["served"], diagram["objective"]["met"], diagram["breaches"]) == (True, True, [])
+    assert not diagram.get("unused_link")
     assert [parse_mapping(text).demand_factor for text in mappings] == [0.02]
 
 
@@ -219,7 +233,7 @@ def module(monkeypatch, folder: str, stem: str, source: str) -> ModuleType:
 
 def test_the_strategy_of_the_manual_looks_at_capacity(monkeypatch):
     monkeypatch.setattr(balancing, "_strategies", {})
-    example, = blocks(page("add-a-strategy.md"), "python")
+    example, = blocks(page("guides/add-a-strategy.md"), "python")
     made = module(monkeypatch, balancing.__name__, "shortest_expected_delay", example)
     in_flight, weight = np.array([2, 3, 9]), np.array([1.0, 2.0, 4.0])
     assert made.pick(0, 0, 0, np.arange(3), 3, in_flight, weight, None, None, None, None, None, 0) == 1
@@ -228,31 +242,42 @@ def test_the_strategy_of_the_manual_looks_at_capacity(monkeypatch):
 
 def test_the_protocol_of_the_manual_keeps_its_promise_and_its_bug_does_not(monkeypatch):
     monkeypatch.setattr(engine_systems, "_systems", {})
-    example, = blocks(page("add-a-system.md"), "python")
+    example, = blocks(page("guides/add-a-system.md"), "python")
     module(monkeypatch, "simulator.systems", "token_ring", example)
     ring = {"format": "distviz-scenario/1", "system": "token_ring", "duration_s": 3}
     sound, faulty = (simulate(parse(ring | {"config": {"faulty": faulty}})) for faulty in ("none", "makes_a_new_token"))
-    assert (sound["breaches"], list(sound["reached"])) == ([], ["round_it_goes"])
+    assert (sound["breaches"], list(sound["reached"])) == ([], ["full_round"])
     assert [breach["property"] for breach in faulty["breaches"]] == ["one_at_a_time"]
 
 
 # Tables
 
 
+def section(text: str, heading: str) -> str:
+    """The part of a page under a second-level heading."""
+    return text.partition(f"\n## {heading}\n")[2].partition("\n## ")[0]
+
+
+def first_column(text: str) -> list[str]:
+    """The identifiers in the first column of a page's tables."""
+    return [word for cell in re.findall(r"^\| ([^|]*) \|", text, re.MULTILINE) for word in re.findall(r"`(\w+)[^`]*`", cell)]
+
+
 def test_every_command_and_option_is_in_the_manual():
-    text = page("command-line.md")
+    text = page("reference/commands.md")
     for command, options in commands().items():
         assert re.search(rf"^## .*\b{command}\b", text, re.MULTILINE), command
         assert [option for option in options if option.startswith("--") and option not in text] == []
 
 
 def test_every_route_and_budget_is_in_the_manual():
-    text = page("rest.md")
+    text = page("reference/rest.md")
     assert [path for path in openapi()["paths"] if f"`{path}`" not in text] == []
+    rows = page("reference/limits.md").partition("| Visitor |")[2].splitlines()[2:11]
     for role, budget in BUDGETS.items():
         numbers = [budget.events, budget.simulated_s // 86_400, budget.trace_bytes // MB, budget.concurrent_runs, budget.hunt_seeds,
                    budget.hunt_events, budget.experiment_replications, budget.experiment_requests, budget.concurrent_hunts]
-        column = [row.split("|")[2 + list(BUDGETS).index(role)].strip() for row in text.partition("| visitor |")[2].splitlines()[2:11]]
+        column = [row.split("|")[2 + list(BUDGETS).index(role)].strip() for row in rows]
         assert column == [f"{number:,}" for number in numbers], role
 
 
@@ -260,19 +285,47 @@ def test_every_setting_is_in_the_manual():
     source = "\n".join(file.read_text(encoding="utf-8") for file in sorted((ROOT / "distviz").glob("*.py")))
     read = re.findall(r'(?:environ\.get|environ|flag|number|words)[(\[]"([A-Z_]+)"', source)
     assert "DISTVIZ_OPEN" in read
-    assert {one for one in read if f"| `{one}` |" not in page("deploy.md")} <= {"DJANGO_SETTINGS_MODULE"}
+    assert set(read) - {"DJANGO_SETTINGS_MODULE"} <= (listed := set(first_column(page("reference/settings.md"))))
+    source += (ROOT / "Makefile").read_text(encoding="utf-8")
+    assert [setting for setting in listed if setting not in source] == []
 
 
-OFFERED_SINCE = ("simulator.engine.log", "Log",
+def test_the_node_api_is_in_the_manual():
+    text = page("reference/node-api.md")
+    world = {member for member in vars(World) if member[0] != "_"}
+    assert set(first_column(section(text, "World"))) == world
+    node = {member for member in vars(Node) if member[0] != "_"}
+    assert node - set(re.findall(r"`(\w+)[`(]", section(text, "Node"))) == set()
+    set_by_actors = {"key", "build", "kernel", "cast", "cache"}
+    keywords = {field.name for field in fields(engine_systems.System)} - set_by_actors | set(ALIASES)
+    assert set(first_column(section(text, "`@actors`"))) == keywords
+
+
+def test_the_document_formats_are_in_the_manual():
+    text = page("reference/scenario-format.md")
+    assert set(first_column(section(text, "Fields"))) == {*ScenarioDocument.model_fields, "concepts"}
+    assert set(ChallengeDocument.model_fields) <= set(first_column(section(text, "Challenges")))
+    assert {fault.kind for fault in FAULTS} | {"crash_at"} == set(first_column(section(text, "Actions")))
+    text = page("reference/diagram-format.md")
+    for heading, union, tag in (("Components", Drawn, "kind"), ("Steps", Step, "do")):
+        tags = {model.model_fields[tag].default for model in get_args(get_args(union)[0])}
+        assert set(first_column(section(text, heading))) == tags | {tag}
+
+
+OFFERED_SINCE = ("simulator.engine.log", "Log", "simulator.engine.cost", "Cost", "simulator.engine.measure", "Measure",
+                 "simulator.engine.system", "LogFields", "simulator.engine.world", "World", "node_as", "NetworkOptions",
                  "simulator.parts.balancing.distinct", "simulator.parts.balancing.hashing", "simulator.parts.balancing.strategies")
 
 
 def test_models_formats_and_names_are_in_the_manual():
-    assert re.findall(r"^\| `(\w+)` \|", page("judge-a-history.md"), re.MULTILINE) == [*MODELS, *PROMISES]
-    text = page("compatibility.md")
-    assert f"| engine | `engine_version` of a run | {ENGINE_VERSION} |" in text
+    assert re.findall(r"^\| `(\w+)` \|", page("guides/check-a-history.md"), re.MULTILINE) == [*MODELS, *PROMISES]
+    text = page("reference/compatibility.md")
+    assert f"| Engine | `engine_version` of a run | {ENGINE_VERSION} |" in text
     source = "\n".join(file.read_text(encoding="utf-8") for file in (ROOT / "simulator").rglob("*.py"))
     assert set(re.findall(r'FORMAT = ("distviz-\w+/\d+")', source)) == set(re.findall(r'"distviz-\w+/\d+"', text))
     rows = re.findall(r"^\| ((?:`[\w.]+`,? ?)+) \| (.*) \|$", text.partition("## Names to import")[2], re.MULTILINE)
     listed = {name for modules, names in rows for name in (*re.findall(r"`([\w.]+)`", modules), *re.findall(r"`(\w+)`", names))}
     assert listed == {*OFFERED, *(name for names in OFFERED.values() for name in names.split()), *OFFERED_SINCE}
+    offers = [(module, name) for modules, names in rows for module in re.findall(r"`([\w.]+)`", modules)
+              for name in re.findall(r"`(\w+)`", names) if name in OFFERED_SINCE]
+    assert [(module, name) for module, name in offers if not hasattr(import_module(module), name)] == []

@@ -183,7 +183,7 @@ def test_without_such_a_field_state_says_whether_the_node_runs():
 
 def test_every_attribute_of_node_is_reserved_a_method_or_documented():
     assert {name for name in vars(Node) if name[0] != "_"} == {*RESERVED, *METHODS, "state", "role", "durable"}
-    manual = (Path(__file__).parents[2] / "docs/add-a-system.md").read_text(encoding="utf-8")
+    manual = (Path(__file__).parents[2] / "docs/reference/node-api.md").read_text(encoding="utf-8")
     assert ", ".join(f"`{name}`" for name in sorted(RESERVED)) in manual
 
 
