@@ -1,4 +1,4 @@
-"""Files that show an architecture: tells traces and compose files from logs of requests, and makes a Scenario of them."""
+"""Distinguishes uploaded traces and Compose files from request logs, and builds a scenario from them."""
 
 import re
 from collections.abc import Callable
@@ -16,14 +16,14 @@ Kind = Literal["traces", "compose"]
 _LOOKED_AT = 65536
 _SPANS = ({"resourceSpans"}, {"instrumentationLibrarySpans"}, {"startTimeUnixNano"}, {"traceID", "operationName", "startTime"},
           {"traceId", "operationName", "startTime"}, {"traceId", "localEndpoint"}, {"traceId", "binaryAnnotations"})
-"""Names that stand together in the spans of OpenTelemetry, Jaeger and Zipkin, and not in a log with the ids of traces."""
+"""Key combinations that occur in OpenTelemetry, Jaeger and Zipkin spans, but not in a log that merely has trace IDs."""
 
 _ENDINGS = re.compile(r"(?:\.(?:json|jsonl|ndjson|txt|ya?ml|gz))+$", re.I)
 _SERVICES = re.compile(r"^services[ \t]*:[ \t]*(?:\{.*|#.*)?$", re.M)
 
 
 def kind_of_file(file: BinaryIO, filename: str) -> Kind | None:
-    """What the file is by its beginning, or None: a log, or nothing that can be read. It stands at its beginning again afterwards."""
+    """Classify a file by its first bytes and rewind it. None means a request log or an unreadable file."""
     try:
         head = next(decoded(file, Limits()))[:_LOOKED_AT]
     except Mistake:
@@ -37,7 +37,7 @@ def kind_of_file(file: BinaryIO, filename: str) -> Kind | None:
 
 
 def scenario_of_file(file: BinaryIO, filename: str) -> tuple[dict[str, Any], tuple[Phrase, ...]]:
-    """The Scenario document of the architecture that the file shows, and what to know before relying on it. Mistake says what is wrong."""
+    """The scenario document for a trace export or Compose file, and caveats for the user. Raises Mistake for an invalid file."""
     name = _ENDINGS.sub("", "".join(letter for letter in filename if letter.isprintable())).strip() or "file"
     document, remarks = _MAKERS[kind_of_file(file, filename) or "traces"](file, name)
     try:

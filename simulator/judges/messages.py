@@ -1,4 +1,4 @@
-"""Was the work behind the queues done? A client gets its response as soon as a queue has its message, whatever becomes of that."""
+"""Checks that queued messages were processed. A client gets its response once the queue has the message, whatever happens next."""
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import NamedTuple
@@ -16,11 +16,13 @@ OVERDUE = N_("Load not served: {missed} of {messages} messages in {queue} ({shar
              "{most} %.")
 
 Queues = Mapping[str, Sequence[int]]
-"""The fields of Messages, by the name of the queue. Each is checked by itself, or a busy queue would hide one that loses everything."""
+"""The fields of Messages by queue name. Each queue is checked separately, or a busy queue would hide one that loses everything."""
 
 
 class Messages(NamedTuple):
-    """failed: dead letters and lost ones. overdue: those of the pending ones that hang. growing: runs whose backlog keeps growing."""
+    """Message counts. failed: dead-lettered or lost. overdue: pending and hanging. growing: the number of runs whose backlog keeps
+    growing.
+    """
 
     processed: int
     failed: int
@@ -30,12 +32,12 @@ class Messages(NamedTuple):
 
     @property
     def accepted(self) -> int:
-        """All of them."""
+        """The total number of messages."""
         return self.processed + self.failed + self.pending
 
 
 def total(runs: Iterable[Queues]) -> dict[str, list[int]]:
-    """The messages of several runs together."""
+    """Sum the message counts of several runs."""
     sums: dict[str, list[int]] = {}
     for queues in runs:
         for name, counts in queues.items():
@@ -49,7 +51,7 @@ def missed_share(queues: Queues) -> float:
 
 
 def with_messages(requests: Service, queues: Queues, most: float, stable: bool) -> Service:
-    """The verdict on the requests, with what became of the messages; `most`: the share of them that may fail."""
+    """Combine the verdict on the requests with the outcome of the messages. `most` is the fraction of messages that may fail."""
     used = _used(queues).values()
     if not used or requests.template in (service.NOBODY, service.FAILED):
         return requests
@@ -62,7 +64,7 @@ def with_messages(requests: Service, queues: Queues, most: float, stable: bool) 
 
 
 def held_with_messages(requests: Held, queues: Queues, most: float) -> Held:
-    """An objective is not met while more messages fail than requests may."""
+    """The SLO result, which is missed if messages exceed the allowed error rate."""
     return unless(requests, _worst(queues, most, True))
 
 
@@ -76,7 +78,7 @@ def _worst(queues: Queues, most: float, stable: bool) -> Service | None:
 
 
 def _failures(name: str, messages: Messages, most: float, stable: bool) -> Iterator[tuple[float, Service]]:
-    """What is wrong with a queue, each with the share of its messages that it concerns."""
+    """The failures of a queue, each with the fraction of its messages affected."""
     count, missed = messages.accepted, messages.failed + messages.overdue
     values = {"queue": name, "messages": f"{count:,}", "most": f"{100 * most:.6g}"}
     if messages.failed > most * count:

@@ -1,7 +1,7 @@
-"""What the clients are promised, such as "99 % within 300 ms, at most 0.1 % failed", and how much of the error budget a load uses.
+"""SLOs, such as "p99 300 ms, at most 0.1 % errors", and the error budget that a load consumes.
 
-The budget is what may go wrong without a breach: here one request in a hundred may be late, and one in a thousand may fail.
-A request that failed was not answered in time either. Source: B. Beyer et al., Site Reliability Engineering, 2016, chapter 4.
+In that example the budgets are one late request in a hundred and one failure in a thousand. A failed request also counts as late. Source:
+B. Beyer et al., Site Reliability Engineering, 2016, chapter 4.
 """
 
 from collections.abc import Sequence
@@ -23,7 +23,7 @@ NOTHING = N_("No request has finished, so the SLO cannot be evaluated.")
 
 
 class Objective(Option, title=N_("SLO")):
-    """What the clients are promised."""
+    """A service level objective for latency and error rate."""
 
     percentile: float = quantity(0.99, N_("Latency percentile"), gt=0, lt=1, about=N_(
         "0.99 (p99): 99 % of requests must succeed within the latency threshold."))
@@ -34,7 +34,7 @@ class Objective(Option, title=N_("SLO")):
 
 @dataclass(frozen=True, slots=True)
 class Account:
-    """What became of the requests. asked: those of which one knows it; timely: answered within the limit; missed: without an answer."""
+    """Request counts. asked: all with a known outcome. timely: succeeded within the latency threshold. missed: unsuccessful."""
 
     asked: int
     timely: int
@@ -43,8 +43,11 @@ class Account:
 
 @dataclass(frozen=True, slots=True)
 class Held:
-    """An Objective held against a load. late_budget, failure_budget: the share that is used, above 1 where it is overdrawn; None
-    where there is none. `template` is marked for translation, `params` stand in its places."""
+    """The result of evaluating an SLO.
+
+    late_budget, failure_budget: the fraction consumed, above 1 if exceeded; None if there is no such budget.
+    template, params: a translatable sentence and the values of its placeholders.
+    """
 
     met: bool
     late_budget: float | None
@@ -59,7 +62,7 @@ class Held:
 
 
 def judge(objective: Objective, stable: bool, found: Account) -> Held:
-    """Hold `objective` against what became of the requests."""
+    """Evaluate `objective` on the request counts."""
     late, failures = budgets(objective, found, found.asked)
     if not found.asked:
         return Held(stable, late, failures, NOTHING if stable else GROWS)
@@ -82,19 +85,19 @@ def judge(objective: Objective, stable: bool, found: Account) -> Held:
 
 
 def told(objective: Objective, stable: bool, found: Account, accounts: Sequence[tuple[int, Account]]) -> dict[str, Any]:
-    """The Objective with what came of it, as JSON; accounts: (at_ns, what had become of the requests by then), in order of time."""
+    """The SLO and its result as JSON. `accounts` holds (at_ns, cumulative request counts) in time order."""
     return report(objective, judge(objective, stable, found), found, accounts)
 
 
 def unless(said: Held, failure: Service | None) -> Held:
-    """An objective that the requests meet is still missed if the load is not served for another reason."""
+    """An SLO that the requests meet is still missed if the load is not served for another reason."""
     return replace(said, met=False, template=failure.template, params=failure.params) if said.met and failure else said
 
 
 def report(objective: Objective, said: Held, found: Account, accounts: Sequence[tuple[int, Account]]) -> dict[str, object]:
-    """As `told`, with a verdict that is already known."""
+    """The SLO as JSON with a result that is already known. `accounts` holds (at_ns, cumulative request counts) in time order."""
     timed = objective.below_ms is not None
-    used = [budgets(objective, one, found.asked) for _at_ns, one in accounts]
+    used = [budgets(objective, counts, found.asked) for _at_ns, counts in accounts]
     return objective.model_dump() | {
         "met": said.met, "sentence": said.sentence, "template": said.template, "values": said.params,
         "timely_share": found.timely / found.asked if found.asked and timed else None,
@@ -106,7 +109,7 @@ def report(objective: Objective, said: Held, found: Account, accounts: Sequence[
 
 
 def budgets(objective: Objective, found: Account, asked: int) -> tuple[float | None, float | None]:
-    """The shares of both budgets that `found` uses, out of what `asked` requests allow: (late, failures)."""
+    """The fractions (late, failures) that `counts` consumes of the error budgets for `asked` requests."""
     late = None if objective.below_ms is None else _used(found.asked - found.timely, (1.0 - objective.percentile) * asked)
     return late, _used(found.missed, objective.failure_share * asked)
 

@@ -1,7 +1,7 @@
-"""Recorded work beside what servers can do: known exactly, to the last request.
+"""Compares the exact service demand of a recording with the servers' capacity.
 
-No strategy serves more work than its servers can do: where more comes, requests wait longer and longer, and `left_s` says
-how much is left to do when the recording ends, at the very least, however well it was spread.
+No strategy can serve more than the capacity. Beyond it, queueing delay keeps growing, and `left_s` is a lower bound on the backlog at the
+end of the recording, even with perfect balancing.
 """
 
 from typing import NamedTuple
@@ -19,10 +19,12 @@ BEYOND = N_("Unstable: the recorded load is {load} % of the servers' capacity. E
 
 
 class RecordedLoad(NamedTuple):
-    """share: recorded work / what can be done while it comes. left_s: how long all servers together still work at the end, at least.
+    """The load of a recording.
 
-    too_much: whether somebody must have waited all the time. That needs more than a share above 1: a request that takes long
-    is no queue, so work that no slot could have done by the end does not count.
+    share: recorded demand divided by the capacity over the same period.
+    left_s: the minimum time that all servers together need to clear the backlog at the end.
+    too_much: whether a queue must have persisted. A share above 1 is not enough: a long request is not a queue, so work that no slot could
+    have finished by the end is excluded.
     """
 
     share: float
@@ -36,10 +38,12 @@ NOTHING = RecordedLoad(0.0, 0.0, False)
 def recorded_load(
     arrival_ns: NDArray[np.int64], demand_ns: NDArray[np.int64], capacity: float, until_ns: int | None = None, fastest: float = 1.0,
 ) -> RecordedLoad:
-    """The load that a recording puts on servers which can do `capacity` seconds of work a second.
+    """The load of a recording on servers that can do `capacity` seconds of work per second.
 
-    capacity: the sum of servers x speed x slots. fastest: what one slot of the fastest can do. arrival_ns: sorted, and already
-    sped up where the replay is. until_ns: when the run ends; None for the last arrival. Requests that arrive later do not count.
+    capacity: the sum of servers x speed x slots.
+    fastest: the speed of the fastest slot.
+    arrival_ns: sorted, and already scaled by the replay speed.
+    until_ns: the end of the run; None for the last arrival. Later requests are ignored.
     """
     end = int(arrival_ns[-1]) if until_ns is None else until_ns
     count = int(np.searchsorted(arrival_ns, end, "right"))
@@ -47,19 +51,19 @@ def recorded_load(
     if span <= 0:
         return NOTHING
     arrivals, demands = arrival_ns[:count], demand_ns[:count]
-    each = np.subtract(end, arrivals, dtype=np.float64)  # all in place: a long recording fills much memory already
+    each = np.subtract(end, arrivals, dtype=np.float64)  # in place: a long recording already uses a lot of memory
     each *= fastest
     possible = float(np.minimum(demands, each, out=each).sum()) / capacity
     work = np.cumsum(demands, dtype=np.float64)
     work /= capacity
     np.subtract(work, np.divide(demands, capacity, out=each), out=each)
     each -= arrivals
-    idle = float(each.min())  # what came less what could be done, had there always been something to do
+    idle = float(each.min())  # cumulative demand minus cumulative capacity, at its minimum
     return RecordedLoad(float(work[-1]) / span, max(0.0, float(work[-1]) - end - idle) / S, possible > (1.0 + ROUNDING) * span)
 
 
 def beyond(load: RecordedLoad) -> Stability | None:
-    """The verdict "unstable" where more is recorded than can be done, else None: that says nothing."""
+    """The verdict "unstable" if demand exceeds capacity. None is inconclusive."""
     if not load.too_much:
         return None
     params = {"load": f"{100.0 * load.share:.4g}", "left": f"{load.left_s:.3g}"}

@@ -1,6 +1,6 @@
-"""Was the load served? No queue keeps growing, and enough of the requests were answered.
+"""Checks whether a load was served: all queues are stable and enough requests succeeded.
 
-A run that refuses three of four requests has short queues and fast answers. So has one in which nobody is answered at all.
+Latency alone is misleading: a run that rejects three of four requests, or all of them, has short queues and fast responses.
 """
 
 from dataclasses import dataclass, field
@@ -10,14 +10,15 @@ from typing import NamedTuple
 from simulator.engine.words import N_
 
 FAILURES_AT_MOST = 0.001
-"""The share of the requests that may stay without an answer, where nobody has said another one."""
+"""The default limit on the error rate."""
 
 PATIENCE = 2
-"""Who has been in the system for so many times as long as any answer took *hangs*: nobody can say that an answer will come."""
+"""A request *hangs* once it has been in the system this many times as long as the slowest response took."""
 
 HANGING_AT_LEAST = 12
-"""Fewer that hang are chance. Whether the slowest request of all is over or not is a toss-up, even where the tail is heavy, and
-so it is for the next one: fewer than one right run in 2^12 has as many."""
+"""Fewer hanging requests may be random. Whether the slowest request has finished is a coin toss even with a heavy tail, and likewise for
+the next slowest, so fewer than one healthy run in 2^12 has this many.
+"""
 
 SERVED = N_("Load served: {share} % of {count} requests succeeded, and all queues are stable.")
 ALL = N_("Load served: all {count} requests succeeded, and all queues are stable.")
@@ -35,12 +36,12 @@ GROWS = N_("Load not served: a queue keeps growing.")
 HANGING = N_("Load not served: {hanging} of {users} users are stuck waiting for a response and have stopped sending requests.")
 STORED = N_("Load not served: a queue keeps growing, so queueing delay keeps rising.")
 STORED_NOTHING = N_("No load: no requests were sent.")
-"""Stored summaries hold these."""
+"""Templates that stored summaries may contain."""
 
 
 @dataclass(frozen=True, slots=True)
 class Service:
-    """The verdict. `template` is marked for translation, `params` stand in its places."""
+    """The verdict on a load: a translatable `template` and the values of its placeholders."""
 
     served: bool
     template: str
@@ -53,34 +54,36 @@ class Service:
 
 
 class Users(NamedTuple):
-    """Of a closed loop: those whose request hangs, and all."""
+    """The users of a closed loop: those with a hanging request, and the total."""
 
     hanging: int
     users: int
 
 
 def stuck(users: Users, most: float) -> Service | None:
-    """In a closed loop a user whose request hangs sends no other, so an outage costs only a few requests."""
+    """Detect stuck users. In a closed loop they send nothing more, so an outage costs only a few requests."""
     if users.hanging <= most * users.users:
         return None
     return Service(False, HANGING, {"hanging": f"{users.hanging:,}", "users": f"{users.users:,}"})
 
 
 def with_users(requests: Service, users: Users, most: float) -> Service:
-    """The verdict on the requests, unless that is "served" while more than the share `most` of the users hang."""
+    """The verdict on the requests, overridden if it is "served" but more than the fraction `most` of the users hang."""
     return (stuck(users, most) if requests.served else None) or requests
 
 
 def unanswered(ok: int, failed: int, hanging: int) -> int:
-    """How many requests stayed without an answer; `hanging`: those that hang, as PATIENCE says."""
+    """The number of unsuccessful requests: failures, plus hanging requests if there are enough of them to be significant."""
     return failed + (hanging if hanging >= HANGING_AT_LEAST or not ok else 0)
 
 
 def judge(stable: bool, answered: int, missed: int, most: float = FAILURES_AT_MOST, too_short: bool = False,
           unfinished: int = 0) -> Service:
-    """Judge a load of which so many requests were answered and so many `missed` their answer; `most`: the share that may.
+    """Check a load with `answered` successful and `missed` unsuccessful requests.
 
-    too_short: whether nobody can say yet that it is stable. unfinished: requests still in flight that are not among the `missed`.
+    most: the limit on the error rate.
+    too_short: the run is too short to determine stability.
+    unfinished: requests still in flight that are not counted in `missed`.
     """
     count = answered + missed
     if not count:
@@ -101,12 +104,12 @@ def judge(stable: bool, answered: int, missed: int, most: float = FAILURES_AT_MO
 
 
 def less_than(share: float) -> str:
-    """`share` in per cent, rounded down: 99.9996 % is not all."""
+    """`share` as a percentage, rounded down, so that 99.9996 % does not appear as 100 %."""
     digits = 3 if share > 0.99 else 1
     return f"{floor(100 * share * 10**digits + 1e-6) / 10**digits:.6g}"
 
 
 def more_than(share: float) -> str:
-    """`share` in per cent, rounded up, so that what is too much never reads like the most that may be."""
+    """`share` as a percentage, rounded up, so that a value above a limit never appears equal to it."""
     digits = 2 if share >= 0.01 else 4
     return f"{ceil(100 * share * 10**digits - 1e-6) / 10**digits:.6g}"

@@ -1,4 +1,4 @@
-"""Compose files become parts and links, and those a scenario."""
+"""Compose importer: reads a Compose file into components and links, and builds a scenario from them."""
 
 from collections.abc import Mapping
 from typing import BinaryIO
@@ -16,7 +16,7 @@ __all__ = ["Composition", "Link", "Part", "PartKind", "kind_of", "read_compose",
 
 
 def read_compose(file: BinaryIO, variables: Mapping[str, str] | None = None) -> Composition:
-    """What `file` describes; variables: those of the .env file beside it. Mistake says what is wrong."""
+    """Parse a Compose file. `variables` are those of its .env file. Raises Mistake for an invalid file."""
     remarks: list[Phrase] = []
     found = services(documents(file), variables or {}, remarks)
     parts = tuple(_part(name, service) for name, service in found.items())

@@ -1,4 +1,4 @@
-"""What a compose file describes: parts with their size, and who depends on whom or calls whom."""
+"""The model of a Compose file: sized components, and the dependencies and calls between them."""
 
 from dataclasses import dataclass
 from typing import Literal
@@ -11,10 +11,11 @@ Evidence = Literal["depends_on", "links", "environment", "command", "networks"]
 
 @dataclass(frozen=True)
 class Part:
-    """A service of the file. cpus and memory_bytes: the limits of one instance, None without.
+    """A Compose service.
 
-    profiles: if there are any, it starts only with one of them.
-    watches: it only looks at the others, such as a collector of traces or a page that shows tables.
+    cpus, memory_bytes: the limits of one instance, or None.
+    profiles: if not empty, the service starts only under one of them.
+    monitoring: the service only observes others, like a trace collector or a database admin UI.
     """
 
     name: str
@@ -30,7 +31,7 @@ class Part:
 
 @dataclass(frozen=True)
 class Link:
-    """`source` needs `target`. said: where the file says so."""
+    """A dependency of `source` on `target`. `evidence` lists the settings that imply it."""
 
     source: str
     target: str
@@ -38,13 +39,13 @@ class Link:
 
     @property
     def is_call(self) -> bool:
-        """Whether `source` knows the address of `target`; else one only starts after the other, or shares a network with it alone."""
+        """Whether `source` has the address of `target`, as opposed to only starting after it or sharing a private network with it."""
         return not {"links", "environment", "command"}.isdisjoint(self.said)
 
 
 @dataclass(frozen=True)
 class Composition:
-    """parts: in the order of the file. links: by the order of their parts. remarks: what the file leaves open."""
+    """A parsed Compose file. Components are in file order and links in component order. `remarks` report what the file leaves undefined."""
 
     parts: tuple[Part, ...]
     links: tuple[Link, ...]

@@ -1,7 +1,7 @@
-"""Draws the architecture that a compose file describes: its parts with their size, and calls where the file has links.
+"""Builds the architecture diagram of a Compose file: sized components, and a call for each link.
 
-A compose file says nothing of what a request does. So each part works for a usual time, and then asks all that it is linked to, one after
-another.
+A Compose file does not describe request handling. Each component therefore gets a default service time and then calls its dependencies
+sequentially.
 """
 
 import re
@@ -17,25 +17,30 @@ from simulator.importers.diagram.steps import in_a_row
 from simulator.scenarios.mistake import Mistake
 
 WORK_MS = {"service": 5.0, "proxy": 0.1, "cache": 0.1, "store": 1.0, "queue": 0.1}
-"""Usual times for one piece of work."""
+"""Default service times."""
 
 CORES, CORES_AT_MOST = 2, 1000
-"""Of an instance without a limit, and with the largest."""
+"""Cores of an instance without a CPU limit, and the maximum."""
 
 RATE_PER_S, BUSY = 20.0, 0.5
-"""Of all requests, unless a part would be busier than this."""
+"""The default total request rate. It is lowered if a component would exceed this utilisation."""
 
 _SENDS = re.compile(r"load-?_?(?:gen|test)|locust|(?:^|[^a-z])(?:k6|jmeter|gatling|vegeta|wrk)(?:$|[^a-z])", re.I)
 _TELLS = re.compile(r"(?:^|[^a-z])(?:consul|eureka|nacos|zookeeper)(?:$|[^a-z])", re.I)
-"""Who only knows where others are: that is asked now and then, and not for each request."""
+"""Service discovery is queried occasionally, not once per request."""
 
 _TAKES = re.compile(r"worker|consumer|processor|subscriber|listener|handler|sidekiq|celery|(?:^|[^a-z])jobs?(?:$|[^a-z])", re.I)
 
 
 class Drawing:
-    """parts: as the Config has them. entries: the names of those that clients ask. left: parts of the file that are not drawn.
+    """The diagram of a Composition.
 
-    cut: links that would close a circle. alone: what nobody asks. alike: caches that are drawn as stores.
+    components: in the format of the architecture's Config.
+    entries: the names of the components that clients call.
+    omitted: services that are not in the diagram.
+    cyclic_links: links that were dropped because they would close a cycle.
+    unreachable: components without callers.
+    standalone_caches: caches that are modelled as databases.
     """
 
     def __init__(self, composition: Composition):
@@ -52,7 +57,7 @@ class Drawing:
         caches = [name for name, part in self._parts.items() if part.kind == "cache"]
         self._before = {name: store for name in caches if (store := self._behind(name))}
         self.alike = [self.names[name] for name in caches if name not in self._before]
-        asked = {one for targets in (*self._asks.values(), *self._takers.values(), self._before.values()) for one in targets}
+        asked = {target for targets in (*self._asks.values(), *self._takers.values(), self._before.values()) for target in targets}
         self.entries = [name for name in mine if name not in asked]
         if not self.entries:
             raise Mistake("file", N_("The file defines no service that can handle requests."))
@@ -61,7 +66,7 @@ class Drawing:
 
     @property
     def rate_per_s(self) -> float:
-        """Of all requests together: the usual one, or a lower one at which the busiest part is half busy."""
+        """The total request rate: the default, or a lower rate at which the bottleneck is 50 % utilised."""
         visits = dict.fromkeys(self._parts, 0.0) | dict.fromkeys(self.entries, 1 / len(self.entries))
         busiest = 0.0
         for name in reversed(list(TopologicalSorter(self._asks).static_order())):
@@ -75,7 +80,11 @@ class Drawing:
         return [caller for caller, targets in self._asks.items() if name in targets]
 
     def _readers(self, queue: str) -> list[str]:
-        """Who takes what is in a queue, and so asks it no longer: those that sound like it, else those whom nobody asks, if others are."""
+        """Identify the consumers of a queue and remove their calls to it.
+
+        Consumers are the callers with a worker-like name. Failing that, they are the callers that have no callers themselves, provided
+        that some producer remains.
+        """
         callers = self._callers(queue)
         sounding = [name for name in callers if _TAKES.search(name)]
         idle = [name for name in callers if not self._callers(name)]
@@ -85,18 +94,21 @@ class Drawing:
         return readers
 
     def _behind(self, cache: str) -> str | None:
-        """The store that all ask who ask the cache, one that few others ask first. They ask the cache alone, and that asks the store."""
+        """Put a cache in front of the database that all of its callers use, preferring the database with the fewest callers.
+
+        The callers then call only the cache. Returns the database, or None if there is none.
+        """
         callers = self._callers(cache)
-        stores = [name for name, part in self._parts.items() if part.kind == "store" and all(name in self._asks[one] for one in callers)]
+        stores = [name for name, part in self._parts.items() if part.kind == "store" and all(name in self._asks[caller] for caller in callers)]
         if not callers or not stores:
             return None
-        store = min(stores, key=lambda one: len(self._callers(one)))
+        store = min(stores, key=lambda name: len(self._callers(name)))
         for caller in callers:
             self._asks[caller].remove(store)
         return store
 
     def _drawn(self, part: Part) -> list[Json]:
-        """The part, or several where one alone cannot be drawn."""
+        """The diagram components for a service. A queue may need several."""
         name = self.names[part.name]
         if part.kind == "queue":
             return self._queue(part, name)
@@ -110,13 +122,13 @@ class Drawing:
         if part.kind == "proxy" and len(targets) == 1 and self._parts[targets[0]].kind != "queue":
             return [{"kind": "balancer", "target": self.names[targets[0]]} | size]
         share = {"share": 1 / len(targets)} if part.kind == "proxy" and len(targets) > 1 else {}
-        calls = [{"do": "call", "part": one} | share for target in targets for one in self._doors.get(target, [self.names[target]])]
+        calls = [{"do": "call", "part": callee} | share for target in targets for callee in self._doors.get(target, [self.names[target]])]
         work = {"do": "work", "time": {"law": "exponential", "mean_ms": WORK_MS[part.kind]}}
         speed = {"speed": limit / ceil(limit)} if part.cpus and limit < ceil(limit) else {}
         return [{"kind": "service"} | size | speed | {"endpoints": [{"name": "get", "steps": in_a_row([work, *calls])}]}]
 
     def _queue(self, part: Part, name: str) -> list[Json]:
-        targets = [self.names[one] for one in self._takers[part.name]]
+        targets = [self.names[consumer] for consumer in self._takers[part.name]]
         drawn: list[Json] = []
         if not targets:
             targets = [self._named.part(f"{name} reader")]
@@ -126,17 +138,17 @@ class Drawing:
 
 
 def _left_out(part: Part) -> bool:
-    """What has no part in an answer, or does not start by itself."""
+    """Whether the service is off the request path or does not start by default."""
     idle = part.watches or bool(part.profiles) or part.instances < 1
     return idle or _SENDS.search(part.name) is not None or _TELLS.search(f"{part.name} {part.image}") is not None
 
 
 def _without_circles(parts: dict[str, Part], links: Iterable[Link]) -> tuple[dict[str, list[str]], list[tuple[str, str]]]:
-    """Whom each part asks, and the links that are left out: parts that wait for each other would wait for ever."""
+    """The callees of each component, and the links that were dropped because a call cycle would deadlock."""
     asks: dict[str, list[str]] = {name: [] for name in parts}
     reaches = {name: {name} for name in parts}
     cut = []
-    for link in sorted(links, key=lambda one: not one.is_call):  # addresses are better evidence than who starts first
+    for link in sorted(links, key=lambda link: not link.is_call):  # an address is better evidence than start order
         if link.source not in parts or link.target not in parts or parts[link.source].kind not in ("service", "proxy"):
             continue
         if link.source in reaches[link.target]:

@@ -1,4 +1,4 @@
-"""Loads a compose file: YAML with anchors and merge keys, and nothing that could run or grow without end."""
+"""Loads a Compose file safely: YAML with anchors and merge keys, without code execution or unbounded expansion."""
 
 import re
 from typing import Any, BinaryIO
@@ -12,11 +12,11 @@ from simulator.scenarios.mistake import Mistake, Phrase
 
 LIMITS = Limits(max_bytes=256 << 10, max_text_bytes=256 << 10, max_ratio=2000)
 _PASTED = re.compile(r"^```.*$", re.M)
-"""The fences around a file that was copied from a page."""
+"""Markdown code fences around a pasted file."""
 
 
 def documents(file: BinaryIO, limits: Limits = LIMITS) -> list[dict[str, Any]]:
-    """The mappings in `file`, one for each document of the YAML."""
+    """The top-level mapping of each YAML document in `file`."""
     text = "".join(decoded(file, limits, N_("This is not a text file. Upload a Compose file, as plain text or .gz.")))
     text = _PASTED.sub("", text).replace("\xa0", " ")
     try:
@@ -31,4 +31,4 @@ def documents(file: BinaryIO, limits: Limits = LIMITS) -> list[dict[str, Any]]:
         raise
     except (yaml.YAMLError, ValueError, OverflowError):
         raise Mistake("file", N_("The file contains a character or value that is not valid in YAML.")) from None
-    return [one for one in found if isinstance(one, dict)]
+    return [document for document in found if isinstance(document, dict)]

@@ -13,7 +13,7 @@ class Budget:
         self.values = self.characters = 0
 
     def take(self, values: int, characters: int = 0) -> None:
-        """Count so many more."""
+        """Add to the counts and check the limits."""
         self.values += values
         self.characters += characters
         if self.values > MAX_VALUES:
@@ -26,15 +26,15 @@ class Budget:
         """Count `value` and everything in it, shared parts once for each use."""
         pending = [value]
         while pending:
-            one = pending.pop()
-            if isinstance(one, dict):
-                self.take(1, sum(map(len, one)))
-                pending += one.values()
-            elif isinstance(one, list):
+            item = pending.pop()
+            if isinstance(item, dict):
+                self.take(1, sum(map(len, item)))
+                pending += item.values()
+            elif isinstance(item, list):
                 self.take(1)
-                pending += one
+                pending += item
             else:
-                self.take(1, len(str(one)))
+                self.take(1, len(str(item)))
 
 
 def too_many_values(most: int) -> Mistake:

@@ -1,4 +1,4 @@
-"""Finds out which part of a compose file needs which."""
+"""Infers the dependencies between the services of a Compose file."""
 
 import re
 from collections.abc import Iterator, Mapping
@@ -15,28 +15,28 @@ _FOR_ADDRESSES = re.compile(
     r"\w*?(?:HOSTS?|HOSTNAME|ADDR|ADDRESS|ADDRESSES|URLS?|URI|ENDPOINTS?|SERVERS?|BROKERS?|NODES?|PEERS?|UPSTREAMS?|SERVICE|SEEDS|POINTS|CONNECT)",
     re.I)
 _FOR_CALLERS = re.compile(r"CORS|ORIGIN|ALLOWED|CALLBACK|REDIRECT|PUBLIC|EXTERNAL|ADVERTISED|LISTENERS", re.I)
-"""Settings that name who calls, or how a part itself is called."""
+"""Settings that name a service's callers, or its own address."""
 
 _ORDER: tuple[PartKind, ...] = ("proxy", "service", "cache", "queue", "store")
 
 
 def links(services: Mapping[str, Service], kinds: Mapping[str, PartKind]) -> tuple[Link, ...]:
-    """Each pair once, with all that speaks for it."""
+    """One link for each dependent pair, with all the evidence for it."""
     hosts = _hosts(services)
     found: dict[tuple[str, str], list[Evidence]] = {}
     for name, service in services.items():
         for target, evidence in _said(service, hosts):
             if target in services and target != name and evidence not in found.setdefault((name, target), []):
                 found[name, target].append(evidence)
-    for one, other in _alone(services):
-        if (one, other) not in found and (other, one) not in found:
-            found[(one, other) if _ORDER.index(kinds[one]) <= _ORDER.index(kinds[other]) else (other, one)] = ["networks"]
+    for first, other in _alone(services):
+        if (first, other) not in found and (other, first) not in found:
+            found[(first, other) if _ORDER.index(kinds[first]) <= _ORDER.index(kinds[other]) else (other, first)] = ["networks"]
     places = {name: place for place, name in enumerate(services)}
     return tuple(Link(*pair, tuple(found[pair])) for pair in sorted(found, key=lambda pair: (places[pair[0]], places[pair[1]])))
 
 
 def _hosts(services: Mapping[str, Service]) -> dict[str, str]:
-    """{name on the network: part}."""
+    """Service names by network host name."""
     hosts: dict[str, str] = {}
     for name, service in services.items():
         networks = map(as_mapping, as_mapping(service.get("networks")).values())
@@ -46,7 +46,7 @@ def _hosts(services: Mapping[str, Service]) -> dict[str, str]:
 
 
 def _said(service: Service, hosts: Mapping[str, str]) -> Iterator[tuple[str, Evidence]]:
-    """The parts that a service names, and where."""
+    """The services that a service refers to, each with the setting that does so."""
     for target in as_mapping(service.get("depends_on")):
         yield target, "depends_on"
     linked = [name.partition(":") for name in as_mapping(service.get("links"))]
@@ -67,7 +67,7 @@ def _words(command: Any) -> str:
 
 
 def _addresses(text: str, hosts: Mapping[str, str], expected: bool) -> Iterator[str]:
-    """The parts whose addresses stand in `text`; a bare name is one only where an address is expected."""
+    """The services whose addresses occur in `text`. A bare host name counts only if an address is `expected`."""
     for found in _HOST.finditer(text):
         target = hosts.get(found["host"].lower())
         start = found.start("host")
@@ -76,7 +76,7 @@ def _addresses(text: str, hosts: Mapping[str, str], expected: bool) -> Iterator[
 
 
 def _alone(services: Mapping[str, Service]) -> Iterator[tuple[str, str]]:
-    """Pairs that have a network of their own."""
+    """Pairs of services that are the only members of a network."""
     members: dict[str, list[str]] = {}
     for name, service in services.items():
         for network in as_mapping(service.get("networks")):

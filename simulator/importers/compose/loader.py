@@ -16,7 +16,7 @@ _TAG = "tag:yaml.org,2002:"
 
 
 class _Size(NamedTuple):
-    """Of a node with its aliases expanded."""
+    """The size of a node with its aliases expanded."""
 
     values: int
     characters: int
@@ -89,12 +89,12 @@ def _plain(loader: Loader, node: yaml.Node) -> object:
 
 
 def _tagged(loader: Loader, tag: str, node: yaml.Node) -> object:
-    """`!reset` empties a value, and `!override` gives one that replaces what it would be merged with; others change nothing here."""
+    """Handle Compose tags: `!reset` clears a value; `!override` and all others yield the plain value."""
     return None if tag == "reset" else _plain(loader, node)
 
 
 def _converted(loader: Loader, node: yaml.Node) -> object:
-    """A number or a Boolean; a string where the text is none, or is too long for one."""
+    """A number or a Boolean, or the original string if it is invalid or too long to convert."""
     if not isinstance(node, yaml.ScalarNode) or len(node.value) > MAX_NUMBER_LENGTH:
         return _plain(loader, node)
     convert: Callable[[Loader, yaml.Node], object] = yaml.SafeLoader.yaml_constructors[node.tag]

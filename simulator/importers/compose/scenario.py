@@ -1,4 +1,4 @@
-"""The scenario that a compose file makes."""
+"""Builds a scenario from a Compose file."""
 
 from collections.abc import Iterator
 from pathlib import Path
@@ -14,7 +14,7 @@ _SENTENCES = Path(__file__).parent / "scenario.json"
 
 
 def scenario_of_compose(composition: Composition, name: str) -> dict[str, Any]:
-    """A Scenario document (for `parse`) of the architecture that the file describes; `name`: its own. Mistake where there is none."""
+    """The scenario document (for `parse`) of a Composition, titled after `name`. Raises Mistake if no valid diagram can be built."""
     drawing = Drawing(composition)
     senders = clients([(drawing.names[entry], "", 1.0) for entry in drawing.entries], drawing.rate_per_s)
     check_diagram([*senders, *drawing.parts])
@@ -25,7 +25,7 @@ def scenario_of_compose(composition: Composition, name: str) -> dict[str, Any]:
 
 
 def _text(drawing: Drawing) -> Iterator[Said]:
-    """What the file says, what is assumed, and what had to be drawn otherwise than it is."""
+    """The scenario's description: facts from the file, assumptions and approximations."""
     yield "said", {}
     yield "assumed", {"cores": CORES, "rate": f"{drawing.rate_per_s:.10g}", "work": f"{WORK_MS['service']:g}",
                       "store": f"{WORK_MS['store']:g}"}

@@ -1,4 +1,4 @@
-"""The services of a compose file as they are in the end: extended, merged, and with their variables filled in."""
+"""Resolves the services of a Compose file: merging, `extends` and variable interpolation."""
 
 import re
 from collections.abc import Mapping
@@ -15,7 +15,7 @@ Service = dict[str, Any]
 SERVICES_AT_MOST = 99
 _READ = ("image", "build", "deploy", "scale", "cpus", "cpu_count", "cpu_quota", "cpu_period", "mem_limit", "profiles", "depends_on",
          "links", "networks", "hostname", "container_name")
-"""What is read of a service, beside its environment and commands."""
+"""The service keys that are read, besides the environment and the commands."""
 
 _REPLACED = ("command", "entrypoint")
 _MAPPED = ("environment", "depends_on", "networks", "labels")
@@ -23,14 +23,14 @@ _ADDRESS = re.compile(r"(\w+?)_(?:SERVICE_)?(?:ADDR|ADDRESS|HOST|HOSTNAME|URL|UR
 
 
 def services(documents: list[dict[str, Any]], variables: Mapping[str, str], remarks: list[Phrase]) -> dict[str, Service]:
-    """{name: service}. `remarks` tell what the file leaves to others."""
+    """The resolved services by name. Appends a remark for each reference that the file does not resolve."""
     written: dict[str, Service] = {}
     values = Budget()
     for document in documents:
         for name, service in _written(document).items():
             written[str(name)] = merged(written.get(str(name), {}), _mapping(service), values)
         if isinstance(others := document.get("include"), list):
-            names = ", ".join(one if isinstance(one, str) else str(_mapping(one).get("path")) for one in others)
+            names = ", ".join(entry if isinstance(entry, str) else str(_mapping(entry).get("path")) for entry in others)
             remarks.append(Phrase(N_("The file includes other files that were not uploaded: {names}."), names=shortened(names)))
     if not written:
         raise _no_compose_file(documents)
@@ -48,7 +48,7 @@ def services(documents: list[dict[str, Any]], variables: Mapping[str, str], rema
 
 
 def merged(base: Any, over: Any, values: Budget) -> Any:
-    """`base` with what `over` adds and replaces, as compose merges files and services that extend one another."""
+    """Merge `over` into `base` by Compose's rules for multiple files and `extends`."""
     if isinstance(base, list) and isinstance(over, list):
         values.take(len(base) + len(over))
         return base + over
@@ -65,9 +65,9 @@ def merged(base: Any, over: Any, values: Budget) -> Any:
 
 
 def as_mapping(value: Any) -> dict[str, Any]:
-    """Of a list of names, or of texts like NAME=value, what a mapping would say."""
+    """Convert a list of names or NAME=value strings to the equivalent mapping."""
     if isinstance(value, list):
-        parts = (str(one).partition("=") for one in value if not isinstance(one, (dict, list)))
+        parts = (str(item).partition("=") for item in value if not isinstance(item, (dict, list)))
         return {name.strip(): text if equals else None for name, equals, text in parts}
     return _mapping(value)
 
@@ -77,10 +77,10 @@ def _mapping(value: Any) -> dict[str, Any]:
 
 
 def _written(document: dict[str, Any]) -> dict[str, Any]:
-    """The services in `document`; the first compose files had nothing around them."""
+    """The services in `document`. Version 1 files have them at the top level."""
     if "services" in document:
         return _mapping(document["services"])
-    bare = all(isinstance(one, dict) and ("image" in one or "build" in one) for one in document.values())
+    bare = all(isinstance(service, dict) and ("image" in service or "build" in service) for service in document.values())
     return document if bare else {}
 
 
@@ -98,7 +98,7 @@ class _Extending:
         self.resolved: dict[str, Service] = {}
 
     def service(self, name: str, heirs: tuple[str, ...] = ()) -> Service:
-        """The service with what it inherits; heirs: the services that are being resolved through it."""
+        """The service with its inherited settings. `heirs` is the chain of services that are being resolved through it."""
         if name not in self.resolved:
             self.resolved[name] = self._extended(name, heirs)
             self.values.take_all(self.resolved[name])
@@ -125,31 +125,31 @@ class _Extending:
 
 
 class _Filling:
-    """Fills variables into whatever a service says. unset: the names of those that have no value."""
+    """Interpolates variables into service settings. `unset` collects the names of undefined variables."""
 
     def __init__(self, variables: Mapping[str, str], names: Mapping[str, Service], values: Budget):
         self.variables, self.names, self.values = variables, names, values
         self.unset: set[str] = set()
 
     def service(self, service: Service) -> Service:
-        """What is read of a service."""
+        """The relevant settings of a service, interpolated."""
         known = set(self.unset)
         found: Service = {name: self.all(service[name]) for name in _REPLACED if name in service}
-        environment = as_mapping(service.get("environment"))  # a name without a value has that of the same variable outside
+        environment = as_mapping(service.get("environment"))  # a name without a value inherits the host's variable
         found["environment"] = self.all({name: f"${{{name}}}" if value is None else value for name, value in environment.items()})
-        self.unset = known  # nobody minds if a variable has no value there
+        self.unset = known  # undefined variables in the environment and commands are not reported
         return found | {name: self.all(service[name]) for name in _READ if name in service}
 
     def all(self, value: Any) -> Any:
-        """`value` with its variables filled in."""
+        """`value` with its variables interpolated, recursively."""
         if isinstance(value, dict):
             return {name: self.all(inner) for name, inner in value.items()}
         if isinstance(value, list):
-            return [self.all(one) for one in value]
+            return [self.all(item) for item in value]
         return filled(value, self.variables, self.missing, self.values) if isinstance(value, str) else value
 
     def missing(self, name: str) -> str:
-        """CART_ADDR is the address of cart, if there is such a service; any other stays as it is written."""
+        """The substitute for an undefined variable: CART_ADDR becomes `cart` if that service exists; any other is left as written."""
         address = _ADDRESS.fullmatch(name)
         host = address[1].lower().replace("_", "-") if address else ""
         if host in self.names:

@@ -1,4 +1,4 @@
-"""How many instances a service has, and how much each may use."""
+"""Replica counts and resource limits of a Compose service."""
 
 import re
 from typing import Any
@@ -12,7 +12,7 @@ _FEWEST_CPUS = 0.01
 
 
 def instances(service: Service) -> int:
-    """How many there are; one if the file does not tell, or leaves it to a variable."""
+    """The replica count; 1 if it is missing or an unresolved variable."""
     deploy = as_mapping(service.get("deploy"))
     wanted = str(deploy.get("replicas", service.get("scale")))
     if not wanted.isdecimal() or deploy.get("mode") == "global":
@@ -21,7 +21,7 @@ def instances(service: Service) -> int:
 
 
 def cpus(service: Service) -> float | None:
-    """The limit in processors."""
+    """The CPU limit in cores."""
     quota, period = _number(service.get("cpu_quota")), _number(service.get("cpu_period")) or _PERIOD_US
     limit = _number(_limits(service).get("cpus", service.get("cpus"))) or _number(service.get("cpu_count"))
     limit = limit or (quota / period if quota else None)

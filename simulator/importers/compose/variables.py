@@ -1,4 +1,4 @@
-"""Fills variables into the texts of a compose file."""
+"""Variable interpolation for the strings of a Compose file."""
 
 import re
 from collections.abc import Callable, Mapping
@@ -10,12 +10,12 @@ _LITERAL = re.compile(r".[^$}]*", re.S)
 
 
 def filled(text: str, variables: Mapping[str, str], unset: Callable[[str], str], budget: Budget) -> str:
-    """`text` with the values of its variables, or their defaults; `unset` gives the text for one that has neither."""
+    """Substitute variable values or defaults into `text`. `unset` supplies the text for a variable that has neither."""
     return _filled(text, 0, variables, unset, budget, depth=0)[0] if "$" in text else text
 
 
 def _filled(text: str, at: int, variables: Mapping[str, str], unset: Callable[[str], str], budget: Budget, depth: int) -> tuple[str, int]:
-    """What stands from `at` on, up to the brace that closes a variable if it is inside one, and where that ends."""
+    """Interpolate from `at` to the end of the text or, inside a variable, to its closing brace. Returns the result and the end position."""
     if depth > MAX_DEPTH:
         raise too_deep()
     parts: list[str] = []

@@ -13,17 +13,17 @@ MAX_CALLS = 10_000
 
 
 def check_components(count: int) -> None:
-    """Mistake (413) if a diagram cannot have so many components."""
+    """Raise Mistake (413) if `count` exceeds the component limit."""
     _check(count, PARTS_AT_MOST, N_("The diagram for this file would have more than {most:,} components, including clients and queues."))
 
 
 def check_calls(count: int) -> None:
-    """Mistake (413) if a diagram cannot have so many call steps."""
+    """Raise Mistake (413) if `count` exceeds the limit on call steps."""
     _check(count, MAX_CALLS, N_("The diagram for this file would have more than {most:,} calls."))
 
 
 def check_diagram(parts: Sequence[Json], links: Sequence[Json] = ()) -> None:
-    """Mistake (413) if the finished diagram has too many components, instances or links."""
+    """Raise Mistake (413) if the finished diagram has too many components, instances or links."""
     check_components(len(parts))
     instances = sum(part.get("instances", 1) for part in parts)
     _check(instances, INSTANCES_AT_MOST, N_("The diagram for this file would have more than {most:,} instances."))

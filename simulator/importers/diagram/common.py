@@ -1,4 +1,4 @@
-"""What drawings that are made from files have in common: names, clients that want many things, and texts in both languages."""
+"""Helpers for imported diagrams: unique names, client components and bilingual descriptions."""
 
 import json
 import re
@@ -11,10 +11,10 @@ from simulator.engine.clock import MS, S
 
 Json = dict[str, Any]
 Said = tuple[str, Json]
-"""A sentence by its key, and the values in it."""
+"""The key of a sentence template, and the values of its placeholders."""
 
 LANGUAGES = {"en": " ", "zh-hans": ""}
-"""What stands between two sentences."""
+"""The separator between sentences in each language."""
 
 NAME_LENGTH, ASKS_AT_MOST = 31, 20
 _NAMED_AT_MOST = 5
@@ -22,19 +22,19 @@ _QUOTED_LENGTH = 200
 
 
 class Names:
-    """Gives out names, each once."""
+    """Allocates unique names."""
 
     def __init__(self, *taken: str, at_most: int = NAME_LENGTH):
         self._taken, self._at_most = set(taken), at_most
         self._numbers: dict[str, int] = {}
 
     def part(self, name: str) -> str:
-        """`name` as a part of a drawing can have it: small letters, digits and _."""
+        """A unique, valid component name derived from `name`: lower-case letters, digits and underscores."""
         plain = re.sub(r"[^a-z0-9]+", "_", name.lower()).strip("_")
         return self.new(plain if plain[:1].isalpha() else f"part_{plain}".rstrip("_"))
 
     def new(self, name: str) -> str:
-        """`name`, cut where it is too long, with a number behind it where it is taken."""
+        """`name`, truncated if too long and with a numeric suffix if already taken."""
         found = stem = name[:self._at_most]
         number = self._numbers.get(stem, 1)
         while found in self._taken:
@@ -46,7 +46,10 @@ class Names:
 
 
 def clients(asks: Sequence[tuple[str, str, float]], rate_per_s: float) -> list[Json]:
-    """Parts that send so many requests in all; asks: part, endpoint and share. One part can want only so many different things."""
+    """Client components that send `rate_per_s` requests in total.
+
+    `requests` holds (component, endpoint, weight). One client component has at most MAX_REQUEST_TYPES request types.
+    """
     whole = sum(share for _part, _endpoint, share in asks)
     found: list[Json] = []
     for first in range(0, len(asks), ASKS_AT_MOST):
@@ -59,17 +62,17 @@ def clients(asks: Sequence[tuple[str, str, float]], rate_per_s: float) -> list[J
 
 
 def duration_s(rate_per_s: float) -> float:
-    """How long to run: for some hundred requests at least, and not for a million."""
+    """A run duration that yields at least a few hundred requests and well under a million."""
     return min(max(10.0, rounded(300 / rate_per_s, 2)), 86_400.0) if rate_per_s <= 1000 else rounded(max(1.0, 10_000 / rate_per_s), 2)
 
 
 def rounded(number: float, digits: int = 6) -> float:
-    """`number` to so many digits."""
+    """`number` rounded to `digits` significant digits."""
     return float(f"{number:.{digits}g}")
 
 
 def spoken(time_ns: float) -> str:
-    """A time as people write it: 12.3 ms, 44 s."""
+    """A human-readable duration: 12.3 ms, 44 s."""
     return f"{rounded(time_ns / S, 3):,.10g} s" if time_ns >= S else f"{rounded(time_ns / MS, 3):.10g} ms"
 
 
@@ -85,13 +88,13 @@ def shortened(text: str) -> str:
 
 
 def listed(names: Iterable[str]) -> str:
-    """The first few names, and a sign that there are more."""
+    """The first few names, followed by an ellipsis if there are more."""
     found = list(names)
     return ", ".join(map(shortened, found[:_NAMED_AT_MOST])) + (", …" if len(found) > _NAMED_AT_MOST else "")
 
 
 def told(file: Path, said: Iterable[Said]) -> dict[str, str]:
-    """The sentences one after another, in each language. `file` holds them by their keys."""
+    """Render and join the sentences in each language. `file` holds the templates by key."""
     chosen = list(said)
     return {language: between.join(_sentences(file)[key][language].format(**values) for key, values in chosen)
             for language, between in LANGUAGES.items()}

@@ -1,4 +1,4 @@
-"""What kind of part a program is, by the name of its image."""
+"""Classifies a component by the name of its image."""
 
 import re
 from typing import Literal
@@ -23,20 +23,21 @@ _PROGRAMS: dict[PartKind, str] = {
 _KINDS: dict[str, PartKind] = {name: kind for kind, names in _PROGRAMS.items() for name in names.split()}
 _TOOLS = re.compile(
     r"\b(?:exporter|g?ui|web|express|commander|admin|console|connect|rest|manager|backup|cli|insight|init|setup|schema|seed|client)\b")
-"""Words of images that only look at a store or fill one: redis-commander is none."""
+"""Words that mark a tool for a database rather than the database itself, as in redis-commander."""
 
 
 def _untagged(image: str) -> str:
-    """Without digest and tag. A colon before the last slash or brace belongs to a port or a variable."""
+    """The image name without digest and tag. A colon before the last slash or brace belongs to a port or a variable."""
     name = image.partition("@")[0]
     colon = name.find(":", max(map(name.rfind, "/{}")) + 1)
     return name if colon < 0 else name[:colon]
 
 
 def kind_of(image: str, built: bool = False) -> PartKind:
-    """Of "bitnami/postgresql:16", "redis" or "${VALKEY_IMAGE}"; whatever is not known is a service.
+    """The kind of an image such as "bitnami/postgresql:16", "redis" or "${VALKEY_IMAGE}". Unknown images are services.
 
-    built: the image is made for this part. Then "postgres-with-words" is a store, and "reader-for-kafka" no queue.
+    If the image is `built` locally, only its first word counts: "postgres-with-words" is a database, but "reader-for-kafka" is not a
+    queue.
     """
     name = _untagged(image.lower()).removesuffix("/server").rsplit("/", 1)[-1].replace("_", "-")
     if _TOOLS.search(name):
@@ -55,12 +56,12 @@ _WATCHING = re.compile(
 
 
 def watches(image: str) -> bool:
-    """Whether the program only looks at others: it takes no part in any answer."""
+    """Whether the image is a monitoring or admin tool, which is off the request path."""
     return _WATCHING.search(image.lower().rsplit("/", 1)[-1].replace("_", "-")) is not None
 
 
 def kind_by_name(name: str) -> PartKind:
-    """Of a part whose image tells nothing: "redis", "orders-db" or "frontend-proxy". A "kafka-consumer" is a service."""
+    """The kind of a component whose image is uninformative: "redis", "orders-db" or "frontend-proxy". A "kafka-consumer" is a service."""
     words = re.findall(r"[a-z]+", name.lower())
     if len(words) == 1 and words[0] in _KINDS:
         return _KINDS[words[0]]

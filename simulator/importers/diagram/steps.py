@@ -1,4 +1,4 @@
-"""Steps of a drawing in a row or side by side, however many there are: the options of a step hold only so many."""
+"""Sequential and parallel step lists of any length, nested to fit the diagram's limits on steps and branches."""
 
 from simulator.importers.diagram.common import Json
 
@@ -6,7 +6,7 @@ STEPS_AT_MOST, BRANCHES_AT_MOST = 40, 16
 
 
 def side_by_side(branches: list[list[Json]]) -> list[Json]:
-    """Steps that run the branches together. Where there are too many for one step, each of its branches splits again."""
+    """Steps that run the branches in parallel, nested if there are more than MAX_BRANCHES."""
     there = [in_a_row(branch) for branch in branches if branch]
     if len(there) < 2:
         return there[0] if there else []
@@ -17,7 +17,7 @@ def side_by_side(branches: list[list[Json]]) -> list[Json]:
 
 
 def in_a_row(steps: list[Json]) -> list[Json]:
-    """The same steps, so many at most: one branch alone holds the others."""
+    """Equivalent steps that fit into MAX_STEPS: the overflow is nested in a single-branch step."""
     if len(steps) <= STEPS_AT_MOST:
         return steps
     return [*steps[:STEPS_AT_MOST - 1], {"do": "together", "branches": [steps[STEPS_AT_MOST - 1:]]}]

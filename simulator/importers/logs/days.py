@@ -1,4 +1,4 @@
-"""Days as files write them, 2026-12-14, 14/Dec/2026, 12/14/2026, and which of day and month comes first."""
+"""Parses dates (2026-12-14, 14/Dec/2026, 12/14/2026) and resolves the order of day and month."""
 
 import re
 from datetime import date
@@ -16,13 +16,13 @@ _MONTHS = {name: number for number, name in enumerate(_NAMES, 1)}
 
 
 class NotATime(ValueError):
-    """The text is no time, or no number, of the kind asked for."""
+    """The text is not a time or number of the expected kind."""
 
 
 class DayOrder:
-    """Which comes first in 03/02/2026: told ("dmy", "mdy"), or found out by the days beyond the twelfth.
+    """The field order of dates like 03/02/2026: given ("dmy" or "mdy"), or inferred from days after the 12th.
 
-    Until that is known, such a day is read as if the month came first; `settled` puts it right.
+    Ambiguous dates are parsed month first until the order is known; `corrected` fixes them afterwards.
     """
 
     def __init__(self, told: str | None = None):
@@ -31,7 +31,7 @@ class DayOrder:
         self._unclear = ""
 
     def day(self, first: int, second: int, year: int, text: str) -> date:
-        """The day that two numbers and a year name."""
+        """The date for two numbers and a year."""
         order = self.told
         if order is None and (first > 12 or second > 12):
             order = "dmy" if first > 12 else "mdy"
@@ -42,7 +42,7 @@ class DayOrder:
         return date(year, month, day)
 
     def settled(self, times_ns: np.ndarray[Any, Any]) -> np.ndarray[Any, Any]:
-        """All times that were read with this order, right at last; Mistake where the file does not tell, or tells both."""
+        """The parsed times in the final field order. Raises Mistake if the file is ambiguous or uses both orders."""
         if len(self._seen) > 1 or (self._unclear and not self._seen):
             example = self._unclear if not self._seen else " / ".join(self._seen.values())
             raise Mistake("mapping.time_unit", Phrase(
@@ -56,7 +56,7 @@ class DayOrder:
 
 
 def day_of(text: str, order: DayOrder, whole: str) -> int:
-    """Days since 1970-01-01 of a day as it is written; `whole` is the text around it."""
+    """The days since 1970-01-01 for a date. `whole` is the enclosing timestamp, for error messages."""
     try:
         return _day(text, order, whole).toordinal() - _EPOCH_DAY
     except ValueError:
@@ -72,12 +72,12 @@ def _day(text: str, order: DayOrder, whole: str) -> date:
     if second.isalpha():
         return date(int(third), _MONTHS.get(second, 0), int(first))
     year = int(third) + (2000 if len(third) == 2 else 0)
-    if "." in text:  # with points the day always comes first
+    if "." in text:  # dotted dates always have the day first
         return date(year, int(second), int(first))
     return order.day(int(first), int(second), year, whole)
 
 
 def _swapped(day: int) -> int:
-    """The day with day and month exchanged, where both can be a month."""
+    """The date with day and month swapped, if the day is a valid month."""
     read = date.fromordinal(day + _EPOCH_DAY)
     return read.replace(month=read.day, day=read.month).toordinal() - _EPOCH_DAY if read.day <= 12 else day

@@ -1,4 +1,4 @@
-"""Groups requests by what they ask for: endpoints with their ids folded, and keys as a cache would see them."""
+"""Groups requests into endpoints (with IDs replaced by a placeholder) and derives their cache keys."""
 
 import re
 from collections.abc import Sequence
@@ -10,7 +10,7 @@ from simulator.scenarios.recordings.columns import Column, slices
 from simulator.scenarios.recordings.requests import UNKNOWN
 
 MOST = 48
-"""Endpoints that are told apart; all others are OTHER."""
+"""The number of distinct endpoints that are kept. All others become OTHER."""
 
 OTHER = "other"
 _FACTORS = bits(0, 0, 1 << 16)
@@ -22,21 +22,21 @@ _METHOD = re.compile(r"^[A-Z]{3,10} +", re.M)
 _HOST = re.compile(r"(?:^|(?<= ))https?://[^/\s?]*", re.M)
 _QUERY = re.compile(r"[?#;][^\n]*$", re.M)
 _END = r"(?=[/=:|,._\s-]|$)"
-_STEP = re.compile(  # a whole step of the path: number, UUID, hex, long token
+_STEP = re.compile(  # a whole path segment: number, UUID, hex or long token
     rf"/(?:\d++|[0-9a-fA-F]{{8}}-[0-9a-fA-F]{{4}}-[0-9a-fA-F-]{{22}}|[0-9a-fA-F]{{8,}}+|(?=[^/\s\d]*\d)[\w%~+-]{{20,}}+){_END}", re.M)
 _PART = re.compile(rf"[0-9a-fA-F](?<=[=:|,._-].)(?:[0-9a-fA-F]{{7,}}+|(?<=\d)\d\d++){_END}", re.M)
-"""A part of a step: item-12345, app.3f2a9c01.js. It begins with what is looked for, which is quicker than to look behind first."""
+"""Part of a path segment: item-12345, app.3f2a9c01.js. Matching the first character before the lookbehind is faster."""
 
 
 class Endpoints:
-    """The endpoints met so far, each with a number."""
+    """Assigns a number to each endpoint of a log."""
 
     def __init__(self) -> None:
         self._numbers = _Numbers()
         self._seen: dict[str, int] = {}
 
     def columns(self, requests: Sequence[str]) -> tuple[Column, Column]:
-        """The number of the endpoint and the key of each request: "GET /a/7?b=1 HTTP/1.1", with or without method and protocol."""
+        """The endpoint number and the key of each request line, such as "GET /a/7?b=1 HTTP/1.1". Method and protocol are optional."""
         places = {request: place for place, request in enumerate(dict.fromkeys(requests))}
         targets = _tidy(list(places))
         paths = _QUERY.sub("", targets).split("\n")
@@ -50,8 +50,8 @@ class Endpoints:
         return endpoints[place], _keys(_METHOD.sub("", targets))[place]
 
     def settle(self, numbers: Column) -> list[str]:
-        """The endpoints asked for most, the first the most; `numbers` become places in that list."""
-        counts = np.zeros(len(self._numbers) + 1, np.int64)  # the last is that of UNKNOWN, -1
+        """The most requested endpoints in descending order. Rewrites `numbers` in place to indices into that list."""
+        counts = np.zeros(len(self._numbers) + 1, np.int64)  # the last entry counts UNKNOWN (-1)
         for some in slices(numbers):
             counts += np.bincount(some + 1, minlength=len(counts))[[*range(1, len(counts)), 0]]
         order = np.argsort(-counts[:-1], kind="stable")[:MOST]
@@ -64,7 +64,7 @@ class Endpoints:
 
 
 class _Numbers(dict[str, int]):
-    """A number for each text, in the order in which they come; UNKNOWN for those that are too many."""
+    """Numbers strings in order of first appearance; UNKNOWN once the table is full."""
 
     def __missing__(self, text: str) -> int:
         if len(self) >= _MOST_MET:
@@ -74,18 +74,18 @@ class _Numbers(dict[str, int]):
 
 
 def without_ids(paths: str) -> str:
-    """`paths`, one a line, with {id} for each id in them."""
+    """Replace each ID in newline-separated `paths` with {id}."""
     return _PART.sub("{id}", _STEP.sub("/{id}", paths))
 
 
 def keys(texts: Sequence[str]) -> Column:
-    """Numbers that are equal where the texts are."""
+    """A hash of each text."""
     places = {text: place for place, text in enumerate(dict.fromkeys(texts))}
     return _keys(_lines(list(places)))[np.fromiter(map(places.__getitem__, texts), np.int64, len(texts))]
 
 
 def _keys(lines: str) -> Column:
-    """The hash of each line, from 0 up: the sum of its letters, each times a factor of its place."""
+    """A non-negative hash of each line: the sum of its bytes, each multiplied by a factor that depends on its position."""
     letters = np.frombuffer(f"{lines}\n".encode("utf-8", "replace"), np.uint8)
     after = np.flatnonzero(letters == ord("\n")) + 1
     starts = np.concatenate(([0], after[:-1]))
@@ -95,13 +95,13 @@ def _keys(lines: str) -> Column:
 
 
 def _lines(texts: list[str]) -> str:
-    """A line for each text: quoted values can hold line ends."""
+    """Join texts into one line each. Quoted values may contain newlines, which become spaces."""
     lines = "\n".join(texts)
     return lines if lines.count("\n") < len(texts) else "\n".join(text.replace("\n", " ") for text in texts)
 
 
 def _tidy(requests: list[str]) -> str:
-    """A line for each request, without protocol and host."""
+    """One line per request, without protocol and host."""
     lines = _lines(requests)
     if " HTTP/" in lines:
         lines = _PROTOCOL.sub("", lines.replace(" HTTP/1.1\n", "\n"))
@@ -109,5 +109,5 @@ def _tidy(requests: list[str]) -> str:
 
 
 def _shown(name: str) -> str:
-    """`name` without what cannot be shown or stored."""
+    """`name` truncated and without unprintable characters."""
     return "".join(letter for letter in name if letter.isprintable())[:200].strip() or "-"

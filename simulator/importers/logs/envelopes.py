@@ -1,4 +1,4 @@
-"""Takes requests out of what they are wrapped in, one a line: a JSON list, JMeter's XML, the JSON around the lines of a log."""
+"""Unwraps container formats into one request per line: JSON arrays, JMeter XML and JSON-wrapped log lines."""
 
 import json
 import re
@@ -14,12 +14,12 @@ from simulator.importers.logs.listed import holds_list, line_of, listed
 from simulator.scenarios.mistake import Mistake, Phrase
 
 _LONGEST = 1 << 20  # characters of one JSON value
-_FIRST = 5  # lines among which an object is looked for
+_FIRST = 5  # lines that are searched for a JSON object
 _SAMPLES = ("httpSample", "sample")
 
 
 def opened(pieces: Iterator[str]) -> Iterator[str]:
-    """The same text, or the lines inside where it is an envelope."""
+    """The lines inside the envelope, or the unchanged text if there is none."""
     first = next(pieces, "")
     while not first.strip() and (more := next(pieces, "")):
         first += more
@@ -45,12 +45,12 @@ def _envelope(text: str) -> Callable[[Iterator[str]], Iterator[str]] | None:
 
 
 def _begins_json(text: str) -> bool:
-    """Whether a JSON object stands over several lines, and not one a line of which the first is damaged."""
+    """Whether the text starts with a multi-line JSON object, as opposed to JSON Lines with a damaged first line."""
     return re.match(r'\{\s*\n\s*"', text) is not None
 
 
 def _json_values(pieces: Iterator[str]) -> Iterator[str]:
-    """Each value of a list, or of several lists and objects one after another, as it is written but on one line."""
+    """Each value of an array, or of concatenated arrays and objects, verbatim but on one line."""
     rest = ""
     for piece in pieces:
         text, at, lines = rest + piece, 0, []
@@ -67,11 +67,11 @@ def _json_values(pieces: Iterator[str]) -> Iterator[str]:
         if lines:
             yield "\n".join(lines) + "\n"
     if rest.strip(" \n,[]"):
-        yield re.sub(r"\s*\n\s*", " ", rest.strip(" \n,[]")) + "\n"  # what is cut off is refused as a line, with its number
+        yield re.sub(r"\s*\n\s*", " ", rest.strip(" \n,[]")) + "\n"  # a truncated value is rejected later, with its line number
 
 
 def _each(inside: Callable[[dict[str, Any]], str], pieces: Iterator[str]) -> Iterator[str]:
-    """What is inside the object of each line: Docker's {"log": "...\\n", "stream": "stdout"}, or {"_source": {...}} of a log store."""
+    """Unwrap the object on each line: Docker's {"log": ..., "stream": "stdout"} or a log store's {"_source": {...}}."""
     rest = ""
     for piece in pieces:
         *lines, rest = (rest + piece).split("\n")
@@ -83,7 +83,7 @@ def _each(inside: Callable[[dict[str, Any]], str], pieces: Iterator[str]) -> Ite
 
 
 def _jmeter(pieces: Iterator[str]) -> Iterator[str]:
-    """The attributes of each sample as JSON; of samples within samples (redirects, transactions) only the innermost are requests."""
+    """The attributes of each sample as JSON. With nested samples (redirects, transactions), only the innermost are requests."""
     stack: list[dict[str, Any]] = []
     lines: list[str] = []
 
@@ -104,7 +104,7 @@ def _jmeter(pieces: Iterator[str]) -> Iterator[str]:
     parser.EntityDeclHandler = _no_entities
     for piece in pieces:
         try:
-            parser.Parse(piece, False)  # never closed: a test that was stopped leaves no end
+            parser.Parse(piece, False)  # never finalised: an aborted test leaves no closing tag
         except expat.ExpatError as wrong:
             raise Mistake("file", Phrase(N_("Invalid XML at line {line}."), line=wrong.lineno)) from None
         if lines:

@@ -1,4 +1,4 @@
-"""The Scenario in which recorded calls of many functions start environments, and how long these are kept."""
+"""Builds the serverless scenario that replays recorded function invocations under several keep-alive policies."""
 
 import json
 import re
@@ -12,7 +12,7 @@ from simulator.importers.logs.vocabulary import FUNCTION, plain
 from simulator.scenarios.recordings.recording import Recording
 
 AFTERWARDS_S = 1200
-"""So long the run goes on after the last call has ended: then no environment is left that was kept for a fixed time."""
+"""The run continues this long after the last invocation ends, so that every fixed keep-alive has expired."""
 
 POLICIES: dict[str, tuple[str, dict[str, Any]]] = {
     "none": (N_("No keep-alive"), {"keep_alive_s": 0.0}),
@@ -21,17 +21,17 @@ POLICIES: dict[str, tuple[str, dict[str, Any]]] = {
     "fixed_20": (N_("20-minute keep-alive"), {"keep_alive_s": 1200.0}),
     "histogram": (N_("Adaptive keep-alive"), {"learns": True}),
 }
-"""How long an idle environment is kept: by key, what people read and the options of the part."""
+"""Keep-alive policies by key: the title and the options of the function component."""
 
 
 def tells_functions(recording: Recording) -> bool:
-    """Whether the log is one of functions."""
+    """Whether the log records function invocations."""
     mapping = recording.reading.mapping if recording.reading else {}
     return bool(re.search(FUNCTION, plain(mapping.get("key") or "")))
 
 
 def functions_scenario(recording: Recording) -> dict[str, Any]:
-    """A Scenario document (for `parse`) with a function for each thing that `recording` asks for; its lanes are policies."""
+    """A scenario document (for `parse`) with one function per key of `recording` and one lane per policy."""
     document: dict[str, Any] = json.loads(_template())
     count = 1 if recording.asked is None else len(set(recording.asked.tolist()))
     values = {"name": recording.name[:100], "rows": f"{recording.rows:,}", "functions": f"{count:,}"}
@@ -49,7 +49,7 @@ def functions_scenario(recording: Recording) -> dict[str, Any]:
 
 
 def under(document: dict[str, Any], policy: str) -> dict[str, Any]:
-    """What of the Config differs under one of POLICIES."""
+    """The config override for one of POLICIES."""
     clients, function = document["config"]["parts"]
     return {"parts": [clients, function | POLICIES[policy][1]]}
 

@@ -1,4 +1,4 @@
-"""Gatling's binary simulation.log (since 3.11) as the text that earlier versions wrote."""
+"""Converts Gatling's binary simulation.log (since 3.11) to the text format of earlier versions."""
 
 import re
 import struct
@@ -7,21 +7,21 @@ from collections.abc import Iterator
 from simulator.engine.words import N_
 from simulator.scenarios.mistake import Mistake
 
-_RUN = re.compile(rb"\0\0\0\0[\5-\x20]\d+\.\d+\.")  # a record of kind 0, then the length of the version and the version
+_RUN = re.compile(rb"\0\0\0\0[\5-\x20]\d+\.\d+\.")  # a record of type 0, then the length-prefixed version
 _REQUEST, _USER, _GROUP, _ERROR = 1, 2, 3, 4
 
 
 class _CutOffError(Exception):
-    """The record goes on in the next chunk."""
+    """The record continues in the next chunk."""
 
 
 def is_binary(head: bytes) -> bool:
-    """Whether a file begins as Gatling's binary log does."""
+    """Whether `head` is the start of a Gatling binary log."""
     return _RUN.match(head) is not None
 
 
 def as_text(chunks: Iterator[bytes]) -> Iterator[str]:
-    """A line for each request: REQUEST, groups, name, start, end (ms since 1970), OK or KO, message; parted by tabs."""
+    """One tab-separated line per request: REQUEST, groups, name, start, end (ms since 1970), OK or KO, message."""
     records, begun = _Records(), False
     for chunk in chunks:
         records.add(chunk)
@@ -37,18 +37,18 @@ def as_text(chunks: Iterator[bytes]) -> Iterator[str]:
 
 
 class _Records:
-    """Big-endian records. A text comes once with its number; after that the number stands for it, negative."""
+    """Decodes big-endian records. A string is sent once with an index; later occurrences are the negated index."""
 
     def __init__(self) -> None:
         self._data, self._at, self._began_ms = b"", 0, 0
         self._texts: dict[int, str] = {}
 
     def add(self, chunk: bytes) -> None:
-        """Go on with `chunk`."""
+        """Append `chunk` to the buffer."""
         self._data, self._at = self._data[self._at:] + chunk, 0
 
     def run(self) -> str:
-        """The first record: version, class, start, description, scenarios, assertions."""
+        """Read the header record: version, class, start time, description, scenarios and assertions."""
         at = self._at
         try:
             self._number("b")
@@ -65,7 +65,7 @@ class _Records:
         return "\t".join(("RUN", name, "", str(self._began_ms), about, version)) + "\n"
 
     def request(self) -> str:
-        """The next record: a line for a request, "" for any other."""
+        """Read the next record. Returns a line for a request and "" for any other type."""
         at = self._at
         try:
             return self._record(self._number("b"))

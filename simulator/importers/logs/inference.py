@@ -1,6 +1,6 @@
-"""Writes the pattern of access log lines that nobody named: each value is told by how it looks, not by its place alone.
+"""Infers the format of an unknown access log from the shape of each value, not only from its position.
 
-The result is a pattern as log_format of NGINX has it, so a person can read it, correct it and use it again.
+The result is an NGINX log_format string, which the user can read, correct and reuse.
 """
 
 import re
@@ -29,7 +29,7 @@ _CLOSING = {"[": "]", '"': '"', "": ""}
 
 @dataclass
 class Token:
-    """What stands at one place of the lines: the key before "=", "[" or '"' around it, its values, and a name once it has one."""
+    """One field of the lines: its key (before "="), opening bracket or quote, sample values and variable name."""
 
     key: str
     opening: str
@@ -37,22 +37,22 @@ class Token:
     name: str
 
     def all(self, test: Callable[[str], Any]) -> bool:
-        """Whether the test holds for nearly all values that are there."""
+        """Whether at least 90 % of the non-empty values pass `test`."""
         there = [value for value in self.values if value not in ("-", "")]
         return bool(there) and sum(bool(test(value)) for value in there) >= 0.9 * len(there)
 
     def numbers(self) -> list[float]:
-        """The values as numbers, 0 for those that are none."""
+        """The values as numbers; 0 for non-numeric ones."""
         found = (re.match(r"\d+(\.\d+)?", value) for value in self.values)
         return [float(number[0]) if number else 0.0 for number in found]
 
     def written(self) -> str:
-        """As it stands in a pattern."""
+        """The token in log_format syntax."""
         return (f"{self.key}=" if self.key else "") + f"{self.opening}${self.name}{_CLOSING[self.opening]}"
 
 
 def inferred(head: Sequence[str]) -> dict[str, Any] | None:
-    """Fields of a Mapping for lines that hold a time and a request; None where these are no such lines."""
+    """Mapping fields for lines that contain a timestamp and a request; None for other lines."""
     tokens = _tokens(head)
     time = _first(tokens, lambda token: token.all(_is_date))
     request = _first(tokens, lambda token: token.opening == '"' and token.all(_REQUEST.fullmatch))
@@ -81,7 +81,7 @@ def inferred(head: Sequence[str]) -> dict[str, Any] | None:
 
 
 def _tokens(head: Sequence[str]) -> list[Token]:
-    """The places of the most common kind of line."""
+    """The fields of the most common line shape."""
     cut = [[(found[1] or "", found[2]) for found in _TOKEN.finditer(line)] for line in head if line.strip()]
     shapes = [tuple((key, text[0] if text[0] in '["' else "") for key, text in line) for line in cut]
     if not shapes:
@@ -102,14 +102,14 @@ def _name_time(token: Token) -> None:
 
 
 def _name_client(before: list[Token]) -> None:
-    """Address, identity and user, as every common format has them; a virtual host can come first."""
+    """Name the address, identity and user fields of the common formats. A virtual host may precede them."""
     for token, name in zip(reversed(before[-3:]), ("remote_user", "identity", "remote_addr"), strict=False):
         if len(before) in (3, 4) and not token.opening:
             token.name = name
 
 
 def _name_texts(rest: list[Token]) -> None:
-    """Referer, agent and forwarded-for, as every common format has them."""
+    """Name the referer, user agent and X-Forwarded-For fields of the common formats."""
     agent = _first(rest, lambda token: token.opening == '"' and not token.key and token.all(_AGENT.match))
     for at, name in ((0, "http_user_agent"), (-1, "http_referer"), (1, "http_x_forwarded_for")):
         if agent is not None and 0 <= agent + at < len(rest) and rest[agent + at].opening == '"' and not rest[agent + at].key:
@@ -117,13 +117,13 @@ def _name_texts(rest: list[Token]) -> None:
 
 
 def _durations(rest: list[Token]) -> dict[str, Any]:
-    """By key where there is one; else seconds written with their milliseconds, or with a unit; else whole numbers."""
+    """Find the durations: by key; else as fractional seconds or values with a unit; else as integers."""
     numbers = [token for token in rest if token.all(_NUMBER.fullmatch)]
     whole = [token for token in numbers if _WHOLE.fullmatch(token.key)]
     behind = [token for token in numbers if _BEHIND.fullmatch(token.key)]
     if not whole and not behind:
         exact = [token for token in numbers if not token.key and token.all(_EXACT.fullmatch)]
-        complete = [token for token in exact if "-" not in token.values]  # the time of the whole request is always there
+        complete = [token for token in exact if "-" not in token.values]  # the total request time is never missing
         whole = sorted(complete, key=lambda token: -sum(token.numbers()))[:1]
         behind = [token for token in exact if token not in whole][:1]
     if not whole and not behind:
@@ -141,7 +141,7 @@ def _durations(rest: list[Token]) -> dict[str, Any]:
 
 
 def _whole_numbers(numbers: list[Token]) -> dict[str, Any]:
-    """Apache's %D (us) and %T (s), behind the number of bytes. Its %I and %O are bytes too: those sent are more than the body."""
+    """Find Apache's %D (µs) and %T (s) after the body size. More or other integers may be the byte counts %I and %O."""
     body, rest = numbers[:1], [token for token in numbers[1:] if not set(token.values) <= _PORTS]
     if not body or not 1 <= len(rest) <= 2:
         return {}

@@ -1,4 +1,4 @@
-"""JSON objects as they stand in lines. Numbers are kept as they are written, so that no digit is lost."""
+"""Parses JSON Lines objects. Numbers stay strings, so that no digit is lost."""
 
 import json
 from typing import Any
@@ -7,7 +7,7 @@ DECODER = json.JSONDecoder(parse_float=str, parse_int=str, parse_constant=str)
 
 
 def object_in(line: str) -> dict[str, Any] | None:
-    """The object that a line holds; None where it holds none, or anything else."""
+    """The JSON object on a line; None if the line holds anything else."""
     try:
         value = DECODER.decode(line)
     except (ValueError, RecursionError):

@@ -1,4 +1,4 @@
-"""Policies of keeping idle environments, compared on recorded calls of functions."""
+"""Compares keep-alive policies on recorded function invocations."""
 
 from collections.abc import Iterable
 from typing import Any
@@ -10,8 +10,7 @@ from simulator.scenarios.recordings.recording import Recording
 
 
 def compared(recording: Recording, start_ms: float | None = None, policies: Iterable[str] = POLICIES) -> list[dict[str, Any]]:
-    """For each policy {"policy", "title", "calls", "cold": those that started an environment, "waited": those that waited for one that was
-    coming back, "idle_gb_s": memory that idle environments held, over time}. start_ms: of an environment."""
+    """Simulate each policy. `start_ms` overrides the cold start time."""
     document = functions_scenario(recording)
     if start_ms is not None:
         document["config"]["parts"][1]["start"] = {"law": "deterministic", "mean_ms": start_ms}

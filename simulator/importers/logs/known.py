@@ -1,7 +1,7 @@
-"""Formats that are known by name: how each is laid out, and what its columns mean.
+"""Known log formats: their layout and the meaning of their columns.
 
-A format is told by its pattern, where it writes lines, or by the names of its columns. Where the time is
-that of the end, and in which unit durations come, stands in the documentation of each program.
+A format is recognised by its line pattern or by its column names. Duration units, and whether a timestamp marks the start or the end of a
+request, follow each program's documentation.
 """
 
 from collections.abc import Mapping as Names
@@ -23,11 +23,15 @@ _GIN = "[GIN] $time | $status | $latency | $client | $padded_method"
 
 @dataclass(frozen=True)
 class Known:
-    """A format. marks: columns that it always has, in lower case; patterns: how its lines can look, the last one first.
+    """A known log format.
 
-    mapping: fields of a Mapping; of several names for a column the first that is there counts.
-    only: {column: expression} that a row fits which tells of a request; others: an expression for lines that tell of none.
-    note: what a person should know. tick_ns: requests come in ticks of about this length, whatever digits are written.
+    mapping: fields of a Mapping. A tuple lists alternative column names; the first one present is used.
+    marks: columns that the format always has, in lower case.
+    patterns: the possible line formats, newest first.
+    only: {column: regular expression} that the row of a request matches.
+    others: a regular expression for lines that are not requests.
+    note: a warning for the user.
+    tick_ns: the approximate timestamp resolution, regardless of the digits written.
     """
 
     title: str
@@ -145,11 +149,11 @@ KNOWN: dict[str, Known] = {
         "time": "end_timestamp", "time_is": "end", "time_unit": "s", "duration": "duration", "duration_factor": S,
         "demand": "duration", "demand_factor": S, "key": "func"}, marks=("app", "func", "end_timestamp", "duration")),
 }
-"""The first that fits counts."""
+"""The first matching format is used."""
 
 SUMMARIES: dict[str, tuple[str, ...]] = {
     N_("a Locust history file"): ("user count", "requests/s", "total request count"),
     N_("a Locust statistics file"): ("request count", "failure count", "median response time"),
     N_("a JMeter summary report"): ("label", "# samples", "average"),
 }
-"""Files that hold no single requests, by the names of their columns."""
+"""Files that hold aggregates instead of individual requests, recognised by their column names."""

@@ -1,4 +1,4 @@
-"""Finds the rows and columns of a file by its first lines: the delimiter, the header below a title, the cutter that fits."""
+"""Detects the layout of a file from its first lines: delimiter, header row and line parser."""
 
 import csv
 import re
@@ -15,7 +15,7 @@ from simulator.importers.logs.vocabulary import alike
 from simulator.scenarios.mistake import Mistake
 
 SEEN = 4000
-"""Characters of a line that guessing looks at: 30 of them stay below the csv module's limit for one value."""
+"""Characters per line that detection reads. Thirty such lines stay below the csv module's field size limit."""
 
 _STAMP = r"\d{4}-\d\d-\d\dT[\d:.]+(?:Z|[+-]\d\d:?\d\d)"
 DELIMITERS = (",", "\t", ";", "|", " ")
@@ -24,9 +24,9 @@ BEFORE = (
     rf"{_STAMP} (?:std(?:out|err) [FP] )?",  # kubectl logs --timestamps, containerd
     r"[\w.-]+ +\| |\[[\w./ -]+\] ",  # docker compose, kubectl logs --prefix
     rf"(?:<\d+>)?(?:[A-Z][a-z][a-z] [ \d]\d [\d:]+|{_STAMP}) [^ \n]++ [^ \n]++ ",  # syslog
-    rf"<\d+>\d {_STAMP} (?:[^ \n]++ ){{4}}(?:-|\[[^\]\n]*+\]) ",  # syslog since RFC 5424
+    rf"<\d+>\d {_STAMP} (?:[^ \n]++ ){{4}}(?:-|\[[^\]\n]*+\]) ",  # RFC 5424 syslog
 )
-"""Expressions for what may stand before each line."""
+"""Regular expressions for prefixes that a log collector may add to each line."""
 
 _VALUE = re.compile(
     r"""[\["' ]*([-+]?(\d[\d.,]*|\.\d+)([eE][-+]?\d+)? ?(ns|us|µs|ms|s)?["'\] ]*$|\d{1,4}[-/.](\d\d?|[A-Z][a-z][a-z])[-/.]\d\d|\d{8}T\d)""")
@@ -35,7 +35,7 @@ _SEPARATOR = re.compile(r'"?sep=(.)"?,*$', re.I)
 
 
 def cutter(mapping: Mapping, head: list[str]) -> Cutter:
-    """What cuts a file that begins with the lines `head` into the columns that `mapping` speaks of."""
+    """The parser that splits a file starting with `head` into the columns that `mapping` refers to."""
     known = KNOWN.get(mapping.format)
     if mapping.pattern and json_names(mapping.pattern):
         return Objects(head)
@@ -54,7 +54,7 @@ def cutter(mapping: Mapping, head: list[str]) -> Cutter:
 
 
 def delimiter_of(lines: list[str]) -> str:
-    """The delimiter that cuts most lines into equally many columns; the comma where none does."""
+    """The delimiter that gives the most lines the same number of columns; a comma by default."""
     told = _SEPARATOR.match(lines[0])
     if told:
         return told[1] if told[1] in DELIMITERS else ","
@@ -72,14 +72,14 @@ def delimiter_of(lines: list[str]) -> str:
 
 
 def has_header(head: list[str], delimiter: str) -> bool:
-    """Whether the first row that is as long as most names the columns."""
+    """Whether the first full-width row holds column names."""
     rows = [_trimmed(cells) for cells, _line in _rows(head, delimiter)]
     width = _usual([len(cells) for cells in rows if cells] or [0])
     return not any(_VALUE.match(cell) for cell in next((cells for cells in rows if len(cells) >= width), []))
 
 
 def table(head: list[str], delimiter: str, header: bool) -> Table:
-    """Values between delimiters: the header can stand below a title, and a row of units below the header."""
+    """A parser for delimited values. A title may precede the header, and a row of units may follow it."""
     rows = [(cells, line) for cells, line in _rows(head, delimiter) if any(cell.strip() for cell in cells)]
     if not rows:
         return Table(delimiter, [])
@@ -95,7 +95,7 @@ def table(head: list[str], delimiter: str, header: bool) -> Table:
 
 @lru_cache(maxsize=256)
 def fitted(text: str, head: tuple[str, ...], others: str = "") -> tuple[Lines, float]:
-    """The cutter of a pattern that fits most of the lines, as it is, or more loosely; and the share of those it fits."""
+    """The parser for a pattern, strict or loose, that matches the most lines, and the fraction that it matches."""
     pattern, best, most = parsed(text), None, -1.0
     lines = [line for line in head if line.strip() and not (others and re.match(others, line))]
     for before in BEFORE:
@@ -111,7 +111,7 @@ def fitted(text: str, head: tuple[str, ...], others: str = "") -> tuple[Lines, f
 
 
 def places_of(name: str, columns: list[str]) -> list[int]:
-    """The place of a column, however it is written, or of each in "date + time" and "end - start"; none where one lacks."""
+    """The index of a column, ignoring case and punctuation, or of each term in "date + time" or "end - start". Empty if any is missing."""
     same = [alike(column) for column in columns]
     parts = [name] if name in columns else name.split(" - ") if " - " in name else name.split(" + ")
     places = [columns.index(part) if part in columns else same.index(alike(part)) if alike(part) in same else -1 for part in parts]
@@ -119,7 +119,7 @@ def places_of(name: str, columns: list[str]) -> list[int]:
 
 
 def first_rows(found: Cutter, head: list[str]) -> list[list[str]]:
-    """The cells of the lines `head` that are rows."""
+    """The cells of those lines in `head` that parse as rows."""
     if not head:
         return []
     rows: Iterator[Rows] = found.cut(["\n".join(head) + "\n"], range(len(found.columns)))
@@ -127,7 +127,7 @@ def first_rows(found: Cutter, head: list[str]) -> list[list[str]]:
 
 
 def _rows(head: list[str], delimiter: str) -> Iterator[tuple[list[str], int]]:
-    """Cells of the first lines and the number of the line that each row ends on."""
+    """The cells of each row in `head`, with the number of the line on which the row ends."""
     reader = reading([line[:SEEN] for line in head], delimiter)
     while True:
         try:
@@ -141,12 +141,12 @@ def _rows(head: list[str], delimiter: str) -> Iterator[tuple[list[str], int]]:
 
 
 def _trimmed(cells: list[str]) -> list[str]:
-    """Without the empty cells at the end."""
+    """The row without trailing empty cells."""
     while cells and not cells[-1].strip():
         cells = cells[:-1]
     return cells
 
 
 def _usual(lengths: list[int]) -> int:
-    """The length that comes most often, of several the largest."""
+    """The most common length; the largest in a tie."""
     return max(set(lengths), key=lambda length: (lengths.count(length), length))

@@ -1,4 +1,4 @@
-"""Takes requests out of a list of JSON objects, mostly within another one: a HAR file, or what a log store answers to a search."""
+"""Extracts requests from a JSON array, usually nested in an object: a HAR file or a log store's search response."""
 
 import json
 import re
@@ -11,21 +11,21 @@ from simulator.importers.logs.json_lines import DECODER
 from simulator.scenarios.mistake import Mistake
 
 _LIST = re.compile(r'(?:^\s*|"(?:entries|hits|events|logs|requests|records|results|items|data|rows)"\s*:\s*)\[(?=\s*\{)')
-_LONGEST = 64 << 20  # characters of one request: a HAR file holds whole answers
+_LONGEST = 64 << 20  # characters per request: a HAR file contains whole responses
 _CUT = 2000
 _DEEP = 6
 _MESSAGES = ("message", "log")
 _LOGGED = re.compile(r'\s*\{"|.*"[A-Z]{3,10} \S+ HTTP/|.*\[GIN\] ')
-"""A message that is itself the line of a log."""
+"""A message that is itself a log line."""
 
 
 def holds_list(text: str) -> bool:
-    """Whether a file that begins with `text` is one object around a list of them, not an object a line."""
+    """Whether `text` starts a single object that wraps an array of objects, as opposed to JSON Lines."""
     return text.startswith("{") and _LIST.search(text) is not None and re.search(r"\}[ \t]*+\n\s*+\{", text) is None
 
 
 def listed(pieces: Iterator[str]) -> Iterator[str]:
-    """A line for each object of the list."""
+    """One line per object of the array."""
     rest, enough, begun = "", 0, False
     for piece in chain(pieces, [""]):
         rest += piece
@@ -47,13 +47,13 @@ def listed(pieces: Iterator[str]) -> Iterator[str]:
             return
         if len(rest) > _LONGEST:
             raise Mistake("file", N_("Invalid JSON: unterminated object."))
-        enough = 2 * len(rest)  # an object that has not ended is read again when twice as much is there, not with each piece
+        enough = 2 * len(rest)  # reparse an incomplete object only when the buffer has doubled
     if rest.strip(" \n,"):
-        yield re.sub(r"\s*\n\s*", " ", rest.strip(" \n,")[:_CUT]) + "\n"  # what is cut off is refused as a line, with its number
+        yield re.sub(r"\s*\n\s*", " ", rest.strip(" \n,")[:_CUT]) + "\n"  # a truncated object is rejected later, with its line number
 
 
 def line_of(value: dict[str, Any]) -> str:
-    """The line of a log that a log store has kept; else what it, or the list, knows of the request."""
+    """The original log line if the entry contains it; otherwise the entry's fields as JSON."""
     inner = value.get("_source")
     inner = inner if isinstance(inner, dict) else value
     for name in _MESSAGES:
@@ -64,6 +64,6 @@ def line_of(value: dict[str, Any]) -> str:
 
 
 def _short(value: dict[str, Any], depth: int = 0) -> dict[str, Any]:
-    """Without lists and the rest of long texts, such as headers and bodies."""
+    """The object without arrays and with long strings truncated, which drops most of the headers and bodies."""
     return {name: _short(inner, depth + 1) if isinstance(inner, dict) else inner[:_CUT] if isinstance(inner, str) else inner
             for name, inner in value.items() if not isinstance(inner, list) and not (isinstance(inner, dict) and depth == _DEEP)}

@@ -1,4 +1,4 @@
-"""Reads a log: what it says of each of its requests."""
+"""Parses a request log into columns."""
 
 from operator import itemgetter
 
@@ -24,7 +24,7 @@ REFUSED_SHOWN = 20
 
 
 def read_requests(source: Source, mapping: Mapping | None = None, limits: Limits | None = None) -> Requests:
-    """The requests in `source` as `mapping` says, or as it seems where that is None; Mistake where not one can be read."""
+    """Read the requests in `source`, detecting the mapping if none is given. Raises Mistake if no row can be parsed."""
     mapping = mapping or propose(source.head)
     cutting = cutter(mapping, source.head)
     roles = Roles(mapping, cutting, source.head)
@@ -35,7 +35,7 @@ def read_requests(source: Source, mapping: Mapping | None = None, limits: Limits
 
 
 class _Log:
-    """The rows read so far, in a few columns of whole numbers, and those refused."""
+    """Accumulates parsed rows in integer columns, and the first rejected rows."""
 
     def __init__(self, most: int):
         self._columns = Columns()
@@ -44,7 +44,7 @@ class _Log:
         self._most = most
 
     def add(self, rows: Rows, roles: Roles) -> None:
-        """Read all cells of `rows`."""
+        """Parse and append `rows`."""
         self._refused_total += len(rows.refused)
         refused = rows.refused[:REFUSED_SHOWN]
         if rows.lines:
@@ -60,7 +60,7 @@ class _Log:
             raise Mistake("file", Phrase(N_("The file has more than {most:,} rows."), most=self._most), status=413)
 
     def requests(self, mapping: Mapping, roles: Roles) -> Requests:
-        """All of them in order of their start, the first at 0."""
+        """All requests, sorted by start time and shifted so that the first starts at 0."""
         columns = self._columns
         if not columns.count:
             raise nothing(self._refused, self._refused_total)
@@ -90,7 +90,7 @@ class _Log:
 
 
 def _spread(columns: Columns, mapping: Mapping) -> int:
-    """Spread the requests of one tick over it; the tick, 0 where the clock is fine."""
+    """Spread requests with the same coarse timestamp over their tick. Returns the tick, or 0 if the resolution is fine enough."""
     columns.sort("time")
     known = KNOWN.get(mapping.format)
     tick = known.tick_ns if known and known.tick_ns else coarse_tick(columns["time"])

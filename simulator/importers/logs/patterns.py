@@ -1,7 +1,6 @@
-"""Patterns of log lines: log_format of NGINX, LogFormat of Apache, Envoy's format string, and what their variables mean.
+"""Log line formats (NGINX log_format, Apache LogFormat, Envoy format strings) and the meaning of their variables.
 
-A pattern becomes a regular expression that never goes back over what it has read, so a line costs the
-same whatever it holds.
+A pattern compiles to a regular expression without backtracking, so the cost of a line does not depend on its content.
 """
 
 import json
@@ -19,7 +18,7 @@ _ENVOY = re.compile(r"%([A-Z][A-Z_0-9]+)(?:\(([^)]*)\))?(?::\d+)?%")
 _APACHE_TIME = re.compile(r"%\{[^}]*\}t(?:[ .,:]?%\{[^}]*\}t)*")
 
 _OWN = {
-    "$quoted_texts": '"[^\\n]*"',  # up to the last quote: Traefik leaves one out now and then
+    "$quoted_texts": '"[^\\n]*"',  # up to the last quote: Traefik occasionally omits one
     "$padded_method": "[A-Z]++ *+"}
 _BLANKS = {"time_local": 1, "request": 2, "%r": 2}
 _DIRECTIVES = (
@@ -44,12 +43,13 @@ MEANINGS: dict[str, list[tuple[str, dict[str, Any]]]] = {
              (r"%REQ\((X-ENVOY-ORIGINAL-PATH\?)?:PATH\)%", {})],
     "query": [(r"\$(args|query_string)", {}), (r"%q", {})],
 }
-"""For each role the variables that fill it, the best first, and what else they settle."""
+"""For each role, the variables that can fill it in order of preference, and the Mapping fields that each implies."""
 
 
 @dataclass(frozen=True)
 class Column:
-    """A value in a line. blanks: how many it holds (dates do); several: a list parted by commas, as NGINX writes after a retry."""
+    """A field of a line. blanks: the number of spaces in it, as in dates. several: a comma-separated list, as NGINX writes after a retry.
+    """
 
     name: str
     blanks: int = 0
@@ -58,10 +58,11 @@ class Column:
 
 @dataclass(frozen=True)
 class Manner:
-    """How lines differ from their pattern. loose: one blank stands for several; before: an expression for what may come first.
+    """Options for matching a pattern.
 
-    within: an expression that stays in its line whatever the line holds; without it is twice as fast, but the
-    lines that it matched have to be counted.
+    loose: a space matches a run of spaces.
+    before: a regular expression for an optional prefix.
+    within: a match never crosses a line end. Matching is twice as fast without this, but the caller must count the matched lines.
     """
 
     loose: bool = False
@@ -71,13 +72,13 @@ class Manner:
 
 @dataclass(frozen=True)
 class Pattern:
-    """texts[0], columns[0], texts[1], ... texts[n]: what stands between the values, and the values. More may follow in a line."""
+    """A line format: literal texts[0], columns[0], texts[1], ..., texts[n]. A line may have further fields after it."""
 
     texts: tuple[str, ...]
     columns: tuple[Column, ...]
 
     def expression(self, wanted: Collection[int], manner: Manner) -> str:
-        """A regular expression with a group for each wanted column, in the line's order."""
+        """A regular expression with a group for each wanted column, in line order."""
         parts = [f"(?:{manner.before})?+" if manner.before else "", _fixed(self.texts[0], manner)]
         for at, column in enumerate(self.columns):
             value = _OWN.get(column.name) or _value(column, self.texts[at + 1], manner, last=at + 1 == len(self.columns))
@@ -86,15 +87,15 @@ class Pattern:
 
 
 def _fixed(text: str, manner: Manner) -> str:
-    """`text` as an expression."""
+    """A regular expression for literal `text`."""
     return re.sub(r"(?:\\ )+", " ++", re.escape(text)) if manner.loose else re.escape(text)
 
 
 def _value(column: Column, after: str, manner: Manner, last: bool) -> str:
-    """Everything up to the first place where `after` stands."""
+    """A regular expression for everything up to the first occurrence of `after`."""
     stop, rest = re.escape(after[:1] or " "), _fixed(after[1:], manner)
     run = rf"[^{stop}\n]*+" if manner.within or not after else f"[^{stop}]*+"
-    if stop == '"':  # not one that is escaped, nor a stray one within the text
+    if stop == '"':  # skip escaped and stray quotes inside the value
         stray = f'|"(?!{rest})' if rest else r'|"(?![ \n])' if last else ""
         return rf'{run}(?:(?:(?<=[^\\]\\)"{stray}){run})*+'
     if column.several:
@@ -104,7 +105,7 @@ def _value(column: Column, after: str, manner: Manner, last: bool) -> str:
 
 
 def parsed(text: str) -> Pattern:
-    """The Pattern in a format string of NGINX, Apache or Envoy, alone or with the directive around it."""
+    """Parse an NGINX, Apache or Envoy format string, with or without its enclosing directive."""
     texts, columns = [""], []
     for fixed, column in _pieces(_bare(text)):
         texts[-1] += fixed
@@ -119,9 +120,9 @@ def parsed(text: str) -> Pattern:
 
 
 def roles(text: str, timed: bool = False) -> dict[str, Any]:
-    """What the variables of a pattern say about a Mapping: {"time": "$time_local", "time_is": "end", ...}.
+    """The Mapping fields that a pattern's variables imply: {"time": "$time_local", "time_is": "end", ...}.
 
-    timed: the column of the time is known, so it need not be among them.
+    If `timed`, the timestamp column is already known and the pattern need not contain one.
     """
     names = json_names(text) or {column.name: column.name for column in parsed(text).columns}
     found: dict[str, Any] = {}
@@ -139,7 +140,7 @@ def roles(text: str, timed: bool = False) -> dict[str, Any]:
 
 
 def json_names(text: str) -> dict[str, str]:
-    """{name: variable} where a pattern writes JSON; empty where it writes lines."""
+    """{name: variable} for a JSON pattern; empty for a plain-text pattern."""
     bare = _bare(text)
     if not bare.startswith("{"):
         return {}
@@ -162,7 +163,7 @@ def _leaves(tree: dict[str, Any], before: str = "") -> Iterator[tuple[str, str]]
 
 
 def _bare(text: str) -> str:
-    """The format string without the directive around it, names, quotes and line ends."""
+    """The format string without its directive, name, quotes and line ends."""
     text = text.strip()
     directive = next(filter(None, (directive.fullmatch(text) for directive in _DIRECTIVES)), None)
     text = directive[1].strip() if directive else text
@@ -174,7 +175,7 @@ def _bare(text: str) -> str:
 
 
 def _pieces(text: str) -> Iterator[tuple[str, Column | None]]:
-    """The text before each variable, and the variable as a Column."""
+    """The literal text before each variable, and the variable as a Column."""
     if _NGINX.search(text):
         variable, column = _NGINX, _nginx_column
     elif _ENVOY.search(text):

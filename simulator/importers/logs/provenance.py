@@ -1,4 +1,4 @@
-"""Where recorded traffic comes from: how its log was read and what its work is, to stand beside every result made with it."""
+"""The provenance of a recording, shown beside every result that uses it: how the log was parsed and where service times come from."""
 
 from collections.abc import Callable
 from typing import Any, get_args
@@ -16,23 +16,22 @@ from simulator.scenarios.recordings.recording import Recording
 
 TITLES = {"csv": N_("CSV"), "jsonl": N_("JSON Lines"), "combined": N_("access log"), "pattern": N_("custom format"),
           "nginx": N_("NGINX"), "nginx_json": N_("NGINX, JSON"), "apache": N_("Apache")}
-"""Of formats that known.py does not name."""
+"""Titles of the formats that are not in known.py."""
 
 FAILED = 500
-"""Status codes from which on a request has failed at the servers."""
+"""The lowest status code that counts as a server error."""
 
 OF_LINES = ("mapping", "refused_rows", "endpoints")
-"""Parts of a PROVENANCE that quote the log: they are for whoever may see it."""
+"""Provenance fields that quote the log. They are shown only to users who may see the recording."""
 
 _FEW = 20
 
 
 def provenance(recording: Recording, keep: Callable[[Any], Any] = str) -> dict[str, Any]:
-    """The PROVENANCE of `recording` as JSON, sentences as `keep` makes them.
+    """The provenance of `recording` as JSON. `render` converts each sentence. Values that the log lacks are null.
 
-    {"format", "format_title", "mapping", "time_is", "tick_s", "rows", "refused", "refused_rows": [{"line", "reason"}], "span_s",
-    "mean_demand_s", "mean_duration_s" (as logged), "work_is", "work" (a sentence), "warnings", "calibration", "endpoints"}.
-    What the log does not tell is null.
+    Keys: format, format_title, mapping, time_is, tick_s, rows, refused, refused_rows (line, reason), span_s, mean_demand_s,
+    mean_duration_s (as logged), work_is, work (a sentence), warnings, calibration and endpoints.
     """
     reading = recording.reading
     told = {
@@ -52,17 +51,17 @@ def provenance(recording: Recording, keep: Callable[[Any], Any] = str) -> dict[s
 
 
 def title_of(form: str) -> str:
-    """What people call a format."""
+    """The display name of a format."""
     return KNOWN[form].title if form in KNOWN else TITLES.get(form, form)
 
 
 def formats() -> dict[str, str]:
-    """What people call each format, by its key."""
+    """Display names by format key."""
     return {form: title_of(form) for form in get_args(Format)}
 
 
 def endpoints(recording: Recording) -> list[dict[str, Any]]:
-    """The endpoints asked for most, as JSON: {"name", "requests", "failed", "mean_duration_ms", "p99_duration_ms", "mean_demand_ms"}."""
+    """Statistics of the most requested endpoints: name, requests, failed, mean_duration_ms, p99_duration_ms and mean_demand_ms."""
     if recording.endpoint is None or not recording.endpoints:
         return []
     found = []
@@ -80,7 +79,7 @@ def endpoints(recording: Recording) -> list[dict[str, Any]]:
 
 
 def _told(duration: NDArray[np.int64] | None) -> NDArray[np.int64]:
-    """The durations that the log tells."""
+    """The durations that are present in the log."""
     if duration is None:
         return np.zeros(0, np.int64)
     return duration if not len(duration) or duration.min() >= 0 else duration[duration >= 0]

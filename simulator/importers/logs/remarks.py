@@ -1,4 +1,4 @@
-"""What a person should know about the way a log was read, and what is too odd to be read at all."""
+"""Warnings about how a log was parsed, and errors for implausible mappings."""
 
 from collections.abc import Sequence
 from typing import TYPE_CHECKING
@@ -21,7 +21,7 @@ _FEW = 20
 
 
 def nothing(refused: Sequence[tuple[int, Phrase]], count: int = 0) -> Mistake:
-    """What is said where not one request could be read. refused: the first rows with their reasons, of `count`."""
+    """The error for a log without a valid row. `refused` holds the first of `count` rejected rows, with reasons."""
     if not refused:
         return Mistake("file", N_("The file contains no requests: it is empty or has only a header."))
     line, reason = refused[0]
@@ -30,7 +30,7 @@ def nothing(refused: Sequence[tuple[int, Phrase]], count: int = 0) -> Mistake:
 
 
 def check(columns: Columns, mapping: Mapping, roles: "Roles") -> None:
-    """Stop at readings that cannot be meant: requests that mostly last longer than the whole log, where nobody told the unit."""
+    """Reject a guessed duration unit if it makes most requests last longer than the whole log."""
     if "duration" not in columns or mapping.duration_factor is not None or columns.count < _FEW:
         return
     duration, times = columns["duration"], columns["time"]
@@ -41,7 +41,7 @@ def check(columns: Columns, mapping: Mapping, roles: "Roles") -> None:
 
 
 def remarks(columns: Columns, refused: int, mapping: Mapping, roles: "Roles") -> list[Phrase]:
-    """Warnings about the rows as the log has them, in its order. refused: how many more could not be read."""
+    """Warnings about the parsed rows, which must still be in file order. `refused` is the number of rejected rows."""
     known, times = KNOWN.get(mapping.format), columns["time"]
     found = [_refused(len(times), refused), Phrase(known.note) if known and known.note else None,
              _time_guess(times, mapping, roles.time_guess), _length_guess(columns.get("duration"), mapping, roles.length_guess)]
@@ -51,14 +51,14 @@ def remarks(columns: Columns, refused: int, mapping: Mapping, roles: "Roles") ->
 
 
 def spread_remark(tick: int) -> Phrase:
-    """That requests of one tick were spread over it."""
+    """The warning that requests with the same timestamp were spread over a tick."""
     ticks = Phrase(_TICKS[tick]) if tick in _TICKS else Phrase(N_("increments of {tick}"), tick=length(tick))
     return Phrase(
         N_("Timestamps are in {grain}. Requests with the same timestamp were spread deterministically up to the next tick."), grain=ticks)
 
 
 def length(ns: float) -> Phrase:
-    """A length of time as people say it: 84.1 s, 23.4 h."""
+    """A human-readable duration: 84.1 s, 23.4 h."""
     for least, size, words in ((2 * 86_400 * S, 86_400 * S, N_("{number} days")), (7200 * S, 3600 * S, N_("{number} h")),
                                (120 * S, 60 * S, N_("{number} min")), (S, S, N_("{number} s"))):
         if ns >= least:

@@ -1,4 +1,4 @@
-"""Reads the cells of each row by the role that a Mapping gives their column."""
+"""Parses the cells of each row according to the role that a Mapping assigns to their column."""
 
 import re
 from collections.abc import Sequence
@@ -22,9 +22,10 @@ _ROLES = ("time", "duration", "upstream", "demand", "status", "method", "path", 
 
 
 class Roles:
-    """What is read of each row, and how.
+    """The parsers for each mapped column.
 
-    places: of the columns to be cut. time_guess, length_guess: units that the file does not tell, or "".
+    indices: the columns to extract.
+    time_guess, length_guess: the guessed units of timestamps and durations, or "" if they are known.
     """
 
     def __init__(self, mapping: Mapping, cutting: Cutter, head: list[str]):
@@ -53,13 +54,13 @@ class Roles:
         self._codes: Remembered = codes()
 
     def requests_only(self, rows: Rows) -> Rows:
-        """Without the rows of the format that tell of no request."""
+        """Drop the rows that are not requests in this format."""
         for place, fits in self._only:
             rows = rows.only([fits.match(text) is not None for text in rows.columns[place]])
         return rows
 
     def read(self, cells: Cells) -> dict[str, Column]:
-        """A column of whole numbers for each role. BAD: no value of its kind; UNKNOWN: the row has none."""
+        """An integer column for each role. BAD marks an invalid value and UNKNOWN a missing one."""
         found = {"time": self.times.column(self._joined("time", cells))}
         for role in ("duration", "upstream"):
             if role in self._at:
@@ -77,7 +78,7 @@ class Roles:
         return found
 
     def reason(self, cells: Cells, at: int) -> Phrase:
-        """Why row number `at` of `cells` was refused."""
+        """The reason why row `at` of `cells` was rejected."""
         row: Cells = [[column[at]] for column in cells]
         time = self._joined("time", row)[0]
         if self.times.column([time])[0] == BAD:
@@ -92,7 +93,7 @@ class Roles:
         return Phrase(N_('{column} is "{text}": not a service demand between 0 and 90 days'), column=self._mapping.demand, text=demand[:40])
 
     def _length(self, role: str, cells: Cells) -> Column:
-        """One column, the sum of several, or the time between two."""
+        """Durations from one column, the sum of several, or the difference between two timestamps."""
         places = self._at[role]
         if self._differs(role):
             end, start = (self.times.column(cells[place]) for place in places)
@@ -104,7 +105,7 @@ class Roles:
         return total
 
     def _requests(self, cells: Cells) -> Sequence[str]:
-        """The path of each row, with method and query where they have columns of their own."""
+        """The path of each row, joined with the method and query if those have their own columns."""
         paths = cells[self._at["path"][0]]
         if "query" in self._at:
             paths = [f"{path}?{query.removeprefix('?')}" if query not in ("", "-") else path
@@ -114,7 +115,7 @@ class Roles:
         return paths
 
     def _joined(self, role: str, cells: Cells) -> Sequence[str]:
-        """Date and time of day can stand in two columns."""
+        """The text of a role. Date and time of day may be in two columns."""
         columns = [cells[place] for place in self._at[role]]
         return columns[0] if len(columns) == 1 else [" ".join(parts) for parts in zip(*columns, strict=True)]
 
@@ -123,7 +124,7 @@ class Roles:
         return name not in self._names and " - " in name
 
     def _resolved(self, role: str) -> list[int]:
-        """Places of the column that the Mapping names, or of those in "date + time" and "end - start"."""
+        """The extracted-column indices for a role, which may be an expression such as "date + time" or "end - start"."""
         places = places_of(str(getattr(self._mapping, role)), self._names)
         if not places:
             sentence = N_("{field} must be one of the file's columns: {known}.")
@@ -131,7 +132,7 @@ class Roles:
         return [self._place(place) for place in places]
 
     def _place(self, column: int) -> int:
-        """Where a column stands among those that are cut."""
+        """The index of a file column among the extracted columns, adding it if necessary."""
         if column not in self.places:
             self.places.append(column)
         return self.places.index(column)

@@ -1,4 +1,4 @@
-"""A file that has been opened: its first lines can be looked at before it is read through, once."""
+"""An opened log whose first lines can be inspected before the single pass over the file."""
 
 import re
 from collections.abc import Iterator
@@ -11,11 +11,11 @@ from simulator.scenarios.mistake import Mistake
 
 _LOOKED_AT = 100
 _LATE = {r"RUN\t": r"RUN\t|REQUEST\t", r"(?s:.*)\[GIN-debug\] ": r".*\[GIN\] \d"}
-"""Expressions for how such a log begins, and for the lines of it that are worth looking at."""
+"""For logs whose requests start late: a pattern for the start of the file, and one for the relevant lines."""
 
 
 class Source:
-    """head: the first lines, without their ends."""
+    """A log file. `head` holds its first lines, without line ends."""
 
     def __init__(self, file: BinaryIO, limits: Limits):
         self._texts = texts(file, limits)
@@ -25,12 +25,12 @@ class Source:
         self.head = _telling(self._first)
 
     def texts(self) -> Iterator[str]:
-        """The whole text, in pieces of whole lines."""
+        """The whole text, in chunks of complete lines."""
         return chain([self._first], self._texts)
 
 
 def _telling(text: str) -> list[str]:
-    """The first lines; where requests can come late, as behind all the users of Gatling and the routes of Gin, those that tell of them."""
+    """The first lines, skipping preambles such as Gatling's user records and Gin's route list."""
     head = text.split("\n", _LOOKED_AT)[:_LOOKED_AT]
     for mark, own in _LATE.items():
         if re.match(mark, "\n".join(head)):

@@ -1,4 +1,4 @@
-"""Which unit plain numbers are in: as the name of their column says, else a guess by their size."""
+"""Determines the unit of plain numbers: from the column name, or else by guessing from their magnitude."""
 
 from collections.abc import Sequence
 
@@ -8,20 +8,20 @@ from simulator.importers.logs.times import DATES, guess_unit, scaled, usual_unit
 from simulator.importers.logs.vocabulary import UNIT_SECONDS, likely_unit, plain, unit_of
 from simulator.scenarios.mistake import Mistake, Phrase
 
-_DATED = 1e8  # seconds: smaller numbers count from the start of the file
+_DATED = 1e8  # seconds: smaller values are relative to the start of the file
 _CODES = {str(code) for code in (
     101, 200, 201, 202, 204, 206, 301, 302, 303, 304, 307, 308, 400, 401, 403, 404, 405, 409, 410, 413, 415, 422, 429, 499,
     500, 501, 502, 503, 504)}
-_QUIET = 50  # a mean gap from which whole numbers are milliseconds rather than seconds
+_QUIET = 50  # integers with at least this mean gap are milliseconds, not seconds
 
 
 def states(texts: Sequence[str]) -> bool:
-    """Whether most of `texts` are status codes of HTTP."""
+    """Whether most of `texts` are HTTP status codes."""
     return sum(text.strip() in _CODES for text in texts) * 2 > len(texts)
 
 
 def time_unit(mapping: Mapping, texts: Sequence[str]) -> tuple[str, bool]:
-    """(unit, whether it is a guess) of the column of times, of which `texts` are the first."""
+    """The unit of the timestamp column, and whether it is a guess. `texts` are the column's first values."""
     if mapping.time_unit != "auto":
         return mapping.time_unit, False
     there = [text for text in texts if text.strip()]
@@ -44,7 +44,7 @@ def time_unit(mapping: Mapping, texts: Sequence[str]) -> tuple[str, bool]:
 
 
 def length_seconds(mapping: Mapping, texts: Sequence[str]) -> tuple[float, str]:
-    """(seconds for each 1, the unit if it is a guess) of the columns of durations, of which `texts` are the first."""
+    """The seconds per unit of the duration columns, and the unit's name if it is a guess. `texts` are their first values."""
     if mapping.duration_factor is not None:
         return mapping.duration_factor, ""
     if states([text for text in texts if text.strip()]):
@@ -54,5 +54,5 @@ def length_seconds(mapping: Mapping, texts: Sequence[str]) -> tuple[float, str]:
         return UNIT_SECONDS[named], ""
     unit = likely_unit(texts, mapping.format == "apache")
     if unit == "s" and plain(mapping.duration or "") in ("request_time", "upstream_response_time"):
-        return 1.0, ""  # as NGINX calls and writes them
+        return 1.0, ""  # NGINX's variable names, always in seconds
     return UNIT_SECONDS[unit], "" if all(text[-1:] in ("s", "m", "h") for text in texts if text.strip("- ")) else unit

@@ -1,4 +1,4 @@
-"""Columns of text as columns of whole numbers: times, durations, status codes. A value that cannot be read is BAD."""
+"""Converts text columns to integer columns: timestamps, durations and status codes. An invalid value becomes BAD."""
 
 import re
 import unicodedata
@@ -13,7 +13,7 @@ from simulator.scenarios.recordings.columns import Column
 from simulator.scenarios.recordings.requests import UNKNOWN
 
 BAD = int(np.iinfo(np.int64).min)
-"""Stands for a text that is no value of its kind."""
+"""The sentinel for a value that cannot be parsed."""
 
 _REMEMBERED = 200_000
 _THOUSANDS = re.compile(r"[1-9]\d{0,2}(?:[.,]\d{3})+")
@@ -24,7 +24,7 @@ _FINE = re.compile(r":(\d\d)[.,](\d{1,9})(?:Z|(?: ?[+-]\d\d:?\d\d))?$")
 
 
 class Remembered(dict[str, int]):
-    """Texts and what they mean: logs repeat themselves."""
+    """A parser with a cache, because log values repeat often."""
 
     def __init__(self, read: Callable[[str], int]):
         self.read = read
@@ -38,13 +38,13 @@ class Remembered(dict[str, int]):
         return value
 
     def column(self, texts: Sequence[str]) -> Column:
-        """The values of `texts`."""
+        """Parse `texts`."""
         if len(self) > _REMEMBERED:
             self.clear()
         return np.fromiter(map(self.__getitem__, texts), np.int64, len(texts))
 
     def _tidied(self, text: str) -> int:
-        """Once more in plain letters, without blanks between thousands: spreadsheets and people write such numbers."""
+        """Retry after Unicode normalisation and without thousands separators, for spreadsheet exports and typed numbers."""
         tidy = re.sub(r"(?<=\d)[ '](?=\d{3}(?!\d))", "", unicodedata.normalize("NFKC", text[:200]).strip())
         try:
             return BAD if tidy == text else self.read(tidy)
@@ -53,7 +53,7 @@ class Remembered(dict[str, int]):
 
 
 class Times:
-    """Reads a column of times of one unit. decimal: the mark before decimals, "." or ","."""
+    """Parses a column of timestamps in one unit. `decimal` is the decimal separator, a point or a comma."""
 
     def __init__(self, unit: str, decimal: str = "."):
         self._read = reader(unit)
@@ -61,16 +61,16 @@ class Times:
         self._remembered = Remembered((lambda text: self._read(_number(text, decimal))) if self._scale else self._read)
 
     def column(self, texts: Sequence[str]) -> Column:
-        """ns for each text."""
+        """Parse `texts` to nanoseconds."""
         quick = (self._whole(texts) if self._scale else self._fine(texts)) if texts else None
         return self._remembered.column(texts) if quick is None else quick
 
     def settled(self, times_ns: Column) -> Column:
-        """All times that were read, with day and month where they belong."""
+        """The parsed times with the order of day and month resolved."""
         return self._read.order.settled(times_ns) if isinstance(self._read, DateReader) else times_ns
 
     def _whole(self, texts: Sequence[str]) -> Column | None:
-        """Whole numbers, or all with as many digits behind the point; None where that is not so."""
+        """Fast path for integers, or numbers that all have the same count of decimals. None if it does not apply."""
         behind = len(texts[0].partition(".")[2])
         if behind:
             if behind > 9 or self._scale % 10**behind or any(text[-behind - 1:-behind] != "." for text in texts):
@@ -82,7 +82,7 @@ class Times:
         return numbers * scale if int(numbers.max()) < MOST_NS // scale else None
 
     def _fine(self, texts: Sequence[str]) -> Column | None:
-        """Dates with digits behind the second, all written alike: what stands before the second is read where it changes."""
+        """Fast path for uniformly formatted dates with fractional seconds: the part before the seconds is parsed only when it changes."""
         found = _FINE.search(texts[0])
         if not found or set(map(len, texts)) != {len(texts[0])} or not (joined := "".join(texts)).isascii():
             return None
@@ -102,9 +102,9 @@ class Times:
 
 
 def decimal_mark(texts: Sequence[str], delimiter: str) -> str:
-    """The mark before the decimals of a column: "," where commas are free for it, and points can only stand between thousands.
+    """The decimal separator of a column: a comma if it is not the delimiter and points can only be thousands separators.
 
-    Where all numbers have three digits behind a single point, these are thousandths.
+    If every number has exactly one point followed by three digits, the point is the decimal separator.
     """
     if delimiter in (",", " "):
         return "."
@@ -114,9 +114,9 @@ def decimal_mark(texts: Sequence[str], delimiter: str) -> str:
 
 
 def lengths(factor_ns: Decimal, decimal: str = ".") -> Remembered:
-    """Durations in ns: numbers times `factor_ns`, or with a unit of their own, as in 16ms or 1m2.5s. UNKNOWN where a log has none.
+    """A parser for durations in ns: numbers scaled by `factor_ns`, or with a unit as in 16ms or 1m2.5s. Missing values are UNKNOWN.
 
-    Of several, as NGINX writes them after a retry, the sum counts.
+    A list of durations, as NGINX writes after a retry, is summed.
     """
     whole = int(factor_ns) if factor_ns == int(factor_ns) and decimal == "." else 0
 
@@ -148,7 +148,7 @@ def lengths(factor_ns: Decimal, decimal: str = ".") -> Remembered:
 
 
 def demands(factor_ns: Decimal, decimal: str = ".") -> Remembered:
-    """Work in ns: numbers times `factor_ns`, from 0 to 90 days. What is missing is BAD: every request must have some."""
+    """A parser for service demands in ns: numbers scaled by `factor_ns`, from 0 to 90 days. A missing value is BAD."""
     read = lengths(factor_ns, decimal).read
 
     def strict(text: str) -> int:
@@ -159,12 +159,12 @@ def demands(factor_ns: Decimal, decimal: str = ".") -> Remembered:
 
 
 def codes() -> Remembered:
-    """Status codes; UNKNOWN where there is none."""
+    """A parser for status codes. Missing values are UNKNOWN."""
     return Remembered(lambda text: int(found[0]) if (found := re.match(r"\d{1,4}(?=(\.0+)?$)", text, re.ASCII)) else UNKNOWN)
 
 
 def _number(text: str, decimal: str) -> str:
-    """With a point before the decimals, and no marks between thousands. Of two kinds of marks the last one is that of the decimals."""
+    """Normalise a number to a decimal point without thousands separators. If both marks occur, the last is the decimal separator."""
     if "," not in text and (decimal == "." or "." not in text):
         return text
     if "." in text and "," in text:

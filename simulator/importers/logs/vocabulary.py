@@ -1,11 +1,11 @@
-"""What columns are called: the words that tell times, durations, work, units, states and paths, in files of every origin."""
+"""Recognises column names for timestamps, durations, service demand, units, status codes and paths."""
 
 import re
 from collections.abc import Iterable
 from statistics import median
 
 UNIT_SECONDS = {"ns": 1e-9, "us": 1e-6, "ms": 1e-3, "s": 1.0}
-"""Seconds in each unit of a duration."""
+"""Seconds per duration unit."""
 
 _UNITS = (
     ("ns", r"ns|nanos?|nsecs?|nanoseconds?|纳秒"), ("us", r"us|µs|μs|micros?|usecs?|microseconds?|微秒"),
@@ -17,7 +17,7 @@ _LENGTH = (r"duration|elapsed|latency|took|taken|(request|response|resp|req|proc
 _AMOUNT = r"size|bytes|tokens|count|length|大小|数量"
 
 FUNCTION = r"^(hash_?)?func(tion)?(_?(name|id|hash|key))?$|^函数"
-"""Columns that say which function was called."""
+"""Columns that identify the invoked function."""
 
 ROLES: dict[str, tuple[str, ...]] = {
     "upstream": (r"(upstream|backend|origin|target)\w*(time|duration|latency)", r"^urt$"),
@@ -29,51 +29,51 @@ ROLES: dict[str, tuple[str, ...]] = {
     "query": (r"(^|_)(query|query_string|args|uri_query)$",),
     "key": (r"^(cache_)?key$", r"^obj(ect)?_id$", FUNCTION),
 }
-"""For each role the names that tell it, the surest first."""
+"""Column name patterns for each role, most reliable first."""
 
 
 def plain(name: str) -> str:
-    """`name` in small letters with one _ between its words: "Response Time (ms)" and "responseTimeMs" are response_time_ms."""
+    """`name` in snake case: "Response Time (ms)" and "responseTimeMs" both become response_time_ms."""
     parted = re.sub(r"(?<=[a-z0-9])(?=[A-Z])", "_", name)
     return re.sub(r"[^\w%µμ]+", "_", parted).strip("_").lower()
 
 
 def alike(name: str) -> str:
-    """What names have in common that people write differently: timeStamp, TIMESTAMP and "Time Stamp"."""
+    """`name` without case and separators, so that timeStamp, TIMESTAMP and "Time Stamp" are equal."""
     return re.sub(r"[\W_]+", "", name).lower()
 
 
 def is_clock(name: str) -> bool:
-    """Whether a column of this name could say when something happened."""
+    """Whether a column of this name could be a timestamp."""
     name = plain(name)
     return bool(re.search(_CLOCK, name)) and not is_length(name)
 
 
 def is_length(name: str) -> bool:
-    """Whether a column of this name says how long or how much, and so is no time of day."""
+    """Whether a column of this name is a duration or an amount, and so not a timestamp."""
     return bool(re.search(f"{_LENGTH}|{_AMOUNT}", plain(name)))
 
 
 def is_end(name: str) -> bool:
-    """Whether this time is that of the end."""
+    """Whether the column is an end time."""
     return bool(re.search(r"(^|_)(end|ended|finish|finished|complete|completed|done|closed|stop|stopped)(_|$)|结束", plain(name)))
 
 
 def is_start(name: str) -> bool:
-    """Whether this time is that of the start."""
+    """Whether the column is a start time."""
     return bool(re.search(r"(^|_)(start|started|begin|begun|arrival|arrived|received|created)(_|$)|开始", plain(name)))
 
 
 def unit_of(name: str) -> str | None:
-    """The unit that a name ends in, or holds in brackets: "ms" for "took_ms" and "Latency [ms]"."""
+    """The unit in a column name: "ms" for "took_ms" and "Latency [ms]"."""
     words = plain(name).split("_")
     return next((unit for unit, known in _UNITS for word in reversed(words[1:]) if re.fullmatch(known, word)), None)
 
 
 def likely_unit(texts: Iterable[str], apache: bool = False) -> str:
-    """The unit of durations that no name tells, by their size: a guess, and to be called one.
+    """Guess the unit of durations from their magnitude. Callers must report it as a guess.
 
-    apache: whole numbers are its %D, in microseconds, or its %T, in seconds.
+    With `apache`, integers are %D (microseconds) or %T (seconds).
     """
     written = [text.replace(",", ".") for text in texts if re.fullmatch(r"\d+([.,]\d+)?([eE][-+]?\d+)?", text)]
     values = [float(text) for text in written]

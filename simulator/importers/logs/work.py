@@ -1,6 +1,6 @@
-"""How much work each request of a log was, and where that is known from.
+"""Determines the service demand of each request in a log, and its source.
 
-A column that says so counts first, then the time at the servers behind a proxy. Else it is estimated from how long requests took.
+A dedicated column is preferred, then the upstream response time. Otherwise demand is estimated from response times.
 """
 
 from dataclasses import dataclass
@@ -21,7 +21,7 @@ from simulator.scenarios.recordings.requests import Requests
 There = slice | NDArray[np.bool_]
 
 TOLD_APART = 200
-"""Requests of an endpoint from which on its mean work is estimated on its own."""
+"""The minimum number of requests for an endpoint to get its own estimate of mean demand."""
 
 SOURCES = {
     "column": N_("Service times are taken from a dedicated column of the log."),
@@ -34,12 +34,12 @@ SOURCES = {
     "few": N_("There are too few requests to separate queueing from service time, so the logged durations are used as service times."),
     "law": N_("The log has no request durations, so service times are sampled from a distribution."),
 }
-"""Where the work is known from, and the sentence that says so."""
+"""The sources of service demand, each with its description."""
 
 
 @dataclass(frozen=True)
 class Work:
-    """The work of each request in ns, None where a law has to draw it; a key of SOURCES; and a replay beside the log, if there is one."""
+    """Service demand per request in ns (None if sampled from a distribution), its key in SOURCES, and the calibration, if any."""
 
     demand_ns: NDArray[np.int64] | None
     source: str
@@ -47,19 +47,19 @@ class Work:
 
     @property
     def sentence(self) -> Phrase:
-        """Where the work is known from."""
+        """The description of the source."""
         return Phrase(SOURCES[self.source])
 
 
 def work_of(log: Requests, servers: int | None = None) -> Work:
-    """The work of the requests in `log`. servers: how many answer them today, if anybody knows."""
+    """The service demand of the requests in `log`. `servers` is the current number of servers, if known."""
     name = next((name for name in ("demand", "upstream") if _known(getattr(log, f"{name}_ns"))), None)
     timed = _known(log.duration_ns)
     if name:
         told = getattr(log, f"{name}_ns")
         demand = told if told.min() >= 0 else np.maximum(told, 0)
         calibration = _check(log, demand, servers) if timed and servers else None
-        if name == "upstream" and calibration and not calibration.trusted:  # then much of that time is waiting as well
+        if name == "upstream" and calibration and not calibration.trusted:  # much of the upstream time is queueing
             fitted = _estimated(log, servers)
             if fitted.calibration and fitted.calibration.trusted:
                 return fitted
@@ -74,16 +74,16 @@ def _known(column: NDArray[np.int64] | None) -> bool:
 
 
 def _check(log: Requests, demand: NDArray[np.int64], servers: int) -> Calibration:
-    """Today's servers with work that is known, beside what the log says."""
+    """Compare the log with a replay of the known demand on the current servers."""
     there = _there(log)
     seen = _sample(log, there)
     return compared(seen, play(seen, demand[there][seen.places].astype(float), servers, "power_of_two"), given=True)
 
 
 def _there(log: Requests) -> There:
-    """The requests of which the log says how long they took."""
+    """Select the requests that have a logged duration."""
     assert log.duration_ns is not None, "there are durations"
-    return slice(None) if log.duration_ns.min() >= 0 else log.duration_ns >= 0  # a slice needs no copies
+    return slice(None) if log.duration_ns.min() >= 0 else log.duration_ns >= 0  # a slice avoids copies
 
 
 def _sample(log: Requests, there: There) -> Sample:
@@ -115,7 +115,7 @@ def _estimated(log: Requests, servers: int | None) -> Work:
 
 
 def _waiting(seen: Sample, found: Fit) -> tuple[Floats, Floats]:
-    """How long requests wait on average that find so many others: the same for all endpoints, for they share the queues."""
+    """Mean queueing delay by concurrency. It is the same for all endpoints, because they share the queues."""
     sums = np.bincount(seen.crowd, seen.response - found.work)
     counts = np.bincount(seen.crowd)
     known = np.flatnonzero(counts)
@@ -123,12 +123,12 @@ def _waiting(seen: Sample, found: Fit) -> tuple[Floats, Floats]:
 
 
 def _by_endpoint(kind: Counts, response: Times, work: Floats, crowd: Counts, waiting: tuple[Floats, Floats]) -> Floats:
-    """The factor for each endpoint with which its mean work is its mean response less the waiting."""
+    """For each endpoint, the factor that makes its mean demand equal its mean response time minus queueing delay."""
     kinds = np.arange(int(kind.max()) + 1)
     counts, sums = np.zeros(len(kinds), np.int64), np.zeros((3, len(kinds)))
     for part in parts(len(kind)):
         counts += np.bincount(kind[part], minlength=len(kinds))
-        here = np.concatenate((kinds, kind[part]))  # the sums so far come first, so that they are the same as of the whole log at once
+        here = np.concatenate((kinds, kind[part]))  # running sums first, so that rounding is the same as in a single pass
         for total, column in zip(sums, (response[part], work[part], np.interp(crowd[part], *waiting)), strict=True):
             total[:] = np.bincount(here, np.concatenate((total, column)))
     response_sum, work_sum, waiting_sum = sums
@@ -137,7 +137,7 @@ def _by_endpoint(kind: Counts, response: Times, work: Floats, crowd: Counts, wai
 
 
 def _whole(work: Floats) -> NDArray[np.int64]:
-    """In whole ns. They take the place of `work`, which is gone."""
+    """Round to integer nanoseconds in place. This overwrites `work`."""
     whole = work.view(np.int64)
     for part in parts(len(work)):
         whole[part] = np.clip(np.rint(work[part]), 0, MAX_NS).astype(np.int64)
@@ -145,7 +145,7 @@ def _whole(work: Floats) -> NDArray[np.int64]:
 
 
 def _filled(work: NDArray[np.int64], there: There) -> NDArray[np.int64]:
-    """The work of all requests; one of which nothing is known is like the one before it."""
+    """The demand of all requests. A request without a duration gets that of its predecessor."""
     if isinstance(there, slice):
         return work
     last = np.cumsum(there, dtype=np.int32) - 1

@@ -1,4 +1,4 @@
-"""Distributed traces, exported from Jaeger, Zipkin or OpenTelemetry, become a graph of calls, and that a scenario."""
+"""Trace importer: builds a call graph from Jaeger, Zipkin or OpenTelemetry exports, and a scenario from the graph."""
 
 from simulator.importers.traces.graph import CallGraph, Endpoint, call_graph
 from simulator.importers.traces.reading import Traces, read_traces

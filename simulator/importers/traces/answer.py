@@ -1,4 +1,4 @@
-"""Makes the steps of an endpoint out of its visits."""
+"""Derives the steps of an endpoint from its visits."""
 
 from bisect import bisect_left
 from collections.abc import Iterable, Sequence
@@ -12,20 +12,20 @@ from simulator.importers.traces.steps import Call, Samples, Step, Together, Wait
 from simulator.importers.traces.visits import Doing, Visit
 
 _WORTH_TELLING = 0.01
-"""A pause of less than this part of the answer's time is none."""
+"""Pauses shorter than this fraction of the mean latency are ignored."""
 
 _MOST_NS = 1 << 62
 
 
 class _Done(NamedTuple):
-    """What was done at one place in one visit, the earliest first."""
+    """The activities with one key in one visit, earliest first."""
 
     doings: list[Doing]
     end_ns: int
 
 
 def steps(visits: Sequence[Visit]) -> tuple[Step, ...]:
-    """What the endpoint does for a request, as it was done in `visits`."""
+    """The steps that the endpoint performs for a request, as observed in `visits`."""
     return _Steps(visits).all()
 
 
@@ -33,7 +33,7 @@ class _Steps:
     def __init__(self, visits: Sequence[Visit]):
         self.visits = visits
         self.series = arranged(visits)
-        self.of: dict[Place, dict[int, _Done]] = {place: {} for one in self.series for place in _places(one)}
+        self.of: dict[Place, dict[int, _Done]] = {place: {} for step in self.series for place in _places(step)}
         self.worth_ns = _WORTH_TELLING * sum(visit.end_ns - visit.start_ns for visit in visits) / len(visits)
         for number, visit in enumerate(visits):
             by_place: dict[Place, list[Doing]] = {}
@@ -41,10 +41,10 @@ class _Steps:
                 by_place.setdefault(doing.place, []).append(doing)
             for place, doings in by_place.items():
                 if place in self.of:
-                    self.of[place][number] = _Done(doings, max(one.end_ns for one in doings))
+                    self.of[place][number] = _Done(doings, max(activity.end_ns for activity in doings))
 
     def all(self) -> tuple[Step, ...]:
-        """Work before, between and after the steps of the series."""
+        """The steps of the series, with the work before, between and after them."""
         found: list[Step] = []
         for step, before in zip((*self.series, None), self.own_work(), strict=True):
             found += [Work(before)] if before.any() else []
@@ -52,12 +52,12 @@ class _Steps:
         return tuple(found)
 
     def own_work(self) -> list[Samples]:
-        """For each step of the series the work before it, and that after the last: whatever else the service did, with nothing beside."""
+        """The self time before each step of the series and after the last, excluding work that runs in parallel with anything."""
         own = [np.zeros(len(self.visits), np.int64) for _place in range(len(self.series) + 1)]
         starts: list[list[tuple[int, int]]] = [[] for _visit in self.visits]
         for at, step in enumerate(self.series):
             for number, start in self.starts(step).items():
-                if not starts[number] or start > starts[number][-1][0]:  # only such a step can be the first to begin after some time
+                if not starts[number] or start > starts[number][-1][0]:  # only such a step can be the first to start after a given time
                     starts[number].append((start, at))
         for number, visit in enumerate(self.visits):
             for doing in visit.work:
@@ -68,7 +68,7 @@ class _Steps:
         return own
 
     def starts(self, step: Place | Beside) -> dict[int, int]:
-        """When the step began, in each visit in which it was done."""
+        """The start time of the step in each visit that has it."""
         starts: dict[int, int] = {}
         for place in _places(step):
             for number, done in self.of[place].items():
@@ -76,14 +76,14 @@ class _Steps:
         return starts
 
     def step(self, step: Place | Beside) -> Step:
-        """What the step was over all visits."""
+        """Aggregate a step over all visits."""
         if isinstance(step, Beside):
             starts = self.starts(step)
             return Together(tuple(self.branch(branch, starts) for branch in step.branches))
         return self.call(step) if step[0] else self.work(step)
 
     def branch(self, series: Series, starts: dict[int, int]) -> tuple[Step, ...]:
-        """One of several branches, all of which begin at `starts`, with its pauses."""
+        """The steps of one parallel branch, with its pauses. All branches begin at `starts`."""
         at, found = dict(starts), list[Step]()
         for step in series:
             pauses = np.zeros(len(self.visits), np.int64)
@@ -98,21 +98,21 @@ class _Steps:
         return tuple(found)
 
     def work(self, place: Place) -> Work:
-        """Work that goes on beside something else."""
+        """Work that runs in parallel with another activity."""
         samples = np.zeros(len(self.visits), np.int64)
         for number, done in self.of[place].items():
-            samples[number] = min(_MOST_NS, sum(one.end_ns - one.start_ns for one in done.doings))
+            samples[number] = min(_MOST_NS, sum(activity.end_ns - activity.start_ns for activity in done.doings))
         return Work(samples, self.at_once(place))
 
     def at_once(self, place: Place) -> int:
-        """How many of what was done there were side by side, where it was done."""
+        """The mean peak concurrency of an activity, over the visits that have it."""
         made = self.of[place].values()
         return round(sum(_at_once(done.doings) for done in made) / len(made))
 
     def call(self, place: Place) -> Call:
-        """The calls of one endpoint."""
+        """Aggregate the calls to one endpoint."""
         made = [done.doings for done in self.of[place].values()]
-        network = [min(_MOST_NS, one.network_ns) for doings in made for one in doings if one.network_ns >= 0]
+        network = [min(_MOST_NS, activity.network_ns) for doings in made for activity in doings if activity.network_ns >= 0]
         times = sum(map(len, made)) / len(made)
         return Call(*place, len(made) / len(self.visits), times, self.at_once(place), np.array(network, np.int64))
 
@@ -124,9 +124,9 @@ def _places(step: Place | Beside) -> Iterable[Place]:
 
 
 def _at_once(doings: list[Doing]) -> int:
-    """How many were under way at the same time, at the most. The last twentieth of each does not count: clocks are coarse."""
-    starts = [one.start_ns for one in doings]
-    ends = sorted(one.end_ns - (one.end_ns - one.start_ns) // 20 for one in doings)
+    """The peak concurrency. The last 5 % of each activity is ignored, because clocks are coarse."""
+    starts = [activity.start_ns for activity in doings]
+    ends = sorted(activity.end_ns - (activity.end_ns - activity.start_ns) // 20 for activity in doings)
     most = ended = 0
     for begun, start in enumerate(starts, 1):
         while ended < begun - 1 and ends[ended] <= start:

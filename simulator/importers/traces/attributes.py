@@ -1,4 +1,4 @@
-"""What the attributes of a span tell: whether it failed, what it was asked for, and whom it called."""
+"""Extracts the error status, route and peer from span attributes."""
 
 import re
 from collections.abc import Mapping
@@ -17,7 +17,7 @@ _SYSTEMS: dict[str, PartKind] = {"db.system.name": "store", "db.system": "store"
 _OTHERS = ("service.name", "span.kind", "lc", "sa", "ca", "ma")
 
 READ = frozenset((*_FAILED, *_STATUS, *_ROUTE, *_NAMED, *_SYSTEMS, *_OTHERS))
-"""The names of all attributes that any reader asks for."""
+"""The names of all attributes that any reader uses."""
 
 _HOST = re.compile(r"(?:\w+://)?(?:[^/@]*@)?([^/:?,]+)")
 _PATH = re.compile(r"(?:\w+://[^/?]*)?([^?#]*)")
@@ -27,7 +27,7 @@ _KINDS: dict[str, SpanKind] = {"client": "client", "server": "server", "producer
 
 
 class Facts(NamedTuple):
-    """What a Span holds of its attributes."""
+    """The Span fields that come from attributes."""
 
     failed: bool
     route: str
@@ -35,12 +35,12 @@ class Facts(NamedTuple):
 
 
 def facts(tags: Mapping[str, Any], kind: SpanKind) -> Facts:
-    """What `tags`, {name: value}, tell of a span of this kind."""
+    """Interpret the attributes {name: value} of a span of this kind."""
     return Facts(_failed(tags), _route(tags), _peer(tags) if kind in ("client", "producer") else None)
 
 
 def kind_in(said: object) -> SpanKind:
-    """The kind that is written as a name in any case (SPAN_KIND_SERVER among them) or as OpenTelemetry's number."""
+    """Parse a span kind: a name in any case (including SPAN_KIND_SERVER) or OpenTelemetry's number."""
     return _KINDS.get(str(said).lower().removeprefix("span_kind_").removesuffix(".0"), "internal")
 
 
@@ -57,7 +57,7 @@ def _route(tags: Mapping[str, Any]) -> str:
 
 
 def _peer(tags: Mapping[str, Any]) -> Peer | None:
-    """By its name if it has one, else by what it is: a store that is reached by a number is called "postgresql"."""
+    """The peer, by host name or else by system: a database reached by IP address is called "postgresql"."""
     system, kind = next(((scalar(tags[name]), kind) for name, kind in _SYSTEMS.items() if tags.get(name)), ("", None))
     hosts = (_HOST.match(scalar(tags[name])) for name in _NAMED if tags.get(name))
     name = next((host[1] for host in hosts if host and not _NO_NAME.fullmatch(host[1])), system)

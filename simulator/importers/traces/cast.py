@@ -1,4 +1,4 @@
-"""Says which part stands for which endpoints: parts of a drawing must not ask each other in a circle, and services do."""
+"""Assigns endpoints to components. Real services may call each other in cycles, but the components of a diagram must not."""
 
 from collections.abc import Iterator
 
@@ -9,13 +9,13 @@ from simulator.importers.traces.steps import calls_in
 
 ENDPOINTS_AT_MOST = 50
 Loop = tuple[Place, Place]
-"""A call by which an endpoint would wait for itself."""
+"""A call that would make an endpoint wait for itself."""
 
 
 def cast(graph: CallGraph) -> tuple[list[list[Place]], set[Loop]]:
-    """The endpoints of each part that is a service, callers first, and the calls that no drawing can have.
+    """The endpoints of each service component, callers first, and the recursive calls that a diagram cannot express.
 
-    A service is one part. It is several where it is asked again by those whom it asks, or has very many endpoints.
+    A service is normally one component. It is split if its callees call it back or if it has too many endpoints.
     """
     order, loops = _callees_first(graph)
     parts: list[list[Place]] = []
@@ -37,18 +37,18 @@ def cast(graph: CallGraph) -> tuple[list[list[Place]], set[Loop]]:
 
 
 def is_service(graph: CallGraph, service: str) -> bool:
-    """Whether it works by steps: stores, caches and queues do not."""
+    """Whether the component is defined by steps, unlike databases, caches and queues."""
     return graph.kinds[service] in ("service", "proxy")
 
 
 def awaited(graph: CallGraph, place: Place) -> Iterator[Place]:
-    """The endpoints of services that `place` asks and waits for."""
+    """The service endpoints that `key` calls synchronously."""
     calls = dict.fromkeys((call.service, call.endpoint) for call in calls_in(graph.endpoints[place].steps))
     return (callee for callee in calls if is_service(graph, callee[0]))
 
 
 def _callees_first(graph: CallGraph) -> tuple[list[Place], set[Loop]]:
-    """All endpoints of services, each behind those that it asks, but for calls that lead back to who waits."""
+    """All service endpoints, callees first, and the back edges that were ignored."""
     order: list[Place] = []
     loops: set[Loop] = set()
     done: dict[Place, bool] = {}
@@ -71,7 +71,7 @@ def _callees_first(graph: CallGraph) -> tuple[list[Place], set[Loop]]:
 
 
 def _reached(parts: set[int], asked: list[set[int]]) -> set[int]:
-    """`parts`, and all that are asked because of them."""
+    """`components` and everything that they call, transitively."""
     reached, ahead = set(parts), list(parts)
     while ahead:
         new = asked[ahead.pop()] - reached

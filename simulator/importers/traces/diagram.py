@@ -1,4 +1,4 @@
-"""Draws the architecture that traces show: its parts, what each endpoint does, and how long that takes."""
+"""Builds the architecture diagram of a call graph: components, endpoint steps and service times."""
 
 import re
 from collections.abc import Iterable, Sequence
@@ -22,24 +22,28 @@ SIDE_BY_SIDE_AT_MOST = 64
 QUEUE_CORES = 4
 _WRITES = re.compile(
     r"(?:^|[^a-z])(?:insert|update|upsert|delete|remove|replace|merge|create|drop|alter|put|set|hset|save|store|write|add|push)", re.I)
-"""Names of what changes a store: "INSERT orders", "PutObject"."""
+"""Operation names that indicate a database write: "INSERT orders", "PutObject"."""
 
 
 class Queued(NamedTuple):
-    """Messages that wait in `queue`, "" where nobody knows its name, for an endpoint."""
+    """A queue ("" if unnamed) and the endpoint that consumes its messages."""
 
     queue: str
     reader: Place | None
 
 
 class Drawing:
-    """at: the part and the endpoint that stand for each place. loops: calls that are only a pause. alone: stores that are called caches.
+    """The diagram of a CallGraph.
 
-    unread: queues from which nobody is seen to take anything. again: parts that are a further one of the same service.
+    targets: the component and endpoint that represent each endpoint of the graph.
+    loops: recursive calls, modelled as pauses.
+    standalone_caches: caches that are modelled as databases.
+    added_consumers: placeholder consumers for queues that have none in the traces.
+    split: the additional components of services that were split.
     """
 
     def __init__(self, graph: CallGraph, per_s: float):
-        """per_s: how many requests a second each one in the graph stands for."""
+        """`per_s` is the number of requests per second that each traced request represents."""
         self.graph, self.per_s = graph, per_s
         self.parts: list[Json] = []
         self.at: dict[Place, tuple[str, str]] = {}
@@ -57,7 +61,7 @@ class Drawing:
             self._service(name, places)
 
     def _name(self, places: list[Place]) -> str:
-        """Name a part, and its endpoints."""
+        """Name a component and its endpoints."""
         service = places[0][0]
         name, endpoints = self._names.part(service), Names(at_most=80)
         if any(known == service for known, _endpoint in self.at):
@@ -65,12 +69,12 @@ class Drawing:
         self.at |= {place: (name, endpoints.new(place[1])) for place in places}
         return name
 
-    # What is known by its callers alone
+    # Components known only from their callers' spans
 
     def _keepers(self) -> None:
-        """Stores, and caches before the store that all their callers ask as well; one before none is a store itself."""
+        """Add databases, and caches in front of a database that all their callers use. Any other cache becomes a database."""
         kinds = self.graph.kinds
-        for service in sorted(kinds, key=lambda one: (kinds[one] != "store", one)):
+        for service in sorted(kinds, key=lambda name: (kinds[name] != "store", name)):
             if kinds[service] not in ("store", "cache"):
                 continue
             name, behind = self._names.part(service), self._behind(service)
@@ -88,7 +92,7 @@ class Drawing:
             self.parts.append({"kind": "store", "name": name, **cores} | {kind: found for kind, found in laws.items() if found})
 
     def _behind(self, service: str) -> str | None:
-        """The store that all ask who ask this cache."""
+        """The database that all callers of this cache use."""
         if self.graph.kinds[service] != "cache":
             return None
         links, kinds = self.graph.links(), self.graph.kinds
@@ -98,7 +102,7 @@ class Drawing:
         return next((self.at[place][0] for store in both for place in self.at if place[0] == store), None)
 
     def _cache(self, name: str, behind: str, work: Json | None, cores: Json) -> None:
-        """Whoever misses something there asks the store itself, as the traces show it."""
+        """Add a cache that always hits: the traces already contain the callers' own database calls after a miss."""
         self.parts.append({"kind": "cache", "name": name, "target": behind, "hit_share": 1.0, **cores} | ({"work": work} if work else {}))
 
     # Services
@@ -109,17 +113,17 @@ class Drawing:
         cores, work = self._size(pieces)
         endpoints = []
         for place in places:
-            one = self.graph.endpoints[place]
-            steps = self._steps(place, one.steps, work) + [step for call in one.later for step in self._send(name, call)]
+            endpoint = self.graph.endpoints[place]
+            steps = self._steps(place, endpoint.steps, work) + [step for call in endpoint.later for step in self._send(name, call)]
             endpoints.append({"name": self.at[place][1], "steps": in_a_row(steps)})
         self.parts.append({"kind": "service", "name": name, **cores, "endpoints": endpoints})
 
     def _size(self, pieces: Iterable[tuple[Samples, int]]) -> tuple[Json, float]:
-        """Instances and cores for pieces of work, each with the number of its requests; and how much of them is work."""
+        """Instances and cores for (work samples, request count) pairs, and the fraction of the measured time that is service time."""
         times = [(samples.astype(float) / S, requests * self.per_s) for samples, requests in pieces if len(samples)]
-        at_once = sum(float(one.mean()) * rate for one, rate in times)
-        squares = sum(float((one ** 2).mean()) * rate for one, rate in times)
-        pieces_per_s = sum(float((one > 0).mean()) * rate for one, rate in times)
+        at_once = sum(float(seconds.mean()) * rate for seconds, rate in times)
+        squares = sum(float((seconds ** 2).mean()) * rate for seconds, rate in times)
+        pieces_per_s = sum(float((seconds > 0).mean()) * rate for seconds, rate in times)
         found = size(at_once, max(0.0, squares * pieces_per_s / at_once ** 2 - 1) if at_once else 0.0)
         instances = ceil(found.cores / CORES_AT_MOST)
         return {"instances": instances, "cores": ceil(found.cores / instances)}, found.work
@@ -138,7 +142,7 @@ class Drawing:
         return found
 
     def _call(self, source: Place, call: Call) -> list[Json]:
-        """Steps for a call that is waited for."""
+        """The steps for a synchronous call."""
         target, name = (call.service, call.endpoint), self.at[source][0]
         if (source, target) in self.loops:
             waited = law(self.graph.endpoints[target].latency_ns, call.share * call.times / max(1, call.at_once))
@@ -157,15 +161,15 @@ class Drawing:
     # Messages
 
     def _send(self, source: str, call: Call) -> list[Json]:
-        """Steps that put a message into a queue for each endpoint that takes it: what nobody waits for goes through one, named or not."""
+        """The steps that enqueue a message for each consumer. Every asynchronous call goes through a queue, named or not."""
         if self.graph.kinds[call.service] != "queue":
             return [self._put(source, Queued("", (call.service, call.endpoint)), call.share, call.times)]
         later = self.graph.endpoints[call.service, call.endpoint].later
-        taken = [one for one in later if (one.service, one.endpoint) in self.at]
+        taken = [consumer for consumer in later if (consumer.service, consumer.endpoint) in self.at]
         if not taken:
             return [self._put(source, Queued(call.service, None), call.share, call.times)]
-        return side_by_side([[self._put(source, Queued(call.service, (one.service, one.endpoint)), call.share * one.share,
-                                        call.times * one.times)] for one in taken])
+        return side_by_side([[self._put(source, Queued(call.service, (consumer.service, consumer.endpoint)), call.share * consumer.share,
+                                        call.times * consumer.times)] for consumer in taken])
 
     def _put(self, source: str, queued: Queued, share: float, times: float) -> Json:
         self._count_calls(1)
@@ -174,15 +178,15 @@ class Drawing:
         return _asked(name, "put", share, times)
 
     def _queue(self, queued: Queued) -> str:
-        """The name of the part, which is drawn when it is first asked for."""
+        """The name of the queue's component, which is created on first use."""
         if queued in self._queues:
             return self._queues[queued]
         check_components(len(self.parts) + 1)
         queue, reader = queued
         part, endpoint = self.at[reader] if reader else (self._reader(queue), "")
         name = self._queues[queued] = self._names.part(queue or f"to {part}")
-        one = self.graph.endpoints[reader] if reader else None
-        at_once = one.requests * self.per_s * float(one.latency_ns.mean()) / S if one else 0.0
+        consumer = self.graph.endpoints[reader] if reader else None
+        at_once = consumer.requests * self.per_s * float(consumer.latency_ns.mean()) / S if consumer else 0.0
         times = [place for place in self.graph.endpoints if place[0] == queue]
         put = np.concatenate([self.graph.endpoints[place].latency_ns for place in times]) if times else np.zeros(0, np.int64)
         busy = float(put.sum(dtype=float)) / S * self.per_s
@@ -193,21 +197,21 @@ class Drawing:
         return name
 
     def _reader(self, queue: str) -> str:
-        """Somebody who takes what is in the queue, for a queue hands on to somebody."""
+        """Add a placeholder consumer, because every queue needs a target."""
         name = self._names.part(f"{queue} reader")
         self.unread.append(name)
         self.parts.append({"kind": "service", "name": name, "endpoints": [{"name": "take"}]})
         return name
 
     def links(self, entries: Iterable[tuple[str, str]]) -> list[Json]:
-        """Links between all that talk, without a time-out: a trace tells of none. entries: (clients, part)."""
+        """Links between all communicating components, without timeouts, which traces do not record. `entries` holds (clients, target)."""
         between: dict[tuple[str, str], list[Samples]] = {entry: [] for entry in entries} | self._network
         between |= {(part["name"], part["target"]): [] for part in self.parts if part["kind"] == "cache"}
         return [{"source": source, "target": target, "timeout_ms": None} | _delay(samples) for (source, target), samples in between.items()]
 
 
 def _asked(part: str, endpoint: str, share: float, times: float) -> Json:
-    """A call that is made share * times times on average."""
+    """A call step that runs `share * times` times per request on average."""
     made = max(1, ceil(times - 0.01))
     step: Json = {"do": "call", "part": part, "endpoint": endpoint}
     chance = min(1.0, rounded(share * times / made))
@@ -215,7 +219,7 @@ def _asked(part: str, endpoint: str, share: float, times: float) -> Json:
 
 
 def _delay(samples: list[Samples]) -> dict[str, Any]:
-    """The delay of a link each way: half of what the calls took beside the time at the other side."""
+    """The one-way delay of a link: half of the call time that was not spent at the server."""
     both_ms = np.concatenate(samples) / MS if samples else np.zeros(0)
     if not len(both_ms) or both_ms.mean() < 2 * SHORTEST_MS:
         return {}

@@ -1,4 +1,4 @@
-"""Finds the law of a time that was measured many times: one with the same mean and, as nearly as there is one, the same variance."""
+"""Fits a distribution to measured times, matching the mean exactly and the variance as closely as possible."""
 
 from typing import Any
 
@@ -9,25 +9,25 @@ from simulator.importers.traces.steps import Samples
 from simulator.scenarios.mistake import Mistake
 
 SHORTEST_MS = 0.0001
-"""Of a law. What is shorter takes no time."""
+"""The smallest mean of a distribution. Anything shorter takes no time."""
 
 _LONGEST_MS = 3_600_000
 _STAGES_AT_MOST, _SCV_AT_MOST = 50, 10_000.0
 
 
 def option_ms(time_ms: float) -> float:
-    """A measured time as the option of a distribution. Mistake where it is too long for one."""
+    """A measured time as the option of a distribution. Raises Mistake if it is too long."""
     if time_ms > _LONGEST_MS:
         raise Mistake("file", N_("A step in the traces averages more than the limit of one hour. Remove those spans."))
     return rounded(time_ms)
 
 
 def law(samples_ns: Samples, factor: float = 1.0) -> dict[str, Any] | None:
-    """The options of a law for `factor` times these samples; None where they take no time."""
+    """The options of a distribution for the samples scaled by `factor`; None if they take no time."""
     mean_ms = float(samples_ns.mean()) / MS * factor if len(samples_ns) else 0.0
     if mean_ms < SHORTEST_MS:
         return None
-    scv = float(samples_ns.var()) / float(samples_ns.mean()) ** 2  # variance / mean squared
+    scv = float(samples_ns.var()) / float(samples_ns.mean()) ** 2  # squared coefficient of variation
     mean = {"mean_ms": option_ms(mean_ms)}
     if scv * _STAGES_AT_MOST < 0.5:
         return {"law": "deterministic"} | mean

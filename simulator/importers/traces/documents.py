@@ -1,4 +1,4 @@
-"""Takes the JSON documents out of a text: one, one a line, or one after another, as collectors write them."""
+"""Splits text into JSON documents: a single one, JSON Lines, or concatenated documents as collectors write them."""
 
 import json
 import re
@@ -12,14 +12,14 @@ from simulator.importers.traces.limits import bounded_json, check_documents
 from simulator.scenarios.mistake import Mistake, Phrase
 
 _BETWEEN = re.compile(r"(?:[\s,;]++|(?:```|//|#)[^\n]*+)*+")
-"""What may stand between documents: blanks, commas, and the fences and comments of whoever pasted them."""
+"""Separators between documents: white space, commas, and pasted code fences and comments."""
 
 _TYPED = ("vStr", "vBool", "vInt64", "vFloat64")
-"""How Jaeger's own messages call the value of an attribute."""
+"""The attribute value fields of Jaeger's protobuf JSON."""
 
 
 def documents(pieces: Iterator[str], remarks: list[Phrase]) -> Iterator[Any]:
-    """Each document, without what nobody reads. Where only the last one is cut off, `remarks` tell it."""
+    """Yield each document without its unused fields. A truncated last document is reported in `remarks`."""
     held: list[str] = []
     size = enough = line = found = 0
     for piece in chain(bounded_json(pieces), [None]):
@@ -27,7 +27,7 @@ def documents(pieces: Iterator[str], remarks: list[Phrase]) -> Iterator[Any]:
             held.append(piece)
             size += len(piece)
             if size < enough:
-                continue  # a document that has not ended is read again when far more of it is there, not with each piece
+                continue  # reparse an incomplete document only when the buffer has grown a lot
         text, at = "".join(held), 0
         held.clear()
         while (at := _end(text, at)) < len(text):
@@ -54,13 +54,13 @@ def too_deep() -> Mistake:
 
 
 def _end(text: str, at: int) -> int:
-    """Where the next document begins."""
+    """The position at which the next document starts."""
     between = _BETWEEN.match(text, at)
     return between.end() if between else at
 
 
 def _refuse(wrong: json.JSONDecodeError, line: int, found: int, remarks: list[Phrase]) -> None:
-    """Tell where the text is damaged; a last line that was still being written is only remarked upon."""
+    """Raise an error that locates the damage. A partly written last line only adds a remark."""
     if not found and wrong.doc[_end(wrong.doc, 0)] not in "{[":
         raise Mistake("file", N_("The file is not JSON. Upload traces exported from Jaeger, Zipkin or OpenTelemetry.")) from None
     if not (wrong.pos >= len(wrong.doc.rstrip()) or wrong.msg.startswith("Unterminated string")):
@@ -73,7 +73,7 @@ def _refuse(wrong: json.JSONDecodeError, line: int, found: int, remarks: list[Ph
 
 
 def _lean(found: dict[str, Any]) -> dict[str, Any] | None:
-    """`found` without what no reader asks for: attributes, logs and events are most of an export. Attributes become {name: value}."""
+    """Drop unused attributes, logs and events, which make up most of an export. Attributes become {name: value}."""
     if not found:
         return None
     if "key" in found and "value" not in found and (typed := next(filter(found.__contains__, _TYPED), None)):
@@ -83,7 +83,7 @@ def _lean(found: dict[str, Any]) -> dict[str, Any] | None:
     for name in ("tags", "attributes"):
         listed = found.get(name)
         if isinstance(listed, list):
-            found[name] = {one["key"]: _bare(one["value"]) for one in listed if isinstance(one, dict) and "key" in one and "value" in one}
+            found[name] = {tag["key"]: _bare(tag["value"]) for tag in listed if isinstance(tag, dict) and "key" in tag and "value" in tag}
         elif isinstance(listed, dict):
             found[name] = {key: value for key, value in listed.items() if key in READ}
     if "startTime" in found or "startTimeUnixNano" in found:
@@ -93,9 +93,9 @@ def _lean(found: dict[str, Any]) -> dict[str, Any] | None:
 
 
 def _bare(value: Any) -> Any:
-    """OpenTelemetry wraps a value in the name of its type."""
+    """Unwrap an OpenTelemetry value from its type name."""
     return next(iter(value.values()), None) if isinstance(value, dict) else value
 
 
 _DECODER = json.JSONDecoder(object_hook=_lean, parse_float=str, parse_constant=str)
-"""Fractions stay as they are written, so that no digit is lost."""
+"""Fractions stay strings, so that no digit is lost."""

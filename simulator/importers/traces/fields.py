@@ -1,4 +1,4 @@
-"""Ids and times as the tools write them."""
+"""Parsers for the IDs, times and names in trace exports."""
 
 import base64
 import re
@@ -18,10 +18,10 @@ _LENGTH = re.compile(r"(\d+(?:\.\d+)?)(ns|us|µs|ms|s)", re.A)
 _UNITS = {"ns": 1, "us": 1000, "µs": 1000, "ms": 10**6, "s": 10**9}
 
 MAX_TEXT_LENGTH = 1000
-"""Only so many characters of a name, an id or an attribute are read."""
+"""Names, IDs and attributes are truncated to this length."""
 
 TIMELESS = -1
-"""The start of a span that has none."""
+"""The start time of a span without a timestamp."""
 
 
 def scalar(written: object) -> str:
@@ -30,7 +30,7 @@ def scalar(written: object) -> str:
 
 
 def hexadecimal(written: object) -> str:
-    """An id in lower-case hex without zeros before; one in base64 is converted, one in neither stays. Empty for none."""
+    """An ID in lower-case hex without leading zeros. Base64 is converted, other text is kept, and a missing ID is empty."""
     return _hexadecimal(scalar(written))
 
 
@@ -46,7 +46,7 @@ def _hexadecimal(written: str) -> str:
 
 
 def nanoseconds(written: object, unit: int) -> int | None:
-    """A time in `unit` nanoseconds, written as a number or as text; None where there is none."""
+    """Convert a number or numeric string in units of `unit` ns to nanoseconds; None if it is missing or invalid."""
     if isinstance(written, str):
         try:
             written = int(written) if written.isdecimal() else Decimal(written)
@@ -61,7 +61,7 @@ def nanoseconds(written: object, unit: int) -> int | None:
 
 
 def dated(written: str) -> int | None:
-    """A date with its time and zone, in nanoseconds since 1970; None for anything else."""
+    """Parse an RFC 3339 timestamp to nanoseconds since 1970; None if it is invalid."""
     found = _DATE.fullmatch(written)
     try:
         second = datetime.fromisoformat(found[1] + found[3]) if found else None
@@ -71,18 +71,18 @@ def dated(written: str) -> int | None:
 
 
 def spelled(written: str) -> int | None:
-    """A length of time with its unit: 22938000ns or 0.022938s."""
+    """Parse a duration with a unit: 22938000ns or 0.022938s."""
     found = _LENGTH.fullmatch(written)
     return nanoseconds(found[1], _UNITS[found[2]]) if found else None
 
 
 def lasting(start_ns: int | None, lasted_ns: int | None) -> tuple[int, int]:
-    """Start and end of a span; TIMELESS twice for one that has no start."""
+    """The start and end of a span; both are NO_TIME if it has no start."""
     return (TIMELESS, TIMELESS) if start_ns is None else (start_ns, start_ns + max(lasted_ns or 0, 0))
 
 
 def name(written: object) -> str:
-    """A name, the same however its accents were typed and whatever blanks stand around it. Empty for none."""
+    """A name, Unicode-normalised and stripped; empty if it is missing."""
     return _name(scalar(written))
 
 
@@ -92,10 +92,10 @@ def _name(written: str) -> str:
 
 
 def dictionaries(found: object) -> list[dict[str, Any]]:
-    """The dictionaries in a list; none where `found` is no list."""
-    return [one for one in found if isinstance(one, dict)] if isinstance(found, list) else []
+    """The dictionaries in a list; empty if `data` is not a list."""
+    return [item for item in found if isinstance(item, dict)] if isinstance(found, list) else []
 
 
 def dictionary(found: object) -> dict[str, Any]:
-    """`found` if it is a dictionary, else an empty one."""
+    """`data` if it is a dictionary, otherwise an empty one."""
     return found if isinstance(found, dict) else {}

@@ -1,4 +1,4 @@
-"""The calls of a system as its traces show them: for each endpoint what it does, how often it is asked, and how long it takes."""
+"""The call graph of a traced system: the steps, request count and latency of each endpoint."""
 
 from collections import Counter
 from collections.abc import Iterable
@@ -20,10 +20,12 @@ from simulator.scenarios.mistake import Phrase
 
 @dataclass(frozen=True, eq=False)
 class Endpoint:
-    """An endpoint of a service. requests: how many reached it. began: those that no other span caused. failed: as their spans say.
+    """An endpoint of a service.
 
-    steps: what it does until it has the answer. later: what it causes without waiting for it, such as messages.
-    latency_ns: of each request from its arrival to the answer, in the order of the samples of its steps.
+    requests, root_requests, failed: all requests, those that no other span caused, and those whose span reports an error.
+    steps: the steps up to the response.
+    async_calls: calls that it does not wait for, such as messages.
+    latency_ns: the latency of each request, in the same order as the samples of the steps.
     """
 
     service: str
@@ -38,9 +40,12 @@ class Endpoint:
 
 @dataclass(frozen=True, eq=False)
 class CallGraph:
-    """endpoints: by service and name. kinds: what each part is; those that have spans of their own are services.
+    """A call graph.
 
-    lasted_ns: from the beginning of the first request to that of the last. remarks: what to know before relying on it.
+    endpoints: by (service, name).
+    kinds: the kind of each component; any with spans of its own is a service.
+    duration_ns: from the start of the first request to the start of the last.
+    remarks: caveats for the user.
     """
 
     endpoints: dict[Place, Endpoint]
@@ -49,19 +54,20 @@ class CallGraph:
     remarks: tuple[Phrase, ...]
 
     def links(self) -> dict[tuple[str, str], int]:
-        """{(caller, callee): how many calls and messages} of different parts."""
+        """The number of calls and messages by (caller, callee), excluding calls within a component."""
         links: Counter[tuple[str, str]] = Counter()
-        for one in self.endpoints.values():
-            for call in (*calls_in(one.steps), *one.later):
-                if call.service != one.service:
-                    links[one.service, call.service] += round(one.requests * call.share * call.times)
+        for endpoint in self.endpoints.values():
+            for call in (*calls_in(endpoint.steps), *endpoint.later):
+                if call.service != endpoint.service:
+                    links[endpoint.service, call.service] += round(endpoint.requests * call.share * call.times)
         return dict(links)
 
 
 def call_graph(spans: Iterable[Span], peers: bool = True) -> CallGraph:
-    """The graph of all traces in `spans`. Mistake (413) where it is too large for a diagram.
+    """Build the graph of all traces in `spans`. Raises Mistake (413) if it is too large for a diagram.
 
-    peers: also the stores, caches and queues that have no spans and are known by their callers. Without, their time is the callers' work.
+    With `peers`, it includes databases, caches and queues that appear only in their callers' spans. Otherwise their time counts as the
+    callers' work.
     """
     roots = trees(spans)
     visits = Visits(roots, peers)

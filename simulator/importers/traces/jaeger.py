@@ -1,4 +1,4 @@
-"""Reads the traces of Jaeger: as its pages and its API hand them out, as its stores keep them, and as its messages look in JSON."""
+"""Reads Jaeger traces: UI and API exports, storage dumps and protobuf JSON."""
 
 from collections.abc import Iterator
 from typing import Any
@@ -11,24 +11,24 @@ _US = 1000
 
 
 def is_trace(found: dict[str, Any]) -> bool:
-    """Whether this is a trace with its spans and processes."""
+    """Whether this is a trace with spans and processes."""
     return "spans" in found and "processes" in found
 
 
 def is_span(found: dict[str, Any]) -> bool:
-    """Whether this is a span that tells its process itself."""
+    """Whether this is a standalone span with an embedded process."""
     return "spanID" in found or ("spanId" in found and "operationName" in found)
 
 
 def trace(found: dict[str, Any]) -> Iterator[Span]:
-    """Its spans."""
+    """The spans of a trace."""
     processes = dictionary(found["processes"])
-    for one in dictionaries(found["spans"]):
-        yield _span(one, dictionary(one.get("process")) or dictionary(processes.get(str(one.get("processID")))))
+    for record in dictionaries(found["spans"]):
+        yield _span(record, dictionary(record.get("process")) or dictionary(processes.get(str(record.get("processID")))))
 
 
 def span(found: dict[str, Any]) -> Iterator[Span]:
-    """The span."""
+    """Read a standalone span."""
     yield _span(found, dictionary(found.get("process")))
 
 
@@ -49,9 +49,9 @@ def _id(found: dict[str, Any], of: str) -> str:
 
 
 def _references(found: dict[str, Any], trace: str) -> tuple[str, tuple[tuple[str, str], ...]]:
-    """The parent, and what is only followed; a span that is no child has the first that it follows as its parent."""
-    named = [(one.get("refType"), _id(one, "trace") or trace, _id(one, "span"))
-             for one in dictionaries(found.get("references"))]
+    """The parent and the links. A span without a CHILD_OF reference uses its first FOLLOWS_FROM reference as the parent."""
+    named = [(reference.get("refType"), _id(reference, "trace") or trace, _id(reference, "span"))
+             for reference in dictionaries(found.get("references"))]
     links = tuple((other, id_) for kind, other, id_ in named if kind == "FOLLOWS_FROM" or other != trace)
     parents = [id_ for kind, other, id_ in named if kind != "FOLLOWS_FROM" and other == trace]
     parents += [hexadecimal(found.get("parentSpanID"))] + [id_ for other, id_ in links if other == trace]

@@ -14,11 +14,11 @@ MAX_CONTAINERS, MAX_VALUES = 8_000_000, 16_000_000
 MAX_DOCUMENTS = 1_000_000
 MAX_SERVICES = 99
 MAX_SAMPLES = 20_000_000
-"""An endpoint keeps one time for each of its requests and each endpoint that it ever calls."""
+"""An endpoint stores one sample per request for each endpoint that it ever calls."""
 
 
 def bounded_json(pieces: Iterator[str]) -> Iterator[str]:
-    """The same text, refused before it is parsed if it has too much structure. Brackets and commas in strings count too."""
+    """Pass the text through, rejecting it before parsing if it has too much structure. Brackets and commas in strings count too."""
     containers = values = 0
     for piece in pieces:
         containers += piece.count("{") + piece.count("[")
@@ -29,17 +29,17 @@ def bounded_json(pieces: Iterator[str]) -> Iterator[str]:
 
 
 def check_documents(count: int) -> None:
-    """Mistake (413) if the file has too many top-level JSON values."""
+    """Raise Mistake (413) if the file has too many top-level JSON values."""
     _check(count, MAX_DOCUMENTS, N_("The file has more than {most:,} JSON documents. Export fewer traces."))
 
 
 def check_spans(count: int, most: int) -> None:
-    """Mistake (413) if `count` spans are more than `most`."""
+    """Raise Mistake (413) if `count` spans exceed `most`."""
     _check(count, most, N_("The file has more than {most:,} spans. Export a shorter time range or fewer traces."))
 
 
 def check_graph(visits: Mapping[Place, Sequence[Visit]]) -> None:
-    """Mistake (413) if the call graph of these visits, by endpoint, would be too large."""
+    """Raise Mistake (413) if the call graph of these visits, by endpoint, would be too large."""
     services = len({service for service, _name in visits})
     if services > MAX_SERVICES:
         sentence = N_("The traces contain {count:,} components, but a diagram is limited to {most:,}. Export fewer services.")

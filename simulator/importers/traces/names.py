@@ -1,4 +1,4 @@
-"""Names endpoints, so that GET /orders/123 and GET /orders/124 are one."""
+"""Normalises endpoint names, so that GET /orders/123 and GET /orders/124 are the same endpoint."""
 
 import re
 from functools import lru_cache
@@ -7,26 +7,26 @@ from simulator.importers.logs.endpoints import OTHER, without_ids
 from simulator.importers.traces.span import Span
 
 Place = tuple[str, str]
-"""A service and one of its endpoints."""
+"""(service, endpoint name)."""
 
 ENDPOINTS_AT_MOST = 100
-"""So many endpoints of a service are told apart, in the order in which they come; all others are OTHER."""
+"""The number of distinct endpoints per service, in order of appearance. All further ones become OTHER."""
 
 _BARE = re.compile(r"(?:HTTP[\d\W]*)?(GET|HEAD|POST|PUT|PATCH|DELETE|OPTIONS)(?: HTTP)?", re.I)
 _HOST = re.compile(r"https?://[^/\s?]*")
 _QUERY = re.compile(r"(?<!\S)([^\s/]*+/[^\s?#;]*+)[?#;]\S*")
 _WORD = re.compile(r"(?<![\w{./-])(?:\d{2,}|[0-9a-f]{8}-[0-9a-f-]{27}|(?=[a-f]*\d)[0-9a-f]{8,})(?![\w./-])", re.I)
-"""An id that is a word of its own, not a part of a path."""
+"""An ID that is a separate word rather than part of a path."""
 
 
 class Names:
-    """The endpoints met so far."""
+    """The endpoints seen so far."""
 
     def __init__(self) -> None:
         self._known: dict[str, set[str]] = {}
 
     def place(self, service: str, span: Span) -> Place:
-        """Where a request arrives that is written down as `span`."""
+        """The endpoint of `service` that `span` belongs to."""
         name, known = endpoint(span.operation, span.route), self._known.setdefault(service, set())
         if len(known) < ENDPOINTS_AT_MOST:
             known.add(name)
@@ -35,7 +35,7 @@ class Names:
 
 @lru_cache(maxsize=10_000)
 def endpoint(operation: str, route: str = "") -> str:
-    """`operation` without ids; where it is no more than a method, with the path that was asked for."""
+    """`operation` without IDs. A bare HTTP method is followed by the route."""
     method = _BARE.fullmatch(operation.strip())
     shown = f"{method[1].upper()} {route}" if method else operation
     shown = shown[:1000] if shown.isprintable() else "".join(filter(str.isprintable, shown[:1000]))

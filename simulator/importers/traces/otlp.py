@@ -1,4 +1,4 @@
-"""Reads the traces of OpenTelemetry in JSON: from a collector's file, Tempo, or Jaeger's third API."""
+"""Reads OpenTelemetry traces in OTLP JSON: from a collector's file exporter, Tempo or Jaeger's v3 API."""
 
 from collections.abc import Iterator
 from typing import Any
@@ -8,21 +8,21 @@ from simulator.importers.traces.fields import dictionaries, dictionary, hexadeci
 from simulator.importers.traces.span import Span
 
 _SCOPES = ("scopeSpans", "instrumentationLibrarySpans")
-"""The second is what the first was called until 2022."""
+"""The second is the name that was used until 2022."""
 
 
 def is_resource(found: dict[str, Any]) -> bool:
-    """Whether these are the spans of one resource."""
+    """Whether this is a ResourceSpans object."""
     return any(scopes in found for scopes in _SCOPES)
 
 
 def resource(found: dict[str, Any]) -> Iterator[Span]:
-    """Its spans."""
+    """The spans of a resource."""
     service = name(dictionary(dictionary(found.get("resource")).get("attributes")).get("service.name")) or "unknown"
     for scopes in _SCOPES:
         for scope in dictionaries(found.get(scopes)):
-            for one in dictionaries(scope.get("spans")):
-                yield _span(one, service)
+            for record in dictionaries(scope.get("spans")):
+                yield _span(record, service)
 
 
 def _span(found: dict[str, Any], service: str) -> Span:
@@ -30,6 +30,6 @@ def _span(found: dict[str, Any], service: str) -> Span:
     tags, kind = dictionary(found.get("attributes")), kind_in(found.get("kind"))
     failed, route, peer = facts(tags, kind)
     failed = failed or str(dictionary(found.get("status")).get("code")) in ("2", "2.0", "STATUS_CODE_ERROR")
-    links = tuple((hexadecimal(one.get("traceId")), hexadecimal(one.get("spanId"))) for one in dictionaries(found.get("links")))
+    links = tuple((hexadecimal(link.get("traceId")), hexadecimal(link.get("spanId"))) for link in dictionaries(found.get("links")))
     return Span(hexadecimal(found.get("traceId")), hexadecimal(found.get("spanId")), hexadecimal(found.get("parentSpanId")), service,
                 name(found.get("name")), kind, *lasting(start, (end or 0) - (start or 0)), failed, links, route, peer)

@@ -1,4 +1,4 @@
-"""Reads an export of traces into spans, whatever tool wrote it and however it was saved."""
+"""Reads a trace export into spans, detecting the tool and the file layout."""
 
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass
@@ -22,15 +22,17 @@ _READERS: tuple[tuple[str, Callable[[dict[str, Any]], bool], Callable[[dict[str,
     ("Jaeger", jaeger.is_span, jaeger.span),
     ("Zipkin", zipkin.is_span, zipkin.span),
 )
-"""The tool, how what it writes is recognised, and who reads that."""
+"""(tool, format test, reader)."""
 
 _ONCE_A_SPAN = ('"startTimeUnixNano"', '"startTime"', '"traceId"')
-"""Of OpenTelemetry, Jaeger and Zipkin. The first one that is there counts: spans of OpenTelemetry have the others too, now and then."""
+"""Keys that occur once per span in OpenTelemetry, Jaeger and Zipkin. The first one found is used: OpenTelemetry spans may have the others
+too.
+"""
 
 
 @dataclass(frozen=True)
 class Traces:
-    """spans: each once, in the order of the file. tool: who wrote the first of them. remarks: what was left out, and why."""
+    """The deduplicated spans in file order, the tool that wrote the first of them, and remarks on what was skipped."""
 
     spans: tuple[Span, ...]
     tool: str
@@ -38,7 +40,7 @@ class Traces:
 
 
 def read_traces(file: BinaryIO, limits: Limits = LIMITS, spans_at_most: int = SPANS_AT_MOST) -> Traces:
-    """The spans in `file`. Mistake says what is wrong with it; status 413 where it is too large."""
+    """Read the spans in `file`. Raises Mistake for an invalid file, with status 413 if it is too large."""
     remarks: list[Phrase] = []
     found: dict[tuple[str, str, str, str], Span] = {}
     timeless: list[Span] = []
@@ -52,17 +54,17 @@ def read_traces(file: BinaryIO, limits: Limits = LIMITS, spans_at_most: int = SP
         key = (span.trace, span.id, span.service, span.kind)
         known = found.get(key)
         if known is None or span.end_ns - span.start_ns > known.end_ns - known.start_ns:
-            found[key] = span  # collectors send again what was not acknowledged, and finish what was cut short
+            found[key] = span  # collectors resend unacknowledged spans and complete partial ones
     if not found:
         raise Mistake("file", N_("The file contains no spans. Upload traces exported as JSON from Jaeger, Zipkin or OpenTelemetry."))
-    known_ids = {key[:3] for key in found}  # a record without a time is often a late addition to another one
+    known_ids = {key[:3] for key in found}  # a record without a timestamp is often a late addition to another
     if lost := sum((span.trace, span.id, span.service) not in known_ids for span in timeless):
         remarks.append(Phrase(N_("Spans skipped because they have no timestamp: {count:,}."), count=lost))
     return Traces(tuple(found.values()), wrote, tuple(remarks))
 
 
 def _counted(pieces: Iterator[str], at_most: int) -> Iterator[str]:
-    """The same text, refused before it is taken apart if it tells of too many spans."""
+    """Pass the text through, rejecting it before parsing if it mentions too many spans."""
     count, mark = 0, ""
     for piece in pieces:
         mark = mark or next((mark for mark in _ONCE_A_SPAN if mark in piece), "")
@@ -72,12 +74,12 @@ def _counted(pieces: Iterator[str], at_most: int) -> Iterator[str]:
 
 
 def _limited(spans: Iterator[tuple[str, Span]], at_most: int) -> Iterator[tuple[str, Span]]:
-    """The same spans, counted again: `_counted` misses those without a time, with escaped keys, or of a second format."""
+    """Count the parsed spans too: `_counted` misses those without a time, with escaped keys, or in a second format."""
     previous: tuple[str, str] | None = None
     count = 0
     try:
         for tool, span in spans:
-            second_side = tool == "Zipkin" and (span.trace, span.id) == previous  # one record of the first format may be two spans
+            second_side = tool == "Zipkin" and (span.trace, span.id) == previous  # one Zipkin v1 record may yield two spans
             previous = None if second_side else (span.trace, span.id)
             count += not second_side
             check_spans(count, at_most)
@@ -87,7 +89,7 @@ def _limited(spans: Iterator[tuple[str, Span]], at_most: int) -> Iterator[tuple[
 
 
 def _spans(values: Iterator[Any]) -> Iterator[tuple[str, Span]]:
-    """The spans in all documents with the tool that writes such; lists and objects around them do not matter."""
+    """Yield (tool, span) for all documents, ignoring enclosing arrays and objects."""
     for value in values:
         around = [value]
         while around:
@@ -99,4 +101,4 @@ def _spans(values: Iterator[Any]) -> Iterator[tuple[str, Span]]:
                     continue
                 inner = list(inner.values())
             if isinstance(inner, list):
-                around += reversed([one for one in inner if one and isinstance(one, (dict, list))])
+                around += reversed([item for item in inner if item and isinstance(item, (dict, list))])

@@ -1,4 +1,4 @@
-"""The scenario that traces make, and how its latencies compare with theirs."""
+"""Builds a scenario from a call graph, and compares its latencies with the traced ones."""
 
 from collections.abc import Iterator
 from pathlib import Path
@@ -19,33 +19,33 @@ from simulator.scenarios.play import prepare
 
 MAX_RATE_PER_S = 10_000_000
 REQUESTS_FOR_A_RATE = 10
-"""From fewer nobody can tell how often they come."""
+"""The minimum number of requests from which an arrival rate is estimated."""
 
 QUANTILES = {"p50": 0.5, "p90": 0.9, "p99": 0.99}
 _TOLD, _SENTENCES = 5, Path(__file__).parent / "scenario.json"
 
 
 class Compared(NamedTuple):
-    """The latencies of what clients ask for, in ms by quantile; simulated: None where no request was answered."""
+    """The latency of an entry endpoint in ms, by quantile. Simulated values are None if no request completed."""
 
     measured: dict[str, float]
     simulated: dict[str, float | None]
 
 
 class Rate(NamedTuple):
-    """Of all requests. measured: else it is only assumed."""
+    """The total request rate, either measured or assumed."""
 
     per_s: float
     measured: bool
 
 
 def scenario_of_traces(graph: CallGraph, name: str) -> dict[str, Any]:
-    """A Scenario document (for `parse`) of the architecture that the traces show; `name`: of their file. Mistake where there is none."""
+    """The scenario document (for `parse`) of a call graph, titled after `name`. Raises Mistake if no valid diagram can be built."""
     entries = _entries(graph)
     began, rate = sum(graph.endpoints[place].began for place in entries), _rate(graph, entries)
     drawing = Drawing(graph, rate.per_s / began)
     senders = clients([(*drawing.at[place], graph.endpoints[place].began) for place in entries], rate.per_s)
-    asked = [(one["name"], ask["part"]) for one in senders for ask in one["asks"]]
+    asked = [(sender["name"], ask["part"]) for sender in senders for ask in sender["asks"]]
     parts, links = [*senders, *drawing.parts], drawing.links(asked)
     check_diagram(parts, links)
     return {
@@ -55,7 +55,7 @@ def scenario_of_traces(graph: CallGraph, name: str) -> dict[str, Any]:
 
 
 def calibration(graph: CallGraph, seconds: float | None = None) -> dict[Place, Compared]:
-    """The measured latencies of each endpoint that clients ask for beside the simulated ones. seconds: how long to simulate."""
+    """Compare the measured and simulated latency of each entry endpoint. `seconds` overrides the simulated duration."""
     document = scenario_of_traces(graph, "")
     playing = prepare(parse(document | ({"duration_s": seconds} if seconds else {})), keep=False)
     playing.rush()
@@ -67,7 +67,7 @@ def calibration(graph: CallGraph, seconds: float | None = None) -> dict[Place, C
 
 
 def _entries(graph: CallGraph) -> list[Place]:
-    """Where requests begin, most of them first."""
+    """The endpoints with root requests, busiest first."""
     services = [place for place in graph.endpoints if graph.kinds[place[0]] in ("service", "proxy") and graph.endpoints[place].began]
     if not services:
         raise Mistake("file", N_("The traces have no root span: every span has a parent or follows from another span."))
@@ -75,7 +75,7 @@ def _entries(graph: CallGraph) -> list[Place]:
 
 
 def _rate(graph: CallGraph, entries: list[Place]) -> Rate:
-    """That of the traces. Where they are too few, nine tenths of the time pass without a request, and there are 100 a second at most."""
+    """The measured request rate. With too few traces, assume a rate that leaves the system idle 90 % of the time, up to 100 per second."""
     began = sum(graph.endpoints[place].began for place in entries)
     if began >= REQUESTS_FOR_A_RATE and graph.lasted_ns > 0:
         per_s = (began - 1) / graph.lasted_ns * S
@@ -93,7 +93,7 @@ def _quantiles(graph: CallGraph, place: Place) -> dict[str, float]:
 
 
 def _text(graph: CallGraph, drawing: Drawing, began: int, rate: Rate) -> Iterator[Said]:
-    """What is measured, what is assumed, and what had to be drawn otherwise than it is."""
+    """The scenario's description: measurements, assumptions and approximations."""
     yield "measured", {"requests": f"{began:,}", "parts": len(graph.kinds)}
     yield "rate" if rate.measured else "assumed rate", {"rate": f"{rounded(rate.per_s, 3):,.10g}"}
     yield "cores", {}
@@ -108,7 +108,7 @@ def _text(graph: CallGraph, drawing: Drawing, began: int, rate: Rate) -> Iterato
 
 
 def _watch_for(graph: CallGraph, entries: list[Place]) -> Json:
-    """The latencies that were measured, to be compared with the results, and what to try."""
+    """The measured latencies, for comparison with the results, and a suggested experiment."""
     points = []
     for service, name in entries[:_TOLD]:
         half, _most, nearly_all = (spoken(time_ms * MS) for time_ms in _quantiles(graph, (service, name)).values())

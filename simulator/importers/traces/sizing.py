@@ -1,7 +1,7 @@
-"""How many cores a part has, which no trace tells, and how much of its measured time was work.
+"""Estimates a component's core count, which traces do not record, and the fraction of its measured time that is service time.
 
-A trace tells how long a service was at it by itself. That includes the time in which a request waited for a core. So the number of requests
-at it, on average, is that of a queueing system, and the smallest one that is at most half busy is taken for the part.
+A span's self time includes queueing for a core. The mean number of requests in the component is therefore that of a queueing system, and
+the smallest such system with at most 50 % utilisation is chosen.
 """
 
 from bisect import bisect_left
@@ -9,18 +9,18 @@ from typing import NamedTuple
 
 CORES_AT_MOST = 1000
 _NEVER_WAITS = 500.0
-"""Where so many requests are at it, hardly any waits for a core as long as half of them are idle."""
+"""At this concurrency, queueing is negligible as long as half of the cores are idle."""
 
 
 class Size(NamedTuple):
-    """work: the part of the measured time that is no waiting."""
+    """A core count, and `work`, the fraction of the measured time that is not queueing."""
 
     cores: int
     work: float
 
 
 def size(at_once: float, scv: float) -> Size:
-    """For `at_once` requests in the part on average; scv: variance over mean squared of the pieces of its work."""
+    """Size a component with a mean of `concurrency` requests in it. `scv` is the squared coefficient of variation of its work."""
     if at_once <= 0.0:
         return Size(1, 1.0)
     if at_once >= _NEVER_WAITS:
@@ -33,12 +33,12 @@ def size(at_once: float, scv: float) -> Size:
 
 
 def _suffice(cores: int, at_once: float, scv: float) -> bool:
-    """Whether so many cores are at most half busy, and requests spend at most half of their time queued."""
+    """Whether utilisation is at most 50 % and requests spend at most half of their time queued."""
     return cores / 2 + _waiting(cores, cores / 2, scv) >= at_once and _waiting(cores, at_once / 2, scv) <= at_once / 2
 
 
 def _busy(cores: int, at_once: float, scv: float) -> float:
-    """How many cores are busy on average, if so many requests are there."""
+    """The mean number of busy cores at this concurrency."""
     low, high = 0.0, min(at_once, cores * (1 - 1e-9))
     for _halving in range(50):
         middle = (low + high) / 2
@@ -47,7 +47,7 @@ def _busy(cores: int, at_once: float, scv: float) -> float:
 
 
 def _waiting(cores: int, busy: float, scv: float) -> float:
-    """How many requests wait: Erlang's C formula, with Allen's and Cunneen's correction for other laws than the exponential one."""
+    """The mean queue length: Erlang C, with the Allen-Cunneen correction for non-exponential service times."""
     blocked = 1.0
     for number in range(1, cores + 1):
         blocked = busy * blocked / (number + busy * blocked)

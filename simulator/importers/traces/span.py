@@ -1,4 +1,4 @@
-"""A span: what one service did for one request, whatever tool wrote it down."""
+"""A tool-independent span: the work of one service for one request."""
 
 from typing import Literal, NamedTuple
 
@@ -8,17 +8,17 @@ SpanKind = Literal["client", "server", "producer", "consumer", "internal"]
 
 
 class Peer(NamedTuple):
-    """Whom a span called, as its own service tells it: a store or a queue has no spans of its own."""
+    """The callee of a span as its caller reports it. Databases and queues have no spans of their own."""
 
     name: str
     kind: PartKind
 
 
 class Span(NamedTuple):
-    """Ids are in lower-case hex, without zeros before; `parent` is empty at a root. Times are those of the service's own clock.
+    """A span. IDs are lower-case hex without leading zeros, and `parent` is empty at a root. Times are on the service's own clock.
 
-    links: (trace, id) of the spans that it follows without being waited for; its parent among them if it only follows that.
-    route: the path of an HTTP request, for spans that are called by their method alone.
+    links: (trace, id) of the spans that caused it without waiting for it, including the parent if that is such a span.
+    route: the HTTP path, for spans that are named only after their method.
     """
 
     trace: str

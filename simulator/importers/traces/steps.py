@@ -1,4 +1,4 @@
-"""What an endpoint does to answer a request, step by step."""
+"""The steps that an endpoint performs to handle a request."""
 
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
@@ -12,9 +12,10 @@ Samples: TypeAlias = npt.NDArray[np.int64]
 
 @dataclass(frozen=True, eq=False)
 class Work:
-    """The service works itself. samples_ns: its self time in each request to the endpoint, 0 where this step was left out.
+    """Local work.
 
-    at_once: how many threads share it, each with its part, so that an answer waits for no more than that.
+    samples_ns: the self time in each request to the endpoint; 0 where the step was skipped.
+    concurrency: the number of threads that share the work, so that the response waits for only one share.
     """
 
     samples_ns: Samples
@@ -22,21 +23,23 @@ class Work:
 
     @property
     def mean_ns(self) -> float:
-        """Of all requests."""
+        """The mean over all requests."""
         return float(self.samples_ns.mean())
 
 
 @dataclass(frozen=True, eq=False)
 class Wait(Work):
-    """A branch pauses while others go on, or begins later than they do. It is no work of anybody."""
+    """Idle time in a branch that pauses or starts later than the others. It uses no core."""
 
 
 @dataclass(frozen=True, eq=False)
 class Call:
-    """Another endpoint is called, and its answer awaited.
+    """A synchronous call to another endpoint.
 
-    share: of the requests in which this is done. times: how often, on average, if it is. at_once: how many of these calls are side by side.
-    network_ns: for each call that both sides wrote down, the client's time less the server's.
+    share: the fraction of requests that make the call.
+    times: the mean number of calls in such a request.
+    concurrency: the number of these calls that run in parallel.
+    network_ns: client time minus server time, for each call that both sides recorded.
     """
 
     service: str
@@ -49,7 +52,7 @@ class Call:
 
 @dataclass(frozen=True, eq=False)
 class Together:
-    """Branches that run side by side, each one step after another. The last one to end ends this step."""
+    """Parallel branches of sequential steps. The step ends when the last branch does."""
 
     branches: tuple[tuple["Step", ...], ...]
 
@@ -58,7 +61,7 @@ Step: TypeAlias = Work | Wait | Call | Together
 
 
 def calls_in(steps: Iterable[Step]) -> Iterator[Call]:
-    """All calls in `steps`, those in branches among them."""
+    """All calls in `steps`, including those in branches."""
     for step in steps:
         if isinstance(step, Together):
             yield from calls_in(inner for branch in step.branches for inner in branch)

@@ -1,4 +1,4 @@
-"""Where the time of a request went: each span's own time, the critical path, and the calls between services."""
+"""Latency analysis of a trace: self times, the critical path and calls between services."""
 
 from collections import Counter
 from collections.abc import Iterable, Iterator
@@ -10,7 +10,7 @@ Interval = tuple[int, int]
 
 
 class Stretch(NamedTuple):
-    """A part of the critical path: nothing else kept the answer back from start_ns to end_ns."""
+    """A segment of the critical path: from start_ns to end_ns, the response was waiting only for `node`."""
 
     node: Node
     start_ns: int
@@ -18,7 +18,7 @@ class Stretch(NamedTuple):
 
 
 def free(start_ns: int, end_ns: int, taken: Iterable[Interval]) -> Iterator[Interval]:
-    """The parts of a time that none of the intervals in `taken`, in order of their start, covers."""
+    """The parts of an interval that `taken`, sorted by start time, does not cover."""
     at = start_ns
     for start, end in taken:
         if start > at:
@@ -31,13 +31,13 @@ def free(start_ns: int, end_ns: int, taken: Iterable[Interval]) -> Iterator[Inte
 
 
 def self_time_ns(node: Node) -> int:
-    """How long the span lasted without any of its children being under way."""
+    """The time during which the span had no running child."""
     own = free(node.start_ns, node.end_ns, ((child.start_ns, child.end_ns) for child in node.children))
     return sum(end - start for start, end in own)
 
 
 def self_times_ns(root: Node) -> dict[str, int]:
-    """The self time of each service below `root`. Work side by side counts for each, so that the sum can be more than the request took."""
+    """The self time of each service under `root`. Parallel work counts in full, so the sum can exceed the request's latency."""
     times: Counter[str] = Counter()
     for node in below(root):
         times[node.span.service] += self_time_ns(node)
@@ -45,21 +45,21 @@ def self_times_ns(root: Node) -> dict[str, int]:
 
 
 def calls(roots: Iterable[Node]) -> dict[tuple[str, str], int]:
-    """How often each service called another, messages included."""
+    """The number of calls and messages by (caller, callee)."""
     pairs = ((node.parent.span.service, node.span.service) for root in roots for node in below(root) if node.parent)
     return dict(Counter(pair for pair in pairs if pair[0] != pair[1]))
 
 
 def critical_path(root: Node) -> list[Stretch]:
-    """What the end of `root` waited for, in order of time and without a gap.
+    """The critical path of `root`, in time order and without gaps.
 
-    From the end backwards it leads into the child that ended last before that moment. A child that ends after its parent ends with it.
+    The walk goes backwards from the end, always into the child that finished last. A child that outlives its parent is clipped.
     """
     path: list[Stretch] = []
     open_ = [_Visit(root, root.start_ns, root.end_ns)]
     while open_:
         visit = open_[-1]
-        child = next((one for one in visit.children if one[1] <= visit.at_ns), None)
+        child = next((child for child in visit.children if child[1] <= visit.at_ns), None)
         begin = child[1] if child else visit.start_ns
         if begin < visit.at_ns:
             path.append(Stretch(visit.node, begin, visit.at_ns))
@@ -72,9 +72,9 @@ def critical_path(root: Node) -> list[Stretch]:
 
 
 class _Visit:
-    """A span on the way back through it. children: those that are left, the last to end first, cut to the time of the span."""
+    """A span during the backward walk. `children` iterates over the remaining ones, clipped to the span, latest end first."""
 
     def __init__(self, node: Node, start_ns: int, end_ns: int):
         self.node, self.start_ns, self.at_ns = node, start_ns, end_ns
         cut = ((max(child.start_ns, start_ns), min(child.end_ns, end_ns), child) for child in node.children)
-        self.children = iter(sorted((one for one in cut if one[0] < one[1]), key=lambda one: (-one[1], one[0])))
+        self.children = iter(sorted((child for child in cut if child[0] < child[1]), key=lambda child: (-child[1], child[0])))

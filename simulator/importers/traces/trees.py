@@ -1,4 +1,4 @@
-"""Puts the spans of each trace into their tree: who caused whom, on one clock."""
+"""Assembles the spans of each trace into a tree and corrects clock skew."""
 
 from collections.abc import Iterable, Iterator
 
@@ -6,14 +6,17 @@ from simulator.importers.traces.span import Span
 
 _MS = 1_000_000
 _BY_CHANCE = 20
-"""A child that outlives its parent by less than this part of itself was waited for: clocks are coarse, and answers are written late."""
+"""A child that outlives its parent by less than 1/20 of its duration is still synchronous: clocks are coarse and spans close late."""
 
 
 class Node:
-    """A span with its place in the tree. Its times are on the clock of the root.
+    """A span in its tree, with times on the root's clock.
 
-    remote: begins the work of a service for a caller. detached: nobody waits for it. followers: roots that only link to this span.
-    linked: is such a root. reaches: another service was called here or further down in the same service, and waited for.
+    remote: the span starts a service's work for a caller.
+    detached: the span is asynchronous.
+    followers: roots that only link to this span.
+    linked: the span is such a root.
+    calls_remote: the span or a descendant in the same service calls another service synchronously.
     """
 
     __slots__ = ("children", "detached", "end_ns", "followers", "linked", "parent", "reaches", "remote", "span", "start_ns")
@@ -28,11 +31,11 @@ class Node:
 
 
 Roles = dict[tuple[str | None, str | None], Node]
-"""Of the spans that share an id, the first for each (service, kind); None stands for any."""
+"""Among the spans that share an ID, the first for each (service, kind). None is a wildcard."""
 
 
 def trees(spans: Iterable[Span]) -> list[Node]:
-    """The roots, in order of time. A span whose parent is not among the spans is one."""
+    """The root nodes in time order. A span whose parent is missing becomes a root."""
     nodes = [Node(span) for span in spans]
     known: dict[tuple[str, str], list[Node]] = {}
     for node in nodes:
@@ -54,7 +57,7 @@ def trees(spans: Iterable[Span]) -> list[Node]:
 
 
 def below(root: Node) -> Iterator[Node]:
-    """`root` and all below it, each before its children."""
+    """`root` and its descendants in pre-order."""
     nodes = [root]
     while nodes:
         node = nodes.pop()
@@ -67,11 +70,11 @@ def _order(node: Node) -> tuple[int, int, str, str, str]:
 
 
 def _by_role(sides: list[Node]) -> Roles:
-    return {(service, kind): one for one in reversed(sides) for service in (one.span.service, None) for kind in (one.span.kind, None)}
+    return {(service, kind): side for side in reversed(sides) for service in (side.span.service, None) for kind in (side.span.kind, None)}
 
 
 def _parent(node: Node, known: dict[tuple[str, str], list[Node]], shared: dict[tuple[str, str], Roles]) -> Node | None:
-    """The client with the same id, if both sides of a call share one; else the side of the parent's id that is of the same service."""
+    """The client span with the same ID, if both sides of a call share one; otherwise the parent span, preferably in the same service."""
     span = node.span
     if span.kind == "server" and (client := shared.get((span.trace, span.id), {}).get((None, "client"))):
         return client
@@ -83,7 +86,7 @@ def _parent(node: Node, known: dict[tuple[str, str], list[Node]], shared: dict[t
 
 
 def _open_circles(nodes: list[Node], roots: list[Node]) -> None:
-    """Make a root of the first span of each circle of parents, which only a damaged file can hold."""
+    """Break parent cycles, which only a corrupt file has, by making the first span of each a root."""
     reached = {node for root in roots for node in below(root)}
     unreached = [node for node in nodes if node not in reached]
     for node in unreached:
@@ -92,14 +95,14 @@ def _open_circles(nodes: list[Node], roots: list[Node]) -> None:
             roots.append(node)
             pending = [node]
             while pending:
-                one = pending.pop()
-                reached.add(one)
-                one.children = [child for child in one.children if child.parent is one]
-                pending += one.children
+                current = pending.pop()
+                reached.add(current)
+                current.children = [child for child in current.children if child.parent is current]
+                pending += current.children
 
 
 def _settle(root: Node) -> None:
-    """Set the clocks right, from the root down, and what each span is to its parent."""
+    """Correct clock skew from the root down, and classify each span's relation to its parent."""
     for node in below(root):
         if parent := node.parent:
             called = parent.span.kind == "client" and node.span.kind == "server"
@@ -113,7 +116,7 @@ def _settle(root: Node) -> None:
 
 
 def _ahead_ns(server: Node, client: Node) -> int:
-    """How far to move a server that seems to have begun before it was called: into the middle of the call, as Zipkin does."""
+    """The shift for a server span that appears to start before its client: it is centred in the call, as in Zipkin."""
     early = client.start_ns - server.span.start_ns
     if early <= 0:
         return 0
@@ -122,14 +125,14 @@ def _ahead_ns(server: Node, client: Node) -> int:
 
 
 def _detached(node: Node, parent: Node, called: bool) -> bool:
-    """Whether `parent` had its answer without `node`."""
+    """Whether `parent` completed without waiting for `node`."""
     span = node.span
     if span.kind == "consumer" or (span.trace, span.parent) in span.links or (parent.span.kind == "producer" and node.remote):
         return True
     lasted, late = node.end_ns - node.start_ns, node.end_ns - parent.end_ns
-    fits = lasted <= parent.end_ns - parent.start_ns  # then it may only seem to be late, by the clock of another machine
+    fits = lasted <= parent.end_ns - parent.start_ns  # if so, clock skew may explain a late end
     if called:
-        return node.start_ns > parent.end_ns and not fits  # a server may go on after its client has given up
+        return node.start_ns > parent.end_ns and not fits  # a server may continue after its client has timed out
     if node.remote and fits:
         return 2 * late > lasted
     coarse = all(start and start % _MS == 0 for start in (span.start_ns, parent.span.start_ns))
@@ -137,9 +140,9 @@ def _detached(node: Node, parent: Node, called: bool) -> bool:
 
 
 def _follow(root: Node, known: dict[tuple[str, str], list[Node]]) -> None:
-    """Tell spans that were linked to by a root that it followed them."""
+    """Register `root` as a follower of the spans that it links to."""
     for trace, id_ in root.span.links:
-        for one in known.get((trace, id_), [])[:1]:
-            if one is not root:
-                one.followers.append(root)
+        for target in known.get((trace, id_), [])[:1]:
+            if target is not root:
+                target.followers.append(root)
                 root.linked = True

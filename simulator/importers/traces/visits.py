@@ -1,4 +1,4 @@
-"""What one service did for one request: its own work, the calls it waited for, and those it left to themselves."""
+"""Splits traces into visits: one service's work, synchronous calls and asynchronous calls for one request."""
 
 from bisect import bisect_left
 from collections.abc import Iterable
@@ -12,9 +12,9 @@ from simulator.importers.traces.trees import Node, below
 
 
 class Doing(NamedTuple):
-    """What was done from start_ns to end_ns: a call of `place`, or work of one's own, whose place has no service.
+    """A call to the endpoint `key`, or local work, whose key has an empty service.
 
-    network_ns: the part of a call in which the other side did not work yet, or no more; -1 where only one side is known.
+    network_ns: the part of a call that was not spent at the server; -1 if only one side was recorded.
     """
 
     start_ns: int
@@ -25,7 +25,7 @@ class Doing(NamedTuple):
 
 @dataclass(slots=True)
 class Visit:
-    """began: no other span caused it. later: what it caused without waiting for it."""
+    """One request to an endpoint. is_root: no other span caused it. async_calls: the endpoints that it triggered without waiting."""
 
     start_ns: int
     end_ns: int
@@ -35,11 +35,11 @@ class Visit:
     calls: list[Doing] = field(default_factory=list)
     later: list[Place] = field(default_factory=list)
     left: list[Node] = field(default_factory=list)
-    """The spans of what it caused, until `later` names them."""
+    """Asynchronous spans that have not been resolved into `async_calls` yet."""
 
 
 class Visits:
-    """The visits to each endpoint. kinds: of the parts that have no spans of their own and are known by those who call them."""
+    """The visits to each endpoint. `kinds` classifies the components that appear only in their callers' spans."""
 
     def __init__(self, roots: Iterable[Node], peers: bool):
         self.of: dict[Place, list[Visit]] = {}
@@ -65,15 +65,15 @@ class Visits:
         return self._places[node]
 
     def _calls(self, node: Node) -> bool:
-        """Whether the span is about a call, and tells of whom."""
+        """Whether the span is a call with a known callee."""
         return node.span.kind in ("client", "producer") and (node.reaches or (self._peers and node.span.peer is not None))
 
     def _is_sent(self, node: Node) -> bool:
-        """Whether this is a call that its own service does not wait for, not work of its own."""
+        """Whether the span is an asynchronous call, as opposed to local background work."""
         return node.detached and not node.remote and self._calls(node)
 
     def _visit(self, entry: Node) -> Visit:
-        """What the service did from the time when `entry` began, in all spans of its own."""
+        """The visit that starts at `entry`, covering all of its descendants in the same service."""
         visit = Visit(entry.start_ns, entry.end_ns, entry.parent is None and not entry.linked, entry.span.failed)
         self._unnamed.append(visit)
         ahead = [(entry, entry.start_ns, entry.end_ns)]
@@ -86,7 +86,7 @@ class Visits:
         return visit
 
     def _within(self, node: Node, start: int, end: int, visit: Visit) -> list[tuple[Node, int, int]]:
-        """Write down what `node` itself did from `start` to `end`; returns the spans of the same service in it, cut to that time."""
+        """Record the self time and remote calls of `node` within [start, end]. Returns its local children, clipped to that interval."""
         visit.left += node.followers
         inner, taken = [], []
         for child in node.children:
@@ -104,7 +104,7 @@ class Visits:
         return inner
 
     def _call(self, node: Node, start: int, end: int, visit: Visit) -> None:
-        """Write down the calls that the span of a client is about."""
+        """Record the calls that a client span represents."""
         inside, ahead = Visit(start, end), [(node, start, end)]
         while ahead:
             ahead += self._within(*ahead.pop(), inside)
@@ -120,7 +120,7 @@ class Visits:
             self._unnamed.append(there)
 
     def _name(self, visit: Visit) -> None:
-        """Say where that began which `visit` did not wait for."""
+        """Resolve the asynchronous spans of `visit` to endpoints."""
         while visit.left:
             node = visit.left.pop()
             if self._is_sent(node):
@@ -133,7 +133,7 @@ class Visits:
 
 
 def _inside(child: Node, start: int, end: int) -> Interval:
-    """The time of `child` cut to that of its parent; that of another machine is moved instead, if it fits in."""
+    """The interval of `child`, clipped to its parent's. A remote child is shifted instead if it fits."""
     lasted = child.end_ns - child.start_ns
     if child.remote and lasted <= end - start:
         begin = min(max(child.start_ns, start), end - lasted)
@@ -143,7 +143,7 @@ def _inside(child: Node, start: int, end: int) -> Interval:
 
 
 def _with_network(client: Visit) -> list[Doing]:
-    """The calls of a client's span, each with the time that the client waited for it before and, after the last one, behind it."""
+    """The calls of a client span. Client self time counts as network time of the next call, or of the last call if none follows."""
     calls = sorted(client.calls)
     starts, networks = [call.start_ns for call in calls], [0] * len(calls)
     last = max(range(len(calls)), key=lambda at: calls[at].end_ns)

@@ -1,4 +1,4 @@
-"""Reads the spans of Zipkin, of its second format and of the first, which tells by annotations what happened when."""
+"""Reads Zipkin spans in the v2 format and in the annotation-based v1 format."""
 
 from collections.abc import Iterator
 from typing import Any
@@ -10,17 +10,17 @@ from simulator.importers.traces.span import Span, SpanKind
 _US = 1000
 _HALVES: dict[SpanKind, tuple[str, str, str]] = {
     "client": ("cs", "cr", "sa"), "server": ("sr", "ss", "ca"), "producer": ("ms", "", "ma"), "consumer": ("mr", "", "ma")}
-"""The annotations at which each kind of span begins and ends, and the one that names its other side."""
+"""For each span kind: the start annotation, the end annotation and the annotation that names the peer."""
 
 
 def is_span(found: dict[str, Any]) -> bool:
-    """Whether this is a span of either format."""
+    """Whether this is a v1 or v2 span."""
     return "traceId" in found and "id" in found
 
 
 def span(found: dict[str, Any]) -> Iterator[Span]:
-    """The span; two where the first format keeps both sides of a call in one."""
-    if "binaryAnnotations" in found or any("endpoint" in one for one in dictionaries(found.get("annotations"))):
+    """Read a span. A v1 record that holds both sides of a call yields two."""
+    if "binaryAnnotations" in found or any("endpoint" in annotation for annotation in dictionaries(found.get("annotations"))):
         yield from _first_format(found)
     else:
         tags = dictionary(found.get("tags"))
@@ -29,21 +29,21 @@ def span(found: dict[str, Any]) -> Iterator[Span]:
 
 
 def _first_format(found: dict[str, Any]) -> Iterator[Span]:
-    """One span for each side that annotated it; else the work within one service."""
-    said = {str(one.get("value")): one for one in dictionaries(found.get("annotations"))}
-    named = {str(one.get("key")): one for one in dictionaries(found.get("binaryAnnotations"))}
-    tags = {key: one.get("value") for key, one in named.items()}
+    """One span for each side that annotated the record, or a single internal span."""
+    said = {str(annotation.get("value")): annotation for annotation in dictionaries(found.get("annotations"))}
+    named = {str(annotation.get("key")): annotation for annotation in dictionaries(found.get("binaryAnnotations"))}
+    tags = {key: annotation.get("value") for key, annotation in named.items()}
     start, lasted = nanoseconds(found.get("timestamp"), _US), nanoseconds(found.get("duration"), _US)
     halves = [(kind, *marks) for kind, marks in _HALVES.items() if marks[0] in said or marks[1] in said]
     for kind, first, last, other in halves:
         began, ended = (nanoseconds(said.get(mark, {}).get("timestamp"), _US) for mark in (first, last))
-        whole = kind != "server" or len(halves) == 1  # the times of the record are those of whoever began it
+        whole = kind != "server" or len(halves) == 1  # the record's own times are those of the side that started it
         began = began if began is not None else start if whole else None
         length = ended - began if ended is not None and began is not None else lasted if whole else None
         endpoint = dictionary((said.get(first) or said[last]).get("endpoint"))
         yield _span(found, kind, endpoint, dictionary(named.get(other, {}).get("endpoint")), tags, began, length)
     if not halves:
-        endpoints = [dictionary(one.get("endpoint")) for one in (*named.values(), *said.values())]
+        endpoints = [dictionary(annotation.get("endpoint")) for annotation in (*named.values(), *said.values())]
         yield _span(found, "internal", next(filter(None, endpoints), {}), {}, tags, start, lasted)
 
 

@@ -1,7 +1,6 @@
-"""Reads what Jepsen prints: history.txt, its console, jepsen.log, and what is kept of them, as Porcupine keeps etcd's histories.
+"""Parses Jepsen's text output: history.txt, the console, jepsen.log, and excerpts such as Porcupine's etcd histories.
 
-Each operation has two lines of columns: process, type, f, value, at times an error. Whatever a logger put before them is
-passed over, and so are lines that hold no operation.
+Each operation has two lines with the columns process, type, f, value and an optional error. Logger prefixes and other lines are skipped.
 """
 
 import re
@@ -15,12 +14,12 @@ DIGITS = re.compile(r"-?\d+")
 
 
 def printed(text: str) -> bool:
-    """Whether `text` holds lines of that kind."""
+    """Whether `text` contains operation lines in this format."""
     return LINE.search(text) is not None
 
 
 def values(text: str) -> Iterator[tuple[int, object]]:
-    """(line, entry) of each line that holds one, as if it had been written as a map. Malformed where a value is no EDN."""
+    """Yield (line number, entry) for each operation line, with the entry as a map. Raises Malformed if a value is not valid EDN."""
     for number, line in enumerate(text.split("\n"), 1):
         found = LINE.search(line)
         if found:

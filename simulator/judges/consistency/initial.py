@@ -1,4 +1,4 @@
-"""What a register held at first, where a history does not say it: said by somebody, or found out where only one value fits."""
+"""The initial value of a register in a history that does not state it: given by the user, or inferred if only one value fits."""
 
 from collections.abc import Iterable
 from dataclasses import replace
@@ -10,31 +10,31 @@ from simulator.judges.consistency.relations import observed, written
 
 
 def beginning_with(history: History, value: object) -> History:
-    """The same with `value` at first.
+    """The history with `value` as its initial value.
 
-    Where that is not null and nobody writes null, a read of null says nothing (as Knossos has it): its answer is not known.
+    If that is not null and null is never written, a read of null is treated as having an unknown result, as in Knossos.
     """
     operations = history.operations
-    if value is not None and (history.kind or recognised(operations)) == REGISTER and not any(_wrote_null(one) for one in operations):
-        operations = tuple(replace(one, f="nop") if _read_null(one) else one for one in operations)
+    if value is not None and (history.kind or recognised(operations)) == REGISTER and not any(_wrote_null(operation) for operation in operations):
+        operations = tuple(replace(operation, f="nop") if _read_null(operation) else operation for operation in operations)
     return replace(history, operations=operations, initial=value, by_id={})
 
 
-def _read_null(one: Operation) -> bool:
-    return one.f == "read" and one.outcome == "ok" and one.result is None
+def _read_null(operation: Operation) -> bool:
+    return operation.f == "read" and operation.outcome == "ok" and operation.result is None
 
 
-def _wrote_null(one: Operation) -> bool:
-    wrote, value = written(one)
+def _wrote_null(operation: Operation) -> bool:
+    wrote, value = written(operation)
     return wrote and value is None
 
 
 def only_one(history: History) -> tuple[object] | None:
-    """(value,) that all registers must have held at first; None where there is no such value, or null fits as well.
+    """The only possible initial value of all registers, as a 1-tuple; None if there is none or null also fits.
 
-    It was read before any write had ended, and nobody had begun to write it, not even in vain.
+    Such a value was read before any write completed and before any write of it, even a failed one, was invoked.
     """
-    if (history.kind or recognised(history.operations)) != REGISTER or any(one.f in ("append", "propose") for one in history.operations):
+    if (history.kind or recognised(history.operations)) != REGISTER or any(operation.f in ("append", "propose") for operation in history.operations):
         return None
     found: dict[str, object] = {}
     for operations in keyed(history.operations).values():
@@ -43,19 +43,19 @@ def only_one(history: History) -> tuple[object] | None:
 
 
 def _at_first(operations: Iterable[Operation]) -> dict[str, object]:
-    """By name, what was read of one key and can only have been there at first."""
+    """The values read from one key that can only be its initial value, by canonical name."""
     operations = list(operations)
     writers: dict[str, Operation] = {}
-    first_end = min((one.ends for one in operations if written(one)[0] and one.ends is not None), default=None)
-    for one in operations:
-        wrote, value = written(replace(one, outcome="ok"))  # what is said to have failed may have been seen all the same
+    first_end = min((operation.ends for operation in operations if written(operation)[0] and operation.ends is not None), default=None)
+    for operation in operations:
+        wrote, value = written(replace(operation, outcome="ok"))  # a write reported as failed may still have been observed
         if wrote:
-            writers.setdefault(named(value), one)
+            writers.setdefault(named(value), operation)
     found = {}
-    for one in operations:
-        saw, value = observed(one)
-        if saw and one.ends is not None and (first_end is None or one.begins < first_end):
-            writer = writers.get(named(value), one)
-            if writer is one or writer.begins > one.ends:
+    for operation in operations:
+        saw, value = observed(operation)
+        if saw and operation.ends is not None and (first_end is None or operation.begins < first_end):
+            writer = writers.get(named(value), operation)
+            if writer is operation or writer.begins > operation.ends:
                 found[named(value)] = value
     return found

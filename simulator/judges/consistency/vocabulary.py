@@ -1,4 +1,4 @@
-"""What operations are called elsewhere, in the words of the judges."""
+"""Aliases of operation names, and their canonical forms."""
 
 MEANT = {
     "r": "read", "get": "read", "w": "write", "put": "write", "set": "write",
@@ -7,16 +7,16 @@ MEANT = {
     "inc": "add", "incr": "add", "increment": "add", "dec": "add", "decr": "add", "decrement": "add",
 }
 STEPS = {"inc": 1, "incr": 1, "increment": 1, "dec": -1, "decr": -1, "decrement": -1}
-"""What is added for each one that is named, one where no number is."""
+"""The sign of each counter operation, which is also its default amount."""
 
 ANSWERED = ("read", "propose", "dequeue", "drain")
-"""Operations that are answered with a value."""
+"""Operations that return a value."""
 ACKNOWLEDGED = ("write", "cas", "casfail", "append", "add", "enqueue", "acquire", "release", "seek", "assign", "subscribe")
-"""Operations that are told that they happened, and no more."""
+"""Operations that return only an acknowledgement."""
 
 
 def meant(f: str, value: object) -> tuple[str, object]:
-    """(f, value) as the judges call it; what they do not know stays as it is."""
+    """The canonical (f, value). Unknown operations are unchanged."""
     step = STEPS.get(f)
     if step is not None and (value is None or type(value) is int):
         value = step if value is None else step * value

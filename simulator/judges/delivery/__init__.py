@@ -1,5 +1,5 @@
-"""Judges of a log with partitions, such as Kafka's: what was sent and polled, held against what delivery may promise.
+"""Checkers for the delivery guarantees of a partitioned log such as Kafka.
 
-deeds.py says what an operation sent and read, partition.py gathers it by partition, judging.py asks whether each promise was kept.
-delivery.py finds lost and unseen records, origins.py reads that no send explains.
+micro_ops.py extracts the sends and polls of an operation, partition.py groups them by partition, and judging.py checks each guarantee.
+delivery.py finds lost and unseen records, and origins.py finds reads that no send explains.
 """

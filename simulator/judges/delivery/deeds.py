@@ -1,10 +1,12 @@
-"""What one operation on a log sent and read.
+"""Extracts the sends and polls of an operation on a log.
 
-`send` (key: the partition, value: the record, result: its offset or None) and `poll` (key: the partition, value: the group
-that reads together or None, result: [[offset, record], ...]), as runs have them; or lists of steps as Jepsen and Maelstrom
-write them, ["send", partition, record] answered by ["send", partition, [offset, record]], and ["poll"] answered by
-["poll", {partition: [[offset, record], ...]}]. `seek` says from which offset a client goes on; `assign` and `subscribe`
-name the partitions of a client anew.
+Runs use `send` (key: partition, value: record, result: offset or None) and `poll` (key: partition, value: consumer group or None, result:
+[[offset, record], ...]).
+
+Jepsen and Maelstrom use lists of micro-operations: ["send", partition, record] completes as ["send", partition, [offset, record]], and
+["poll"] as ["poll", {partition: [[offset, record], ...]}].
+
+`seek` sets a client's offset; `assign` and `subscribe` replace its partitions.
 """
 
 from collections.abc import Iterator
@@ -13,12 +15,12 @@ from typing import Any, NamedTuple, TypeGuard
 from simulator.judges.consistency.history import Operation, named
 
 MOVES = ("seek", "assign", "subscribe")
-"""After these, a client may go on at another place."""
+"""Operations after which a client may continue at another offset."""
 OPERATIONS = ("send", "poll", "txn", *MOVES)
 
 
 class Sent(NamedTuple):
-    """offset: None where nobody was told."""
+    """A sent record. `offset` is None if the producer did not learn it."""
 
     partition: str
     record: str
@@ -26,19 +28,19 @@ class Sent(NamedTuple):
 
 
 class Polled(NamedTuple):
-    """The records of one partition in one answer, each with its offset."""
+    """The (offset, record) pairs of one partition in one poll response."""
 
     partition: str
     records: list[tuple[int, str]]
 
 
-def sent(one: Operation) -> Iterator[Sent]:
-    """What it sent, in that order."""
-    if one.f == "send" and one.key is not None:
-        yield Sent(one.key, named(one.value), one.result if is_offset(one.result) else None)
+def sent(operation: Operation) -> Iterator[Sent]:
+    """The records that an operation sent, in order."""
+    if operation.f == "send" and operation.key is not None:
+        yield Sent(operation.key, named(operation.value), operation.result if is_offset(operation.result) else None)
         return
-    answered = _steps(one.result, "send")
-    for place, step in enumerate(_steps(one.value, "send")):
+    answered = _steps(operation.result, "send")
+    for place, step in enumerate(_steps(operation.value, "send")):
         if len(step) < 3:
             continue
         record, offset = step[2], None
@@ -48,31 +50,31 @@ def sent(one: Operation) -> Iterator[Sent]:
         yield Sent(_partition(step[1]), named(record), offset)
 
 
-def polled(one: Operation) -> Iterator[Polled]:
-    """What it read, in that order."""
-    if one.f == "poll" and one.key is not None:
-        yield Polled(one.key, _records(one.result))
+def polled(operation: Operation) -> Iterator[Polled]:
+    """The records that an operation read, in order."""
+    if operation.f == "poll" and operation.key is not None:
+        yield Polled(operation.key, _records(operation.result))
         return
-    for step in _steps(one.result, "poll"):
+    for step in _steps(operation.result, "poll"):
         if len(step) > 1 and isinstance(step[1], dict):
             for partition, records in step[1].items():
                 yield Polled(_partition(partition), _records(records))
 
 
 def polls(operation: Operation) -> bool:
-    """Whether it polls, whatever came of that."""
+    """Whether the operation polls, whatever its outcome."""
     return operation.f == "poll" or bool(_steps(operation.value, "poll"))
 
 
-def steps(one: dict[str, Any], ended: bool) -> list[Any]:
-    """An operation of a run, a row of its table, as steps: before it ended well, and after."""
-    if one["f"] == "send":
-        return [["send", one["key"], [one["result"], one["value"]] if ended else one["value"]]]
-    return [["poll", {one["key"]: one["result"] or []}]] if ended else [["poll"]]
+def steps(row: dict[str, Any], ended: bool) -> list[Any]:
+    """Convert a row of a run's operation table to micro-operations, as invoked or, if `ended`, as completed."""
+    if row["f"] == "send":
+        return [["send", row["key"], [row["result"], row["value"]] if ended else row["value"]]]
+    return [["poll", {row["key"]: row["result"] or []}]] if ended else [["poll"]]
 
 
 def alone(f: str, key: str | None, value: object, result: object, group: object = None) -> tuple[str | None, object, object]:
-    """(key, value, result) of an operation on one partition as runs have them; of one with several steps, as it is."""
+    """Convert a single-partition operation to the (key, value, result) of a run. Others are unchanged."""
     asked, answered = _steps(value, f), _steps(result, f)
     if f == "send" and len(asked) == 1 and len(asked[0]) == 3:
         found = next(sent(Operation(0, "", f, None, value, result, 0, None, "ok", 0, None)))
@@ -88,13 +90,13 @@ def alone(f: str, key: str | None, value: object, result: object, group: object 
 
 
 def of_log(f: object, value: object) -> bool:
-    """Whether an operation is one on a log, by its name or by its steps."""
+    """Whether an operation is on a log, by its name or its micro-operations."""
     return f in ("send", "poll") or (f == "txn" and isinstance(value, list) and any(
         isinstance(step, list) and step != [] and step[0] in ("send", "poll") for step in value))
 
 
 def is_offset(value: object) -> TypeGuard[int]:
-    """Whether this can be the place of a record."""
+    """Whether `value` can be an offset."""
     return isinstance(value, int) and not isinstance(value, bool)
 
 

@@ -11,10 +11,10 @@ from simulator.judges.delivery.partition import Partition, Reading, Sending
 
 
 class Unread(NamedTuple):
-    """A committed record that nobody read.
+    """A committed record that was never read.
 
-    passed: a read at its offset or after it, which shows that it is lost; None where it is only unseen.
-    sibling: of an indeterminate transaction, the read of another of its records, which shows that it committed.
+    passed: a read at or after its offset, which proves it lost; None if it is only unseen.
+    sibling: for an indeterminate transaction, a read of another of its records, which proves that it committed.
     """
 
     partition: str
@@ -24,7 +24,7 @@ class Unread(NamedTuple):
 
 
 def unread(partitions: Sequence[Partition]) -> list[Unread]:
-    """Every committed record that nobody read, once each."""
+    """Every committed record that was never read, once each."""
     committed = _committed(partitions)
     return [found for partition in partitions for found in _unread(partition, committed)]
 
@@ -78,7 +78,9 @@ def _appended_later(sending: Sending, sibling: Reading, own: tuple[Sending, Read
 
 
 def _sent_after(later: Sending, sending: Sending) -> bool:
-    """Of one producer. Without an offset, an acknowledgement may precede the append (acks=0), so other producers prove nothing."""
+    """Compare two sends of one producer. Without an offset, an acknowledgement may precede the append (acks=0), so other producers prove
+    nothing.
+    """
     return later.step > sending.step if later.operation is sending.operation else later.operation.begins > _end(sending.operation)
 
 

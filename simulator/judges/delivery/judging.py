@@ -1,14 +1,12 @@
-"""Holds what clients saw of a log against five promises of delivery. What breaks one is called as in Jepsen's tests of Kafka.
+"""Checks a log's history against five delivery guarantees. Anomalies are named as in Jepsen's Kafka tests.
 
-| promise | is broken by |
-|---|---|
-| one_log | inconsistent-offsets: two records at one offset; aborted-read: a refused record was read; those of origins.py |
-| at_least_once | lost-write: a committed record was overwritten, shares its offset with another, or was passed over by all readers |
-| at_most_once | duplicate: one record at two offsets; read-twice: one group read it twice |
-| exactly_once | whatever breaks the last two |
-| in_order | nonmonotonic-poll, poll-skip: a reader went back, or left one out; nonmonotonic-send: a later record stands first |
+one_log: inconsistent-offsets (two records at one offset), aborted-read (a rejected record was read), and those of origins.py.
+at_least_once: lost-write (a committed record was overwritten, shares its offset with another, or was skipped by all consumers).
+at_most_once: duplicate (one record at two offsets), read-twice (by one consumer group).
+exactly_once: any violation of the previous two.
+in_order: nonmonotonic-poll, poll-skip (a consumer moved backwards or skipped a record), nonmonotonic-send (records were reordered).
 
-A record behind the last one that anybody read is unseen, not lost: it may still be read. So is one before the place at which reading began.
+A record after the last one read is unseen, not lost, because it may still be read. So is one before the offset at which reading began.
 """
 
 from bisect import bisect_right
@@ -64,9 +62,11 @@ UNREAD = N_("Undecided: no completed poll returned a record.")
 
 
 class Breach(NamedTuple):
-    """One thing that breaks a promise. name: of BROKEN. conflict: the operations that show it, the one at fault first.
+    """A violation of a guarantee.
 
-    template: its sentence, where that is not the one in BROKEN.
+    name: a key of VIOLATIONS.
+    conflict: the operations that prove it, the faulty one first.
+    template: its description, if that differs from the one in VIOLATIONS.
     """
 
     name: str
@@ -76,7 +76,7 @@ class Breach(NamedTuple):
 
 
 def judge(history: History, promises: Sequence[str] = PROMISES) -> list[Verdict]:
-    """A Verdict of each of `promises`; each has the number of unseen records in `more`."""
+    """A Verdict for each of `guarantees`, with the number of unseen records in `more`."""
     found = partitions(history)
     missing = unread(found)
     breaches = {promise: [(partition.name, breach) for partition in found for breach in search(partition)]
@@ -90,14 +90,14 @@ def judge(history: History, promises: Sequence[str] = PROMISES) -> list[Verdict]
 
 
 def as_queue(history: History) -> Verdict:
-    """Whether the log was a queue to its clients: all promises were kept, so each record was read once and in order."""
+    """Check whether the log behaved as a queue: all guarantees hold, so each record was read once and in order."""
     found = judge(history)
-    return replace(next((one for one in found if one.verdict == NO), found[0]), model="linearizable")
+    return replace(next((verdict for verdict in found if verdict.verdict == NO), found[0]), model="linearizable")
 
 
 def lost(history: History) -> dict[int, list[int]]:
-    """Committed records that all readers passed over, by the ids of their sends; each with the operations that show it."""
-    return {record.sending.operation.id: [one.id for one in _lost(record, record.passed).conflict]
+    """The committed records that all consumers skipped: {ID of the send: IDs of the operations that prove the loss}."""
+    return {record.sending.operation.id: [operation.id for operation in _lost(record, record.passed).conflict]
             for record in unread(partitions(history)) if record.passed is not None}
 
 
@@ -121,14 +121,14 @@ def _verdict(promise: str, breaches: list[tuple[str, Breach]], steps: int, read:
     if not breaches:
         return Verdict(promise, YES, KEPT[promise], steps=steps, more={"unseen": unseen})
     partition, first = breaches[0]
-    conflict = tuple(sorted(dict.fromkeys(one.id for one in first.conflict)))
-    same = sum(one.name == first.name for _partition, one in breaches)
+    conflict = tuple(sorted(dict.fromkeys(operation.id for operation in first.conflict)))
+    same = sum(violation.name == first.name for _partition, violation in breaches)
     return Verdict(promise, NO, first.template or BROKEN[first.name], {"partition": partition, **first.values}, key=partition,
                    conflict=conflict, steps=steps, more={"anomaly": first.name, "count": same, "unseen": unseen})
 
 
 def _lost(record: Unread, passed: Reading) -> Breach:
-    """A committed record that nobody read, although somebody read its offset or a later one."""
+    """The violation for a committed record that was never read although its offset or a later one was."""
     sending, sibling = record.sending, record.sibling
     values = {"record": sending.record, "client": passed.operation.client, "last": passed.offset}
     if sibling is not None:
@@ -163,7 +163,7 @@ def _circular(found: Sequence[Partition]) -> list[tuple[str, Breach]]:
 
 
 def _repeated(partition: Partition) -> Iterator[Breach]:
-    """A record that stands at two offsets, or that one group read twice."""
+    """Find records that appear at two offsets or that one group read twice."""
     places: dict[str, tuple[int, Operation]] = {}
     for offset, records in partition.records.items():
         for record, operation in records.items():
@@ -171,19 +171,19 @@ def _repeated(partition: Partition) -> Iterator[Breach]:
             if first != offset:
                 yield Breach("duplicate", (shown, operation), {"record": record, "first": first, "second": offset})
     before: dict[tuple[str, int, str], Reading] = {}
-    for one in partition.readings:
-        earlier = before.setdefault((one.group, one.offset, one.record), one)
-        if earlier is not one:
-            values = {"record": one.record, "first": earlier.operation.client, "second": one.operation.client}
-            yield Breach("read-twice", (earlier.operation, one.operation), values)
+    for reading in partition.readings:
+        earlier = before.setdefault((reading.group, reading.offset, reading.record), reading)
+        if earlier is not reading:
+            values = {"record": reading.record, "first": earlier.operation.client, "second": reading.operation.client}
+            yield Breach("read-twice", (earlier.operation, reading.operation), values)
 
 
 def _disagreed(partition: Partition) -> Iterator[Breach]:
-    """Two records at one offset, or a read of one that was refused or not sent yet."""
+    """Find two records at one offset, and reads of records that were rejected or not yet sent."""
     for offset, records in partition.records.items():
         if len(records) > 1:
-            (one, shown), (other, as_well) = list(records.items())[:2]
-            values = {"offset": offset, "first": shown.client, "one": one, "second": as_well.client, "other": other}
+            (record, shown), (other, as_well) = list(records.items())[:2]
+            values = {"offset": offset, "first": shown.client, "one": record, "second": as_well.client, "other": other}
             yield Breach("inconsistent-offsets", (shown, as_well), values)
     refused = _refused(partition)
     for read in partition.readings:
@@ -196,13 +196,13 @@ def _disagreed(partition: Partition) -> Iterator[Breach]:
 
 
 def _refused(partition: Partition) -> dict[str, Operation]:
-    """Records of which every sending was refused."""
-    taken = {one.record: True for one in partition.sendings if one.operation.outcome != "fail"}
-    return {one.record: one.operation for one in partition.sendings if one.record not in taken}
+    """The records whose every send failed."""
+    taken = {sending.record: True for sending in partition.sendings if sending.operation.outcome != "fail"}
+    return {sending.record: sending.operation for sending in partition.sendings if sending.record not in taken}
 
 
 def _disordered(partition: Partition) -> Iterator[Breach]:
-    """A reader that went back or left something out, or records that stand in another order than they were sent in."""
+    """Find consumers that moved backwards or skipped a record, and records that are not in send order."""
     yield from _read_in_disorder(partition)
     yield from _sent_in_disorder(partition)
 
@@ -225,41 +225,41 @@ def _read_in_disorder(partition: Partition) -> Iterator[Breach]:
 
 
 def _sent_in_disorder(partition: Partition) -> Iterator[Breach]:
-    """Of one client, in the order of its sends; of several, where one had been acknowledged before the other began.
+    """Check send order: for one producer, program order; across producers, real-time order.
 
     An indeterminate send may take effect at any later time, so only later records of its own transaction must come after it.
     """
     of_operation: dict[int, Sending] = {}
     latest: Sending | None = None
     of_client: dict[str, Sending] = {}
-    for one in sorted(_placed(partition), key=lambda one: (one.offset or 0, one.operation.begins, one.step)):
-        mine, ends = of_client.get(one.operation.client), one.operation.ends
-        sibling = of_operation.setdefault(one.operation.id, one)
-        if sibling.step > one.step:
-            yield _overtaken(one, sibling)
-        elif mine is not None and ends is not None and mine.operation.begins > one.operation.begins:
-            yield _overtaken(one, mine)
+    for send in sorted(_placed(partition), key=lambda placed: (placed.offset or 0, placed.operation.begins, placed.step)):
+        mine, ends = of_client.get(send.operation.client), send.operation.ends
+        sibling = of_operation.setdefault(send.operation.id, send)
+        if sibling.step > send.step:
+            yield _overtaken(send, sibling)
+        elif mine is not None and ends is not None and mine.operation.begins > send.operation.begins:
+            yield _overtaken(send, mine)
         elif latest is not None and ends is not None and ends < latest.operation.begins:
-            yield _overtaken(one, latest)
-        if one.step > sibling.step:
-            of_operation[one.operation.id] = one
-        if mine is None or one.operation.begins > mine.operation.begins:
-            of_client[one.operation.client] = one
-        if latest is None or one.operation.begins > latest.operation.begins:
-            latest = one
+            yield _overtaken(send, latest)
+        if send.step > sibling.step:
+            of_operation[send.operation.id] = send
+        if mine is None or send.operation.begins > mine.operation.begins:
+            of_client[send.operation.client] = send
+        if latest is None or send.operation.begins > latest.operation.begins:
+            latest = send
 
 
-def _overtaken(one: Sending, other: Sending) -> Breach:
-    values = {"one": one.record, "other": other.record, "first": other.offset, "second": one.offset}
-    return Breach("nonmonotonic-send", (one.operation, other.operation), values)
+def _overtaken(sending: Sending, other: Sending) -> Breach:
+    values = {"one": sending.record, "other": other.record, "first": other.offset, "second": sending.offset}
+    return Breach("nonmonotonic-send", (sending.operation, other.operation), values)
 
 
 def _placed(partition: Partition) -> list[Sending]:
-    """What was sent, once a record, where it was read first; where nobody read it, as its sender was told."""
-    places = {one.record: one.offset for one in reversed(partition.sendings) if one.offset is not None and one.operation.outcome == "ok"}
-    places |= {one.record: one.offset for one in reversed(partition.readings)}
-    first = {one.record: one for one in reversed(partition.sendings) if one.operation.outcome != "fail"}
-    return [one._replace(offset=places[record]) for record, one in first.items() if record in places]
+    """One send per record, with the offset at which it was first read or, if it never was, the acknowledged offset."""
+    places = {sending.record: sending.offset for sending in reversed(partition.sendings) if sending.offset is not None and sending.operation.outcome == "ok"}
+    places |= {reading.record: reading.offset for reading in reversed(partition.readings)}
+    first = {sending.record: sending for sending in reversed(partition.sendings) if sending.operation.outcome != "fail"}
+    return [send._replace(offset=places[record]) for record, send in first.items() if record in places]
 
 
 SEARCHES: dict[str, Callable[[Partition], Iterator[Breach]]] = {

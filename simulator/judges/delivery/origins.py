@@ -1,4 +1,4 @@
-"""Reads of records that were not in the log yet, or never: nobody sent them, or their transaction had not begun or not committed."""
+"""Finds reads of records that were never sent, or whose transaction had not begun or not committed."""
 
 from collections.abc import Iterator, Sequence
 
@@ -7,7 +7,7 @@ from simulator.judges.delivery.partition import Partition, Reading
 
 
 def premature(partition: Partition) -> Iterator[tuple[str, Reading, Operation | None]]:
-    """(anomaly, the read, the operation that sent the record) of each read that no earlier send explains."""
+    """Yield (anomaly, read, sending operation) for each read that no earlier send explains."""
     for reading in partition.readings:
         senders, ends = partition.senders.get(reading.record), reading.operation.ends
         if not senders:
@@ -19,7 +19,7 @@ def premature(partition: Partition) -> Iterator[tuple[str, Reading, Operation | 
 
 
 def read_cycle(partitions: Sequence[Partition]) -> list[tuple[str, Reading]]:
-    """A cycle of transactions of which each read a record of the next (G1c), as (partition, read); empty where there is none."""
+    """A cycle of transactions that each read a record of the next (G1c), as (partition, read) pairs; empty if there is none."""
     sources: dict[int, dict[int, tuple[str, Reading]]] = {}
     readers: dict[int, dict[int, None]] = {}
     for partition in partitions:

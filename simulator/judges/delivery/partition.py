@@ -10,7 +10,7 @@ from simulator.judges.delivery.deeds import MOVES, is_offset, polled, polls, sen
 
 
 class Sending(NamedTuple):
-    """A record that somebody sent; offset None where nobody was told. step: its place among the sends of its operation."""
+    """A send of a record. `offset` is None if the producer did not learn it. `step` is its index among the operation's sends."""
 
     operation: Operation
     record: str
@@ -19,7 +19,7 @@ class Sending(NamedTuple):
 
 
 class Reading(NamedTuple):
-    """A record that somebody read. group: those who read together, each record once."""
+    """A read of a record. `group` is the consumer group, which should read each record once."""
 
     operation: Operation
     group: str
@@ -28,10 +28,13 @@ class Reading(NamedTuple):
 
 
 class Partition:
-    """sendings and readings in the order in which their operations began; stretches: the readings of each client, from move to move.
+    """The sends and reads of one partition.
 
-    began: the offset at which the first reader was told to begin; None where nobody was told. What stands before it was never to be read.
-    senders: the sendings of each record. perhaps_read: records returned to an indeterminate operation, which may have consumed them.
+    sends, reads: in invocation order.
+    sessions: each client's reads, split wherever its position may have changed.
+    start_offset: the offset to which the first consumer seeked, or None. Earlier records were never meant to be read.
+    senders: the sends of each record.
+    perhaps_read: records returned to an indeterminate operation, which may have consumed them.
     """
 
     def __init__(self, name: str):
@@ -45,37 +48,37 @@ class Partition:
         self._reading: dict[str, list[Reading]] = {}
 
     def send(self, sending: Sending) -> None:
-        """A client sent this record."""
+        """Record a send."""
         self.sendings.append(sending)
         self.senders.setdefault(sending.record, []).append(sending)
 
-    def read(self, one: Operation, records: Iterable[tuple[int, str]], group: str) -> None:
-        """A client got these records."""
-        if one.client not in self._reading:
-            self._reading[one.client] = []
-            self.stretches.append(self._reading[one.client])
-        found = [Reading(one, group, record, offset) for offset, record in records]
+    def read(self, operation: Operation, records: Iterable[tuple[int, str]], group: str) -> None:
+        """Record the reads of a poll."""
+        if operation.client not in self._reading:
+            self._reading[operation.client] = []
+            self.stretches.append(self._reading[operation.client])
+        found = [Reading(operation, group, record, offset) for offset, record in records]
         self.readings += found
-        self._reading[one.client].extend(found)
+        self._reading[operation.client].extend(found)
 
     def moved(self, client: str) -> None:
-        """A client goes on elsewhere."""
+        """End a client's session, because its position may have changed."""
         self._reading.pop(client, None)
 
     def begins(self, offset: int) -> None:
-        """A client is to read from there; what others have read before says more."""
+        """Record a seek as the start offset, unless there have already been reads."""
         if self.began is None and not self.readings:
             self.began = offset
 
     @cached_property
     def records(self) -> dict[int, dict[str, Operation]]:
-        """Of each offset, the records that were seen there, each with the operation that showed it first; in order of offsets.
+        """The records seen at each offset, in offset order, each with the first operation that showed it.
 
-        Asked for once everything is gathered.
+        Cached: use it only after all operations have been added.
         """
         found: dict[int, dict[str, Operation]] = {}
-        sent = ((one.offset, one.record, one.operation) for one in self.sendings)
-        read = ((one.offset, one.record, one.operation) for one in self.readings)
+        sent = ((sending.offset, sending.record, sending.operation) for sending in self.sendings)
+        read = ((reading.offset, reading.record, reading.operation) for reading in self.readings)
         for offset, record, operation in chain(sent, read):
             if offset is not None and operation.outcome == "ok":
                 found.setdefault(offset, {}).setdefault(record, operation)
@@ -83,28 +86,28 @@ class Partition:
 
 
 def partitions(history: History) -> list[Partition]:
-    """All that clients sent to or read from, by name."""
+    """All partitions that were sent to or read from, sorted by name."""
     found: dict[str, Partition] = {}
     moves: dict[str, str] = {}  # how each client last got its partitions: assign or subscribe
-    for one in history.operations:
-        if one.f in ("assign", "subscribe"):
-            moves[one.client] = one.f
-        if one.f == "seek" and one.key is not None and is_offset(one.value) and one.value >= 0:
-            found.setdefault(one.key, Partition(one.key)).begins(one.value)
-        if one.f in MOVES or (one.outcome == "info" and polls(one)):  # an indeterminate poll may have advanced the position
+    for operation in history.operations:
+        if operation.f in ("assign", "subscribe"):
+            moves[operation.client] = operation.f
+        if operation.f == "seek" and operation.key is not None and is_offset(operation.value) and operation.value >= 0:
+            found.setdefault(operation.key, Partition(operation.key)).begins(operation.value)
+        if operation.f in MOVES or (operation.outcome == "info" and polls(operation)):  # an indeterminate poll may have advanced the position
             for partition in found.values():
-                if one.key is None or one.key == partition.name:
-                    partition.moved(one.client)
-        for step, record in enumerate(sent(one)):
-            found.setdefault(record.partition, Partition(record.partition)).send(Sending(one, record.record, record.offset, step))
-        for answer in polled(one) if one.outcome == "info" else ():
+                if operation.key is None or operation.key == partition.name:
+                    partition.moved(operation.client)
+        for step, record in enumerate(sent(operation)):
+            found.setdefault(record.partition, Partition(record.partition)).send(Sending(operation, record.record, record.offset, step))
+        for answer in polled(operation) if operation.outcome == "info" else ():
             partition = found.setdefault(answer.partition, Partition(answer.partition))
             partition.perhaps_read |= {name: True for _offset, name in answer.records}
-        for answer in polled(one) if one.outcome == "ok" else ():
-            alone = moves.get(one.client) == "assign"  # it chose its partitions itself: nobody shares the work with it
-            group = one.value if isinstance(one.value, str) else one.client if alone else ""
+        for answer in polled(operation) if operation.outcome == "ok" else ():
+            alone = moves.get(operation.client) == "assign"  # manual assignment: the client is not in a group
+            group = operation.value if isinstance(operation.value, str) else operation.client if alone else ""
             partition = found.setdefault(answer.partition, Partition(answer.partition))
-            if moves.get(one.client) == "subscribe":  # a group may have given the partition to others in between, without a word
-                partition.moved(one.client)
-            partition.read(one, answer.records, group)
+            if moves.get(operation.client) == "subscribe":  # a rebalance may have moved the partition in between, without notice
+                partition.moved(operation.client)
+            partition.read(operation, answer.records, group)
     return [found[name] for name in sorted(found)]

@@ -1,5 +1,5 @@
-"""Transactions: which isolation levels a history of them keeps, and the anomalies by their names.
+"""Checks transaction histories against isolation levels and names the anomalies.
 
-transaction.py is what is judged, observation.py says who read what from whom, dependencies.py makes a graph of that,
-ordering.py looks for an order where reads leave one open, judging.py asks every model.
+transaction.py defines the input, observation.py matches reads to writes, dependencies.py builds the dependency graph, ordering.py searches
+for a version order where reads leave it open, and judging.py checks each level.
 """

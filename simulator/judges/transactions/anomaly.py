@@ -1,7 +1,7 @@
-"""Anomalies by the names that Elle gives them (github.com/jepsen-io/elle), and the levels that each of them breaks.
+"""Anomalies, named as in Elle (github.com/jepsen-io/elle), and the isolation levels that each violates.
 
-Adya, "Weak consistency: a generalized theory and optimistic implementations for distributed transactions" (1999), has G0 to
-G2; read skew, lost update, write skew and long fork are what people call them.
+G0 to G2 are from Adya, "Weak consistency: a generalized theory and optimistic implementations for distributed transactions" (1999). Read
+skew, lost update, write skew and long fork are their common names.
 """
 
 from dataclasses import dataclass, field
@@ -9,12 +9,12 @@ from dataclasses import dataclass, field
 from simulator.engine.words import N_
 
 WW, WR, RW, RT = "ww", "wr", "rw", "rt"
-"""What leads from one transaction to a later one: it overwrote, it read, its read was overwritten, it began after the end."""
+"""Dependency types: write-write, write-read, read-write (anti-dependency) and real-time."""
 
 READ_UNCOMMITTED, READ_COMMITTED, REPEATABLE_READ = "read-uncommitted", "read-committed", "repeatable-read"
 SNAPSHOT_ISOLATION, SERIALIZABLE, STRICT_SERIALIZABLE = "snapshot-isolation", "serializable", "strict-serializable"
 MODELS = (STRICT_SERIALIZABLE, SERIALIZABLE, SNAPSHOT_ISOLATION, REPEATABLE_READ, READ_COMMITTED, READ_UNCOMMITTED)
-"""Strongest first; snapshot isolation and repeatable read imply nothing of each other."""
+"""Strongest first. Snapshot isolation and repeatable read are incomparable."""
 
 ABOVE_UNCOMMITTED = (READ_COMMITTED, REPEATABLE_READ, SNAPSHOT_ISOLATION, SERIALIZABLE, STRICT_SERIALIZABLE)
 TITLES = {
@@ -45,14 +45,16 @@ BROKEN: dict[str, tuple[str, ...]] = {
     "G2-item": (REPEATABLE_READ, SERIALIZABLE, STRICT_SERIALIZABLE),
     **{name: (STRICT_SERIALIZABLE,) for name in TITLES if name.endswith("-realtime")},
 }
-"""What each anomaly breaks. Its order is that of the names: what breaks the weakest level comes first."""
+"""The levels that each anomaly violates. Anomalies that violate the weakest level come first."""
 
 
 @dataclass(frozen=True, slots=True)
 class Link:
-    """source came before target, and the sentence says why. kind: WW, WR, RW or RT; key: None for RT.
+    """A dependency of `target` on `source`, with its explanation.
 
-    inferred: nobody saw this order of two writes, but the other one is impossible.
+    kind: WW, WR, RW or RT.
+    key: None for RT.
+    inferred: no read shows this order of two writes, but the opposite order is impossible.
     """
 
     source: int
@@ -66,10 +68,10 @@ class Link:
 
 @dataclass(frozen=True, slots=True)
 class Anomaly:
-    """One thing that went wrong: a sentence, the transactions that it is about, and the links that show it.
+    """An anomaly: its description, the transactions involved and the dependencies that prove it, which may form a cycle.
 
-    The links are a cycle where one is the reason. smallest: whether no shorter cycle of this name is in the history; False
-    where nobody looked at all of them. title: "" where that of its name in TITLES is true of it.
+    smallest: no shorter cycle of this type exists; False if the search was incomplete.
+    title: overrides the title in TITLES if not empty.
     """
 
     name: str

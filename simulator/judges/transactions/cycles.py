@@ -1,7 +1,7 @@
-"""Finds the smallest cycle of each name in the graph of dependencies.
+"""Finds the shortest cycle of each type in the dependency graph.
 
-A cycle is named after what leads on from each of its transactions (Adya, sections 4 and 5; the finer names are Elle's): writes
-alone make G0, writes and reads G1c, one overwritten read G-single, several that are apart G-nonadjacent, and two in a row G2.
+Cycles are classified by their edges (Adya, sections 4 and 5; the finer names are Elle's): only ww is G0, ww and wr is G1c, one rw is
+G-single, several non-adjacent rw is G-nonadjacent, and two adjacent rw is G2.
 """
 
 from collections import deque
@@ -16,7 +16,7 @@ from simulator.judges.transactions.transaction import Transaction
 
 
 class Shape(NamedTuple):
-    """A cycle begins with a step of kind `first`; `then` says which state each further step leads to; it may close in `closes`."""
+    """An automaton for a cycle type: the kind of the `first` edge, the transitions in `then`, and the accepting states in `closes`."""
 
     name: str
     first: str
@@ -31,11 +31,11 @@ def _any(*kinds: str) -> dict[tuple[int, str], int]:
 _APART = {(0, WW): 1, (0, WR): 1, (1, WW): 1, (1, WR): 1, (1, RW): 2, (2, WW): 3, (2, WR): 3, (3, WW): 3, (3, WR): 3, (3, RW): 2}
 _BESIDE = {(0, RW): 1, (1, RW): 1, (1, WR): 1, (1, WW): 1}
 DIRTY = (Shape("G0", WW, _any(WW), (0,)), Shape("G1c", WR, _any(WW, WR), (0,)))
-"""What committed reads do not allow."""
+"""Cycles that read committed forbids."""
 APART = (Shape("G-single-item", RW, _any(WW, WR), (0,)), Shape("G-nonadjacent-item", RW, _APART, (3,)))
-"""What snapshots do not allow."""
+"""Cycles that snapshot isolation forbids."""
 BESIDE = (Shape("G2-item", RW, _BESIDE, (1,)),)
-"""What snapshots allow, but no order of transactions."""
+"""Cycles that snapshot isolation allows but serializability forbids."""
 SKEWED = (*APART, *BESIDE)
 REAL_TIME = (
     Shape("G0-realtime", WW, _any(WW, RT), (0,)), Shape("G1c-realtime", WR, _any(WW, WR, RT), (0,)),
@@ -45,14 +45,14 @@ REAL_TIME = (
 
 
 DEPTHS = (1, 2, 4, 16, 10**9)
-"""How many steps after the first are tried, one after the other."""
+"""Iterative deepening: the limits on the number of edges after the first."""
 FIRSTS_AT_MOST = 200_000
-"""So many steps are tried as the first of a cycle."""
+"""The number of edges that are tried as the first of a cycle."""
 RANKS = {WW: 0, WR: 1, RW: 2, RT: 3}
 
 
 class Cycle(NamedTuple):
-    """edges: from transaction to transaction, joints left out. smallest: whether all were looked at."""
+    """A cycle. `edges` connect transactions, without junctions. `smallest` is True if the search was exhaustive."""
 
     name: str
     edges: tuple[Edge, ...]
@@ -60,18 +60,18 @@ class Cycle(NamedTuple):
 
 
 Came = dict[tuple[int, int], tuple[int, int, Edge] | None]
-"""For each node and state that was reached: the one before, and the edge that led on."""
+"""For each (node, state) reached: the previous node and state, and the edge taken."""
 
 
 class Graph:
-    """Edges that can be walked. Nodes after the transactions are joints."""
+    """Adjacency lists of the dependency graph. Nodes numbered after the transactions are junctions."""
 
     def __init__(self, edges: Iterable[Edge], size: int, transactions: Sequence[Transaction]):
         self.transactions = transactions
         self.count = len(transactions)
         self.after: list[list[Edge]] = [[] for _ in range(size)]
         self.first: dict[tuple[int, int], Edge] = {}
-        """Of several edges between the same two, the one that counts."""
+        """The highest-ranking edge between each pair of nodes."""
         for edge in edges:
             before = self.first.get(edge[:2])
             if before is None or RANKS[edge.kind] < RANKS[before.kind]:
@@ -80,7 +80,7 @@ class Graph:
             self.after[edge.source].append(edge)
 
     def steps(self, source: int) -> Iterator[Edge]:
-        """From a transaction to others, over joints."""
+        """The edges from a transaction to other transactions, following junctions."""
         for edge in self.after[source]:
             if edge.target < self.count:
                 yield edge
@@ -89,12 +89,12 @@ class Graph:
                             if (source, further.target) not in self.first)
 
     def smallest(self, shape: Shape, budget: Budget) -> Cycle | None:
-        """The smallest cycle of a shape; None where there is none, or none was found within the budget."""
+        """The shortest cycle of a shape; None if none exists or the budget ran out first."""
         parts = self._parts({shape.first: True} | {kind: True for _state, kind in shape.then})
         steps = (edge for source in range(self.count) if parts[source] >= 0 for edge in self.steps(source))
         firsts = list(islice((edge for edge in steps if edge.kind == shape.first and parts[edge.target] == parts[edge.source]
                               and edge.target != edge.source), FIRSTS_AT_MOST))
-        for depth in DEPTHS:  # short ones are soon found, or soon excluded
+        for depth in DEPTHS:  # short cycles are quickly found or ruled out
             best: tuple[Edge, ...] | None = None
             most = depth
             for edge in firsts:
@@ -110,9 +110,9 @@ class Graph:
         return None
 
     def _closed(self, shape: Shape, first: Edge, parts: list[int], most: int, budget: Budget) -> tuple[Edge, ...] | None:
-        """The shortest way back to where `first` began, with at most so many steps, and `first` before it.
+        """The shortest cycle that starts with `first` and has at most `most` further edges.
 
-        A step into a joint counts, the one out of it does not.
+        An edge into a junction counts towards the length, and the edge out of it does not.
         """
         source, start = first.source, first.target
         came: Came = {}
@@ -146,13 +146,13 @@ class Graph:
                     queue.append((target, after, length + 1, (node, state, edge)))
         return None
 
-    def _ended(self, one: int, other: int) -> bool:
-        """Whether one transaction had ended before the other began."""
-        ends = self.transactions[one].ends
+    def _ended(self, first: int, other: int) -> bool:
+        """Whether `first` completed before `other` began."""
+        ends = self.transactions[first].ends
         return ends is not None and ends < self.transactions[other].begins
 
     def _before(self, came: Came, node: int, state: int) -> int:
-        """The transaction from which the way led to a joint."""
+        """The transaction from which the path entered a junction."""
         while node >= self.count:
             at = came[node, state]
             assert at is not None, "a way begins at a transaction"
@@ -169,7 +169,7 @@ class Graph:
         return way[::-1]
 
     def _cycle(self, way: tuple[Edge, ...]) -> tuple[Edge, ...] | None:
-        """Without joints; None where a transaction stands in it twice."""
+        """The path without junctions; None if it visits a transaction twice."""
         edges: list[Edge] = []
         for edge in way:
             if edge.source < self.count:
@@ -181,7 +181,7 @@ class Graph:
         return tuple(edges)
 
     def _parts(self, kinds: dict[str, bool]) -> list[int]:
-        """For each node, the number of its strongly connected part (Tarjan, 1972), -1 where that is the node alone."""
+        """The strongly connected component of each node (Tarjan, 1972); -1 for a singleton."""
         size = len(self.after)
         found, low, parts = [0] * size, [0] * size, [-1] * size
         open_ = [False] * size

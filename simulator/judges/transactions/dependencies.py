@@ -1,7 +1,7 @@
-"""The graph of who must come before whom, as far as reads show it: Adya's direct serialization graph.
+"""Adya's direct serialization graph, as far as the reads determine it.
 
-Its nodes are transactions, by their place, and joints behind them: many readers of a version come before many later
-writers, and many ended transactions before many later ones. With joints the graph stays as small as the history.
+Its nodes are transactions, by index, followed by junctions. A junction stands for a many-to-many dependency: the readers of a version
+precede its later writers, and completed transactions precede later ones. This keeps the graph linear in the size of the history.
 """
 
 from collections.abc import Iterator
@@ -13,7 +13,7 @@ from simulator.judges.transactions.observed import INITIAL, Observed, Versions
 
 
 class Edge(NamedTuple):
-    """From a transaction or joint to another. kind, key: see anomaly.Link; an edge out of a joint is of the kind that led there."""
+    """An edge between transactions or junctions; see anomaly.Link. An edge out of a junction has the kind of the edges into it."""
 
     source: int
     target: int
@@ -22,10 +22,12 @@ class Edge(NamedTuple):
 
 
 class Dependencies:
-    """edges: what holds whatever the order of free versions is.
+    """The dependency graph.
 
-    joints: {(key, writer): the joint behind the readers of a version}; updaters: {(key, writer): readers of the version that
-    write the key themselves, and so have no joint, which they would be in front of and behind}.
+    edges: dependencies that hold for any order of the unordered versions.
+    junctions: {(key, writer): the junction after the readers of that version}.
+    updaters: {(key, writer): readers of that version that also write the key}. They bypass the junction, which they would both precede and
+    follow.
     """
 
     def __init__(self, observed: Observed):
@@ -35,12 +37,12 @@ class Dependencies:
         self.joints: dict[tuple[str, int], int] = {}
         self.updaters: dict[tuple[str, int], list[int]] = {}
         self.writes: dict[int, dict[str, bool]] = {}
-        """By place, the keys of which a transaction wrote a version that is free."""
+        """By transaction index, the keys of which it wrote an unordered version."""
         for versions in observed.versions.values():
             self._add(versions)
 
     def joint(self) -> int:
-        """A new one."""
+        """Allocate a junction."""
         self.size += 1
         return self.size - 1
 
@@ -67,17 +69,17 @@ class Dependencies:
             self.edges += self.overwriting(key, last, target)
 
     def _join(self, key: str, writer: int, readers: list[int], writing: dict[int, None]) -> None:
-        """Put a joint behind the readers of a version that may be overwritten by several."""
+        """Add a junction after the readers of a version that has several possible successors."""
         plain = [reader for reader in readers if reader not in writing]
         if plain:
             self.joints[key, writer] = self.joint()
             self.edges += [Edge(reader, self.joints[key, writer], RW, key) for reader in plain]
         updaters = [reader for reader in readers if reader in writing]
         if updaters:
-            self.updaters[key, writer] = updaters[:2]  # two are one too many already
+            self.updaters[key, writer] = updaters[:2]  # two already prove a lost update
 
     def overwriting(self, key: str, writer: int, target: int) -> Iterator[Edge]:
-        """What follows for the readers of a version if `target` overwrites it."""
+        """The anti-dependencies from the readers of a version to `target`, which overwrites it."""
         joint = self.joints.get((key, writer))
         if joint is not None:
             yield Edge(joint, target, RW, key)
@@ -86,20 +88,20 @@ class Dependencies:
                 yield Edge(reader, target, RW, key)
 
     def before(self, writer: int, other: int) -> Iterator[Edge]:
-        """What follows if the free versions of `writer` come before those of `other`."""
+        """The edges implied by ordering the unordered versions of `writer` before those of `other`."""
         shared = [key for key in self.writes[writer] if key in self.writes[other]]
         yield Edge(writer, other, WW, shared[0])
         for key in shared:
             yield from self.overwriting(key, writer, other)
 
     def real_time(self) -> tuple[list[Edge], int]:
-        """Edges from what ended to what began later, and how many nodes there are with their joints."""
+        """The real-time edges, and the node count including their junctions."""
         moments = []
-        for place, one in enumerate(self.observed.transactions):
+        for place, transaction in enumerate(self.observed.transactions):
             if self.observed.committed[place]:
-                moments.append((one.begins, True, place))
-                if one.ends is not None:
-                    moments.append((one.ends, False, place))
+                moments.append((transaction.begins, True, place))
+                if transaction.ends is not None:
+                    moments.append((transaction.ends, False, place))
         edges: list[Edge] = []
         gate, passed, size = INITIAL, True, self.size
         for _at, begins, place in sorted(moments):

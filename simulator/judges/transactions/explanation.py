@@ -1,4 +1,4 @@
-"""Names what went wrong between transactions, each with the smallest cycle that shows it."""
+"""Names the anomalies of a history, each with the shortest cycle that proves it."""
 
 from collections.abc import Sequence
 from itertools import pairwise
@@ -12,11 +12,11 @@ from simulator.judges.transactions.ordering import Ordered, Pair
 from simulator.judges.transactions.telling import anomaly
 
 CYCLE_STEPS = 300_000
-"""What looking for the smallest cycle of one name may cost: some seconds."""
+"""The search budget for the shortest cycle of one type: a few seconds."""
 
 
 class Explanation:
-    """anomalies: all that are known so far."""
+    """Collects the anomalies found so far in `anomalies`."""
 
     def __init__(self, dependencies: Dependencies):
         self.dependencies, self.observed = dependencies, dependencies.observed
@@ -25,10 +25,10 @@ class Explanation:
         self._find(SKEWED, self._updating())
 
     def add(self, shapes: Sequence[Shape], found: Ordered, weaker: Sequence[int], more: Sequence[Edge] = (), size: int = 0) -> None:
-        """Find a cycle that is there whichever order the free versions have, after a search `found` that no order will do.
+        """Find a cycle that exists under every version order, after the search `found` that no order works.
 
-        First with what is certain, then with what the search settled, then with an order of transactions that explains a
-        `weaker` model. more, size: further edges, and how many nodes there are with theirs.
+        It tries the certain edges, then those that the search settled, then a transaction order that satisfies a `weaker` model. `more`
+        holds extra edges and `size` the node count including theirs.
         """
         edges = [*self._updating(), *more]
         if more and self._find(shapes, edges, size):
@@ -45,37 +45,37 @@ class Explanation:
         self._find(shapes, [*self.dependencies.edges, *more], size, pairs)
 
     def _updating(self) -> list[Edge]:
-        """The edges that are certain, where who read a version and replaced it wrote first.
+        """The certain edges, ordering a transaction that read and replaced a version before the key's other writers.
 
-        Nobody else's write of that key can have come between, unless an update was lost.
+        No other write of that key can come in between, unless an update was lost.
         """
         writes = self.dependencies.writes
         return [edge._replace(kind=WW) if edge.kind == RW and all(edge.key in writes.get(place, ()) for place in edge[:2]) else edge
                 for edge in self.dependencies.edges]
 
     def _find(self, shapes: Sequence[Shape], edges: Sequence[Edge], size: int = 0, inferred: Sequence[Pair] = ()) -> bool:
-        """Note the smallest cycle of each shape. Whether there was one.
+        """Record the shortest cycle of each shape, and return whether there was any.
 
-        inferred: writers in an order that nobody saw. With them, only the smallest cycle of all is worth telling.
+        `inferred` holds writer orders that no read shows. With those, only the shortest cycle overall is reported.
         """
         further = [edge for pair in inferred for edge in self.dependencies.before(*pair)]
         graph = Graph([*edges, *further], size or self.dependencies.size, self.observed.transactions)
         found = [cycle for shape in shapes if (cycle := graph.smallest(shape, Budget(CYCLE_STEPS))) is not None]
         if inferred:
             found = sorted(found, key=lambda cycle: len(cycle.edges))[:1]
-        known = {one.name: True for one in self.anomalies}
+        known = {known_anomaly.name: True for known_anomaly in self.anomalies}
         pairs = dict.fromkeys(inferred, True)
         self.anomalies += [anomaly(self.observed, cycle, pairs) for cycle in found if cycle.name not in known]
         return bool(found)
 
     def _lost_updates(self) -> list[Anomaly]:
-        """Of some keys, the first version that two transactions read and then replaced."""
+        """For a limited number of keys, the first version that two transactions both read and then replaced."""
         found: dict[str, Anomaly] = {}
         for (key, _value, _length), updaters in self.observed.updated.items():
             if len(updaters) > 1:
                 self.observed.counts["lost-update"] += len(updaters) - 1
                 if key not in found and len(found) < SHOWN:
-                    one, other = updaters[:2]
-                    edges = (Edge(one, other, RW, key), Edge(other, one, RW, key))
+                    first, other = updaters[:2]
+                    edges = (Edge(first, other, RW, key), Edge(other, first, RW, key))
                     found[key] = anomaly(self.observed, Cycle("lost-update", edges, True), {})
         return list(found.values())

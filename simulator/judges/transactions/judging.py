@@ -1,7 +1,7 @@
-"""Holds a history of transactions against every isolation level, and names what went wrong.
+"""Checks a transaction history against every isolation level and names the anomalies.
 
-A total order that keeps real time explains every level at once. Where there is none, weaker ones are looked for: any total
-order, then one of moments to read and to write. What breaks a weaker level breaks the stronger ones.
+A total order that respects real time satisfies all levels at once. Failing that, the checker looks for any total order, and then for an
+order of snapshot and commit points. A violation of a weaker level also violates the stronger ones.
 """
 
 from collections.abc import Sequence
@@ -31,7 +31,7 @@ from simulator.judges.transactions.replay import replay
 from simulator.judges.transactions.transaction import transactions
 
 STEPS = 200_000
-"""What a search may cost before the answer is "unknown": some seconds."""
+"""The search budget before the verdict is "unknown": a few seconds."""
 
 EXPLAINED = {
     STRICT_SERIALIZABLE: N_("A serial order of the transactions explains every read and respects real time."),
@@ -46,7 +46,7 @@ EXPLAINED = {
 
 @dataclass(frozen=True)
 class Judged:
-    """verdicts: strongest model first. anomalies: what breaks the weakest model first. counts: how often some of them were found."""
+    """The verdicts (strongest level first), the anomalies (weakest violated level first) and occurrence counts for some of them."""
 
     verdicts: list[Verdict]
     anomalies: list[Anomaly]
@@ -54,7 +54,7 @@ class Judged:
 
 
 def judge(history: History, models: Sequence[str] = MODELS, steps: int = STEPS) -> Judged:
-    """A Verdict of each of `models`, and the anomalies. Ids are those of the history's operations."""
+    """A Verdict for each of `models`, and the anomalies. IDs are those of the history's operations."""
     listed, strange = transactions(history)
     if strange:
         return _unjudged(models, N_("These operation types cannot be checked: {kinds}."), {"kinds": ", ".join(strange[:5])})
@@ -69,9 +69,11 @@ def _unjudged(models: Sequence[str], template: str, values: dict[str, object]) -
 
 
 class _Judge:
-    """One judgement. answers: yes, no or unknown of each model; orders: the places of transactions in an order that explains it.
+    """The state of one check.
 
-    played: those orders that were found by playing all transactions, which needs no values of their own.
+    answers: yes, no or unknown for each model.
+    orders: for each model, transaction indices in an order that satisfies it.
+    replayed: the orders found by replaying all transactions, which does not require unique values.
     """
 
     def __init__(self, observed: Observed, steps: int, initial: object):
@@ -84,19 +86,19 @@ class _Judge:
 
     def judged(self, models: Sequence[str]) -> Judged:
         """See judge."""
-        for one in self.explanation.anomalies:
-            self.answers |= dict.fromkeys(BROKEN[one.name], NO)
+        for anomaly in self.explanation.anomalies:
+            self.answers |= dict.fromkeys(BROKEN[anomaly.name], NO)
         self._search()
         if self.observed.repeated is not None:
             self._replay()
         ranks = {name: rank for rank, name in enumerate(BROKEN)}
-        self.explanation.anomalies.sort(key=lambda one: (ranks[one.name], len(one.links)))
-        ids = [one.id for one in self.observed.transactions]
-        anomalies = [_with_ids(one, ids) for one in self.explanation.anomalies]
+        self.explanation.anomalies.sort(key=lambda candidate: (ranks[candidate.name], len(candidate.links)))
+        ids = [transaction.id for transaction in self.observed.transactions]
+        anomalies = [_with_ids(found, ids) for found in self.explanation.anomalies]
         return Judged([self._verdict(model, anomalies, ids) for model in MODELS if model in models], anomalies, dict(self.observed.counts))
 
     def _search(self) -> None:
-        """Look for orders, the strictest first; each that is found explains the weaker models too."""
+        """Search for orders, strictest model first. An order that is found also satisfies the weaker models."""
         real_time, size = self.dependencies.real_time()
         strict = self._try(STRICT_SERIALIZABLE, MODELS, real_time, size)
         serial = self._try(SERIALIZABLE, MODELS[1:])
@@ -121,7 +123,7 @@ class _Judge:
             self.answers[STRICT_SERIALIZABLE] = NO
 
     def _replay(self) -> None:
-        """Where values repeat, the graph only shows what is broken; what holds is found by playing the transactions."""
+        """With repeated values the graph can only prove violations, so confirm the remaining models by replay."""
         for model, weaker in ((STRICT_SERIALIZABLE, MODELS), (SERIALIZABLE, MODELS[1:])):
             if self.answers[model] == YES:
                 budget = Budget(self.steps // 4)
@@ -135,7 +137,7 @@ class _Judge:
                     self.answers[model] = NO
 
     def _try(self, model: str, explained: Sequence[str], more: Sequence[Edge] = (), size: int = 0) -> Ordered | None:
-        """Look for the order that a model asks for, unless its verdict is known. What was found, where there is no such order."""
+        """Search for an order for `model`, unless its verdict is known. Returns the search result only if no order exists."""
         if model in self.answers:
             return None
         budget = Budget(self.steps)
@@ -144,10 +146,10 @@ class _Judge:
         if found.order is None:
             self.answers[model] = NO if found.known else UNKNOWN
             return found if found.known else None
-        for one in explained:
-            if self.answers.setdefault(one, YES) in (YES, UNKNOWN):
-                self.answers[one] = YES
-                self.orders.setdefault(one, tuple(found.order))
+        for implied in explained:
+            if self.answers.setdefault(implied, YES) in (YES, UNKNOWN):
+                self.answers[implied] = YES
+                self.orders.setdefault(implied, tuple(found.order))
         return None
 
     def _verdict(self, model: str, anomalies: Sequence[Anomaly], ids: Sequence[int]) -> Verdict:
@@ -159,7 +161,7 @@ class _Judge:
         if answer == UNKNOWN:
             template = N_("Undecided: after {steps:,} steps, the checker had neither found a valid order nor ruled one out.")
             return Verdict(model, UNKNOWN, template, {"steps": self.taken}, steps=self.taken)
-        broken = next((one for one in anomalies if model in BROKEN[one.name]), None)
+        broken = next((anomaly for anomaly in anomalies if model in BROKEN[anomaly.name]), None)
         if broken is None:
             template = (N_("No serial order of the transactions explains every read and respects real time.")
                         if model == STRICT_SERIALIZABLE
@@ -169,7 +171,7 @@ class _Judge:
                        more={"anomaly": broken.name})
 
     def _hidden(self, model: str) -> Verdict | None:
-        """Unknown, where a read fits several writes, or where people differ on whether such a history keeps a model."""
+        """An "unknown" verdict if a read matches several writes, or if definitions of the model disagree about this history."""
         if self.observed.repeated is not None and model not in self.played:
             key, value = self.observed.repeated
             template = N_("Undecided: {value} was written to {key} more than once, so a read of it cannot be matched to a write.")
@@ -181,7 +183,7 @@ class _Judge:
         return None
 
 
-def _with_ids(one: Anomaly, ids: Sequence[int]) -> Anomaly:
-    """With the ids of transactions instead of their places."""
-    links = tuple(replace(link, source=ids[link.source], target=ids[link.target]) for link in one.links)
-    return replace(one, concerned=tuple(ids[place] for place in one.concerned), links=links)
+def _with_ids(anomaly: Anomaly, ids: Sequence[int]) -> Anomaly:
+    """Replace transaction indices with IDs."""
+    links = tuple(replace(link, source=ids[link.source], target=ids[link.target]) for link in anomaly.links)
+    return replace(anomaly, concerned=tuple(ids[place] for place in anomaly.concerned), links=links)

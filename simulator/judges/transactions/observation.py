@@ -1,7 +1,7 @@
-"""Follows every transaction: what it read of others, and whether it agrees with itself.
+"""Walks each transaction to find the versions that it read and to check its internal consistency.
 
-A read counts as one of somebody else's version, without what the transaction had itself written to the key by then. The order
-of a list's elements is that of the whole list.
+A read observes another transaction's version once the reader's own earlier writes to the key are removed. Element order is taken from the
+whole list.
 """
 
 from collections.abc import Sequence
@@ -16,16 +16,16 @@ LONG = 60
 
 
 def observe(transactions: Sequence[Transaction], initial: object = None) -> Observed:
-    """What the reads of committed transactions tell. initial: what registers hold at first."""
-    found = Observed(transactions, [one.outcome == "ok" for one in transactions])
+    """Analyse the reads of committed transactions. `initial` is the initial value of registers."""
+    found = Observed(transactions, [transaction.outcome == "ok" for transaction in transactions])
     keys = _written(found)
     for key in keys.values():
         if initial is not None and not key.lists:
             key.several |= {named(initial): True} if named(initial) in key.writers else {}
             key.writers.setdefault(named(initial), INITIAL)
-    for place, one in enumerate(transactions):
-        if one.outcome == "ok":
-            _Walk(found, keys, place, initial).follow(one)
+    for place, transaction in enumerate(transactions):
+        if transaction.outcome == "ok":
+            _Walk(found, keys, place, initial).follow(transaction)
     for name, key in keys.items():
         found.versions[name] = versions(found, key)
     for name, key in keys.items():
@@ -37,11 +37,11 @@ def observe(transactions: Sequence[Transaction], initial: object = None) -> Obse
 
 
 def _written(found: Observed) -> dict[str, Key]:
-    """All keys, and who wrote what."""
+    """All written keys, with the writer of each value."""
     keys: dict[str, Key] = {}
     mixed: dict[str, bool] = {}
-    for place, one in enumerate(found.transactions):
-        for f, name, value in one.steps:
+    for place, transaction in enumerate(found.transactions):
+        for f, name, value in transaction.steps:
             if f == READ:
                 continue
             key = keys.get(name)
@@ -55,11 +55,11 @@ def _written(found: Observed) -> dict[str, Key]:
 
 
 def _write(found: Observed, key: Key, place: int, value: Name) -> None:
-    """Note that a transaction wrote `value`. An aborted one counts only where nobody else wrote the same."""
+    """Record that a transaction wrote `value`. An aborted one counts only if no other wrote the same value."""
     before, previous = key.writers.get(value), key.last.get(place)
     key.last[place] = value
     if before is None or (before != place and found.transactions[before].outcome == "fail"):
-        key.writers.pop(value, None)  # so that values stand in the order in which they were written
+        key.writers.pop(value, None)  # keeps the values in write order
         key.writers[value] = place
         key.previous.pop(value, None)
         if previous is not None:
@@ -69,19 +69,19 @@ def _write(found: Observed, key: Key, place: int, value: Name) -> None:
 
 
 class _Walk:
-    """Through one transaction. By key, own: what it wrote so far; first: what others had left there; last: what was read last."""
+    """A walk through one transaction. By key, `own` holds its writes so far, `first` the external version and `last` the latest read."""
 
     def __init__(self, found: Observed, keys: dict[str, Key], place: int, initial: object):
         self.found, self.keys, self.place = found, keys, place
         self.silent = initial is not None
-        """Whether a null says nothing, for the register never holds it."""
+        """Whether a read of null is uninformative, because the register never holds null."""
         self.own: dict[str, list[Name]] = {}
         self.first: dict[str, list[Name]] = {}
         self.last: dict[str, list[Name]] = {}
 
-    def follow(self, one: Transaction) -> None:
-        """Note everything that it read."""
-        for step in one.steps:
+    def follow(self, transaction: Transaction) -> None:
+        """Record all reads of the transaction."""
+        for step in transaction.steps:
             if step.f == READ:
                 self._read(step)
                 continue
@@ -101,7 +101,7 @@ class _Walk:
             key = self.keys[step.key] = Key(step.key, isinstance(value, list))
         if value is None and self.silent and not key.lists:
             return
-        told = [named(one) for one in value] if key.lists and isinstance(value, list) else [] if value is None else [named(value)]
+        told = [named(element) for element in value] if key.lists and isinstance(value, list) else [] if value is None else [named(value)]
         there = self._of_others(key, step, told)
         if there is not None and told != self.last.get(key.name):
             self.first.setdefault(key.name, there)
@@ -109,7 +109,7 @@ class _Walk:
             key.reads.append((self.place, told, len(there)))
 
     def _of_others(self, key: Key, step: Step, told: list[Name]) -> list[Name] | None:
-        """What others had left there; None where the transaction saw its own value alone. Notes where it contradicts itself."""
+        """The part of a read that other transactions wrote; None if it saw only its own write. Records internal inconsistencies."""
         own, before = self.own.get(key.name), self.first.get(key.name)
         text = str(named(step.value))
         values: dict[str, object] = {"who": self.found.called(self.place), "key": key.name,

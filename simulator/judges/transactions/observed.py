@@ -1,4 +1,4 @@
-"""What reads tell of a history: the versions of every key, and the anomalies that were seen on the way."""
+"""The facts derived from reads: the versions of each key, and the anomalies found along the way."""
 
 from collections import defaultdict
 from collections.abc import Sequence
@@ -8,18 +8,20 @@ from simulator.judges.transactions.anomaly import Anomaly, Link
 from simulator.judges.transactions.transaction import Name, Transaction
 
 INITIAL = -1
-"""Stands for a writer: what is there before anybody writes."""
+"""The pseudo-writer of the initial state."""
 SHOWN = 5
-"""So many anomalies of one name are kept."""
+"""The number of anomalies kept per type."""
 
 
 @dataclass
 class Versions:
-    """The versions of one key, each by the place of the transaction that wrote it.
+    """The versions of one key, each identified by the index of its writer.
 
-    chain: those whose order the reads show, first one first. free: those that come after all of the chain, in an order
-    that nobody saw. readers: {writer: who read its version}. shown: of a list, the longest that was read, as far as
-    no other read contradicts it. writers: who wrote each value.
+    writers: the writer of each value.
+    chain: the versions whose order the reads show, oldest first.
+    unordered: versions that follow the whole chain in an unknown order.
+    readers: {writer: the readers of its version}.
+    shown: for a list, the longest one read, up to the first element that another read contradicts.
     """
 
     key: str
@@ -32,10 +34,14 @@ class Versions:
 
 @dataclass
 class Key:
-    """What was done to one key. lists: whether it is appended to.
+    """The operations on one key.
 
-    writers: who wrote each value; last: the last value that each transaction wrote; several: values that were written more
-    than once. reads: (reader, what it read, how much of that others had written). previous: by value, what its writer wrote before it.
+    is_list: whether the key is appended to.
+    writers: the writer of each value.
+    last: the last value that each transaction wrote.
+    duplicates: values that were written more than once.
+    reads: (reader, elements read, the number of them that others wrote).
+    previous: for each value, its writer's previous write.
     """
 
     name: str
@@ -49,11 +55,14 @@ class Key:
 
 @dataclass
 class Observed:
-    """committed: by place, whether a transaction counts; one with an unknown end does if somebody read what it wrote.
+    """The facts derived from the reads of a history.
 
-    counts: how often each anomaly of `anomalies` was found. repeated: (key, value) that several wrote, so that nobody knows
-    whom a read of it saw. mixed: keys that are written and appended to. unseen: (transaction, key) that did not read its own
-    write. updated: {(key, value, length): who read that version and wrote the next one}.
+    committed: by index. An indeterminate transaction counts as committed if one of its writes was read.
+    counts: the occurrences of each anomaly type.
+    repeated: a (key, value) with several writers, so that a read of it is ambiguous.
+    mixed: keys with both writes and appends.
+    unseen: (transaction, key) pairs where the transaction did not read its own write.
+    updated: {(key, value, length): the transactions that read this version and wrote the next}.
     """
 
     transactions: Sequence[Transaction]
@@ -67,11 +76,11 @@ class Observed:
     updated: dict[tuple[str, Name, int], list[int]] = field(default_factory=lambda: defaultdict(list))
 
     def note(self, name: str, template: str, values: dict[str, object], concerned: tuple[int, ...], links: tuple[Link, ...] = ()) -> None:
-        """Keep an anomaly, or count it where there are enough of its name."""
+        """Count an anomaly, and keep it unless enough of its type are kept already."""
         self.counts[name] += 1
         if self.counts[name] <= SHOWN:
             self.anomalies.append(Anomaly(name, template, values, concerned, links))
 
     def called(self, place: int) -> str:
-        """What a transaction is called in sentences."""
+        """The display name of a transaction."""
         return f"T{self.transactions[place].id}"

@@ -1,13 +1,12 @@
-"""Looks for an order of all transactions that explains every read, where the reads leave the order of some versions open.
+"""Searches for a transaction order that explains every read when the reads leave the version order open.
 
-Papadimitriou ("The serializability of concurrent database updates", JACM 26(4), 1979) showed that this is hard: for two
-writers of a key, either comes first, and each choice puts readers in their place. So it is a search. What is certain is in a
-graph that is kept in topological order (Pearce and Kelly, "A dynamic topological sort algorithm for directed acyclic
-graphs", JEA 11, 2006); choices are made only where that order contradicts a read, as the times suggest; and where a choice
-closes a cycle, the search goes back to the last choice that is part of the reason.
+The problem is NP-complete (Papadimitriou, "The serializability of concurrent database updates", JACM 26(4), 1979): either of two writers
+of a key may come first, and each choice constrains the readers. The certain edges form a graph that is kept in topological order (Pearce
+and Kelly, "A dynamic topological sort algorithm for directed acyclic graphs", JEA 11, 2006). A choice is made only where that order
+contradicts a read, guided by timestamps. If it closes a cycle, the search backjumps to the latest choice involved.
 
-Under snapshot isolation a transaction has two points, where it reads and where it writes (Cerone and Gotsman, "Analysing
-snapshot isolation", JACM 65(2), 2018). Elsewhere they are one.
+Under snapshot isolation a transaction has separate read and write points (Cerone and Gotsman, "Analysing snapshot isolation", JACM 65(2),
+2018). For other models they coincide.
 """
 
 from collections import deque
@@ -21,15 +20,17 @@ from simulator.judges.transactions.dependencies import Dependencies, Edge
 from simulator.judges.transactions.transaction import Transaction
 
 Pair = tuple[int, int]
-"""A choice: the free versions of the first come before those of the second."""
+"""A choice: the unordered versions of the first writer precede those of the second."""
 
 
 @dataclass(frozen=True)
 class Ordered:
-    """order: places of transactions as they commit; None where there is no such order.
+    """The result of a search.
 
-    known: False where the budget was used up. settled: pairs of writers whose order cannot be the other one, whatever else is
-    chosen; contradiction: a pair that can have neither order beside them.
+    order: transaction indices in commit order; None if no order was found.
+    known: False if the budget ran out.
+    settled: writer pairs whose order is forced regardless of other choices.
+    contradiction: a pair that can have neither order, given `settled`.
     """
 
     order: list[int] | None
@@ -39,21 +40,21 @@ class Ordered:
 
 
 def committed(dependencies: Dependencies) -> list[int]:
-    """An order that keeps every write and read where it is known, near the times; none where writes and reads make a circle."""
+    """An order that respects all ww and wr edges and stays close to the timestamps; empty if those edges form a cycle."""
     transactions = dependencies.observed.transactions
     after: list[list[int]] = [[] for _ in transactions]
     for edge in dependencies.edges:
         if edge.kind != RW:
             after[edge.source].append(edge.target)
-    return _topological(after, [float(_late(one)) for one in transactions]) or []
+    return _topological(after, [float(_late(transaction)) for transaction in transactions]) or []
 
 
-def _late(one: Transaction) -> int:
-    return one.begins if one.ends is None else one.ends
+def _late(transaction: Transaction) -> int:
+    return transaction.begins if transaction.ends is None else transaction.ends
 
 
 def _topological(after: list[list[int]], times: list[float]) -> list[int] | None:
-    """Nodes so that each comes before those `after` it, else by their times (0: that of the one before); None where there is a cycle."""
+    """Sort topologically, breaking ties by time (0 inherits the predecessor's time). None if there is a cycle."""
     waiting = [0] * len(after)
     for targets in after:
         for target in targets:
@@ -72,11 +73,11 @@ def _topological(after: list[list[int]], times: list[float]) -> list[int] | None
 
 
 class _Exhausted(Exception):
-    """The budget is used up."""
+    """The budget ran out."""
 
 
 def order(dependencies: Dependencies, more: Iterable[Edge], size: int, budget: Budget, snapshots: bool = False) -> Ordered:
-    """Look for an order. more, size: further edges, and how many nodes there are with theirs."""
+    """Search for an order. `more` holds extra edges and `size` the node count including theirs."""
     return _Search(dependencies, more, size, budget, snapshots).run()
 
 
@@ -89,7 +90,7 @@ class _Impossible(Exception):
 
 
 class _Search:
-    """Nodes are points. position: of each point in the order; after, before: edges with the choice that they follow from."""
+    """The search over read and write points. `position` is the current order; `after` holds each edge with the choice that implies it."""
 
     def __init__(self, dependencies: Dependencies, more: Iterable[Edge], size: int, budget: Budget, snapshots: bool):
         self.dependencies, self.budget = dependencies, budget
@@ -133,18 +134,18 @@ class _Search:
         return Ordered([place for place in places if self.dependencies.observed.committed[place]])
 
     def _sorted(self) -> bool:
-        """Put all points in an order that keeps every edge, near the times of the transactions; False where there is none."""
+        """Compute the initial topological order, close to the timestamps. False if there is a cycle."""
         times = [0.0] * len(self.after)
-        for place, one in enumerate(self.dependencies.observed.transactions):
-            times[place] = float(one.begins if self.shift else _late(one))
-            times[place + self.shift] = float(_late(one))
+        for place, transaction in enumerate(self.dependencies.observed.transactions):
+            times[place] = float(transaction.begins if self.shift else _late(transaction))
+            times[place + self.shift] = float(_late(transaction))
         found = _topological([[target for target, _choice in links] for links in self.after], times)
         for turn, point in enumerate(found or ()):
             self.position[point] = turn
         return found is not None
 
     def _settle_key(self, key: str, free: list[int]) -> bool:
-        """Choose wherever the order contradicts a read of `key`, or two writers overlap. Whether there was anything to choose."""
+        """Make a choice wherever the order contradicts a read of `key` or two writers overlap. Returns whether any was needed."""
         position, shift = self.position, self.shift
         chosen = False
         writers = sorted(free, key=lambda writer: position[writer + shift])
@@ -166,7 +167,7 @@ class _Search:
         return chosen
 
     def _choose(self, writer: int, other: int, reader: int) -> None:
-        """Give two writers an order. What the times make likelier is tried first."""
+        """Order two writers, trying the order that the timestamps suggest first."""
         transactions = self.dependencies.observed.transactions
         if (writer, other) in self.reasons or (other, writer) in self.reasons:
             return
@@ -181,7 +182,9 @@ class _Search:
         self._conclude((first[1], first[0]), why)
 
     def _conclude(self, pair: Pair, because: dict[Pair, bool]) -> None:
-        """`pair` follows from choices; where that cannot be, go back to the last of those that are the reason, and turn it round."""
+        """Assert `pair`, which follows from the choices in `because`. On a conflict, backjump to the latest choice involved and reverse
+        it.
+        """
         while True:
             why = self._assume(pair, because)
             if why is None:
@@ -195,7 +198,7 @@ class _Search:
             pair, because = (culprit[1], culprit[0]), conflict
 
     def _assume(self, pair: Pair, because: dict[Pair, bool]) -> dict[Pair, bool] | None:
-        """Add what follows from a choice. Where that closes a cycle, add nothing and say which earlier choices are part of it."""
+        """Add the edges that a choice implies. If they close a cycle, add nothing and return the earlier choices involved."""
         added: list[tuple[int, int]] = []
         for edge in self.dependencies.before(*pair):
             source, target = self._points(edge)
@@ -215,7 +218,7 @@ class _Search:
         return None
 
     def _take_back(self, culprit: Pair) -> None:
-        """Undo a choice, the later ones, and what follows from any of them."""
+        """Undo a choice, all later choices and their consequences."""
         choices = list(self.decided)
         gone = dict.fromkeys(choices[choices.index(culprit):])
         for choice in gone:
@@ -233,7 +236,7 @@ class _Search:
             self.after[source] = [link for link in self.after[source] if link[1] not in lost]
 
     def _make_room(self, source: int, target: int) -> list[Pair] | None:
-        """Move points so that `source` stands before `target`. The choices on the way back, where there is one."""
+        """Reorder points so that `source` precedes `target`. If a path leads back from `target`, return the choices on it instead."""
         position = self.position
         low, high = position[target], position[source]
         if high < low:

@@ -1,4 +1,4 @@
-"""Entries of transactions as Jepsen and Elle write them, made whole where something that goes without saying was left out."""
+"""Normalises Jepsen and Elle transaction entries by filling in implied fields."""
 
 from collections.abc import Sequence
 
@@ -8,9 +8,9 @@ Entry = tuple[int, object]
 
 
 def transactional(found: Sequence[Entry]) -> list[Entry] | None:
-    """The entries, (line, entry), each with f and process; None where they are no transactions.
+    """The (line, entry) pairs, each with f and process; None if they are not transactions.
 
-    Without processes, one transaction follows the other. Without beginnings, all of them run at the same time.
+    Without processes, the transactions are sequential. Without invocations, they are all concurrent.
     """
     maps = [entry for _line, entry in found if isinstance(entry, dict)]
     if not any(entry.get("f") == "txn" or ("f" not in entry and _steps(entry.get("value"))) for entry in maps):

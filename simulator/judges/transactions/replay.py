@@ -1,6 +1,6 @@
-"""Plays transactions one after the other, in every order that may be: where values repeat, nobody knows who was read.
+"""Replays transactions in every permitted serial order, for histories in which repeated values make reads ambiguous.
 
-Wing and Gong's search (JPDC 17, 1993) with a memory of what was seen (Lowe, Concurrency and Computation 29(4), 2017).
+This is Wing and Gong's search (JPDC 17, 1993) with memoisation (Lowe, Concurrency and Computation 29(4), 2017).
 """
 
 from collections.abc import Sequence
@@ -11,32 +11,32 @@ from simulator.judges.transactions.ordering import Ordered
 from simulator.judges.transactions.transaction import APPEND, READ, Name, Transaction, named
 
 Value = Name | tuple[Name, ...] | None
-"""What a key holds: None is what it held at first."""
+"""The value of a key. None is the initial value."""
 State = tuple[Value, ...]
 Chain = tuple["Chain", int] | None
-"""The order so far, the last place first."""
+"""The order so far, as a linked list with the newest entry first."""
 
 
 def replay(observed: Observed, initial: object, timed: bool, budget: Budget) -> Ordered:
-    """An order of transactions in which each reads what is there. timed: whether what had ended comes before what began later."""
+    """Find a serial order in which every read returns the current value. If `timed`, it must also respect real time."""
     return _Replay(observed, initial, timed, budget).run()
 
 
 class _Replay:
-    """places: of the transactions that may have happened, by their begins. Bits of a mask say which of them were played."""
+    """The search state. `indices` lists the possibly committed transactions by start time; a bit mask marks those already applied."""
 
     def __init__(self, observed: Observed, initial: object, timed: bool, budget: Budget):
         listed = observed.transactions
-        self.places = sorted((place for place, one in enumerate(listed) if one.outcome == "ok" or (one.outcome == "info" and one.steps)),
+        self.places = sorted((place for place, transaction in enumerate(listed) if transaction.outcome == "ok" or (transaction.outcome == "info" and transaction.steps)),
                              key=lambda place: listed[place].begins)
         self.played: Sequence[Transaction] = [listed[place] for place in self.places]
         self.keys = {key: number for number, key in enumerate(observed.versions)}
         self.initial, self.timed, self.budget = initial, timed, budget
-        self.last = max((one.ends or one.begins for one in listed), default=0) + 1
+        self.last = max((transaction.ends or transaction.begins for transaction in listed), default=0) + 1
 
     def run(self) -> Ordered:
         """See replay."""
-        sure = sum(1 << number for number, one in enumerate(self.played) if one.outcome == "ok")
+        sure = sum(1 << number for number, transaction in enumerate(self.played) if transaction.outcome == "ok")
         stack: list[tuple[int, State, Chain]] = [(0, (None,) * len(self.keys), None)]
         seen: dict[tuple[int, State], bool] = {}
         while stack:
@@ -56,23 +56,23 @@ class _Replay:
         return Ordered(None)
 
     def _following(self, done: int) -> list[int]:
-        """What may come next, the likeliest last: what ended soonest."""
+        """The transactions that may come next, with the likeliest (earliest completion) last."""
         limit, found = self.last, []
         for number in range((~done & (done + 1)).bit_length() - 1, len(self.played)):
-            one = self.played[number]
-            if self.timed and one.begins > limit:
+            transaction = self.played[number]
+            if self.timed and transaction.begins > limit:
                 break
             if not done >> number & 1:
                 found.append(number)
-                if one.ends is not None:
-                    limit = min(limit, one.ends)
+                if transaction.ends is not None:
+                    limit = min(limit, transaction.ends)
         return sorted((number for number in found if not self.timed or self.played[number].begins <= limit),
                       key=lambda number: -(self.played[number].ends or self.last))
 
-    def _play(self, one: Transaction, state: State) -> State | None:
-        """What is there after a transaction; None where it could not have read what it did."""
+    def _play(self, transaction: Transaction, state: State) -> State | None:
+        """The state after a transaction; None if its reads do not match."""
         after = list(state)
-        for f, key, value in one.steps:
+        for f, key, value in transaction.steps:
             place = self.keys[key]
             there = after[place]
             if f == APPEND:
@@ -83,7 +83,7 @@ class _Replay:
                 if tuple(map(named, value if isinstance(value, list) else ())) != (there or ()):
                     return None
             elif value is None and self.initial is not None:
-                continue  # a register that holds something at first never holds null, so this says nothing
+                continue  # a register with an initial value never holds null, so the read is uninformative
             elif named(value) != (named(self.initial) if there is None else there):
                 return None
         return tuple(after)

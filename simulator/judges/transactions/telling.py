@@ -1,4 +1,4 @@
-"""Tells a cycle: a sentence for what its name means, and one for each of its steps."""
+"""Describes a cycle: one sentence for the anomaly and one for each edge."""
 
 from itertools import pairwise
 
@@ -11,7 +11,7 @@ from simulator.judges.transactions.transaction import READ, Name, named
 
 LONG = 40
 ELEMENTS = 6
-"""So many of the last elements of a list are told."""
+"""The number of trailing list elements that are shown."""
 MEANINGS = {
     "G0": N_("The write dependencies of these transactions form a cycle, so none of them can come first."),
     "G1c": N_("Each of these transactions read or overwrote another's write, forming a cycle, so none can have committed first."),
@@ -29,20 +29,20 @@ MEANINGS = {
 }
 REAL_TIME_SKEW = N_(
     "One of these transactions missed another's write, although its dependencies and real-time order place it after that transaction.")
-"""G-single-item-realtime where the write was not known to be committed when the reader began, so that the read is not stale."""
+"""For G-single-item-realtime if the write was not known to be committed when the reader began, so that the read is not stale."""
 
 
 def anomaly(observed: Observed, cycle: Cycle, inferred: dict[tuple[int, int], bool]) -> Anomaly:
-    """A cycle in words. inferred: pairs of writers whose order nobody saw."""
+    """Describe a cycle. `inferred` holds the writer pairs whose order no read shows."""
     links = tuple(link(observed, edge, _is_inferred(observed, edge, inferred)) for edge in cycle.edges)
-    concerned = tuple(one.source for one in links)
+    concerned = tuple(dependency.source for dependency in links)
     if cycle.name == "G-single-item-realtime" and not _stale(observed, cycle):
         return Anomaly(cycle.name, REAL_TIME_SKEW, {}, concerned, links, cycle.smallest, N_("Real-time read skew"))
     return Anomaly(cycle.name, MEANINGS[cycle.name], {}, concerned, links, cycle.smallest)
 
 
 def _is_inferred(observed: Observed, edge: Edge, inferred: dict[tuple[int, int], bool]) -> bool:
-    """Whether a step rests on an order of two writes that no read shows."""
+    """Whether an edge depends on a write order that no read shows."""
     if edge.key is None or edge.kind not in (WW, RW) or not inferred:
         return False
     versions = observed.versions[edge.key]
@@ -51,14 +51,14 @@ def _is_inferred(observed: Observed, edge: Edge, inferred: dict[tuple[int, int],
 
 
 def _stale(observed: Observed, cycle: Cycle) -> bool:
-    """Whether the transaction whose write was missed had ended before the reader began."""
+    """Whether the transaction whose write was missed completed before the reader began."""
     missed = next(edge for edge in cycle.edges if edge.kind == RW)
     ends = observed.transactions[missed.target].ends
     return ends is not None and ends < observed.transactions[missed.source].begins
 
 
 def link(observed: Observed, edge: Edge, inferred: bool = False) -> Link:
-    """One step in words."""
+    """Describe an edge."""
     source, target, kind, key = edge
     values: dict[str, object] = {"one": observed.called(source), "other": observed.called(target)}
     if kind == RT or key is None:
@@ -95,35 +95,35 @@ def _overwrote(observed: Observed, place: int, key: str, old: str) -> bool:
 
 
 def _written(observed: Observed, place: int, key: str) -> list[Name]:
-    """What a transaction wrote to a key."""
+    """The values that a transaction wrote to a key."""
     return [named(step.value) for step in observed.transactions[place].steps if step.key == key and step.f != READ]
 
 
 def _seen(observed: Observed, source: int, target: int, key: str) -> Name:
-    """The last value of one transaction that another one read."""
+    """The last value written by `source` that `target` read."""
     read = [step.value for step in observed.transactions[target].steps if step.key == key and step.f == READ]
-    inner = {named(one): True for value in read for one in (value if isinstance(value, list) else [value])}
+    inner = {named(element): True for value in read for element in (value if isinstance(value, list) else [value])}
     written = _written(observed, source, key)
-    return next((one for one in reversed(written) if one in inner), written[-1])
+    return next((element for element in reversed(written) if element in inner), written[-1])
 
 
 def _neighbours(observed: Observed, source: int, target: int, key: str) -> tuple[Name, Name]:
-    """The writes of two transactions that follow each other."""
+    """The adjacent writes of two transactions."""
     versions = observed.versions[key]
     for before, after in pairwise(value for value in versions.shown if versions.writers.get(value) in (source, target)):
         if versions.writers.get(before) == source and versions.writers.get(after) == target:
             return before, after
     ones, others = _written(observed, source, key), _written(observed, target, key)
     shown = dict.fromkeys(versions.shown)
-    return next((one for one in reversed(ones) if one in shown), ones[-1]), next((one for one in others if one not in shown), others[0])
+    return next((element for element in reversed(ones) if element in shown), ones[-1]), next((element for element in others if element not in shown), others[0])
 
 
 def _read(observed: Observed, place: int, key: str, unseen: list[Name]) -> str:
-    """What a transaction read from a key when it did not see what another one wrote."""
+    """Format the read in which a transaction missed another's write."""
     told = "null"
     for step in reversed(observed.transactions[place].steps):
         if step.f == READ and step.key == key:
-            inner = [named(one) for one in step.value] if isinstance(step.value, list) else [named(step.value)]
+            inner = [named(element) for element in step.value] if isinstance(step.value, list) else [named(step.value)]
             if unseen[-1] not in inner:
                 listed = ", ".join(map(_told, inner[-ELEMENTS:]))
                 told = f"[{'…, ' if len(inner) > ELEMENTS else ''}{listed}]" if isinstance(step.value, list) else _told(inner[0])

@@ -1,4 +1,4 @@
-"""A transaction: reads and writes of registers, or of lists that are only appended to, that are meant to happen as one."""
+"""Transactions: atomic groups of reads and writes on registers or append-only lists."""
 
 import json
 from collections.abc import Iterable
@@ -11,11 +11,11 @@ READ, WRITE, APPEND = "r", "w", "append"
 KINDS = {"r": READ, "read": READ, "w": WRITE, "write": WRITE, "append": APPEND}
 
 Name = int | str
-"""Equal for equal JSON values, and only for those."""
+"""A canonical name: equal exactly for equal JSON values."""
 
 
 class Step(NamedTuple):
-    """One read or write. f: READ, WRITE or APPEND; value: what was read, written or appended."""
+    """A micro-operation. `f` is READ, WRITE or APPEND, and `value` is the value read, written or appended."""
 
     f: str
     key: str
@@ -24,11 +24,11 @@ class Step(NamedTuple):
 
 @dataclass(frozen=True, slots=True)
 class Transaction:
-    """What one transaction did. id: that of its Operation.
+    """A transaction, with the ID of its Operation.
 
-    outcome: "ok" (committed), "fail" (aborted), "info" (it may have committed at any later time, or never).
-    steps: of one that is not "ok", the writes alone, for what it read is unknown.
-    begins, ends: places in the order of all begins and ends; ends is None where nobody knows.
+    outcome: "ok" (committed), "fail" (aborted) or "info" (may commit at any later time, or never).
+    steps: only the writes unless the outcome is "ok", because the reads are then unknown.
+    begins, ends: positions in the sequence of invocations and completions. `ends` is None if unknown.
     """
 
     id: int
@@ -40,34 +40,34 @@ class Transaction:
 
 
 def named(value: object) -> Name:
-    """The name of a value. Most are whole numbers, and there are many."""
+    """The canonical name of a value, with a fast path for integers."""
     return value if type(value) is int else json.dumps(value, sort_keys=True, ensure_ascii=False)
 
 
 def key_of(key: object) -> str:
-    """A key as it is shown."""
+    """The display form of a key."""
     return key if isinstance(key, str) else json.dumps(key, ensure_ascii=False)
 
 
 def transactions(history: History) -> tuple[list[Transaction], list[str]]:
-    """The transactions of a History, and the kinds of operation that are none."""
+    """The transactions of a history, and the unsupported operation types in it."""
     strange: dict[str, bool] = {}
-    found = [_transaction(one, strange) for one in history.operations]
+    found = [_transaction(operation, strange) for operation in history.operations]
     return found, list(strange)
 
 
-def _transaction(one: Operation, strange: dict[str, bool]) -> Transaction:
-    ok = one.outcome == "ok"
-    known = ok and isinstance(one.result, list)
-    if one.f == "txn":
-        told = one.result if known else one.value
+def _transaction(operation: Operation, strange: dict[str, bool]) -> Transaction:
+    ok = operation.outcome == "ok"
+    known = ok and isinstance(operation.result, list)
+    if operation.f == "txn":
+        told = operation.result if known else operation.value
         steps = _steps(told if isinstance(told, list) else [], strange)
-    elif one.f in KINDS:
-        steps, known = [Step(KINDS[one.f], one.key or "", one.result if KINDS[one.f] == READ else one.value)], ok
+    elif operation.f in KINDS:
+        steps, known = [Step(KINDS[operation.f], operation.key or "", operation.result if KINDS[operation.f] == READ else operation.value)], ok
     else:
         steps = []
-        strange[one.f] = True
-    return Transaction(one.id, one.client, one.outcome, tuple(step for step in steps if known or step.f != READ), one.begins, one.ends)
+        strange[operation.f] = True
+    return Transaction(operation.id, operation.client, operation.outcome, tuple(step for step in steps if known or step.f != READ), operation.begins, operation.ends)
 
 
 def _steps(told: Iterable[object], strange: dict[str, bool]) -> list[Step]:

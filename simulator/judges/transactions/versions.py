@@ -1,4 +1,4 @@
-"""Who wrote what was read of a key, in which order, and reads that no order explains."""
+"""Derives the writers and version order of a key from its reads, and finds reads that no order explains."""
 
 from simulator.engine.words import N_
 from simulator.judges.transactions.anomaly import WR, Link
@@ -7,7 +7,7 @@ from simulator.judges.transactions.transaction import APPEND, READ, Name, Step, 
 
 
 def versions(found: Observed, key: Key) -> Versions:
-    """The versions of a key, but for those that are free."""
+    """The versions of a key, except for the unordered ones."""
     known = Versions(key.name, key.writers)
     witness = _witness(key)
     if key.lists:
@@ -23,7 +23,7 @@ def versions(found: Observed, key: Key) -> Versions:
 
 
 def _ends_too_early(told: list[Name], length: int, places: dict[Name, int]) -> bool:
-    """Whether the last of these elements comes before another of them in the longest list, so that the read is of no one version."""
+    """Whether the last element precedes another of these in the longest list, so that the read matches no single version."""
     end = places.get(told[length - 1], length - 1) if length else -1
     return end != length - 1 and any(places.get(value, -1) > end for value in told[:length])
 
@@ -34,13 +34,13 @@ def longest(key: Key) -> list[Name]:
 
 
 def _witness(key: Key) -> int:
-    """Who read it."""
+    """The reader of the longest list."""
     shown = longest(key)
     return next((reader for reader, told, _others in key.reads if told is shown), INITIAL)
 
 
 def _chain(found: Observed, key: Key, witness: int, shown: list[Name]) -> list[int]:
-    """The writers of a list's elements, in their order."""
+    """The writers of a list's elements, in order."""
     chain: list[int] = []
     turns = {value: turn for turn, value in enumerate(key.writers)}
     before: Name | None = None
@@ -64,13 +64,13 @@ def _chain(found: Observed, key: Key, witness: int, shown: list[Name]) -> list[i
 
 
 def _values(found: Observed, key: Key, reader: int, value: Name, writer: int | None = None) -> dict[str, object]:
-    """What sentences speak of."""
+    """The placeholder values for an anomaly's description."""
     values: dict[str, object] = {"reader": found.called(reader), "key": key.name, "value": str(value)}
     return values if writer is None else values | {"writer": found.called(writer)}
 
 
 def _source(found: Observed, key: Key, reader: int, value: Name, read: list[Name]) -> int | None:
-    """Who wrote the version that was read; None where that is no version, or nobody knows. read: all that the read returned."""
+    """The writer of the version that was read; None if it is invalid or ambiguous. `read` is the read's whole result."""
     writer = key.writers.get(value)
     if value in key.several:
         found.repeated = found.repeated or (key.name, value)
@@ -83,7 +83,7 @@ def _source(found: Observed, key: Key, reader: int, value: Name, read: list[Name
         return writer
     if writer == reader:
         before = _before_read(found, reader, key.name, value)
-        if not any(one.f != READ and one.key == key.name and named(one.value) == value for one in before):
+        if not any(step.f != READ and step.key == key.name and named(step.value) == value for step in before):
             _note_future(found, key, reader, value)
         return None
     values = _values(found, key, reader, value, writer)
@@ -104,11 +104,11 @@ def _source(found: Observed, key: Key, reader: int, value: Name, read: list[Name
 
 
 def _before_read(found: Observed, place: int, name: str, value: Name) -> list[Step]:
-    """The steps of a transaction before it first reads `value`, in a list or alone."""
+    """The steps of a transaction before its first read of `value`, alone or in a list."""
     steps = found.transactions[place].steps
-    for number, one in enumerate(steps):
-        if one.f == READ and one.key == name:
-            told = one.value if isinstance(one.value, list) else [one.value]
+    for number, step in enumerate(steps):
+        if step.f == READ and step.key == name:
+            told = step.value if isinstance(step.value, list) else [step.value]
             if any(named(element) == value for element in told):
                 return list(steps[:number])
     return list(steps)
@@ -120,14 +120,14 @@ def _note_future(found: Observed, key: Key, reader: int, value: Name) -> None:
 
 
 def _check_lists(found: Observed, key: Key, witness: int, shown: list[Name]) -> int:
-    """Every list must be the beginning of the longest one, and hold what was committed, once. How much of it nobody contradicts."""
+    """Check that every list is a prefix of the longest and holds only committed elements, once each. Returns the undisputed length."""
     agreed = len(shown)
     faulty = _check_elements(found, key, witness, shown)
     places = {value: place for place, value in enumerate(shown)}
     for reader, told, _others in key.reads:
         fits = told == shown[:len(told)]
         if not fits:
-            agreed = next((place for place, (one, other) in enumerate(zip(told, shown[:agreed], strict=False)) if one != other), agreed)
+            agreed = next((place for place, (element, other) in enumerate(zip(told, shown[:agreed], strict=False)) if element != other), agreed)
             values: dict[str, object] = {"one": found.called(reader), "other": found.called(witness), "key": key.name}
             template = N_("{one} and {other} read incompatible lists from {key}: neither is a prefix of the other.")
             found.note("incompatible-order", template, values, (reader, witness))
@@ -139,7 +139,7 @@ def _check_lists(found: Observed, key: Key, witness: int, shown: list[Name]) -> 
 
 
 def _check_own(found: Observed, key: Key, reader: int, told: list[Name], places: dict[Name, int]) -> None:
-    """Note where a list holds, before its end, what its reader appended only later."""
+    """Record a future read if a list contains, before its last element, a value that the reader appended only later."""
     for number, step in enumerate(found.transactions[reader].steps):
         if step.f == APPEND and step.key == key.name:
             value = named(step.value)
@@ -149,7 +149,7 @@ def _check_own(found: Observed, key: Key, reader: int, told: list[Name], places:
 
 
 def _check_elements(found: Observed, key: Key, reader: int, told: list[Name]) -> int:
-    """Note elements that stand twice in a list, that nobody appended, or whose transaction was aborted. The place of the first."""
+    """Record duplicate, never-appended and aborted elements of a list. Returns the index of the first."""
     seen: dict[Name, bool] = {}
     faulty = len(told)
     for place, value in enumerate(told):

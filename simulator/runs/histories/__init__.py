@@ -1,1 +1,1 @@
-"""Histories: what the consistency judges say of a file or of a run."""
+"""Histories: consistency checks of an uploaded file or a run."""

@@ -1,4 +1,4 @@
-"""What people bring as a history: a text in any usual encoding, compressed or not, or a whole folder of Jepsen's store, packed or not."""
+"""Reads uploaded histories: text in any common encoding, optionally compressed, or a Jepsen store directory or archive."""
 
 import bz2
 import gzip
@@ -17,33 +17,33 @@ from simulator.engine.words import N_
 from simulator.runs import Mistake
 
 TEXT_BYTES = 32 * 1024 * 1024
-"""Of all texts that are unpacked while somebody waits."""
+"""The limit on the total text that is unpacked during a request."""
 THROUGH = 8
-"""So many times as much may be unpacked and passed over: a store holds logs of its nodes."""
+"""Up to this multiple of the limit may be unpacked and skipped, because a store also contains node logs."""
 
 HISTORIES = ("history.edn", "history.json", "history.jsonl", "history.ndjson", "history.txt", "jepsen.log")
-"""What a folder of the store calls them, best first; they all tell the same."""
+"""The equivalent history files of a store directory, in order of preference."""
 NO_HISTORY = N_("No history found. A Jepsen store directory should contain history.edn, history.txt or jepsen.log.")
 SUFFIXES = (".edn", ".json", ".jsonl", ".ndjson", ".txt", ".log")
 COMPRESSIONS: tuple[tuple[bytes, Callable[[BytesIO], Any]], ...] = (
     (b"\x1f\x8b", lambda file: gzip.GzipFile(fileobj=file)), (b"BZh", bz2.BZ2File), (b"\xfd7zXZ\x00", lzma.LZMAFile))
 BROKEN = (OSError, EOFError, zlib.error, lzma.LZMAError, tarfile.TarError, zipfile.BadZipFile, NotImplementedError,
           RuntimeError, ValueError)
-"""What the standard library says of archives that are damaged, or locked."""
+"""The standard library's exceptions for corrupt or encrypted archives."""
 TAR_MARK = slice(257, 262)
 CONTROL = re.compile(r"[\x00-\x08\x0e-\x1f]")
 SAMPLE = 4096
 
 
 class Text(NamedTuple):
-    """name: the folder or file inside an archive, "" where there is only one."""
+    """A history text. `name` is its directory or file within an archive, or "" if it is the only one."""
 
     name: str
     text: str
 
 
 def texts(content: bytes, most: int = TEXT_BYTES) -> list[Text]:
-    """The histories in a file, as texts; Mistake where it holds none, or more than `most` bytes of them."""
+    """The history texts in a file. Raises Mistake if there are none or they exceed `most` bytes."""
     try:
         found = _unpacked(content, most)
     except Mistake:
@@ -54,7 +54,7 @@ def texts(content: bytes, most: int = TEXT_BYTES) -> list[Text]:
 
 
 def of_folder(folder: Path) -> list[Text]:
-    """The histories below a folder, such as one of Jepsen's store. Links are passed over, for `latest` leads to what is there already."""
+    """The histories under a directory such as a Jepsen store. Symbolic links are skipped, because `latest` duplicates another test."""
     below = [Path(top, name) for top, _folders, names in os.walk(folder) for name in names]
     files = {file.relative_to(folder).as_posix(): file for file in below if not file.is_symlink()}
     chosen = _chosen(files)
@@ -64,7 +64,7 @@ def of_folder(folder: Path) -> list[Text]:
 
 
 def decoded(content: bytes) -> str:
-    """A text of UTF-8, UTF-16 or UTF-32, else of Windows; Mistake where it is none."""
+    """Decode UTF-8, UTF-16, UTF-32 or a Windows code page. Raises Mistake for binary content."""
     encoding = "utf-16" if content.startswith((b"\xff\xfe", b"\xfe\xff")) else _by_zeros(content[:SAMPLE]) or "utf-8-sig"
     if content.startswith((b"\xff\xfe\0\0", b"\0\0\xfe\xff")):
         encoding = "utf-32"
@@ -90,7 +90,7 @@ def _unpacked(content: bytes, most: int) -> list[tuple[str, bytes]]:
     """(name, bytes) of each history."""
     if content.startswith(b"PK\x03\x04"):
         with zipfile.ZipFile(BytesIO(content)) as archive:
-            sizes = {one.filename: one for one in archive.infolist() if one.filename and not one.is_dir()}
+            sizes = {member.filename: member for member in archive.infolist() if member.filename and not member.is_dir()}
             return _read(_needed(sizes), lambda path: archive.open(sizes[path]), most)
     opener = next((opener for magic, opener in COMPRESSIONS if content.startswith(magic)), None)
 
@@ -103,7 +103,7 @@ def _unpacked(content: bytes, most: int) -> list[tuple[str, bytes]]:
 
 
 def _of_tar(stream: Callable[[], "_Counted"], most: int) -> list[tuple[str, bytes]]:
-    """Gone through twice, for a stream does not turn back: what is there, then what is wanted of it."""
+    """Read a tar stream in two passes, because it cannot seek: first the names, then the selected members."""
     with tarfile.open(fileobj=cast(Any, stream()), mode="r|") as archive:
         wanted = {path: name for name, path in _needed(member.name for member in archive if member.isfile())}
     found: dict[str, bytes] = {}
@@ -111,7 +111,7 @@ def _of_tar(stream: Callable[[], "_Counted"], most: int) -> list[tuple[str, byte
         for member in archive:
             inner = archive.extractfile(member) if member.isfile() and member.name in wanted else None
             if inner is not None:
-                found[member.name] = _limited(inner, most - sum(len(one) for one in found.values()))
+                found[member.name] = _limited(inner, most - sum(len(content) for content in found.values()))
     return [(name, found[path]) for path, name in wanted.items()]
 
 
@@ -132,9 +132,9 @@ def _needed(paths: Iterable[str]) -> list[tuple[str, str]]:
 
 
 def _chosen(paths: Iterable[str]) -> list[tuple[str, str]]:
-    """(name, path) of one file a test: of several that tell the same, the best. Below a test are parts of it, by key.
+    """(name, path) of the best history file of each test. Subdirectories of a test hold per-key fragments and are skipped.
 
-    Where nothing is called as in the store, all texts are histories.
+    If no file has a standard store name, every text file is a history.
     """
     usable = sorted(path for path in paths if not any(part.startswith((".", "__MACOSX")) for part in PurePosixPath(path).parts))
     folders: dict[PurePosixPath, str] = {}
@@ -157,13 +157,13 @@ def _limited(file: IO[bytes] | "_Counted", most: int) -> bytes:
 
 
 class _Counted:
-    """A stream of which only so much may be read."""
+    """A stream with a limit on the number of bytes read."""
 
     def __init__(self, file: IO[bytes], left: int):
         self.file, self.left = file, left
 
     def read(self, size: int = -1) -> bytes:
-        """The next bytes; Mistake where they are too many."""
+        """Read the next bytes. Raises Mistake if the limit is exceeded."""
         content = self.file.read(size)
         self.left -= len(content)
         if self.left < 0:

@@ -1,4 +1,4 @@
-"""What isolation levels say of a history of transactions, as JSON with Phrases."""
+"""Isolation level verdicts for a transaction history, as JSON with Phrases."""
 
 from collections.abc import Sequence
 
@@ -26,9 +26,9 @@ LEVELS = {
 
 
 def levels(history: History, models: Sequence[str] = MODELS, share: int = 1) -> dict[str, object]:
-    """{"verdicts": rows, strongest level first, "isolation": anomalies, what breaks the weakest level first}.
+    """{"verdicts": rows, strongest level first; "isolation": anomalies, weakest violated level first}.
 
-    share: among how many histories the time for judging is divided.
+    `share` is the number of histories that share the search budget.
     """
     judged = judge(history, models, STEPS // share)
     rows = []
@@ -36,13 +36,13 @@ def levels(history: History, models: Sequence[str] = MODELS, share: int = 1) -> 
         row = verdict.row()
         sentence = Phrase(row.pop("template"), **row.pop("values"))
         rows.append({"model": row["model"], "title": Phrase(LEVELS[row["model"]]), "verdict": row["verdict"], "sentence": sentence} | row)
-    return {"verdicts": rows, "isolation": [_anomaly(one, judged.counts.get(one.name, 1)) for one in judged.anomalies]}
+    return {"verdicts": rows, "isolation": [_anomaly(anomaly, judged.counts.get(anomaly.name, 1)) for anomaly in judged.anomalies]}
 
 
-def _anomaly(one: Anomaly, count: int) -> dict[str, object]:
-    return {"name": one.name, "title": Phrase(one.title or TITLES[one.name]), "sentence": Phrase(one.template, **one.values),
+def _anomaly(anomaly: Anomaly, count: int) -> dict[str, object]:
+    return {"name": anomaly.name, "title": Phrase(anomaly.title or TITLES[anomaly.name]), "sentence": Phrase(anomaly.template, **anomaly.values),
             "count": max(1, count),
-            "transactions": list(dict.fromkeys(one.concerned)), "steps": [_step(link) for link in one.links], "smallest": one.smallest}
+            "transactions": list(dict.fromkeys(anomaly.concerned)), "steps": [_step(link) for link in anomaly.links], "smallest": anomaly.smallest}
 
 
 def _step(link: Link) -> dict[str, object]:

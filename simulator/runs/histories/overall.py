@@ -15,7 +15,7 @@ IMPLIED: dict[str, tuple[str, ...]] = {
 
 
 def overall(verdicts: Mapping[str, str]) -> str:
-    """No if a model is violated; else unknown if one that no other implies is undecided, or none was checked; else yes."""
+    """"no" if a model is violated; else "unknown" if none was checked or one that no other implies is undecided; else "yes"."""
     if NO in verdicts.values():
         return NO
     implied = {weaker for model, verdict in verdicts.items() if verdict == YES for weaker in IMPLIED.get(model, ())}

@@ -1,4 +1,4 @@
-"""Histories that somebody brought: read, with what was said of them, and what shows by itself."""
+"""Parses uploaded histories, applying the user's hints and inferring the rest."""
 
 import json
 from collections.abc import Iterable
@@ -15,7 +15,7 @@ from simulator.runs.histories.files import Text
 
 @dataclass(frozen=True)
 class Said:
-    """What a person says of a history. initial: (value,) that was there at first; kind: one of KINDS. None where that is not said."""
+    """The user's hints: the initial value as a 1-tuple, and the object type (one of KINDS). None if not given."""
 
     initial: tuple[object] | None = None
     kind: str | None = None
@@ -23,7 +23,7 @@ class Said:
 
 @dataclass(frozen=True)
 class Brought(Read):
-    """kind: what it is a history of. guessed: whether what was there at first is a guess, for no other value fits."""
+    """A parsed history with its object type. `guessed` is True if the initial value was inferred because no other fits."""
 
     kind: str = KINDS[0]
     guessed: bool = False
@@ -33,7 +33,7 @@ NOTHING = Said()
 
 
 def typed(text: str) -> object:
-    """A value that a person typed: JSON, nil as Clojure writes it, or else the text itself."""
+    """Parse a value typed by the user: JSON, Clojure's nil, or else the text itself."""
     try:
         value = None if text.strip() == "nil" else json.loads(text)
         json.dumps(value, allow_nan=False)
@@ -43,8 +43,8 @@ def typed(text: str) -> object:
 
 
 def histories(texts: Iterable[Text], said: Said = NOTHING) -> list[Brought]:
-    """All histories in some texts; Mistake with one sentence and the line where one holds none."""
-    return [_brought(replace(one, name=one.name or text.name), said) for text in texts for one in _read(text)]
+    """All histories in `texts`. Raises Mistake, with the line number, if a text is malformed."""
+    return [_brought(replace(parsed, name=parsed.name or text.name), said) for text in texts for parsed in _read(text)]
 
 
 def _read(text: Text) -> list[Read]:
@@ -55,10 +55,10 @@ def _read(text: Text) -> list[Read]:
         raise Mistake("history", Phrase(N_("{name}: {sentence}"), name=text.name, sentence=sentence) if text.name else sentence) from None
 
 
-def _brought(one: Read, said: Said) -> Brought:
-    history = replace(one.history, kind=said.kind, by_id={})
-    initial = said.initial or (None if one.begun or one.transactional else only_one(history))
+def _brought(parsed: Read, said: Said) -> Brought:
+    history = replace(parsed.history, kind=said.kind, by_id={})
+    initial = said.initial or (None if parsed.begun or parsed.transactional else only_one(history))
     if initial is not None:
         history = beginning_with(history, initial[0])
     guessed = initial is not None and said.initial is None
-    return Brought(**(vars(one) | {"history": history}), kind=said.kind or recognised(history.operations), guessed=guessed)
+    return Brought(**(vars(parsed) | {"history": history}), kind=said.kind or recognised(history.operations), guessed=guessed)

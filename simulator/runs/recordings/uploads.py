@@ -1,4 +1,4 @@
-"""Uploaded logs, traces and compose files: each is read in a job."""
+"""Handles uploaded logs, traces and Compose files. Each is parsed in a job."""
 
 from collections.abc import Callable
 from io import BytesIO
@@ -20,7 +20,7 @@ TIME_FACTOR = 3
 """The longest log, of 20 million rows, takes two thirds of the default time limit on an idle machine."""
 
 ADDRESS = "/api/recordings/architecture/"
-"""Takes traces and compose files."""
+"""The endpoint for traces and Compose files."""
 
 _NO_LOG: dict[uploads.Kind, str] = {
     "traces": N_("The file contains traces, not a request log. Send it to /api/recordings/architecture/ to create a scenario from it."),
@@ -28,14 +28,14 @@ _NO_LOG: dict[uploads.Kind, str] = {
 }
 
 TEXT_AT_MOST = 5000
-"""Letters in the text of a Scenario."""
+"""The maximum length of a scenario's text."""
 
 T = TypeVar("T")
 
 
 def preview_recording(file: BinaryIO, filename: str, mapping: dict[str, Any] | None, who: Who,
                       servers: int | None = None) -> dict[str, Any]:
-    """As storage.preview_recording. Of a file that is no log but shows an architecture it tells where to send that: `send_to`."""
+    """Like storage.preview_recording. For traces or a Compose file, `send_to` names the endpoint to use instead."""
     needs_create(who)
     return _read(_preview, file, filename, mapping, who, servers)
 
@@ -49,13 +49,13 @@ def _preview(file: BinaryIO, filename: str, mapping: dict[str, Any] | None, who:
 
 def store_recording(file: BinaryIO, filename: str, mapping: dict[str, Any] | None, name: str, who: Who,
                     visibility: str = "private", servers: int | None = None) -> Recording:
-    """As storage.store_recording, without the arrays. Mistake (415) where the file is no log but shows an architecture."""
+    """Like storage.store_recording, with the arrays deferred. Raises Mistake (415) for traces or a Compose file."""
     made = _read(_stored, file, filename, mapping, name, who, visibility, servers)
     return Recording.objects.defer("arrays").get(pk=made)
 
 
 def store_architecture(file: BinaryIO, filename: str, who: Who, visibility: str = "private") -> Scenario:
-    """Keep a Scenario of the architecture that traces or a compose file show, as this person's own."""
+    """Build a scenario from traces or a Compose file, and save it for this user."""
     needs_create(who)
     document, remarks = _read(uploads.scenario_of_file, file, filename)
     for language, text in document["text"].items():
@@ -65,7 +65,7 @@ def store_architecture(file: BinaryIO, filename: str, who: Who, visibility: str 
 
 
 def _architecture(file: BinaryIO, filename: str, mapping: dict[str, Any] | None) -> uploads.Kind | None:
-    """What the file is, if it is no log. Whoever gives a mapping knows that it is one."""
+    """The kind of the file, or None for a request log. An explicit mapping implies a request log."""
     return uploads.kind_of_file(file, filename) if mapping is None else None
 
 
@@ -77,13 +77,13 @@ def _stored(file: BinaryIO, filename: str, mapping: dict[str, Any] | None, name:
 
 
 def _read(function: Callable[..., T], file: BinaryIO, *arguments: Any) -> T:
-    """`function(file, *arguments)` in a job."""
+    """Run `function(file, *arguments)` in a job."""
     file.seek(0)
     there = file.temporary_file_path() if hasattr(file, "temporary_file_path") else file.read()
     return web_jobs.call(_opened, function, there, *arguments, time_factor=TIME_FACTOR)
 
 
 def _opened(function: Callable[..., T], there: str | bytes, *arguments: Any) -> T:
-    """`function` on a file that is a path or, where it is short, its content."""
+    """Call `function` on a file that is given by its path or, if small, by its content."""
     with open(there, "rb") if isinstance(there, str) else BytesIO(there) as file:
         return function(file, *arguments)

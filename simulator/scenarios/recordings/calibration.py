@@ -1,4 +1,4 @@
-"""The response times of a log beside those of a replay on today's servers, and whether the model may be trusted."""
+"""Calibration: compares a log's response times with those of a replay on the current servers, to rate the model's reliability."""
 
 from collections.abc import Callable
 from dataclasses import dataclass
@@ -13,14 +13,14 @@ from simulator.scenarios.recordings.demand import Fit, Sample
 from simulator.scenarios.recordings.queues import Floats
 
 SHARES = (0.01, *(step / 20 for step in range(1, 19)), 0.925, 0.95, 0.975, 0.99, 0.995, 0.999)
-"""Shares of the requests that are answered within the times of a distribution."""
+"""The quantiles at which the distributions are compared."""
 
 FIGURES = {"p50": 0.5, "p90": 0.9, "p99": 0.99}
 GOOD, ROUGH = (0.1, 0.15), (0.3, 0.4)
-"""By how much a figure, and the slowing down in busy moments, may differ beyond chance: as shares."""
+"""Relative tolerances beyond sampling error: for each statistic, and for the slowdown under load."""
 
 PARTS = 10
-"""Parts of a log that are looked at one by one, to see how much is chance."""
+"""The number of batches used to estimate sampling error."""
 
 STRATEGIES = {
     "power_of_two": N_("power of two choices"), "least_connections": N_("least connections"), "round_robin": N_("round robin"),
@@ -39,7 +39,7 @@ VERDICTS = {
 
 @dataclass(frozen=True)
 class Calibration:
-    """Two distributions, in ns at SHARES, and two means. given: somebody said how many servers there are; else the number was found."""
+    """Logged and replayed response times in ns: quantiles at SHARES, and means. `given` is False if the server count was estimated."""
 
     servers: int
     strategy: str
@@ -52,7 +52,7 @@ class Calibration:
 
     @property
     def trusted(self) -> bool:
-        """Whether answers about latency are worth something."""
+        """Whether the model's latencies are usable."""
         return self.verdict in ("good", "rough")
 
     @property
@@ -62,7 +62,7 @@ class Calibration:
         return Phrase(VERDICTS[self.verdict], replay=replay)
 
     def document(self, keep: Callable[[str], Any]) -> dict[str, Any]:
-        """As JSON, sentences as `keep` makes them."""
+        """The calibration as JSON. `render` converts the sentence."""
         return {
             "servers": self.servers, "strategy": self.strategy, "given": self.given, "verdict": self.verdict, "trusted": self.trusted,
             "sentence": keep(self.sentence), "shares": list(SHARES),
@@ -71,18 +71,18 @@ class Calibration:
 
 
 def compared(log: Sample, replay: Fit, given: bool) -> Calibration:
-    """`log` beside a replay of it."""
+    """Compare `log` with a replay of it."""
     ours, theirs = np.quantile(replay.response, SHARES), np.quantile(log.response, SHARES)
     means = float(replay.response.mean()), float(log.response.mean())
     figures = [means, *((ours[SHARES.index(share)], theirs[SHARES.index(share)]) for share in FIGURES.values())]
     chances = _chance(log.response)
-    off = max(abs(one / max(other, 1.0) - 1) - chance for (one, other), chance in zip(figures, chances, strict=True))
+    off = max(abs(replayed / max(other, 1.0) - 1) - chance for (replayed, other), chance in zip(figures, chances, strict=True))
     hurry = replay.steeper * float(log.crowd.mean())
     return Calibration(replay.servers, replay.strategy, given, _verdict(off, hurry), theirs, ours, means[1], means[0])
 
 
 def _chance(response: Floats) -> Floats:
-    """By how much the mean and the FIGURES of two such logs differ by chance, as shares: two standard errors, from parts of one."""
+    """The relative sampling error between two such logs, for the mean and FIGURES: two standard errors, estimated from batches."""
     parts = np.array([[part.mean(), *np.quantile(part, list(FIGURES.values()))] for part in np.array_split(response, PARTS) if len(part)])
     errors = parts.std(axis=0, ddof=1) / len(parts)**0.5 if len(parts) > 1 else np.zeros(1 + len(FIGURES))
     chance: Floats = 2 * 2**0.5 * errors / np.maximum(parts.mean(axis=0), 1.0)
@@ -90,7 +90,7 @@ def _chance(response: Floats) -> Floats:
 
 
 def _verdict(off: float, hurry: float) -> str:
-    """off: the largest difference of a figure. hurry: how much more the replay slows down at the usual crowding."""
+    """Rate the fit. `error` is the largest relative difference, and `slowdown` the replay's excess slowdown at mean concurrency."""
     for verdict, (figure, slowing) in (("good", GOOD), ("rough", ROUGH)):
         if off <= figure and abs(hurry) <= slowing:
             return verdict
@@ -99,4 +99,4 @@ def _verdict(off: float, hurry: float) -> str:
 
 def _distribution(times: Floats, mean: float) -> dict[str, Any]:
     figures = {f"{name}_ms": float(times[SHARES.index(share)]) / MS for name, share in FIGURES.items()}
-    return {"mean_ms": mean / MS, **figures, "ms": [float(f"{one / MS:.4g}") for one in times]}
+    return {"mean_ms": mean / MS, **figures, "ms": [float(f"{time / MS:.4g}") for time in times]}

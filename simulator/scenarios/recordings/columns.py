@@ -1,4 +1,4 @@
-"""Columns of whole numbers that grow with a log. Each number is held once: a long log needs no more than they do."""
+"""Growable integer columns. Each value is stored once, so that a long log needs little more memory than its columns."""
 
 from collections.abc import Iterator
 from typing import Any
@@ -11,33 +11,33 @@ _STEP = 1 << 20
 
 
 class Columns(dict[str, Column]):
-    """Columns of one length, by name."""
+    """Equal-length columns by name."""
 
     def __init__(self) -> None:
         super().__init__()
         self.count = 0
 
     def add(self, more: dict[str, Column]) -> None:
-        """Rows to go below the others; every column is there each time."""
+        """Append rows. Every call must supply all columns."""
         first = next(iter(more.values()))
         after = self.count + len(first)
         for name, column in more.items():
             if name not in self:
                 self[name] = np.empty(0, column.dtype)
             if len(self[name]) < after:
-                self[name].resize(after + min(after, _STEP), refcheck=False)  # in place, where the system can
+                self[name].resize(after + min(after, _STEP), refcheck=False)  # in place, if the allocator can
             self[name][self.count:after] = column
         self.count = after
 
     def end(self) -> None:
-        """No rows follow."""
+        """Trim the columns after the last row."""
         for column in self.values():
             column.resize(self.count, refcheck=False)
 
     def sort(self, name: str) -> None:
-        """Put all rows in order of one column; rows that are equal in it stay in theirs.
+        """Sort all rows stably by one column.
 
-        Logs are nearly in order: what has to wait for its place after a part of them is little, and goes on with the next part.
+        Logs are nearly sorted, so this works chunk by chunk and carries the few rows that belong later into the next chunk.
         """
         by = self[name]
         if not np.any(by[1:] < by[:-1]):
@@ -55,17 +55,17 @@ class Columns(dict[str, Column]):
 
 
 def parts(count: int) -> Iterator[slice]:
-    """Parts of so many rows that can be worked on with little memory."""
+    """Slices that split `count` rows into chunks small enough to process with little memory."""
     return (slice(start, min(start + _STEP, count)) for start in range(0, count, _STEP))
 
 
 def slices(column: Column) -> Iterator[Column]:
-    """The column in such parts, which can be changed."""
+    """Writable views of the column, one per chunk."""
     return (column[part] for part in parts(len(column)))
 
 
 def numbered(column: Column) -> Column:
-    """Numbers from 0 that rise with the values: int32, as there are fewer rows than that."""
+    """The dense rank of each value, as int32, which exceeds the row limit."""
     known = np.unique(np.concatenate([np.unique(some) for some in slices(column)]))
     numbers = np.empty(len(column), np.int32)
     for part in parts(len(column)):

@@ -1,6 +1,6 @@
-"""How many requests were under way when each one came, and how much longer they took where there were many.
+"""Measures the concurrency that each request found on arrival, and how response time grows with it.
 
-A request that finds few others waits for nobody, so what it takes is work. Times are in ns.
+A request that arrives at low concurrency does not queue, so its response time is service time. Times are in ns.
 """
 
 from typing import Any, NamedTuple
@@ -15,21 +15,21 @@ Counts = NDArray[np.integer[Any]]
 Times = Counts | Floats
 
 LEAST = 150
-"""Requests from which on a mean is worth comparing."""
+"""The minimum number of requests for comparing means."""
 
 PARTS = 10
-"""Parts of a log that are looked at one by one, to see how sure a slope is."""
+"""The number of batches used to estimate the error of a slope."""
 
 
 class Clock(NamedTuple):
-    """What a log's clock tells: ticks of so many ns (0: fine ones), of the start or the end of a request."""
+    """A log's timestamp resolution in ns (0 if fine), and whether timestamps mark the end of a request."""
 
     tick_ns: int = 0
     at_end: bool = False
 
 
 def others(start: Times, response: Times) -> Counts:
-    """How many other requests are under way when each one starts."""
+    """The number of other requests in flight when each request starts."""
     rank = None
     if np.any(start[1:] < start[:-1]):
         rank = np.empty(len(start), np.int32)
@@ -44,7 +44,7 @@ def others(start: Times, response: Times) -> Counts:
 
 
 def others_by(clock: Clock, start: Floats, response: Floats) -> Counts:
-    """The same as a log with this clock would show it: its ticks are spread, so what happened within one is lost."""
+    """Concurrency as a log with this clock would show it: timestamps are spread over their tick, so order within a tick is lost."""
     if clock.tick_ns:
         moment = start + response if clock.at_end else start
         moment = (np.floor(moment / clock.tick_ns) + draws("tick", len(start))) * clock.tick_ns
@@ -53,18 +53,18 @@ def others_by(clock: Clock, start: Floats, response: Floats) -> Counts:
 
 
 def level(response: Floats, usual: float) -> Floats:
-    """How long requests take, as logarithms: a few very long ones do not drown the rest."""
+    """Log-transformed response times, so that a few outliers do not dominate."""
     return np.log(response + usual / 20)
 
 
 def slope(crowd: Counts, levels: Floats) -> float:
-    """How much `levels` rise with each further request under way, by least squares."""
+    """The least-squares slope of `levels` over concurrency."""
     variance = float(np.var(crowd))
     return float(np.mean((crowd - crowd.mean()) * (levels - levels.mean()))) / variance if variance else 0.0
 
 
 def waits(crowd: Counts, levels: Floats) -> bool:
-    """Whether requests surely take longer where more are under way: the slope is above 0 by a t-test over parts of the log."""
+    """Whether response time rises significantly with concurrency, by a t-test on the slopes of batches."""
     parts = [slope(*part) for part in zip(np.array_split(crowd, PARTS), np.array_split(levels, PARTS), strict=True)]
     error = float(np.std(parts, ddof=1)) / PARTS**0.5
     rise = slope(crowd, levels) * float(crowd.mean())
@@ -72,10 +72,10 @@ def waits(crowd: Counts, levels: Floats) -> bool:
 
 
 class Difference(NamedTuple):
-    """How differently two logs slow down as more requests are under way.
+    """The difference between two logs in how response time grows with concurrency.
 
-    misfit: mean square over its variance: about 1 where there is only chance, infinite where the logs have too little in common.
-    steeper: how much more the second one's times rise with each further request, as logarithms.
+    misfit: the mean squared difference over its variance; about 1 for pure noise, infinite if the logs overlap too little.
+    steeper: the second log's excess slope, in log time per concurrent request.
     """
 
     misfit: float
@@ -83,7 +83,7 @@ class Difference(NamedTuple):
 
 
 def difference(crowd: Counts, levels: Floats, other: Counts, other_levels: Floats) -> Difference:
-    """Compares requests that found equally many others, so that it does not matter how often there were so many."""
+    """Compare requests at equal concurrency, so that the distribution of concurrency does not matter."""
     most = int(max(crowd.max(), other.max())) + 1
     sums = [np.cumsum(np.bincount(key, weights, most)) for key, weights in (
         (crowd, None), (other, None), (crowd, levels), (other, other_levels), (crowd, crowd))]

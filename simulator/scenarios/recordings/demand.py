@@ -1,9 +1,8 @@
-"""Estimates how much work requests were from how long they took, which also counts their waiting.
+"""Estimates service demand from response times, which include queueing.
 
-Requests that find few others under way hardly wait: the spread of their times has the shape of the work. How much waiting is in
-the rest follows from a replay. Work is right where a replay of the same arrivals on today's servers takes as long as the log
-says; and where nobody knows how many servers there are, their number is right where the replay also slows down as the log does
-when more requests are under way. Times are in ns, as floats.
+Requests that arrive at low concurrency hardly queue, so their response times give the shape of the demand distribution. Its scale is
+fitted so that a replay of the same arrivals on the current servers reproduces the logged mean response time. If the server count is
+unknown, it is fitted so that the replay also slows down with concurrency as the log does. Times are floats in ns.
 """
 
 from dataclasses import dataclass
@@ -19,30 +18,30 @@ from simulator.scenarios.recordings.crowding import Clock, Counts, Times, differ
 from simulator.scenarios.recordings.queues import STRATEGIES, Floats, draws, unwound
 
 REPLAYED = 24_000
-"""Requests that are replayed at most, in BLOCKS from all over the log."""
+"""The maximum number of replayed requests, sampled in BLOCKS blocks across the log."""
 
 BLOCKS = 6
 TOLD_APART = 300
-"""Requests from which on waiting can be told from work without knowing the servers."""
+"""The minimum number of requests for separating queueing from service time without a known server count."""
 
 ALIKE = 1.6
-"""Up to this misfit a strategy explains a log well enough: where the number of servers has to be found, no other is tried."""
+"""A misfit below this is good enough: when the server count is being estimated, no further strategy is tried."""
 
 BETTER = 0.8
-"""The share of the misfit from which on another strategy is believed."""
+"""Another strategy is preferred only if it reduces the misfit to this fraction."""
 
 CLASSES = 40
-"""Classes of crowding at most."""
+"""The maximum number of concurrency classes."""
 
 DEALT = 1 << 20
-"""Requests that are put in another order at once: a long log takes several goes, so that it needs less memory."""
+"""The number of requests shuffled per pass. A long log takes several passes, to save memory."""
 
 MOST_SERVERS = 1000
 FEW_SERVERS = 4
-"""Up to so many, the request before at the same server is mostly known, and what is left of the response is work."""
+"""With at most this many servers, a request's predecessor on its server is usually known, so its demand can be reconstructed."""
 
 ODD = 0.02
-"""The share of requests that may contradict a strategy which leaves nothing to chance."""
+"""The fraction of requests that may contradict a deterministic strategy."""
 
 CANDIDATES = 8
 CERTAIN = ("least_connections", "round_robin")
@@ -52,7 +51,7 @@ _CLOSE = 0.004
 
 @dataclass(frozen=True)
 class Sample:
-    """Requests that are replayed: when they start, how long they took, how many others were under way, and their places in the log."""
+    """The replayed requests: start time, response time, concurrency on arrival and index in the log."""
 
     start: Floats
     response: Floats
@@ -62,17 +61,17 @@ class Sample:
 
     @property
     def enough(self) -> bool:
-        """Whether waiting can be told from work without knowing the servers."""
+        """Whether the sample is large enough to separate queueing from service time without a known server count."""
         return len(self.start) >= TOLD_APART
 
     @property
     def levels(self) -> Floats:
-        """How long they took, as logarithms."""
+        """Log-transformed response times."""
         return level(self.response, float(self.response.mean()))
 
     @cached_property
     def shape(self) -> Floats:
-        """Their work up to a common factor, whoever served them; which of them had which is not known."""
+        """The demands up to a common factor, independent of the servers and in shuffled order."""
         work = Shape(self.crowd, self.response).work(self.crowd, self.response)
         shuffle(work, np.zeros(len(work), np.int8))
         return work
@@ -80,10 +79,10 @@ class Sample:
 
 @dataclass(frozen=True)
 class Fit:
-    """A replay that takes as long as the log on average: the `work` and `response` of each request.
+    """A replay with the log's mean response time: the `work` and `response` of each request.
 
-    misfit, steeper: see crowding.Difference.
-    exact: the work of each request follows from the log, not only that of all together.
+    misfit, steeper: see concurrency.Difference.
+    exact: the log determines the demand of each request, not only the distribution.
     """
 
     servers: int
@@ -96,7 +95,7 @@ class Fit:
 
 
 def sample(start: Times, response: Times, clock: Clock) -> Sample:
-    """All requests, or blocks of them with the time between cut out."""
+    """All requests, or evenly spaced blocks of them with the gaps removed."""
     each = REPLAYED // BLOCKS
     if len(start) > REPLAYED:
         firsts = np.linspace(0, len(start) - each, BLOCKS).astype(int)
@@ -112,10 +111,10 @@ def sample(start: Times, response: Times, clock: Clock) -> Sample:
 
 
 def fit(log: Sample, servers: int | None = None) -> Fit | None:
-    """The replay that explains `log`; None where nobody seems to wait, so that the response is the work.
+    """The replay that best explains `log`; None if there is no sign of queueing, so that response time is service time.
 
-    servers: how many there are today; of strategies that then explain the log about as well, the one with the most work counts, so
-    that nobody plans too few servers. None finds a number that behaves alike, with the first strategy that explains the log.
+    If `servers` is given, the strategy with the most demand is chosen among those that fit about equally well, to avoid underprovisioning.
+    Otherwise an equivalent server count is estimated, with the first strategy that fits.
     """
     if servers:
         fits = [found for strategy in STRATEGIES if (found := _on(log, servers, strategy, given=True))]
@@ -134,32 +133,32 @@ def fit(log: Sample, servers: int | None = None) -> Fit | None:
 
 
 class Shape:
-    """Turns responses into work up to a common factor: a response that is long among those as crowded becomes a long work."""
+    """Maps response times to demands, up to a common factor, by quantile matching within each concurrency class."""
 
     def __init__(self, crowd: Counts, response: Floats, work: Floats | None = None):
-        """Made from requests of one kind. work: theirs where it is known; else that of quiet moments, in which hardly anybody waits."""
+        """Fit to requests of one kind. `work` is their demand if known; the default is the response times at low concurrency."""
         least = max(200, len(crowd) // CLASSES)
         counts = np.cumsum(np.bincount(crowd))
         self._edges = np.unique(np.searchsorted(counts, np.arange(least, counts[-1] - least + 1, least)))
         classes = np.searchsorted(self._edges, crowd)
-        self._spreads = [np.quantile(response[classes == one], _LEVELS) for one in range(len(self._edges) + 1) if (classes == one).any()]
+        self._spreads = [np.quantile(response[classes == number], _LEVELS) for number in range(len(self._edges) + 1) if (classes == number).any()]
         self._work = np.quantile(response[crowd <= np.quantile(crowd, 0.2)] if work is None else work, _LEVELS)
 
     def work(self, crowd: Counts, response: Times) -> Floats:
-        """The work of each request, were there no waiting in quiet moments."""
+        """The demand of each request, assuming no queueing at low concurrency."""
         work = np.empty(len(response))
         for part in parts(len(response)):
             classes = np.minimum(np.searchsorted(self._edges, crowd[part]), len(self._spreads) - 1)
-            for one, spread in enumerate(self._spreads):
-                here = classes == one
+            for number, spread in enumerate(self._spreads):
+                here = classes == number
                 work[part][here] = np.interp(response[part][here], spread, self._work)
         return work
 
 
 def shuffle(work: Floats, kind: Counts) -> None:
-    """Put `work` in another order, within each kind of requests, always the same one.
+    """Shuffle `work` in place and deterministically, within each kind of request.
 
-    A request that took long mostly waited long. Were its work taken to be long for that, a replay would have both at once.
+    A slow request has usually queued for long. If it were also given a large demand, the replay would count both.
     """
     stream, goes = key(0, "order"), -(-len(work) // DEALT)
     go = np.empty(len(work), np.uint8)
@@ -168,9 +167,9 @@ def shuffle(work: Floats, kind: Counts) -> None:
         go[part] = uniforms_at(stream, np.arange(part.start, part.stop)) * goes
         counts += np.bincount(kind[part], minlength=len(counts))
     begins = np.cumsum(counts) - counts
-    mixed, ends = np.empty_like(work), begins.copy()  # one kind after the other
-    for one in range(goes):
-        places = np.flatnonzero(go == one)
+    mixed, ends = np.empty_like(work), begins.copy()  # grouped by kind
+    for number in range(goes):
+        places = np.flatnonzero(go == number)
         places = places[np.lexsort((uniforms_at(stream, places), kind[places]))]
         mixed[_following(ends, kind[places])] = work[places]
     for part in parts(len(work)):
@@ -178,7 +177,7 @@ def shuffle(work: Floats, kind: Counts) -> None:
 
 
 def _following(ends: NDArray[np.int64], kind: Counts) -> NDArray[np.int64]:
-    """The places for more requests, those of the first kind first, behind `ends`, which move on."""
+    """Allocate output positions for requests, grouped by kind, from the cursors in `ends`, and advance the cursors."""
     counts = np.bincount(kind, minlength=len(ends))
     places: NDArray[np.int64] = np.arange(len(kind)) + np.repeat(ends - np.cumsum(counts) + counts, counts)
     ends += counts
@@ -186,12 +185,12 @@ def _following(ends: NDArray[np.int64], kind: Counts) -> NDArray[np.int64]:
 
 
 def play(log: Sample, work: Floats, servers: int, strategy: str) -> Fit:
-    """A replay of the requests in `log` with the work that is given."""
+    """Replay the requests in `log` with the given demands."""
     return _seen(log, work, STRATEGIES[strategy](log.start, work, servers), servers, strategy)
 
 
 def rescaled(log: Sample, work: Floats, before: Fit) -> Fit:
-    """The replay that takes as long as the log again, once `work`, that of the whole log, is multiplied by a factor. That is done here."""
+    """Scale `work`, the demand of the whole log, in place so that the replay matches the logged mean again. Returns that replay."""
     part = work[log.places]
     scaled, response = _scaled(log, part, before.servers, before.strategy)
     work *= scaled.sum() / max(part.sum(), 1.0)
@@ -199,9 +198,9 @@ def rescaled(log: Sample, work: Floats, before: Fit) -> Fit:
 
 
 def _on(log: Sample, servers: int, strategy: str, given: bool = False) -> Fit | None:
-    """The Fit on so many servers; None where the log contradicts the strategy.
+    """The Fit for a server count; None if the log contradicts the strategy.
 
-    given: the number is certain. Then a log that cannot be unwound may have lost the order of its requests, or ended ties otherwise.
+    If the count is `given`, a contradiction is tolerated: the log may have lost the request order or broken ties differently.
     """
     shape, unwinds = log.shape, strategy in CERTAIN or servers <= FEW_SERVERS
     if unwinds:
@@ -215,10 +214,10 @@ def _on(log: Sample, servers: int, strategy: str, given: bool = False) -> Fit | 
 
 
 def _seen(log: Sample, work: Floats, response: Floats, servers: int, strategy: str, unwinds: bool = False) -> Fit:
-    """The replay as the log's clock would show it."""
+    """Compare a replay with the log, as the log's clock would record it."""
     shown = response
-    # Work that was unwound makes the very responses of the log, and behind a coarse clock a busy moment leaves its mark on it: in
-    # another order it slows down as the log does only if it is right.
+    # Reconstructed demand reproduces the log's responses trivially, and with a coarse clock it is biased by busy periods. After shuffling,
+    # it slows down like the log only if it is right.
     if unwinds or log.clock.tick_ns > float(log.response.mean()):
         shown = STRATEGIES[strategy](log.start, work[np.argsort(draws("order", len(work)))], servers)
     crowd, levels = others_by(log.clock, log.start, shown), level(shown, float(log.response.mean()))
@@ -227,7 +226,7 @@ def _seen(log: Sample, work: Floats, response: Floats, servers: int, strategy: s
 
 
 def _scaled(log: Sample, shape: Floats, servers: int, strategy: str) -> tuple[Floats, Floats]:
-    """`shape` times the factor with which a replay takes as long as the log, and what that replay takes."""
+    """Scale `shape` so that the replay matches the logged mean. Returns the demands and the replay's response times."""
     wanted, whole = float(log.response.mean()), max(float(shape.mean()), 1e-9)
     most = wanted / whole
     capacity = servers * float(log.start[-1]) / len(log.start) / whole
@@ -238,17 +237,17 @@ def _scaled(log: Sample, shape: Floats, servers: int, strategy: str) -> tuple[Fl
         if abs(mean / wanted - 1) < _CLOSE or high - low < 1e-4 * most:
             break
         low, high = (factor, high) if mean < wanted else (low, factor)
-        waiting = (1 - factor * whole / mean) / factor  # the part that is waiting grows about as the work does
+        waiting = (1 - factor * whole / mean) / factor  # the queueing fraction grows roughly in proportion to demand
         factor = 1 / (whole / wanted + waiting)
         factor = factor if low < factor < high else (low + high) / 2
     return factor * shape, response
 
 
 def _search(log: Sample, strategy: str) -> Fit | None:
-    """The Fit on as many servers as make the replay slow down as the log does."""
+    """The Fit for the server count at which the replay slows down as the log does."""
     if strategy in CERTAIN:
         numbers = _turns(log) if strategy == "round_robin" else _queues(log)
-        fits = [fit for one in numbers if (fit := _on(log, one, strategy))]
+        fits = [fit for number in numbers if (fit := _on(log, number, strategy))]
         return min(fits, key=lambda fit: fit.misfit, default=None)
     busy = float(log.response.sum()) / float(log.start[-1])
     found: dict[int, Fit | None] = {}
@@ -260,12 +259,12 @@ def _search(log: Sample, strategy: str) -> Fit | None:
         return fit.steeper if fit else 1.0
 
     low, high = max(1, int(busy / 12)), min(MOST_SERVERS, int(max(8 * busy, 2 * log.crowd.max())) + 1)
-    while high > 1.4 * low + 1:  # fewer servers slow down more
+    while high > 1.4 * low + 1:  # fewer servers give a steeper slowdown
         middle = round((low * high) ** 0.5)
         low, high = (middle, high) if steep(middle) > 0 else (low, middle)
     near = np.unique(np.clip(np.geomspace(low / 1.3, high * 1.3, 6).round().astype(int), 1, MOST_SERVERS))
-    rises = np.array([steep(int(one)) for one in near])
-    if len(near) > 3:  # chance moves single replays: a curve through several is surer
+    rises = np.array([steep(int(count)) for count in near])
+    if len(near) > 3:  # single replays are noisy, so fit a curve through several
         rises = np.polyval(np.polyfit(np.log(near), rises, 2), np.log(near))
     best = int(near[np.argmin(np.abs(rises))])
     if np.all(np.diff(rises) < 0):
@@ -275,7 +274,7 @@ def _search(log: Sample, strategy: str) -> Fit | None:
 
 
 def _turns(log: Sample) -> list[int]:
-    """After how many requests the same server has its turn again: a request does not end before that many earlier."""
+    """The round-robin period: the smallest n for which requests almost never end before the request n positions earlier."""
     end = log.start + log.response
     for servers in range(1, min(MOST_SERVERS, len(end) // 20)):
         if np.mean(end[servers:] < end[:-servers]) <= ODD / 10:
@@ -284,7 +283,7 @@ def _turns(log: Sample) -> list[int]:
 
 
 def _queues(log: Sample) -> list[int]:
-    """Numbers of servers that the log does not contradict where each request goes to the shortest queue."""
+    """The server counts that are consistent with the log under least connections."""
     found = []
     for servers in range(1, min(MOST_SERVERS, int(log.crowd.max()) + 2)):
         if all(unwound(log.start[:first], log.response[:first], servers, "least_connections")[1] <= 2 * ODD for first in (500, 3000)):

@@ -1,4 +1,4 @@
-"""Columns of whole numbers in few bytes: ten million requests fit into a row of a database."""
+"""Compact encoding of integer columns, so that ten million requests fit into one database row."""
 
 from typing import Any
 
@@ -13,7 +13,7 @@ _TYPES = (np.uint8, np.uint16, np.uint32)
 
 
 def packed(column: Column, rising: bool = False) -> tuple[Column, list[int]]:
-    """(smaller column, [lowest, unit, whether it holds differences]) for `unpacked`. rising: the column never falls."""
+    """The compact column and [minimum, unit, delta-encoded, first value] for `unpacked`. `rising` means that the column never decreases."""
     values = np.diff(column, prepend=column[:1]) if rising else column.astype(np.int64)
     lowest = int(values.min())
     values -= lowest
@@ -26,7 +26,7 @@ def packed(column: Column, rising: bool = False) -> tuple[Column, list[int]]:
 
 
 def unpacked(values: Column, how: list[int]) -> Column:
-    """What `packed` was given, as int64."""
+    """The inverse of `packed`, as int64."""
     lowest, unit, rising, first = how
     column = values.astype(np.int64)
     column *= unit

@@ -1,6 +1,6 @@
-"""How long requests take at servers that do one after the other, and back again: a plain replay that needs no compiler.
+"""A minimal replay of FIFO servers, and its inverse, without a compiled kernel.
 
-It is the load balancer's model without anything else: servers of speed 1 and one slot, no delays. Times are in ns, as floats.
+It is the bare load balancer model: servers of speed 1 with one slot, and no delays. Times are floats in ns.
 """
 
 from collections import deque
@@ -22,18 +22,18 @@ def draws(name: str, count: int) -> Floats:
 
 
 def _pairs(name: str, count: int, servers: int) -> tuple[list[int], list[int]]:
-    """Two different servers for each request; the same one twice where there is no other."""
+    """Two distinct servers for each request; the same one twice if there is only one."""
     first = (draws(f"{name}/first", count) * servers).astype(int)
     second = (first + 1 + (draws(f"{name}/second", count) * (servers - 1)).astype(int)) % servers
     return first.tolist(), second.tolist()
 
 
 def power_of_two(start: Floats, work: Floats, servers: int) -> Floats:
-    """Of two different servers, the one with fewer requests."""
+    """Response times when each request goes to the less loaded of two random servers."""
     ends: list[deque[float]] = [deque() for _ in range(servers)]
     found = []
-    for now, length, one, other in zip(start.tolist(), work.tolist(), *_pairs("play", len(start), servers), strict=True):
-        queue, rival = ends[one], ends[other]
+    for now, length, first, other in zip(start.tolist(), work.tolist(), *_pairs("play", len(start), servers), strict=True):
+        queue, rival = ends[first], ends[other]
         while queue and queue[0] <= now:
             queue.popleft()
         while rival and rival[0] <= now:
@@ -47,7 +47,7 @@ def power_of_two(start: Floats, work: Floats, servers: int) -> Floats:
 
 
 def least_connections(start: Floats, work: Floats, servers: int) -> Floats:
-    """The server with the fewest requests."""
+    """Response times when each request goes to the server with the fewest requests."""
     free, count = [0.0] * servers, [0] * servers
     ends: list[tuple[float, int]] = []
     found = []
@@ -63,25 +63,25 @@ def least_connections(start: Floats, work: Floats, servers: int) -> Floats:
 
 
 def round_robin(start: Floats, work: Floats, servers: int) -> Floats:
-    """One server after the other."""
+    """Response times under round robin."""
     return _dealt(start, work, np.arange(len(start)) % servers)
 
 
 def random(start: Floats, work: Floats, servers: int) -> Floats:
-    """Any server."""
+    """Response times when each request goes to a random server."""
     return _dealt(start, work, np.array(_pairs("play", len(start), servers)[0]))
 
 
 STRATEGIES: dict[str, Callable[[Floats, Floats, int], Floats]] = {
     "power_of_two": power_of_two, "least_connections": least_connections, "round_robin": round_robin, "random": random}
-"""By the name that the load balancer gives them."""
+"""Keyed by the load balancer's strategy names."""
 
 
 def _dealt(start: Floats, work: Floats, server: NDArray[np.int64]) -> Floats:
-    """Each server on its own: an end is the work since the last idle moment after that moment (Lindley 1952)."""
+    """Response times for a fixed assignment to servers, by Lindley's recursion (1952): last idle time plus the work since then."""
     order = np.argsort(server, kind="stable")
     done = np.cumsum(work[order])
-    apart = server[order] * (2.0 * (start[-1] + done[-1]))  # so that no server sees the one before it
+    apart = server[order] * (2.0 * (start[-1] + done[-1]))  # an offset that keeps the servers' running maxima separate
     begun = np.maximum.accumulate(start[order] - (done - work[order]) + apart) - apart
     response = np.empty(len(start))
     response[order] = begun + done - start[order]
@@ -89,9 +89,10 @@ def _dealt(start: Floats, work: Floats, server: NDArray[np.int64]) -> Floats:
 
 
 def unwound(start: Floats, response: Floats, servers: int, strategy: str) -> tuple[Floats, float]:
-    """(work, share of the requests that do not fit): a server works from the last end there on, or from the request's start.
+    """Reconstruct demand: service starts at the later of arrival and the server's previous completion.
 
-    Exact where the strategy leaves nothing to chance. Else it is a guess: one of the servers that fit, as the strategy prefers.
+    Returns the demands and the fraction of requests that contradict the strategy. The result is exact for a deterministic strategy;
+    otherwise it uses a feasible server that the strategy would prefer.
     """
     end = start + response
     if strategy == "round_robin":
@@ -102,18 +103,18 @@ def unwound(start: Floats, response: Floats, servers: int, strategy: str) -> tup
 
 
 def _last_ends(start: list[float], end: list[float], servers: int, strategy: str) -> list[float]:
-    """When the server of each request was done with the one before it; later than the end where no server of the strategy's fits."""
+    """The previous completion time on each request's server. It is after the request's end if no server of the strategy's choice fits."""
     free, count = [-1.0] * servers, [0] * servers
     under_way: list[tuple[float, int]] = []
     found = []
-    for now, until, one, other in zip(start, end, *_pairs("unwind", len(start), servers), strict=True):
+    for now, until, first, other in zip(start, end, *_pairs("unwind", len(start), servers), strict=True):
         while under_way and under_way[0][0] <= now:
             count[heappop(under_way)[1]] -= 1
-        server = count.index(min(count)) if strategy == "least_connections" else one
-        if strategy == "power_of_two" and (free[other] > until, count[other]) < (free[one] > until, count[one]):
+        server = count.index(min(count)) if strategy == "least_connections" else first
+        if strategy == "power_of_two" and (free[other] > until, count[other]) < (free[first] > until, count[first]):
             server = other
         found.append(free[server])
-        if free[server] > until:  # then it is, of all that fit, the one that was busy last
+        if free[server] > until:  # fall back to the feasible server that was busy last
             server = max(range(servers), key=lambda each: free[each] if free[each] <= until else -2.0)
             if strategy != "least_connections":
                 found[-1] = free[server]

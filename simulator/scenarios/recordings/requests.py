@@ -1,4 +1,4 @@
-"""What a log says of each of its requests, before anybody decides how much work they were."""
+"""The parsed requests of a log, before their service demand is determined."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass, field
@@ -9,18 +9,19 @@ import numpy as np
 from simulator.scenarios.mistake import Phrase
 
 UNKNOWN = -1
-"""Stands in every column for what a line does not say."""
+"""The marker for a missing value in any column."""
 
 
 @dataclass(frozen=True)
 class Reading:
-    """How a log was read, so that whoever sees a result can check it.
+    """A record of how a log was parsed, so that results can be checked.
 
-    format: its key, "nginx", "aws_alb", "csv", ...; mapping: the JSON of the Mapping that was used.
-    time_is: which moment of a request the log's time is; arrivals are always starts.
-    tick_ns: the log's clock ticks so coarsely that requests of one tick were spread over it; 0 where it does not.
-    duration_is: what the column of durations holds, "response" (with waiting in it) or "none".
-    refused: (line, reason) of the first rows that could not be read, of refused_total.
+    format: its key, such as "nginx", "aws_alb" or "csv".
+    mapping: the Mapping that was used, as JSON.
+    time_is: whether timestamps mark the start or the end of a request. Arrivals are always starts.
+    tick_ns: the coarse timestamp resolution over which requests were spread, or 0.
+    duration_is: "response" if there are durations, which include queueing; otherwise "none".
+    refused: (line, reason) for the first of `refused_total` rejected rows.
     """
 
     format: str
@@ -35,13 +36,16 @@ class Reading:
 
 @dataclass(frozen=True)
 class Requests:
-    """The requests of a log in order of their start; requests that start together stay in the log's order.
+    """The requests of a log, stably sorted by start time. A column is None if the log lacks it.
 
-    start_ns: int64[n], the first is 0; offset_ns: that first start as the log has it (since 1970, where it tells dates).
-    duration_ns: int64[n], from start to end as logged. upstream_ns: int64[n], the part of it spent at the servers behind a proxy.
-    demand_ns: int64[n], the work itself, where the mapping names a column of it.
-    endpoint: int8[n], places in `endpoints` (method and path, ids folded). status: int16[n].
-    key: int32[n], numbers from 0 that are equal for requests which ask for the same thing. A column is None where the log has none of it.
+    start_ns: int64[n], starting at 0.
+    offset_ns: the first start time as logged; since 1970 if the log has dates.
+    duration_ns: int64[n], the logged response time.
+    upstream_ns: int64[n], the part of it spent at the servers behind a proxy.
+    demand_ns: int64[n], the service demand, if the mapping names a column for it.
+    endpoint: int8[n], indices into `endpoints` (method and path, with IDs replaced).
+    status: int16[n].
+    key: int32[n], numbered from 0 and equal for requests to the same resource.
     """
 
     start_ns: np.ndarray

@@ -1,11 +1,10 @@
-"""More traffic like a Recording: its peak hour, more of it, the same day again and again, another such day.
+"""Derives traffic from a Recording: its peak hour, scaled load, repeated days and resampled days.
 
-Another day is made of blocks of the recording, each from about the same time of day: a block bootstrap (H. Künsch, Ann. Stat. 17,
-1989) of a load that changes with the hour (E. Paparoditis, D. Politis, C. R. Math. 335, 2002). Within a block nothing
-changes, so bursts stay what they are. A block is as long as the recording divided by twice the cube root of the number of
-its requests, and comes from at most an eighth of the recording away, and at most an hour.
+A resampled day consists of blocks from about the same time of day: a block bootstrap (H. Künsch, Ann. Stat. 17, 1989) for a time-varying
+load (E. Paparoditis, D. Politis, C. R. Math. 335, 2002). Blocks are copied unchanged, which preserves bursts. The block length is the
+recording's span divided by twice the cube root of its request count. A block moves by at most an eighth of the span and at most an hour.
 
-One recorded day cannot tell how much days differ as a whole. They do: each that is made has up to DIFFERING more or fewer requests.
+One recorded day cannot show day-to-day variation, so the volume of each resampled day varies by up to DIFFERING.
 """
 
 from collections.abc import Mapping
@@ -25,19 +24,19 @@ from simulator.scenarios.recordings.recording import COLUMNS, REPLAYED, Recordin
 
 HOUR, DAY = 3600 * S, 86_400 * S
 AWAY = 8
-"""A block comes from at most this part of the recording before or after its place."""
+"""A block moves by at most the recording's span divided by this."""
 
 DIFFERING = 0.1
-"""Chosen: a typical difference between two weekdays of a site. As a standard deviation it is 6 %."""
+"""An assumed, typical difference between two weekdays of a site. It gives a standard deviation of 6 %."""
 
 REQUESTS_AT_MOST = 20_000_000
-"""Of all that is made from one Recording: they are held in memory."""
+"""The limit on the requests derived from one Recording, which are held in memory."""
 
 Times = NDArray[np.int64]
 
 
 class Day(NamedTuple):
-    """When requests come, in order, within `span_ns`, and which request of the recording each of them is."""
+    """Sorted arrival times within `span_ns`, and the index of each request in the recording."""
 
     times_ns: Times
     picked: Times
@@ -45,10 +44,7 @@ class Day(NamedTuple):
 
 
 def taken(recording: Recording, how: Mapping[str, Any], seed: int, until_ns: int) -> Recording:
-    """`recording` as `how` wants it: "part" ("all" or "peak_hour"), "resampled", "growth" and "repeated", as far as they are there.
-
-    What would come after `until_ns` may be missing. Mistake where it would be too much.
-    """
+    """Apply the replay `options` to `recording`. Requests after `until_ns` may be omitted. Raises Mistake if there would be too many."""
     growth, again = how.get("growth", 1.0), how.get("repeated", False)
     if how.get("resampled"):
         growth *= 1 + DIFFERING * (2 * uniform(key(seed, "recording/load"), 0) - 1)
@@ -73,7 +69,7 @@ def taken(recording: Recording, how: Mapping[str, Any], seed: int, until_ns: int
 
 
 def expected_requests(recording: Recording, how: Mapping[str, Any], until_ns: int) -> float:
-    """How many requests `taken` has until `until_ns`, on average."""
+    """The expected number of requests in the replay up to `until_ns`."""
     day = _part(recording, how)
     whole, rest = divmod(until_ns, day.span_ns) if how.get("repeated") else (0, until_ns)
     growth: float = how.get("growth", 1.0)
@@ -81,12 +77,12 @@ def expected_requests(recording: Recording, how: Mapping[str, Any], until_ns: in
 
 
 def another(day: Day, stream: int, until_ns: int) -> Day:
-    """Another such day as far as `until_ns`, by the stream of chance with this key."""
+    """Bootstrap a day up to `until_ns`, using the random stream with the key `stream`."""
     length, away = block_ns(day), min(HOUR, day.span_ns // AWAY)
     begins = np.arange(0, min(day.span_ns, until_ns), length)
     draws = uniforms(stream, 2 * len(begins)).reshape(2, -1)
     alike = begins
-    if day.span_ns >= 2 * DAY:  # the same time of any of its days
+    if day.span_ns >= 2 * DAY:  # the same time of day on any recorded day
         hour = begins % DAY
         alike = hour + DAY * np.floor(draws[1] * -(-(day.span_ns - hour) // DAY)).astype(np.int64)
     lows, highs = (np.clip(alike + way, 0, max(0, day.span_ns - length)) for way in (-away, away))
@@ -98,12 +94,12 @@ def another(day: Day, stream: int, until_ns: int) -> Day:
 
 
 def block_ns(day: Day) -> int:
-    """How long the blocks are of which another day is made."""
+    """The bootstrap's block length."""
     return max(1, round(day.span_ns / (2 * len(day.times_ns) ** (1 / 3))))
 
 
 def _part(recording: Recording, how: Mapping[str, Any]) -> Day:
-    """All of it, or its peak hour. It lasts until the next request would be due."""
+    """The whole recording or its peak hour. The span extends to when the next request would be due."""
     times, places = recording.arrival_ns, np.arange(recording.rows)
     if how.get("part", "all") == "peak_hour" and recording.span_ns > HOUR:
         peak = recording.peak_hour
@@ -113,7 +109,7 @@ def _part(recording: Recording, how: Mapping[str, Any]) -> Day:
 
 
 def _picked(recording: Recording, times: Times, picked: Times) -> Recording:
-    """These requests of `recording` at other times, with what a replay needs of each."""
+    """A Recording of the picked requests at new times, with only the columns that a replay needs."""
     if (times[1:] < times[:-1]).any():
         order = np.argsort(times, kind="stable")
         times, picked = times[order], picked[order]

@@ -1,1 +1,1 @@
-"""Histories: the page that judges them, and REST."""
+"""Histories: the checker's page and REST endpoints."""

@@ -1,4 +1,4 @@
-"""Refuses an upload that is over its sender's budget before any of it is read."""
+"""Rejects an upload that exceeds its sender's limit before the body is read."""
 
 from io import BytesIO
 from typing import Any
@@ -20,17 +20,17 @@ from simulator.web.bodies import IMPORT_PATH, JSON_BYTES, UPLOAD_PATH, declared,
 from simulator.web.who import who_of
 
 HEADS_BYTES = 64 * 1024
-"""What a multipart body may hold beside its file."""
+"""The allowance for multipart headers and fields besides the file."""
 
 
 class UploadBudget:
-    """ASGI middleware: asks who sends a large file. A small one is not worth the question."""
+    """ASGI middleware that authenticates the sender of a large upload. Small uploads skip the check."""
 
     def __init__(self, application: Any):
         self.application = application
 
     async def __call__(self, scope: dict[str, Any], receive: Any, send: Any) -> None:
-        """Answer a request."""
+        """Handle a request."""
         refusal = None
         if scope["path"].startswith((UPLOAD_PATH, IMPORT_PATH)) and declared(scope["headers"]) > JSON_BYTES:
             refusal = await database_sync_to_async(_refusal)(scope)
@@ -41,7 +41,7 @@ class UploadBudget:
 
 
 def check(who: access.Who, length: int) -> None:
-    """Mistake where a body of `length` bytes holds more than `who` may upload."""
+    """Raise Mistake if a body of `length` bytes exceeds the upload limit of `who`."""
     most = who.budget.upload_bytes
     if length > most + HEADS_BYTES:
         raise Mistake("file", Phrase(N_("file must not exceed {most:,} bytes."), most=most), status=413)
@@ -57,7 +57,7 @@ def _refusal(scope: dict[str, Any]) -> Response | None:
         who = who_of(request)
         if not settings.DISTVIZ_OPEN:
             access.needs_create(who)
-        if scope["path"] != IMPORT_PATH:  # its recordings may be many times the size of the logs that they were read from
+        if scope["path"] != IMPORT_PATH:  # an export's recordings may be many times the size of their source logs
             check(who, declared(scope["headers"]))
     except (Mistake, Forbidden, DatabaseError) as error:
         with translation.override(translation.get_language_from_request(request)):

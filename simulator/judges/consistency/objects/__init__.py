@@ -1,5 +1,5 @@
-"""Judges of what is no register: locks, sets, counters, queues, texts that are appended to.
+"""Checkers for objects other than registers: locks, sets, counters, queues and appendable strings.
 
-kind.py says which of them a History is of, judging.py asks its judge. A set and a queue whose elements are all different are
-judged by what must come before what, the others by a search over a state that is one whole number.
+kind.py detects the object type and judging.py dispatches to its checker. Sets, and queues with distinct elements, are checked by ordering
+constraints; the others by a search over integer states.
 """

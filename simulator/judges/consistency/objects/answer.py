@@ -1,20 +1,22 @@
-"""What is found out about the operations on one key."""
+"""The result of checking the operations on one key."""
 
 from typing import NamedTuple
 
 from simulator.engine.words import N_
 
 Order = list[tuple[int, int]]
-"""(moment, id of an operation) in an order that explains them; moments are places in the order of begins and ends."""
+"""A linearization as (point, operation ID) pairs. Points are positions in the sequence of invocations and completions."""
 
 NO_ORDER = N_("These {count} operations cannot be linearized, regardless of the other operations.")
 
 
 class Answer(NamedTuple):
-    """order: None where there is none, or where it was not found out (then not `known`).
+    """The result for one key.
 
-    conflict: ids of a smallest part that no order explains. sources: of those that only did what others of it saw.
-    template, values: the sentence that says why.
+    order: a linearization; None if none exists or, if not `known`, the check was inconclusive.
+    conflict: the IDs of a minimal set of operations that cannot be linearized.
+    sources: the IDs of operations that only produced values which the conflict observed.
+    template, values: the explanation.
     """
 
     order: Order | None = None

@@ -1,7 +1,7 @@
-"""What a counter can have been at most and at least, as Jepsen's checker `counter` has it.
+"""Lower and upper bounds for counter reads, as in Jepsen's `counter` checker.
 
-Certain is what had been added before the read began; possible is what began before its end. A read within these bounds may
-still be impossible; one outside is.
+An add that completed before the read was invoked is certain; one invoked before the read completed is possible. A read outside the bounds
+is a violation, but a read within them may be one too.
 """
 
 from bisect import bisect_left
@@ -16,7 +16,7 @@ OUTSIDE = N_("A read returned {value}, outside the possible range of {least} to 
 
 
 class Sums:
-    """How much had been added by some moment."""
+    """Prefix sums of increments over time."""
 
     def __init__(self, added: Iterable[tuple[int, int]]):
         listed = sorted(added)
@@ -24,33 +24,33 @@ class Sums:
         self.sums = [0, *accumulate(value for _moment, value in listed)]
 
     def before(self, moment: int) -> int:
-        """All that was added before `moment`."""
+        """The total added before `moment`."""
         return self.sums[bisect_left(self.moments, moment)]
 
 
 def outside(operations: Sequence[Operation], initial: int) -> Answer | None:
-    """A read that is out of bounds, with the fewest adds that show it."""
-    adds = [one for one in operations if one.f == "add"]
-    ended = {up: Sums((one.ends, one.value) for one in adds if one.ends is not None and (one.value > 0) == up) for up in (True, False)}
-    begun = {up: Sums((one.begins, one.value) for one in adds if (one.value > 0) == up) for up in (True, False)}
-    for one in operations:
-        if one.f != "read" or one.outcome != "ok" or one.ends is None:
+    """Find a read that is out of bounds, with the fewest adds that prove it."""
+    adds = [operation for operation in operations if operation.f == "add"]
+    ended = {up: Sums((add.ends, add.value) for add in adds if add.ends is not None and (add.value > 0) == up) for up in (True, False)}
+    begun = {up: Sums((add.begins, add.value) for add in adds if (add.value > 0) == up) for up in (True, False)}
+    for operation in operations:
+        if operation.f != "read" or operation.outcome != "ok" or operation.ends is None:
             continue
-        least = initial + ended[True].before(one.begins) + begun[False].before(one.ends)
-        most = initial + begun[True].before(one.ends) + ended[False].before(one.begins)
-        if not least <= one.result <= most:
-            shown = _needed(one, adds, one.result < least, initial + begun[one.result > most].before(one.ends) - one.result)
-            return Answer(conflict=(*shown, one.id), template=OUTSIDE, values={"value": one.result, "least": least, "most": most})
+        least = initial + ended[True].before(operation.begins) + begun[False].before(operation.ends)
+        most = initial + begun[True].before(operation.ends) + ended[False].before(operation.begins)
+        if not least <= operation.result <= most:
+            shown = _needed(operation, adds, operation.result < least, initial + begun[operation.result > most].before(operation.ends) - operation.result)
+            return Answer(conflict=(*shown, operation.id), template=OUTSIDE, values={"value": operation.result, "least": least, "most": most})
     return None
 
 
 def _needed(read: Operation, adds: list[Operation], low: bool, rest: int) -> list[int]:
-    """The largest of the certain adds, until what is read cannot be reached. rest: by how much the others alone can miss it."""
-    certain = [one for one in adds if one.ends is not None and one.ends < read.begins and (one.value > 0) == low]
+    """The largest certain adds that together make the read's value unreachable. `rest` is the margin without any of them."""
+    certain = [add for add in adds if add.ends is not None and add.ends < read.begins and (add.value > 0) == low]
     shown = []
-    for one in sorted(certain, key=lambda one: abs(one.value), reverse=True):
+    for add in sorted(certain, key=lambda candidate: abs(candidate.value), reverse=True):
         if rest > 0 if low else rest < 0:
             break
-        shown.append(one.id)
-        rest += one.value
+        shown.append(add.id)
+        rest += add.value
     return shown

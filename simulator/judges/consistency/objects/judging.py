@@ -1,4 +1,4 @@
-"""Holds a History of an object that is no register against linearizability, key by key."""
+"""Checks the history of a non-register object for linearizability, key by key."""
 
 from collections.abc import Callable, Sequence
 from dataclasses import replace
@@ -18,13 +18,13 @@ from simulator.judges.consistency.verdict import NO, UNKNOWN, YES, Budget, Verdi
 MODEL = "linearizable"
 MODELS = dict.fromkeys((kinds.LOCK, kinds.QUEUE, kinds.UNORDERED_QUEUE), (MODEL,)) | dict.fromkeys(
     (kinds.SET, kinds.COUNTER, kinds.TEXT), (MODEL, "convergence")) | {kinds.LOG: (MODEL,)}
-"""Of each kind of object, the models that it can be held against; judges/records has more for a log."""
+"""The models that each object type can be checked against. judges/delivery has further ones for a log."""
 SEARCHING_STEPS = 200_000
-"""Configurations that the search may look at before the answer is "unknown": some seconds."""
+"""The number of configurations that the search may visit before the verdict is "unknown": a few seconds."""
 SHRINKING_STEPS = 15_000
-"""Steps of the search and operations made ready for it, to make a conflict smaller."""
+"""The budget for minimising a conflict, in search steps and prepared operations."""
 FEW = 50
-"""Of more operations that are out of bounds together, none is taken away."""
+"""A bounds violation with more operations than this is not minimised."""
 EXPLAINED = N_("A single order explains every result and respects real time: each operation comes before all those invoked after it "
                "completed.")
 UNDECIDED = N_("Undecided: after {steps:,} steps, the checker had neither found a valid order nor ruled one out.")
@@ -34,48 +34,48 @@ ALONE = N_("No sequence of the other operations explains the result of this oper
 
 
 def strange(history: History, kind: str) -> list[str]:
-    """Operations that this kind of object does not have, or whose values are none for it; as names, in order of appearance."""
-    told = [one for one in history.operations if one.outcome != "fail" and one.f != "nop"]
-    found = dict.fromkeys(one.f for one in told if one.f not in kinds.OPERATIONS[kind])
+    """The names of operations that this object type does not support or whose values are invalid for it, in order of appearance."""
+    told = [operation for operation in history.operations if operation.outcome != "fail" and operation.f != "nop"]
+    found = dict.fromkeys(operation.f for operation in told if operation.f not in kinds.OPERATIONS[kind])
     right: dict[str, Callable[[object], bool]] = {kinds.COUNTER: kinds.number, kinds.TEXT: lambda value: isinstance(value, str)}
     if kind in right:
-        values = [(one.f, one.result if one.f == "read" else one.value) for one in told
-                  if one.f not in found and (one.f != "read" or one.result is not None)]
+        values = [(operation.f, operation.result if operation.f == "read" else operation.value) for operation in told
+                  if operation.f not in found and (operation.f != "read" or operation.result is not None)]
         found |= dict.fromkeys(f"{f} {named(value)[:60]}" for f, value in values if not right[kind](value))
     return list(found)
 
 
 def comparable(history: History, kind: str) -> History:
-    """The same with reads that are equal where they mean the same: of a set, elements in one order. A counter's null is no answer."""
+    """Normalise reads for comparison: sort the elements of a set, and drop null reads of a counter."""
     if kind == kinds.COUNTER:
-        return replace(history, operations=tuple(one for one in history.operations if one.f != "read" or one.result is not None), by_id={})
+        return replace(history, operations=tuple(operation for operation in history.operations if operation.f != "read" or operation.result is not None), by_id={})
     if kind != kinds.SET:
         return history
-    quiet = max((one.ends for one in history.operations if one.f == "add" and one.ends is not None), default=-1)
-    operations = tuple(replace(one, result=sorted(one.result, key=named)) if one.begins > quiet and isinstance(one.result, list) else one
-                       for one in history.operations)
+    quiet = max((operation.ends for operation in history.operations if operation.f == "add" and operation.ends is not None), default=-1)
+    operations = tuple(replace(operation, result=sorted(operation.result, key=named)) if operation.begins > quiet and isinstance(operation.result, list) else operation
+                       for operation in history.operations)
     return replace(history, operations=operations, by_id={})
 
 
 def noticed(history: History) -> History:
-    """The same for those who count what went wrong: a set as a list, of other objects nothing."""
+    """Adapt a history for anomaly counting: a set becomes a list, and other non-register objects become empty."""
     kind = history.kind or kinds.recognised(history.operations)
     if kind == kinds.REGISTER:
         return history
     operations = history.operations if kind == kinds.SET else ()
-    return replace(history, operations=tuple(replace(one, f="append") if one.f == "add" else one for one in operations), by_id={})
+    return replace(history, operations=tuple(replace(operation, f="append") if operation.f == "add" else operation for operation in operations), by_id={})
 
 
 def judge(history: History, kind: str, steps_at_most: int) -> Verdict:
-    """Whether each key has an order that respects real time. The first key that has none is told of."""
+    """Check that every key is linearizable, and report the first that is not."""
     budget = Budget(min(steps_at_most, SEARCHING_STEPS))
     orders: list[tuple[int, int, int, int]] = []
     undecided = None
     for number, (key, operations) in enumerate(keyed(history.operations).items()):
-        told = [one for one in operations if one.outcome != "fail" and one.f != "nop"]
+        told = [operation for operation in operations if operation.outcome != "fail" and operation.f != "nop"]
         answer = _judged(kind, told, history.initial, budget)
         if answer.order is not None:
-            orders += [(moment, number, place, one) for place, (moment, one) in enumerate(answer.order)]
+            orders += [(moment, number, place, id_) for place, (moment, id_) in enumerate(answer.order)]
         elif answer.known:
             return _refused(key, answer, budget, history)
         elif undecided is None:
@@ -83,22 +83,22 @@ def judge(history: History, kind: str, steps_at_most: int) -> Verdict:
     if undecided is not None:
         key, answer = undecided
         return Verdict(MODEL, UNKNOWN, answer.template, {"steps": budget.taken}, key=key, steps=budget.taken)
-    witness = tuple(dict.fromkeys(one for _moment, _number, _place, one in sorted(orders)))
+    witness = tuple(dict.fromkeys(id_ for _moment, _number, _place, id_ in sorted(orders)))
     return Verdict(MODEL, YES, EXPLAINED, witness=witness, steps=budget.taken)
 
 
 def _refused(key: str | None, answer: Answer, budget: Budget, history: History) -> Verdict:
-    conflict = sorted({*answer.conflict, *answer.sources}, key=lambda one: history.by_id[one].begins)
+    conflict = sorted({*answer.conflict, *answer.sources}, key=lambda id_: history.by_id[id_].begins)
     template, values = answer.template, {"count": len(conflict), **answer.values}
     if key is not None:
         template, values = WITH_KEY, {"key": key, "sentence": {"template": template, "values": values}}
-    last = max(answer.conflict, key=lambda one: history.by_id[one].ends or 0)
+    last = max(answer.conflict, key=lambda id_: history.by_id[id_].ends or 0)
     return Verdict(MODEL, NO, template, values, key=key, conflict=tuple(conflict), steps=budget.taken, smallest=answer.smallest,
                    more={"stuck": last, "sources": sorted(set(answer.sources) - set(answer.conflict))})
 
 
 def _judged(kind: str, operations: Sequence[Operation], initial: object, budget: Budget) -> Answer:
-    """What the judge of this kind says of one key."""
+    """Run the checker of this object type on one key."""
     if kind == kinds.SET:
         return sets.judge(operations, initial)
     if kind == kinds.LOCK:
@@ -106,7 +106,7 @@ def _judged(kind: str, operations: Sequence[Operation], initial: object, budget:
     if kind == kinds.TEXT:
         return _searched(Text(initial, operations), operations, budget)
     if kind == kinds.COUNTER:
-        operations = [one for one in operations if one.f != "read" or one.result is not None]
+        operations = [operation for operation in operations if operation.f != "read" or operation.result is not None]
         counter = Counter(initial)
         outside = bounds.outside(operations, initial if isinstance(initial, int) else 0)
         return _smaller(counter, operations, outside) if outside else _searched(counter, operations, budget)
@@ -114,13 +114,13 @@ def _judged(kind: str, operations: Sequence[Operation], initial: object, budget:
         return queues.unordered(operations)
     if not initial and queues.different(operations):
         return queues.ordered(operations) if kind == kinds.QUEUE else queues.unordered_with_empty(operations)
-    if kind == kinds.UNORDERED_QUEUE and any(one.outcome == "info" and one.f != "enqueue" for one in operations):
+    if kind == kinds.UNORDERED_QUEUE and any(operation.outcome == "info" and operation.f != "enqueue" for operation in operations):
         return Answer(known=False, template=UNANSWERED)
     return _searched(Queue(initial, operations, kind == kinds.QUEUE), operations, budget)
 
 
 def _searched(thing: Thing, operations: Sequence[Operation], budget: Budget) -> Answer:
-    """By the search that registers have, too."""
+    """Check with the same linearizability search as for registers."""
     made, owners = steps(thing, operations)
     found = search(thing, made, budget)
     ends = sorted(step.ends for step in made if step.ends is not None)
@@ -142,7 +142,7 @@ def _searched(thing: Thing, operations: Sequence[Operation], budget: Budget) -> 
 
 
 def _smaller(thing: Thing, operations: Sequence[Operation], answer: Answer) -> Answer:
-    """The same with what is left of its conflict when nothing more can be taken away."""
+    """Minimise the conflict of `result`."""
     if len(answer.conflict) > FEW:
         return answer._replace(smallest=False)
     made, owners = steps(thing, operations)
@@ -153,7 +153,7 @@ def _smaller(thing: Thing, operations: Sequence[Operation], answer: Answer) -> A
 
 
 def _smallest(thing: Thing, concerned: list[Step], part: list[Step]) -> tuple[list[Step], bool]:
-    """What is left of a part that no order explains, whatever the others did in their own time."""
+    """Shrink `part` to a minimal set that cannot be linearized, whatever the other operations did within their intervals."""
     room = Budget(SHRINKING_STEPS)
 
     def conflicts(part: list[Step]) -> bool | None:
@@ -167,9 +167,9 @@ def _smallest(thing: Thing, concerned: list[Step], part: list[Step]) -> tuple[li
 
 
 def _around(thing: Thing, part: list[Step], steps: list[Step]) -> tuple[list[Step], tuple[int, ...]]:
-    """As `relaxed`. Of an object with few states, what had ended before counts only as any of them.
+    """Like `relaxed`. For an object with few states, operations that completed earlier are replaced by an arbitrary start state.
 
-    Nor do more operations of the only kind that is in `part` help: they need what is missing themselves.
+    If `part` has only one kind of operation, others of that kind are dropped: they need the same missing operation.
     """
     if not thing.anywhere or not part:
         inside = {step.id: True for step in part}

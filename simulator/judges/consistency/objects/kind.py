@@ -1,4 +1,4 @@
-"""What the operations of a History are done to, as they show by themselves."""
+"""Detects the object type of a history from its operations."""
 
 from collections.abc import Iterable
 
@@ -15,27 +15,27 @@ OPERATIONS = {
     QUEUE: ("enqueue", "dequeue", "drain"), UNORDERED_QUEUE: ("enqueue", "dequeue", "drain"),
     LOG: OF_LOGS,
 }
-"""What can be done to each; a register and a log have judges of their own."""
+"""The operations of each object type. Registers and logs have their own checkers."""
 
 
 def recognised(operations: Iterable[Operation]) -> str:
-    """One of KINDS; a register where nothing speaks for another."""
-    told = [one for one in operations if one.outcome != "fail"]
-    names = {one.f: True for one in told}
-    if any(of_log(one.f, one.value) for one in told):
+    """The object type, one of KINDS; a register by default."""
+    told = [operation for operation in operations if operation.outcome != "fail"]
+    names = {operation.f: True for operation in told}
+    if any(of_log(operation.f, operation.value) for operation in told):
         return LOG
     if any(name in names for name in OPERATIONS[QUEUE]):
         return QUEUE
     if any(name in names for name in OPERATIONS[LOCK]):
         return LOCK
-    read = [one.result for one in told if one.f == "read" and one.result is not None]
+    read = [operation.result for operation in told if operation.f == "read" and operation.result is not None]
     if "add" in names:
         return COUNTER if read and all(number(value) for value in read) else SET
-    written = [one.value for one in told if one.f in ("append", "write")]
+    written = [operation.value for operation in told if operation.f in ("append", "write")]
     texts = "append" in names and all(isinstance(value, str) for value in (*written, *read))
     return TEXT if texts and (read or "write" in names) else REGISTER
 
 
 def number(value: object) -> bool:
-    """Whether it is a whole number."""
+    """Whether `value` is an integer."""
     return isinstance(value, int) and not isinstance(value, bool)

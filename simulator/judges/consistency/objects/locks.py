@@ -1,7 +1,7 @@
-"""Where a lock was acquired, or released, too often: a span of time in which there are too few operations of the other kind.
+"""Explains lock violations by an interval with too many acquires for its releases, or the reverse.
 
-Where many wait, each of them may have had the lock in the meantime, and such a span is long. Then it is told who had it at
-one moment, as their own releases say.
+Under high contention any waiter may have held the lock, which makes that interval long. The explanation then names two simultaneous
+holders, judged by their own releases.
 """
 
 from collections.abc import Sequence
@@ -16,26 +16,26 @@ FEW = 4
 
 
 def held_by_two(operations: Sequence[Operation], number: int) -> Answer | None:
-    """Who held the lock when the operation `number` had acquired it: whoever had acquired it before, and had not begun to release it."""
-    last = next(one for one in operations if one.id == number)
+    """Find a client that held the lock when operation `number` acquired it: one that had acquired it and not invoked a release."""
+    last = next(operation for operation in operations if operation.id == number)
     if last.f != "acquire" or last.ends is None:
         return None
     holders: dict[str, Operation] = {}
-    for one in sorted(operations, key=lambda one: one.begins):
-        if one.f == "release" and one.begins < last.ends:
-            holders.pop(one.client, None)
-        elif one.f == "acquire" and one.ends is not None and one.ends < last.ends and one.client != last.client:
-            holders[one.client] = one
+    for operation in sorted(operations, key=lambda candidate: candidate.begins):
+        if operation.f == "release" and operation.begins < last.ends:
+            holders.pop(operation.client, None)
+        elif operation.f == "acquire" and operation.ends is not None and operation.ends < last.ends and operation.client != last.client:
+            holders[operation.client] = operation
     if not holders:
         return None
-    other = max(holders.values(), key=lambda one: one.ends or 0)
+    other = max(holders.values(), key=lambda holder: holder.ends or 0)
     return Answer(conflict=(other.id, last.id), template=BOTH, values={"client": last.client, "other": other.client})
 
 
 def crowded(steps: list[Step], last: Step) -> list[Step]:
-    """The fewest operations like `last`, up to its end, that would need more of the others between them than there can have been.
+    """The fewest operations like `last`, up to its completion, that need more opposite operations between them than are available.
 
-    All that were needed by then where it does not show like this.
+    Falls back to all required operations up to that point.
     """
     end = last.ends or 0
     alike = [step for step in steps if step.needed and step.kind == last.kind and (step.ends or 0) <= end]

@@ -1,10 +1,12 @@
-"""Linearizability of a queue of which each element is put in once.
+"""Linearizability of a queue in which each element is enqueued once.
 
-First in, first out: Henzinger, Sezgin and Vafeiadis, "Aspect-oriented linearizability proofs", CONCUR 2013, section 4. Such a
-queue is broken only if something comes out that was not put in (VFresh), or twice (VRepet), or if what went in first comes
-out later or never, while the other one came out (VOrd), or if it is seen empty while there was always something in it (VWit).
-A dequeue whose answer nobody knows may have taken what is missing. Not ordered, VOrd is allowed, and unless the queue is
-seen empty elements may repeat: as many come out as had been put in.
+FIFO queues follow Henzinger, Sezgin and Vafeiadis, "Aspect-oriented linearizability proofs", CONCUR 2013, section 4. The only violations
+are: an element is dequeued that was never enqueued (VFresh) or is dequeued twice (VRepet); an earlier element is dequeued after a later
+one, or never although the later one was (VOrd); the queue is observed empty although it never was (VWit). An indeterminate dequeue may
+have removed a missing element.
+
+Unordered queues allow VOrd. Unless the queue is observed empty, their elements may repeat, and each may be dequeued as often as it was
+enqueued.
 """
 
 from collections.abc import Sequence
@@ -25,62 +27,62 @@ NULL = "null"
 
 
 class Taken(NamedTuple):
-    """An element that came out: by which operation."""
+    """A dequeued element and the operation that dequeued it."""
 
     name: str
     by: Operation
 
 
 def taken(operations: Sequence[Operation]) -> list[Taken]:
-    """What came out, a drain's elements one by one."""
-    return [Taken(named(value), one) for one in operations if one.outcome == "ok" and one.f != "enqueue"
-            for value in ((one.result or ()) if one.f == "drain" else (one.result,))]
+    """All dequeued elements, with drains expanded."""
+    return [Taken(named(value), operation) for operation in operations if operation.outcome == "ok" and operation.f != "enqueue"
+            for value in ((operation.result or ()) if operation.f == "drain" else (operation.result,))]
 
 
 def different(operations: Sequence[Operation]) -> bool:
-    """Whether each element is put in once, and it is known what was taken from a queue that was seen empty."""
-    names = [named(one.value) for one in operations if one.f == "enqueue" and one.outcome != "fail"]
-    unanswered = any(one.f != "enqueue" and one.outcome == "info" for one in operations)
+    """Whether each element is enqueued once and, if the queue was observed empty, no dequeue is indeterminate."""
+    names = [named(operation.value) for operation in operations if operation.f == "enqueue" and operation.outcome != "fail"]
+    unanswered = any(operation.f != "enqueue" and operation.outcome == "info" for operation in operations)
     return len(set(names)) == len(names) and not (unanswered and seen_empty(operations))
 
 
 def seen_empty(operations: Sequence[Operation]) -> bool:
-    """Whether somebody got null from a queue into which nobody had put it."""
-    return any(one.f == "dequeue" and one.outcome == "ok" and one.result is None for one in operations) and not any(
-        one.f == "enqueue" and one.value is None for one in operations)
+    """Whether a dequeue returned null although null was never enqueued."""
+    return any(operation.f == "dequeue" and operation.outcome == "ok" and operation.result is None for operation in operations) and not any(
+        operation.f == "enqueue" and operation.value is None for operation in operations)
 
 
 def unordered(operations: Sequence[Operation]) -> Answer:
-    """Whether as many of each element came out as had been put in by then."""
+    """Check that no element is dequeued more often than it had been enqueued by then."""
     puts: dict[str, list[Operation]] = {}
     takes: dict[str, list[Operation]] = {}
-    for one in operations:
-        if one.f == "enqueue" and one.outcome != "fail":
-            puts.setdefault(named(one.value), []).append(one)
+    for operation in operations:
+        if operation.f == "enqueue" and operation.outcome != "fail":
+            puts.setdefault(named(operation.value), []).append(operation)
     for name, by in taken(operations):
         takes.setdefault(name, []).append(by)
     order: Order = []
     for name, several in takes.items():
         several.sort(key=_end)
-        before = sorted(puts.get(name, ()), key=lambda one: one.begins)
+        before = sorted(puts.get(name, ()), key=lambda put: put.begins)
         for place, take in enumerate(several):
             if place >= len(before) or before[place].begins > _end(take):
-                return Answer(conflict=tuple(one.id for one in several[:place + 1]), sources=tuple(one.id for one in before[:place + 1]),
+                return Answer(conflict=tuple(dequeue.id for dequeue in several[:place + 1]), sources=tuple(put.id for put in before[:place + 1]),
                               template=TWICE if place else NOWHERE, values={"value": name})
             order.append((max(take.begins, before[place].begins), take.id))
-        order += [(one.begins, one.id) for one in before[:len(several)]]
+        order += [(put.begins, put.id) for put in before[:len(several)]]
     for name, several in puts.items():
-        stayed = sorted(several, key=lambda one: one.begins)[len(takes.get(name, ())):]
-        order += [(one.begins, one.id) for one in stayed if one.outcome == "ok"]
-    takes_last = {one.id: one.f != "enqueue" for one in operations}
+        stayed = sorted(several, key=lambda put: put.begins)[len(takes.get(name, ())):]
+        order += [(put.begins, put.id) for put in stayed if put.outcome == "ok"]
+    takes_last = {operation.id: operation.f != "enqueue" for operation in operations}
     return Answer(order=sorted(order, key=lambda placed: (placed[0], takes_last[placed[1]])))
 
 
 class Passage(NamedTuple):
-    """An element and its way: what put it in, and what took it out, None where it stayed; and from when and by when each took place.
+    """An element with its enqueue, its dequeue (None if it stayed) and the bounds on their linearization points.
 
-    Whatever is out was in by then, and whatever was not yet in is not out. Who saw the queue empty is an element that came
-    and went at one moment.
+    The bounds are tightened so that the enqueue precedes the dequeue. An observation of the empty queue is modelled as an element that
+    enters and leaves at one instant.
     """
 
     name: str
@@ -99,28 +101,28 @@ def _passage(name: str, put: Operation, out: Operation | None) -> Passage:
 
 
 def ordered(operations: Sequence[Operation]) -> Answer:
-    """First in, first out, for elements that are all `different`."""
+    """Check a FIFO queue with `distinct` elements."""
     found = _passages(operations)
     return found if isinstance(found, Answer) else _in_order(*found)
 
 
 def unordered_with_empty(operations: Sequence[Operation]) -> Answer:
-    """Not ordered, for elements that are all `different` and a queue that was seen empty."""
+    """Check an unordered queue with `distinct` elements that was observed empty."""
     found = _passages(operations)
     if isinstance(found, Answer):
         return found
     order: Order = []
-    for one in found[0]:  # in as late and out as early as can be, next to each other where that is one moment
-        order.append((int(min(one.put_ends, one.out_begins)), one.put.id))
-        if one.out is not None and one.out is not one.put:
-            order.append((int(one.out_begins), one.out.id))
+    for element in found[0]:  # enqueue as late and dequeue as early as possible; adjacent if at the same point
+        order.append((int(min(element.put_ends, element.out_begins)), element.put.id))
+        if element.out is not None and element.out is not element.put:
+            order.append((int(element.out_begins), element.out.id))
     return Answer(order=sorted(order, key=lambda placed: placed[0]))
 
 
 def _passages(operations: Sequence[Operation]) -> tuple[list[Passage], list[Operation]] | Answer:
-    """(what passed, the dequeues that may have taken anything), or what is wrong in whatever order."""
-    puts = {named(one.value): one for one in operations if one.f == "enqueue" and one.outcome != "fail"}
-    empty = [one for one in operations if one.f == "dequeue" and one.outcome == "ok" and one.result is None and NULL not in puts]
+    """The elements and the indeterminate dequeues, or a violation that does not depend on order."""
+    puts = {named(operation.value): operation for operation in operations if operation.f == "enqueue" and operation.outcome != "fail"}
+    empty = [operation for operation in operations if operation.f == "dequeue" and operation.outcome == "ok" and operation.result is None and NULL not in puts]
     out: dict[str, Operation] = {}
     for name, by in taken(operations):
         if by.f == "dequeue" and name == NULL and NULL not in puts:
@@ -132,76 +134,76 @@ def _passages(operations: Sequence[Operation]) -> tuple[list[Passage], list[Oper
             return Answer(conflict=(by.id,), sources=sources, template=NOWHERE, values={"value": name})
         out[name] = by
     passages = [_passage(name, put, out.get(name)) for name, put in puts.items() if name in out or put.outcome == "ok"]
-    unknown = sorted((one for one in operations if one.f != "enqueue" and one.outcome == "info"
-                      for _element in (passages if one.f == "drain" else (None,))), key=lambda one: one.begins)
+    unknown = sorted((operation for operation in operations if operation.f != "enqueue" and operation.outcome == "info"
+                      for _element in (passages if operation.f == "drain" else (None,))), key=lambda dequeue: dequeue.begins)
     moments = _empty_moments(empty, passages)
     return moments if isinstance(moments, Answer) else (passages + moments, unknown)
 
 
 def _empty_moments(empty: list[Operation], passages: list[Passage]) -> list[Passage] | Answer:
-    """Of each who saw the queue empty, a moment at which no element had to be in it (VWit)."""
-    inside = sorted((one.put_ends, one.out_begins, one) for one in passages if one.put_ends < one.out_begins)
+    """For each observation of the empty queue, find an instant at which no element had to be present (VWit)."""
+    inside = sorted((element.put_ends, element.out_begins, element) for element in passages if element.put_ends < element.out_begins)
     found, at, until, since = [], 0, -1.0, 0
-    for one in sorted(empty, key=lambda one: one.begins):
-        moment = float(one.begins)
+    for dequeue in sorted(empty, key=lambda candidate: candidate.begins):
+        moment = float(dequeue.begins)
         while at < len(inside) and inside[at][0] < max(moment, until):
             if inside[at][0] > until:
                 since = at
             until, at = max(until, inside[at][1]), at + 1
         moment = max(moment, until)
-        if moment > _end(one):
-            return _never_empty(one, [passage for _in, _out, passage in inside[since:at]])
-        found.append(Passage("", one, one, moment, moment, moment, moment))
+        if moment > _end(dequeue):
+            return _never_empty(dequeue, [passage for _in, _out, passage in inside[since:at]])
+        found.append(Passage("", dequeue, dequeue, moment, moment, moment, moment))
     return found
 
 
-def _never_empty(one: Operation, inside: list[Passage]) -> Answer:
-    """The fewest elements of which one was always there while `one` saw none."""
-    shown, moment = [], float(one.begins)
-    while moment < _end(one):
+def _never_empty(operation: Operation, inside: list[Passage]) -> Answer:
+    """The fewest elements that together kept the queue non-empty throughout `operation`."""
+    shown, moment = [], float(operation.begins)
+    while moment < _end(operation):
         longest = max((other for other in inside if other.put_ends < moment), key=lambda other: other.out_begins)
         shown.append(longest)
         moment = longest.out_begins
-    return Answer(conflict=(*(other.put.id for other in shown), one.id), sources=tuple(other.out.id for other in shown if other.out),
+    return Answer(conflict=(*(other.put.id for other in shown), operation.id), sources=tuple(other.out.id for other in shown if other.out),
                   template=NOT_EMPTY, values={"value": shown[0].name})
 
 
 def _in_order(passages: list[Passage], unknown: list[Operation]) -> Answer:
-    """Lets one element pass after the other, each such that no other had to be before it."""
-    by_put = [(one.put_ends, place) for place, one in enumerate(passages)]
-    by_out = [(one.out_ends, place) for place, one in enumerate(passages)]
+    """Linearize the elements one by one, each time choosing one that no remaining element must precede."""
+    by_put = [(candidate.put_ends, place) for place, candidate in enumerate(passages)]
+    by_out = [(candidate.out_ends, place) for place, candidate in enumerate(passages)]
     heapify(by_put)
     heapify(by_out)
     done: dict[int, bool] = {}
     order: Order = []
     helped: list[int] = []
-    """What shows that dequeues without an answer took other elements."""
+    """Operations which prove that indeterminate dequeues removed other elements."""
     moment_in = moment_out = -1.0
     while len(done) < len(passages):
         place, soonest = _top(by_put, done), _top(by_out, done)
-        one, other = passages[place], passages[soonest]
-        if other.out is not None and other.out_ends < one.out_begins:  # so that one must be before this one
-            if one.put_ends >= other.put_begins:
-                place, one = soonest, other
-            elif one.out is None and unknown and unknown[0].begins < other.out_ends:
-                helped += (one.put.id, other.out.id)
-                one = _passage(one.name, one.put, unknown.pop(0))
+        element, other = passages[place], passages[soonest]
+        if other.out is not None and other.out_ends < element.out_begins:  # `other` must come first
+            if element.put_ends >= other.put_begins:
+                place, element = soonest, other
+            elif element.out is None and unknown and unknown[0].begins < other.out_ends:
+                helped += (element.put.id, other.out.id)
+                element = _passage(element.name, element.put, unknown.pop(0))
             else:
-                sources = (other.put.id, *([one.out.id] if one.out else []))
-                surely = helped if one.out is None else [one.out.id] if helped or unknown else []  # else one of these might have taken it
-                return Answer(conflict=tuple(dict.fromkeys((*surely, one.put.id, other.out.id))), sources=sources,
-                              template=OVERTAKEN if one.out else NEVER, values={"value": one.name, "other": other.name},
+                sources = (other.put.id, *([element.out.id] if element.out else []))
+                surely = helped if element.out is None else [element.out.id] if helped or unknown else []  # rule out indeterminate dequeues
+                return Answer(conflict=tuple(dict.fromkeys((*surely, element.put.id, other.out.id))), sources=sources,
+                              template=OVERTAKEN if element.out else NEVER, values={"value": element.name, "other": other.name},
                               smallest=not helped)
         done[place] = True
-        if one.out is one.put:
-            moment_in = moment_out = max(moment_in, moment_out, one.put_begins)
-            order.append((int(moment_in), one.put.id))
+        if element.out is element.put:
+            moment_in = moment_out = max(moment_in, moment_out, element.put_begins)
+            order.append((int(moment_in), element.put.id))
             continue
-        moment_in = max(moment_in, one.put_begins)
-        order.append((int(moment_in), one.put.id))
-        if one.out is not None:
-            moment_out = max(moment_out, moment_in, one.out_begins)
-            order.append((int(moment_out), one.out.id))
+        moment_in = max(moment_in, element.put_begins)
+        order.append((int(moment_in), element.put.id))
+        if element.out is not None:
+            moment_out = max(moment_out, moment_in, element.out_begins)
+            order.append((int(moment_out), element.out.id))
     return Answer(order=order)
 
 
@@ -211,5 +213,5 @@ def _top(heap: list[tuple[float, int]], done: dict[int, bool]) -> int:
     return heap[0][1]
 
 
-def _end(one: Operation) -> float:
-    return NEVER_ENDS if one.ends is None else one.ends
+def _end(operation: Operation) -> float:
+    return NEVER_ENDS if operation.ends is None else operation.ends

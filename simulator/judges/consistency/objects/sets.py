@@ -1,9 +1,9 @@
-"""Linearizability of a set to which elements are added, and which is read whole.
+"""Linearizability of a grow-only set that is read in full.
 
-Between an add and a read there is no choice: who has the element comes after the add, who lacks it before. So reads must be
-nested, and all operations stand in layers: what was added before the first read, those who read just that, what was added
-next. An operation that had ended before one of an earlier layer began has no place. Jepsen's checkers `set` and `set-full`
-look for the same: what was added is not lost, and nothing is there that nobody added.
+The order of an add and a read is forced: a read that contains the element follows the add, and any other precedes it. Reads must therefore
+be nested, and operations form layers: the adds before the first read, the reads of exactly those elements, the next adds, and so on. An
+operation that completed before one in an earlier layer was invoked is a violation. Jepsen's `set` and `set-full` checkers likewise look
+for lost and unexpected elements.
 """
 
 from collections.abc import Iterable, Sequence
@@ -22,56 +22,56 @@ SHRUNK = N_("{value} was read earlier but is missing from a later read.")
 
 
 class Read(NamedTuple):
-    """A read with the names of its elements."""
+    """A read with the canonical names of its elements."""
 
     one: Operation
     elements: frozenset[str]
 
 
 class Layer(NamedTuple):
-    """reads, or the earliest adds of some elements; loose: later adds of the same, which may take their place at any time from here on."""
+    """Reads, or the earliest adds of some elements. `loose` holds later adds of those elements, which fit anywhere from this layer on."""
 
     operations: list[Operation]
     loose: list[Operation]
 
 
 def judge(operations: Sequence[Operation], initial: object) -> Answer:
-    """Whether the operations of one set have an order."""
+    """Check the operations on one set for linearizability."""
     adds: dict[str, list[Operation]] = {}
-    for one in operations:
-        if one.f == "add" and one.outcome != "fail":
-            adds.setdefault(_name(one.value), []).append(one)
+    for operation in operations:
+        if operation.f == "add" and operation.outcome != "fail":
+            adds.setdefault(_name(operation.value), []).append(operation)
     reads, there = [], _names(initial)
-    for one in operations:
-        if one.f == "read" and one.outcome == "ok":
-            names = _names(one.result)
-            reads.append(Read(one, frozenset(names)))
+    for operation in operations:
+        if operation.f == "read" and operation.outcome == "ok":
+            names = _names(operation.result)
+            reads.append(Read(operation, frozenset(names)))
             if len(reads[-1].elements) < len(names):
-                return Answer(conflict=(one.id,), template=TWICE, values={"value": next(name for name in names if names.count(name) > 1)})
+                return Answer(conflict=(operation.id,), template=TWICE, values={"value": next(name for name in names if names.count(name) > 1)})
     reads.sort(key=lambda read: len(read.elements))
     return _impossible(reads, adds, there) or _placed(_layers(reads, adds, frozenset(there)), reads)
 
 
 def _name(value: object) -> str:
-    """As `named`; most elements are whole numbers, and there are many."""
+    """Like `named`, with a fast path for integers."""
     return str(value) if type(value) is int else named(value)
 
 
 def _names(value: object) -> list[str]:
-    return [_name(one) for one in value] if isinstance(value, list | tuple) else []
+    return [_name(element) for element in value] if isinstance(value, list | tuple) else []
 
 
 def _impossible(reads: list[Read], adds: dict[str, list[Operation]], there: Iterable[str]) -> Answer | None:
-    """What is wrong whenever the operations happened."""
+    """Find a violation that does not depend on timing."""
     if not reads:
         return None
     if missing := set(there) - reads[0].elements:
         return Answer(conflict=(reads[0].one.id,), template=LOST, values={"value": min(missing)})
     for less, more in pairwise(reads):
         if not less.elements <= more.elements:
-            one, other = min(less.elements - more.elements), min(more.elements - less.elements, default="")
-            sources = tuple(adds[name][0].id for name in (one, other) if name in adds)
-            return Answer(conflict=(less.one.id, more.one.id), sources=sources, template=NOT_NESTED, values={"value": one, "other": other})
+            value, other = min(less.elements - more.elements), min(more.elements - less.elements, default="")
+            sources = tuple(adds[name][0].id for name in (value, other) if name in adds)
+            return Answer(conflict=(less.one.id, more.one.id), sources=sources, template=NOT_NESTED, values={"value": value, "other": other})
     if strange := reads[-1].elements - adds.keys() - set(there):
         name = min(strange)
         return Answer(conflict=(next(read.one.id for read in reads if name in read.elements),), template=NOWHERE, values={"value": name})
@@ -79,43 +79,43 @@ def _impossible(reads: list[Read], adds: dict[str, list[Operation]], there: Iter
 
 
 def _layers(reads: list[Read], adds: dict[str, list[Operation]], there: frozenset[str]) -> Iterable[Layer]:
-    """See above; what is added and never read comes last."""
-    free = [one for name in sorted(there) for one in adds.get(name, ())]
-    yield Layer([], [one for one in free if one.outcome == "ok"])
+    """The layers in order. Elements that are added but never read come last."""
+    free = [add for name in sorted(there) for add in adds.get(name, ())]
+    yield Layer([], [add for add in free if add.outcome == "ok"])
     for _size, alike in groupby(reads, key=lambda read: len(read.elements)):
         group = list(alike)
         fresh = sorted(group[0].elements - there)
-        first = {name: min(adds[name], key=lambda one: one.begins) for name in fresh}
-        loose = [one for name in fresh for one in adds[name] if one is not first[name] and one.outcome == "ok"]
+        first = {name: min(adds[name], key=lambda add: add.begins) for name in fresh}
+        loose = [add for name in fresh for add in adds[name] if add is not first[name] and add.outcome == "ok"]
         there = group[0].elements
         yield Layer(list(first.values()), loose)
         yield Layer([read.one for read in group], [])
-    yield Layer([one for name, several in adds.items() if name not in there for one in several if one.outcome == "ok"], [])
+    yield Layer([add for name, several in adds.items() if name not in there for add in several if add.outcome == "ok"], [])
 
 
 def _placed(layers: Iterable[Layer], reads: list[Read]) -> Answer:
-    """An order in which each operation takes the earliest moment that is left; or one that had ended by then."""
+    """Give each operation the earliest possible linearization point, or report one that had completed by then."""
     order: Order = []
     latest: Operation | None = None
     for layer in layers:
         moment = latest.begins if latest else -1
-        for one in (*layer.operations, *layer.loose):
-            if latest and one.ends is not None and one.ends < moment:
-                return _late(one, latest, reads)
-            order.append((max(moment, one.begins), one.id))
-        latest = max((*layer.operations, *([latest] if latest else [])), key=lambda one: one.begins, default=None)
+        for operation in (*layer.operations, *layer.loose):
+            if latest and operation.ends is not None and operation.ends < moment:
+                return _late(operation, latest, reads)
+            order.append((max(moment, operation.begins), operation.id))
+        latest = max((*layer.operations, *([latest] if latest else [])), key=lambda candidate: candidate.begins, default=None)
     return Answer(order=order)
 
 
-def _late(one: Operation, later: Operation, reads: list[Read]) -> Answer:
-    """`one` had ended before `later` began, but must come after it."""
+def _late(operation: Operation, later: Operation, reads: list[Read]) -> Answer:
+    """Explain why `operation`, which completed before `later` was invoked, must come after it."""
     elements = {read.one.id: read.elements for read in reads}
-    if one.f == "read" and later.f == "read":
-        return Answer(conflict=(one.id, later.id), template=SHRUNK, values={"value": min(elements[one.id] - elements[later.id])})
-    if one.f == "read":
-        return Answer(conflict=(one.id,), sources=(later.id,), template=NOWHERE, values={"value": _name(later.value)})
-    name = _name(one.value)
+    if operation.f == "read" and later.f == "read":
+        return Answer(conflict=(operation.id, later.id), template=SHRUNK, values={"value": min(elements[operation.id] - elements[later.id])})
+    if operation.f == "read":
+        return Answer(conflict=(operation.id,), sources=(later.id,), template=NOWHERE, values={"value": _name(later.value)})
+    name = _name(operation.value)
     if later.f == "read":
-        return Answer(conflict=(one.id, later.id), template=LOST, values={"value": name})
+        return Answer(conflict=(operation.id, later.id), template=LOST, values={"value": name})
     between = next(read.one for read in reads if _name(later.value) in read.elements and name not in read.elements)
-    return Answer(conflict=(one.id, between.id), sources=(later.id,), template=LOST, values={"value": name})
+    return Answer(conflict=(operation.id, between.id), sources=(later.id,), template=LOST, values={"value": name})

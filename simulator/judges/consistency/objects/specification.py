@@ -1,6 +1,6 @@
-"""What each object does, on whole numbers: the sequential specifications that the search holds orders against.
+"""Sequential specifications of the object types, for the linearizability search.
 
-A state is one number, however much it stands for. An operation that only looks is a READ of the states that it may see.
+Every state is interned as an integer. A read-only operation is a READ of the state that it observed.
 """
 
 from bisect import bisect_left
@@ -11,14 +11,14 @@ from simulator.judges.consistency.history import Operation, named
 from simulator.judges.consistency.specification import APPEND, READ, REFUSED, WRITE, Step
 
 ACQUIRE, RELEASE, ADD, ENQUEUE, DEQUEUE, TAKE = range(6, 12)
-"""DEQUEUE: of a certain element; TAKE: of whichever is the first."""
+"""DEQUEUE removes a given element; TAKE removes whichever is first."""
 FREE, HELD = 0, 1
 SEARCHED_AT_MOST = 10_000_000_000
-"""Letters that are looked through for texts that nobody read: some seconds at most."""
+"""The number of characters that may be scanned to find unread appends: a few seconds at most."""
 
 
 class Thing:
-    """An object that is no register. anywhere: all states there are, where they are few."""
+    """The base class of non-register specifications. `all_states` lists the states if there are only a few."""
 
     initial = 0
     anywhere: tuple[int, ...] = ()
@@ -36,16 +36,16 @@ class Thing:
         raise NotImplementedError
 
     def matters(self, kind: int, a: int) -> bool:
-        """Whether an operation that need not have happened can explain anything."""
+        """Whether an optional operation can affect any result."""
         return True
 
-    def compiled(self, one: Operation) -> Iterable[tuple[int, int]]:
-        """(kind, a) of what an operation does, in this order; mostly one thing."""
+    def compiled(self, operation: Operation) -> Iterable[tuple[int, int]]:
+        """The (kind, a) steps of an operation, in order; usually just one."""
         raise NotImplementedError
 
 
 class Lock(Thing):
-    """Held by one at a time. Who holds it is not looked at (as Knossos has it): only that it is free before it is acquired."""
+    """A mutex. As in Knossos, the holder is not tracked: the lock only has to be free when it is acquired."""
 
     anywhere = (FREE, HELD)
 
@@ -58,13 +58,13 @@ class Lock(Thing):
             return HELD if state == FREE else REFUSED
         return FREE if state == HELD else REFUSED
 
-    def compiled(self, one: Operation) -> Iterable[tuple[int, int]]:
-        """See Thing."""
-        return [(ACQUIRE if one.f == "acquire" else RELEASE, 0)]
+    def compiled(self, operation: Operation) -> Iterable[tuple[int, int]]:
+        """See ObjectModel."""
+        return [(ACQUIRE if operation.f == "acquire" else RELEASE, 0)]
 
 
 class Counter(Thing):
-    """A number to which numbers are added."""
+    """An integer counter."""
 
     def __init__(self, initial: object):
         self._values: list[int] = []
@@ -83,22 +83,22 @@ class Counter(Thing):
             return state if state == a else REFUSED
         return self._number(self._values[state] + a)
 
-    def compiled(self, one: Operation) -> Iterable[tuple[int, int]]:
-        """See Thing."""
-        value: Any = one.result if one.f == "read" else one.value
-        return [(READ, self._number(value))] if one.f == "read" else [(ADD, value)]
+    def compiled(self, operation: Operation) -> Iterable[tuple[int, int]]:
+        """See ObjectModel."""
+        value: Any = operation.result if operation.f == "read" else operation.value
+        return [(READ, self._number(value))] if operation.f == "read" else [(ADD, value)]
 
 
 class Text(Thing):
-    """A text that is written, appended to and read whole; at first "", which null stands for too (Porcupine's key-value store).
+    """A string with write, append and read, as in Porcupine's key-value store. It starts empty, and null means empty.
 
-    Only a text with which one that was read begins can matter later. All others are one state.
+    Only prefixes of strings that were read can matter. All other strings share one state.
     """
 
     OTHER = 0
 
     def __init__(self, initial: object, operations: Sequence[Operation]):
-        read = {str(one.result or ""): True for one in operations if one.f == "read" and one.outcome == "ok"}
+        read = {str(operation.result or ""): True for operation in operations if operation.f == "read" and operation.outcome == "ok"}
         self._read = sorted(read)
         self._texts: list[str | None] = [None]
         self._numbers: dict[tuple[int, int], int] = {}
@@ -120,16 +120,16 @@ class Text(Thing):
         return number
 
     def leads(self, state: int, awaited: int) -> bool:
-        """See Specification: what is read begins with it."""
+        """See Specification: whether the state is a prefix of the awaited string."""
         text, wanted = self._texts[state], self._texts[awaited]
         return text is not None and wanted is not None and wanted.startswith(text)
 
     def idle(self, state: int, kind: int, a: int) -> bool:
-        """See Specification: where nobody reads what comes of it, it is over at once."""
+        """See Specification: an operation whose result is never read completes at once."""
         return state == self.OTHER and kind != READ and not self.matters(kind, a)
 
     def matters(self, kind: int, a: int) -> bool:
-        """See Thing: whether anybody reads what comes of it."""
+        """See ObjectModel: whether the result is ever read."""
         return a != self.OTHER if kind == WRITE else not self._unread[a]
 
     def _piece(self, text: str) -> int:
@@ -153,22 +153,22 @@ class Text(Thing):
             after = self._next[state, a] = self._number(text + self._pieces[a])
         return after
 
-    def compiled(self, one: Operation) -> Iterable[tuple[int, int]]:
-        """See Thing."""
-        if one.f == "read":
-            return [(READ, self._number(str(one.result or "")))]
-        return [(WRITE, self._number(str(one.value)))] if one.f == "write" else [(APPEND, self._piece(str(one.value)))]
+    def compiled(self, operation: Operation) -> Iterable[tuple[int, int]]:
+        """See ObjectModel."""
+        if operation.f == "read":
+            return [(READ, self._number(str(operation.result or "")))]
+        return [(WRITE, self._number(str(operation.value)))] if operation.f == "write" else [(APPEND, self._piece(str(operation.value)))]
 
 
 class Queue(Thing):
-    """First in, first out; or, not ordered, whatever is in it. A dequeue that got null found it empty, unless null was put in."""
+    """A FIFO or unordered queue. A dequeue that returns null observed it empty, unless null was enqueued."""
 
     def __init__(self, initial: object, operations: Sequence[Operation], ordered: bool):
         self.ordered = ordered
         self._contents: list[tuple[int, ...]] = [()]
         self._states: dict[tuple[int, ...], int] = {(): 0}
         self._elements: dict[str, int] = {}
-        self._nulls = any(one.f == "enqueue" and one.value is None for one in operations)
+        self._nulls = any(operation.f == "enqueue" and operation.value is None for operation in operations)
         self.initial = self._state(tuple(self._element(value) for value in initial) if isinstance(initial, list) else ())
 
     def _element(self, value: object) -> int:
@@ -192,24 +192,25 @@ class Queue(Thing):
             return self._state(content[1:]) if content and (kind == TAKE or content[0] == a) else REFUSED
         return self._state((*content[:content.index(a)], *content[content.index(a) + 1:])) if a in content else REFUSED
 
-    def compiled(self, one: Operation) -> Iterable[tuple[int, int]]:
-        """See Thing."""
-        if one.f == "enqueue":
-            return [(ENQUEUE, self._element(one.value))]
-        if one.outcome != "ok":
-            return [(TAKE, 0)] * (len(self._elements) if one.f == "drain" else 1)
-        if isinstance(one.result, list) and one.f == "drain":
-            return [(DEQUEUE, self._element(value)) for value in one.result]
-        return [(READ, 0)] if one.result is None and not self._nulls else [(DEQUEUE, self._element(one.result))]
+    def compiled(self, operation: Operation) -> Iterable[tuple[int, int]]:
+        """See ObjectModel."""
+        if operation.f == "enqueue":
+            return [(ENQUEUE, self._element(operation.value))]
+        if operation.outcome != "ok":
+            return [(TAKE, 0)] * (len(self._elements) if operation.f == "drain" else 1)
+        if isinstance(operation.result, list) and operation.f == "drain":
+            return [(DEQUEUE, self._element(value)) for value in operation.result]
+        return [(READ, 0)] if operation.result is None and not self._nulls else [(DEQUEUE, self._element(operation.result))]
 
 
 def steps(thing: Thing, operations: Iterable[Operation]) -> tuple[list[Step], list[int]]:
-    """(operations as steps, numbered from 0 in the order of their begins, whose each is); those left out that say nothing."""
+    """The steps, numbered from 0 in invocation order, and the operation ID of each. Failed operations and indeterminate reads are dropped.
+    """
     made: list[Step] = []
     owners = []
-    for one in operations:
-        if one.outcome == "ok" or (one.outcome == "info" and one.f != "read"):
-            for kind, a in thing.compiled(one):
-                made.append(Step(len(made), kind, a, 0, one.outcome == "ok", one.begins, one.ends))
-                owners.append(one.id)
+    for operation in operations:
+        if operation.outcome == "ok" or (operation.outcome == "info" and operation.f != "read"):
+            for kind, a in thing.compiled(operation):
+                made.append(Step(len(made), kind, a, 0, operation.outcome == "ok", operation.begins, operation.ends))
+                owners.append(operation.id)
     return made, owners

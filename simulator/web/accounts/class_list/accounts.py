@@ -13,7 +13,7 @@ from simulator.web.accounts.class_list.text import BYTES_AT_MOST
 
 
 def read(file: BinaryIO) -> ClassList:
-    """Everybody in the list, with the account that they already have. Raises Mistake for a file that cannot be read."""
+    """The people in the list, matched with their existing accounts. Raises Mistake for a file that cannot be read."""
     listed = parse(file.read(BYTES_AT_MOST + 1))
     existing = _existing(listed)
     differing = [person.line for person, (_name, email) in existing.items()

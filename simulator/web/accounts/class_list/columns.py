@@ -48,7 +48,7 @@ def words_of(title: str) -> str:
 
 
 def about_somebody_else(title: str) -> bool:
-    """Whether the column describes an advisor, a parent or the like."""
+    """Whether the column describes someone other than the student, such as an advisor or a parent."""
     return bool(_SOMEBODY_ELSE.search(words_of(title)))
 
 

@@ -6,7 +6,7 @@ _SUFFIXES = frozenset({"jr", "jr.", "sr", "sr.", "ii", "iii", "iv"})
 
 
 def first_and_last(cells: dict[str, str]) -> tuple[str, str]:
-    """`cells` holds the row by field. No word of the name is dropped."""
+    """The first and last name from a row's `cells`, which are keyed by field. No word of the name is dropped."""
     first = cells.get("first_name", "")
     last = f"{cells.get('last_name', '')} {cells.get('second_last_name', '')}".strip()
     if first and last:

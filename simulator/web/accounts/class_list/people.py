@@ -1,4 +1,4 @@
-"""The people in a class list. Every row is listed, with the reason if it cannot be an account, or is mentioned in a note."""
+"""The people in a class list. Every row is either listed, with a reason if it is invalid, or mentioned in a note."""
 
 import re
 import unicodedata
@@ -52,7 +52,7 @@ class ClassList(list[Person]):
 
 
 def parse(content: bytes) -> ClassList:
-    """Everybody in the file, without a look at the database. Raises Mistake, and nothing else, for a file that cannot be read."""
+    """Parse the file without accessing the database. Raises Mistake, and nothing else, for a file that cannot be read."""
     lines, notes = lines_of(content)
     people: list[Person] = []
     places: dict[tuple[str, str], int] = {}
@@ -76,7 +76,7 @@ def parse(content: bytes) -> ClassList:
 
 
 def line_numbers(lines: list[int]) -> str:
-    """The first of them for a note, and how many more there are."""
+    """The first few line numbers for a note, and the count of the rest."""
     shown = ", ".join(map(str, lines[:_LINES_SHOWN]))
     return f"{shown}, … (+{len(lines) - _LINES_SHOWN})" if len(lines) > _LINES_SHOWN else shown
 
@@ -109,7 +109,7 @@ def _add(person: Person, people: list[Person], places: dict[tuple[str, str], int
 
 
 def _person(row: Row) -> Person | None:
-    """None for a row that is about no student: points possible, a total, a platform's test student."""
+    """The person in a row; None for rows such as points possible, a total or a platform's test student."""
     cells = {field: _cleaned(text) for field, text in row.cells.items()}
     login, email = ("" if (text := cells.get(field, "")) in _MISSING_ID else text for field in ("username", "email"))
     if (found := mailbox(email))[1]:
@@ -130,7 +130,7 @@ def _person(row: Row) -> Person | None:
 
 
 def _cleaned(cell: str) -> str:
-    """Without padding, and without the marks that keep a spreadsheet from interpreting it."""
+    """The cell without padding and without spreadsheet escape marks."""
     text = " ".join(unguarded(cell.strip()).split())[:_CELL_LENGTH_AT_MOST + 1]
     if text.startswith('="') and text.endswith('"'):
         text = text[2:-1].strip()
@@ -141,7 +141,7 @@ def _username(text: str) -> str:
     name = unicodedata.normalize("NFKC", unicodedata.normalize("NFKC", text).lower())
     if "@" in name and _valid(validate_email, name):
         return re.sub(r"[^\w.@+-]", "_", name.removeprefix("#"))  # an address may hold characters that a user name may not, as in o'brien@
-    name = name.removeprefix("#")  # Brightspace puts it before every id
+    name = name.removeprefix("#")  # Brightspace prefixes every ID with it
     return match[1] if (match := re.fullmatch(r"'?(\d++)(?:[.,]00?)?", name)) else name
 
 

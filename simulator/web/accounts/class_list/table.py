@@ -14,7 +14,7 @@ from simulator.web.accounts.class_list.columns import COLUMNS_SEARCHED, IDENTIFY
 from simulator.web.accounts.class_list.records import SEPARATORS, Row, records, unclosed_quote
 
 HEADER_WITHIN = 30
-"""The header is among this many non-blank lines; what is above it is a title."""
+"""The header must be within this many non-blank lines. Anything above it is a title."""
 
 _HEADER_LINES_AT_MOST = 8
 _ROWS_SAMPLED = 50
@@ -51,13 +51,13 @@ def _header(lines: list[str]) -> Header | None:
     """The line and separator with which most columns are recognised."""
     found = []
     for start in islice((place for place, line in enumerate(lines) if line.strip(f" \n{SEPARATORS}")), HEADER_WITHIN):
-        for separator in [one for one in SEPARATORS if one in lines[start]] or [","]:
+        for separator in [candidate for candidate in SEPARATORS if candidate in lines[start]] or [","]:
             with suppress(csv.Error):
                 titles = next(csv.reader(lines[start:start + _HEADER_LINES_AT_MOST], delimiter=separator, skipinitialspace=True))
                 columns = columns_of(titles)
                 if len(columns) > ("@" in lines[start]):  # beside an address, a lone word such as "user" is a value
                     found.append(Header(start, separator, titles, columns))
-    return max(found, key=lambda one: (len(one.columns), bool(one.columns.keys() & IDENTIFYING), len(one.titles) > 1), default=None)
+    return max(found, key=lambda header: (len(header.columns), bool(header.columns.keys() & IDENTIFYING), len(header.titles) > 1), default=None)
 
 
 def _with_address_column(header: Header, lines: list[str]) -> Header:
@@ -77,7 +77,7 @@ def _with_address_column(header: Header, lines: list[str]) -> Header:
 
 
 def _are_addresses(values: list[str]) -> bool:
-    """Mostly addresses, and mostly different ones: an address that repeats is not a student's."""
+    """Whether most values are distinct addresses. An address that repeats is not a student's."""
     return len({addresses.mailbox(value)[1] for value in values} - {""}) * 2 > sum(bool(value.strip()) for value in values)
 
 
