@@ -22,8 +22,8 @@ def mutate_tree(tree: object, rng: random.Random, keys: Sequence[str], values: S
     if not slots:
         return
     owner, key = rng.choice(slots)
-    related = [one[name] for one, name in slots if name == key]
-    value = copy.deepcopy(rng.choice(rng.choice((values, values, related, [one[name] for one, name in slots]))))
+    related = [container[name] for container, name in slots if name == key]
+    value = copy.deepcopy(rng.choice(rng.choice((values, values, related, [container[name] for container, name in slots]))))
     change = rng.randrange(6)
     if change == 0:
         del owner[key]

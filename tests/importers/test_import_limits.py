@@ -168,7 +168,7 @@ def test_millions_of_empty_objects_are_refused_before_they_are_parsed():
 @pytest.mark.parametrize(("limit", "text", "message"), [
     ("MAX_CONTAINERS", "[" + "[]," * 20 + "0]", "10 JSON objects"), ("MAX_VALUES", "[" + "0," * 20 + "0]", "10 JSON values"),
     ("MAX_DOCUMENTS", "0 " * 20, "10 JSON documents"),
-    ("MAX_SAMPLES", json.dumps([one for at in range(1, 5) for one in (span(1, trace=at), span(2, 1, f"s{at}", trace=at))]), "exceed 10"),
+    ("MAX_SAMPLES", json.dumps([record for at in range(1, 5) for record in (span(1, trace=at), span(2, 1, f"s{at}", trace=at))]), "exceed 10"),
 ], ids=lambda value: value[:14])
 def test_the_structure_of_an_export_is_limited(monkeypatch, limit, text, message):
     monkeypatch.setattr(limits, limit, 10)
@@ -202,7 +202,7 @@ def test_traces_past_a_limit_are_refused_with_that_limit(case):
 
 def test_equal_network_times_give_a_constant_delay():
     for network in range(1, 20):
-        spans = [one for at in range(1, 8) for one in (
+        spans = [record for at in range(1, 8) for record in (
             span(1, trace=at, duration=100 + network, kind="CLIENT"), span(2, 1, "cart", 0, 100, trace=at, kind="SERVER"))]
         delay = imported(json.dumps(spans), "t.json")[0]["config"]["links"][1]["delay"]
         assert delay["minimum_ms"] == pytest.approx(network / 2000) and 0 <= delay["mean_ms"] < 1e-12

@@ -57,7 +57,7 @@ def test_aliases_merge_keys_json_and_gzip_do_not_change_a_compose_file(examples)
         aliased = {name: {"environment": shared} | service for name, service in services.items()}
         plain = {"services": {name: copy.deepcopy(service) for name, service in aliased.items()}}
         text = yaml.safe_dump(plain, sort_keys=False)
-        merging = "".join(f"x-{at}: &s{at} {json.dumps(one)}\n" for at, one in enumerate(aliased.values()))
+        merging = "".join(f"x-{at}: &s{at} {json.dumps(service)}\n" for at, service in enumerate(aliased.values()))
         merging += "services:\n" + "".join(f"  {json.dumps(name)}: {{<<: *s{at}}}\n" for at, name in enumerate(aliased))
         for spelling in (yaml.safe_dump({"services": aliased}, sort_keys=False), merging, json.dumps(plain), gzip.compress(text.encode())):
             assert outcome(spelling, "compose.yaml") == outcome(text, "compose.yaml")

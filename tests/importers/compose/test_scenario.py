@@ -74,8 +74,8 @@ def test_a_store_that_is_twice_as_slow_is_felt_by_those_who_ask_it():
     document = scenario("services: {web: {image: a, links: [db]}, page: {image: b}, db: {image: mysql}}")
     read = {"read": {"law": "exponential", "mean_ms": 20}}
     slow = [part | (read if part["name"] == "db" else {}) for part in document["config"]["parts"]]
-    before, after = ({one["name"]: one["latency_ms"]["mean"] for one in numbers(one, 60)["requests"]}
-                     for one in (document, document | {"config": {"parts": slow}}))
+    before, after = ({request["name"]: request["latency_ms"]["mean"] for request in numbers(variant, 60)["requests"]}
+                     for variant in (document, document | {"config": {"parts": slow}}))
     assert after["web.get"] > before["web.get"] + 15 and after["page.get"] == pytest.approx(before["page.get"], rel=0.01)
 
 

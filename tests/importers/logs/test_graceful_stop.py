@@ -115,7 +115,7 @@ def test_a_replication_of_an_experiment_counts_every_request_and_keeps_its_rates
 @pytest.mark.parametrize("limit_s", [None, 3600])
 def test_a_cell_of_resampled_days_says_whether_requests_are_unfinished(limit_s):
     made = [record(resampled(replay(8, graceful_stop_s=limit_s)), seed, S, INPUTS) for seed in (1, 2)]
-    facts = cell.facts([one for one, _tail in made], made[0][1])
+    facts = cell.facts([result for result, _tail in made], made[0][1])
     unfinished = facts["requests"] - facts["answered"]
     assert (unfinished == 0) == bool(limit_s)
     assert verdicts.served(facts, None).params.get("unfinished") == (None if limit_s else str(unfinished))

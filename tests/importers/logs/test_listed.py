@@ -29,12 +29,12 @@ def test_of_a_file_that_was_cut_off_the_whole_requests_are_read():
 
 
 def test_lines_that_hold_lists_themselves_stay_lines():
-    lines = [json.dumps({"start": iso(one.start), "took_ms": one.took, "items": [{"id": 7}]}) for one in asked(2)]
+    lines = [json.dumps({"start": iso(request.start), "took_ms": request.took, "items": [{"id": 7}]}) for request in asked(2)]
     assert [len(read(text).start_ns) for text in ("\n".join(lines), "[" + ",\n".join(lines) + "]")] == [60, 60]
 
 
 @pytest.mark.parametrize("name", ["message", "log"])
 def test_a_log_that_a_store_has_kept_line_by_line_is_read_as_that_log(name):
-    events = [{"timestamp": one.end, name: gin(one) + "\n", "stream": "stdout"} for one in asked(3)]
+    events = [{"timestamp": request.end, name: gin(request) + "\n", "stream": "stdout"} for request in asked(3)]
     found, log = read(json.dumps({"events": events, "searchedLogStreams": []})), read("\n".join(map(gin, asked(3))))
     assert found.reading.format == "gin" and (found.start_ns == log.start_ns).all()

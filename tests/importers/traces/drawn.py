@@ -28,12 +28,12 @@ def requests(draw, named_apart: bool = True) -> Piece:
             left[0] -= wide
             calls = [call(service, at) for _branch in range(wide)]
             piece.children += calls
-            at = max(one.end for one in calls) + work()
+            at = max(call.end for call in calls) + work()
         piece.end = max(at, start + 1)
         return piece
 
     def call(service: str, start: int) -> Piece:
-        there, network = draw(st.sampled_from([one for one in SERVICES if one != service])), draw(st.integers(1, 400))
+        there, network = draw(st.sampled_from([candidate for candidate in SERVICES if candidate != service])), draw(st.integers(1, 400))
         if draw(st.integers(0, 4)) == 0:  # on a thread of its own, with work before and after
             inner = call(service, start + 1 + work())
             return Piece(service, name(service), start, inner.end + 1 + work(), "internal", False, [inner])

@@ -21,6 +21,6 @@ def mutated(document: Any, odd: tuple = ODD) -> Iterator[Any]:
 
 def _paths(value: Any, path: tuple) -> Iterator[tuple]:
     inner = value.items() if isinstance(value, dict) else enumerate(value) if isinstance(value, list) else ()
-    for name, one in inner:
+    for name, child in inner:
         yield (*path, name)
-        yield from _paths(one, (*path, name))
+        yield from _paths(child, (*path, name))

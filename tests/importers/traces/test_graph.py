@@ -39,7 +39,7 @@ def test_a_call_that_is_not_always_made_has_its_share_and_its_place():
     miss = shop(asked("cache", "get", 100, 200), asked("stock", "look", 300, 900))
     work, cache, between, stock, after = steps(*hits, miss)
     assert (cache.share, stock.share, stock.times) == (1, 0.25, 1)
-    assert [one.samples_ns.tolist() for one in (work, between, after)] == [
+    assert [step.samples_ns.tolist() for step in (work, between, after)] == [
         [100 * US] * 4, [0, 0, 0, 100 * US], [800 * US, 800 * US, 800 * US, 100 * US]]
     assert between.mean_ns == 25 * US
 
@@ -63,7 +63,7 @@ def test_branches_keep_what_comes_one_after_another():
     root = shop(asked("cart", "list", 100, 300), asked("stock", "look", 300, 800), asked("mail", "send", 100, 700))
     before, together, after = steps(root)
     assert isinstance(together, Together)
-    assert [[one.service for one in branch] for branch in together.branches] == [["cart", "stock"], ["mail"]]
+    assert [[step.service for step in branch] for branch in together.branches] == [["cart", "stock"], ["mail"]]
     assert (before.mean_ns, after.mean_ns) == (100 * US, 200 * US)
 
 
@@ -76,7 +76,7 @@ def test_a_branch_that_begins_later_waits():
 def test_work_on_threads_side_by_side_counts_for_each():
     threads = [Piece("shop", name, 100, 900) for name in ("render", "compress")]
     before, together, after = steps(shop(*threads))
-    assert [[one.mean_ns for one in branch] for branch in together.branches] == [[800 * US], [800 * US]]
+    assert [[step.mean_ns for step in branch] for branch in together.branches] == [[800 * US], [800 * US]]
     assert before.mean_ns + after.mean_ns == 200 * US
 
 
@@ -90,9 +90,9 @@ def test_what_nobody_waits_for_is_no_part_of_the_answer():
     late = Piece("shop", "clean up", 900, 5000, children=[asked("stock", "drop", 1000, 2000)])
     message = Piece("shop", "publish", 200, 250, "producer", children=[Piece("mail", "receive", 230, 240, "consumer")])
     found = graph(shop(message, late))
-    one = found.endpoints["shop", "GET /orders"]
-    assert plain(one.steps) == (("work", (1000 * US,)),)
-    assert [(call.service, call.endpoint) for call in one.later] == [("mail", "receive"), ("shop", "clean up")]
+    orders = found.endpoints["shop", "GET /orders"]
+    assert plain(orders.steps) == (("work", (1000 * US,)),)
+    assert [(call.service, call.endpoint) for call in orders.later] == [("mail", "receive"), ("shop", "clean up")]
     assert found.endpoints["shop", "clean up"].began == found.endpoints["mail", "receive"].began == 0
     assert [step.service for step in found.endpoints["shop", "clean up"].steps if isinstance(step, Call)] == ["stock"]
 
@@ -157,12 +157,12 @@ def test_stores_and_queues_without_spans_are_parts_by_what_their_callers_tell():
     found = call_graph(spans)
     assert found.kinds == {"shop": "service", "mail": "service", "postgresql": "store", "sessions": "cache", "kafka": "queue"}
     steps = found.endpoints["shop", "GET /orders"].steps
-    assert [one.service for one in steps if isinstance(one, Call)] == ["postgresql", "sessions", "kafka"]
+    assert [step.service for step in steps if isinstance(step, Call)] == ["postgresql", "sessions", "kafka"]
     assert found.endpoints["postgresql", "SELECT orders"].latency_ns.tolist() == [300 * US]
-    assert [one.service for one in found.endpoints["kafka", "orders publish"].later] == ["mail"]
+    assert [call.service for call in found.endpoints["kafka", "orders publish"].later] == ["mail"]
     without = call_graph(spans, peers=False)
     assert set(without.kinds) == {"shop", "mail"}
-    assert sum(one.mean_ns for one in without.endpoints["shop", "GET /orders"].steps) == 1000 * US
+    assert sum(step.mean_ns for step in without.endpoints["shop", "GET /orders"].steps) == 1000 * US
 
 
 def test_a_batch_follows_the_messages_that_it_links_to():
@@ -172,14 +172,14 @@ def test_a_batch_follows_the_messages_that_it_links_to():
     messages = tuple((span.trace, span.id) for span in spans if span.operation == "publish")
     found = call_graph([span._replace(links=messages) if span.service == "mail" else span for span in spans])
     assert found.endpoints["mail", "send all"].began == 0
-    assert [(one.service, one.share) for one in found.endpoints["shop", "GET /orders"].later] == [("mail", 1)]
+    assert [(call.service, call.share) for call in found.endpoints["shop", "GET /orders"].later] == [("mail", 1)]
 
 
 def test_requests_and_failures_are_counted_where_they_are():
     found = graph(shop(asked("stock", "look", 100, 300), Piece("shop", "x", 400, 500, failed=True)), shop(end=3000))
-    one, stock = found.endpoints["shop", "GET /orders"], found.endpoints["stock", "look"]
-    assert (one.requests, one.began, one.failed, stock.requests, stock.began) == (2, 2, 0, 1, 0)
-    assert sorted(one.latency_ns.tolist()) == [1000 * US, 3000 * US]
+    orders, stock = found.endpoints["shop", "GET /orders"], found.endpoints["stock", "look"]
+    assert (orders.requests, orders.began, orders.failed, stock.requests, stock.began) == (2, 2, 0, 1, 0)
+    assert sorted(orders.latency_ns.tolist()) == [1000 * US, 3000 * US]
 
 
 def test_parents_in_a_circle_are_opened():
@@ -196,7 +196,7 @@ def test_a_very_deep_tree_is_read_like_any_other(kind):
         deepest.children = [Piece("shop" if at % 3 else "stock", "deeper", at, 10_000 - at, kind)]
         deepest = deepest.children[0]
     found = graph(root)
-    assert sum(one.requests for one in found.endpoints.values()) > 1000
+    assert sum(endpoint.requests for endpoint in found.endpoints.values()) > 1000
 
 
 @pytest.mark.proof

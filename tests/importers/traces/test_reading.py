@@ -58,7 +58,7 @@ def test_the_form_of_ids_and_times_does_not_matter():
             scopes = resource.pop("scopeSpans")
             resource["instrumentationLibrarySpans"] = [{"spans": [other(span) for span in scope["spans"]]} for scope in scopes]
     assert read("".join(map(json.dumps, documents))) == wanted
-    assert read(json.dumps({"batches": [one for document in documents for one in document["resourceSpans"]]})) == wanted
+    assert read(json.dumps({"batches": [resource for document in documents for resource in document["resourceSpans"]]})) == wanted
 
 
 def test_one_trace_of_jaeger_needs_nothing_around_it():

@@ -53,8 +53,8 @@ def test_the_time_of_a_sample_goes_where_it_went(name):
     for stretch in path:
         critical[stretch.node.span.service] += stretch.end_ns - stretch.start_ns
     assert in_ms(critical) == pytest.approx(tree["critical_ms"], abs=1e-3)
-    assert [[one.node.span.service, one.node.span.operation] for one in path] == [place for *place, _ms in tree["critical_path"]]
-    assert [(one.end_ns - one.start_ns) / 1e6 for one in path] == pytest.approx([ms for *_place, ms in tree["critical_path"]], abs=1e-3)
+    assert [[segment.node.span.service, segment.node.span.operation] for segment in path] == [place for *place, _ms in tree["critical_path"]]
+    assert [(segment.end_ns - segment.start_ns) / 1e6 for segment in path] == pytest.approx([ms for *_place, ms in tree["critical_path"]], abs=1e-3)
 
 
 def own_ns(steps, service: str, found: Counter) -> Counter:

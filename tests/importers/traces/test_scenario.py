@@ -93,7 +93,7 @@ def test_a_service_that_is_twice_as_slow_changes_the_answer_for_those_who_ask_it
     document = scenario_of_traces(found, "shop")
     drawn = [part | ({"speed": 0.5} if part["name"] == "stock" else {}) for part in document["config"]["parts"]]
     slower = with_config(parse(document), {"parts": drawn}).document()
-    before, after = ({one["name"]: one["latency_ms"]["p50"] for one in numbers(one, 20)["requests"]} for one in (document, slower))
+    before, after = ({request["name"]: request["latency_ms"]["p50"] for request in numbers(variant, 20)["requests"]} for variant in (document, slower))
     assert after["shop.GET /orders"] - before["shop.GET /orders"] == pytest.approx(20, rel=0.15)
     assert after["cart.GET /cart"] == pytest.approx(before["cart.GET /cart"], rel=0.01)
 

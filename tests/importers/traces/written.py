@@ -160,8 +160,8 @@ def plain(step) -> tuple:
 
 def told(found) -> dict:
     """All that a graph says, so that it can be compared."""
-    return {place: (one.requests, one.began, one.failed, plain(one.steps), plain(one.later), one.latency_ns.tolist())
-            for place, one in found.endpoints.items()} | {"kinds": found.kinds}
+    return {place: (endpoint.requests, endpoint.began, endpoint.failed, plain(endpoint.steps), plain(endpoint.later), endpoint.latency_ns.tolist())
+            for place, endpoint in found.endpoints.items()} | {"kinds": found.kinds}
 
 
 def played_ns(found, place) -> float:
@@ -173,6 +173,6 @@ def _played_ns(found, step) -> float:
     if isinstance(step, Work):
         return step.mean_ns / step.at_once
     if isinstance(step, Together):
-        return max(sum(_played_ns(found, one) for one in branch) for branch in step.branches)
+        return max(sum(_played_ns(found, step) for step in branch) for branch in step.branches)
     network = step.network_ns.mean() if len(step.network_ns) else 0
     return step.share * step.times / step.at_once * (network + played_ns(found, (step.service, step.endpoint)))

@@ -173,7 +173,7 @@ def history(seed, kind, count=7, clients=3, lost=0.15):
     thing, made, running, place = kind(chance), [], [], 0
     idle = [f"c{n}" for n in range(clients)]
     while (len(made) < count and idle) or running:
-        ready = [one for one in running if one["done"] or thing.may(one["f"])]
+        ready = [candidate for candidate in running if candidate["done"] or thing.may(candidate["f"])]
         if len(made) < count and idle and (not ready or chance.random() < 0.45):
             f, value = thing.asked(len(made))
             made.append({"id": len(made), "client": idle.pop(0), "f": f, "value": value, "result": None, "begins": place, "ends": None,
@@ -183,46 +183,46 @@ def history(seed, kind, count=7, clients=3, lost=0.15):
         elif not ready:
             break
         else:
-            one = chance.choice(ready)
-            if not one["done"]:
-                one["result"], one["done"] = thing.done(one["f"], one["value"]), True
+            current = chance.choice(ready)
+            if not current["done"]:
+                current["result"], current["done"] = thing.done(current["f"], current["value"]), True
                 if chance.random() < lost:
-                    running.remove(one)
-                    idle.append(one["client"] + "+")
+                    running.remove(current)
+                    idle.append(current["client"] + "+")
             else:
-                running.remove(one)
-                idle.append(one["client"])
-                one["ends"], place = place, place + 1
+                running.remove(current)
+                idle.append(current["client"])
+                current["ends"], place = place, place + 1
     return History(tuple(map(operation, made)), kind=thing.kind)
 
 
-def operation(one):
-    begins, ends = one["begins"], one["ends"]
-    outcome, result = ("info", None) if ends is None else ("ok", one["result"])
-    return Operation(one["id"], one["client"], one["f"], None, one["value"], result, begins, ends, outcome, begins, ends)
+def operation(entry):
+    begins, ends = entry["begins"], entry["ends"]
+    outcome, result = ("info", None) if ends is None else ("ok", entry["result"])
+    return Operation(entry["id"], entry["client"], entry["f"], None, entry["value"], result, begins, ends, outcome, begins, ends)
 
 
 # The definitions
 
 
-def after(kind, state, one):
+def after(kind, state, operation):
     """All states after an operation, none where it cannot have had its answer. Of an unknown dequeue there may be several."""
-    known = one.outcome == "ok"
+    known = operation.outcome == "ok"
     if kind == "lock":
-        return [one.f == "acquire"] if state == (one.f == "release") else []
-    if one.f == "read":
-        same = sorted(state) == sorted(one.result) if kind == "set" else state == one.result
+        return [operation.f == "acquire"] if state == (operation.f == "release") else []
+    if operation.f == "read":
+        same = sorted(state) == sorted(operation.result) if kind == "set" else state == operation.result
         return [state] if same else []
     if kind == "set":
-        return [tuple({*state, one.value})]
+        return [tuple({*state, operation.value})]
     if kind in ("counter", "text"):
-        return [one.value if one.f == "write" else state + one.value]
-    if one.f == "enqueue":
-        return [(*state, one.value)]
+        return [operation.value if operation.f == "write" else state + operation.value]
+    if operation.f == "enqueue":
+        return [(*state, operation.value)]
     places = range(len(state)) if kind == "unordered-queue" else range(min(1, len(state)))
-    if known and one.result is None:
+    if known and operation.result is None:
         return [] if state else [state]
-    return [(*state[:place], *state[place + 1:]) for place in places if not known or state[place] == one.result]
+    return [(*state[:place], *state[place + 1:]) for place in places if not known or state[place] == operation.result]
 
 
 FIRST = {"lock": False, "set": (), "counter": 0, "text": "", "queue": (), "unordered-queue": ()}
@@ -230,9 +230,9 @@ FIRST = {"lock": False, "set": (), "counter": 0, "text": "", "queue": (), "unord
 
 def explained(history, operations=None, may=()):
     """Herlihy and Wing's definition: some order of what happened, and of some of what may have, is legal and keeps real time."""
-    told = [one for one in (history.operations if operations is None else operations) if one.outcome != "fail"]
-    sure = [one for one in told if one.outcome == "ok"]
-    perhaps = [one for one in (*told, *may) if one not in sure and one.f != "read"]
+    told = [operation for operation in (history.operations if operations is None else operations) if operation.outcome != "fail"]
+    sure = [operation for operation in told if operation.outcome == "ok"]
+    perhaps = [operation for operation in (*told, *may) if operation not in sure and operation.f != "read"]
     some = chain.from_iterable(combinations(perhaps, count) for count in range(len(perhaps) + 1))
     return any(_fits(history.kind, FIRST[history.kind], (*sure, *chosen)) for chosen in some)
 
@@ -240,9 +240,9 @@ def explained(history, operations=None, may=()):
 def _fits(kind, state, operations):
     if not operations:
         return True
-    for one in operations:
-        if not any(other.ends is not None and other.ends < one.begins for other in operations):
-            rest = tuple(other for other in operations if other is not one)
-            if any(_fits(kind, new, rest) for new in after(kind, state, one)):
+    for operation in operations:
+        if not any(other.ends is not None and other.ends < operation.begins for other in operations):
+            rest = tuple(other for other in operations if other is not operation)
+            if any(_fits(kind, new, rest) for new in after(kind, state, operation)):
                 return True
     return False

@@ -24,8 +24,8 @@ KINDS = [objects.Lock, objects.Set, objects.SetThatLoses, objects.Counter, objec
 
 def rows_of(made):
     """As a run's table has them: its clients go on after an unknown end."""
-    return [one.row() | {"client": one.client.rstrip("+"), "outcome": None if one.outcome == "info" else one.outcome}
-            for one in made.operations]
+    return [operation.row() | {"client": operation.client.rstrip("+"), "outcome": None if operation.outcome == "info" else operation.outcome}
+            for operation in made.operations]
 
 
 def edn(rows):
@@ -62,7 +62,7 @@ TYPED = {
 
 def seen(history):
     """What the judges look at, whatever clients are called."""
-    return [(one.f, one.key, one.value, one.result, one.outcome, one.begins, one.ends) for one in history.operations]
+    return [(operation.f, operation.key, operation.value, operation.result, operation.outcome, operation.begins, operation.ends) for operation in history.operations]
 
 
 @pytest.mark.quick_rows("jepsen.log", "another console")
@@ -113,28 +113,28 @@ def test_whatever_is_damaged_is_read_or_gets_its_sentence(seed, name, place, oth
     except Malformed as trouble:
         assert str(trouble).startswith("Line ")
     else:
-        assert all(judge(one.history, ["linearizable"], 500) for one in found)
+        assert all(judge(parsed.history, ["linearizable"], 500) for parsed in found)
 
 
 def test_events_may_end_in_info_or_fail_and_tell_a_result_with_their_end():
     events = [[0, "inv", "write", 1], [0, "info", "write", None], [1, "inv", "read", None], [1, "ok", "read", 1], [1, "inv", "write", 2],
               [1, "fail", "write", 2]]
     found, = read(json.dumps({"events": events}))
-    assert [(one.f, one.result, one.outcome, one.ends) for one in found.history.operations] == [
+    assert [(operation.f, operation.result, operation.outcome, operation.ends) for operation in found.history.operations] == [
         ("write", None, "info", None), ("read", 1, "ok", 3), ("write", None, "fail", 5)]
 
 
 def test_other_words_for_the_same_operation_are_understood():
     lines = ["0 :invoke :put 1", "0 :ok :put 1", "1 :invoke :get nil", "1 :ok :get 1", "1 :invoke :incr nil", "1 :fail :incr nil :timeout"]
     made = read("\n".join(lines))[0].history
-    assert [(one.f, one.value, one.result) for one in made.operations] == [("write", 1, None), ("read", None, 1), ("add", 1, None)]
+    assert [(operation.f, operation.value, operation.result) for operation in made.operations] == [("write", 1, None), ("read", None, 1), ("add", 1, None)]
 
 
 def test_clients_may_have_names_and_the_nemesis_is_no_client():
     lines = ['{"type": "invoke", "process": "ann", "f": "write", "value": 1}', '{"type": "info", "process": "nemesis", "f": "start"}',
              '{"type": "ok", "process": "ann", "f": "write", "value": 1}']
     made = read("\n".join(lines))[0].history
-    assert [one.client for one in made.operations] == ["ann"] and [fault["what"] for fault in made.faults] == ["start"]
+    assert [operation.client for operation in made.operations] == ["ann"] and [fault["what"] for fault in made.faults] == ["start"]
 
 
 CASE_VERDICTS = {"list-in-parentheses.edn": "yes", "jepsen-history.txt": "no", "jepsen-util.log": "no", "kv-append-holds.edn": "yes",
@@ -158,5 +158,5 @@ def test_the_key_value_stores_of_porcupine_are_judged_right(file):
 def test_a_history_says_by_itself_what_it_is_of():
     for kind in (objects.Lock, objects.Set, objects.Counter, objects.Text, objects.Queue):
         made = [objects.history(seed, kind, count=30, clients=5, lost=0.02) for seed in range(20)]
-        assert [judge(replace(one, kind=None, by_id={}))[0] for one in made] == [judge(one)[0] for one in made], kind
+        assert [judge(replace(generated, kind=None, by_id={}))[0] for generated in made] == [judge(generated)[0] for generated in made], kind
     assert judge(History(()))[0].verdict == "yes"

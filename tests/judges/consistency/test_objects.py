@@ -45,14 +45,14 @@ def test_a_conflict_is_one_and_a_witness_explains(kind, tried):
         made = history(seed, kind)
         found = verdict(made)
         if found.verdict == "no":
-            core = [made.by_id[one] for one in found.conflict if one not in found.more["sources"]]
-            rest = [one for one in made.operations if one not in core]
+            core = [made.by_id[id_] for id_ in found.conflict if id_ not in found.more["sources"]]
+            rest = [operation for operation in made.operations if operation not in core]
             if "while" in found.template:
                 continue  # see test_of_many_who_wait_for_a_lock_the_two_who_have_it_are_told
             assert not explained(made, core, may=rest), seed
             for left_out in core:
-                others = [one for one in core if one is not left_out]
-                free = [replace(one, ends=None) for one in (*rest, left_out)]
+                others = [operation for operation in core if operation is not left_out]
+                free = [replace(operation, ends=None) for operation in (*rest, left_out)]
                 assert not found.smallest or explained(made, others, may=free), (seed, left_out.id)
         else:
             in_order(made, found.witness)
@@ -60,13 +60,13 @@ def test_a_conflict_is_one_and_a_witness_explains(kind, tried):
 
 def in_order(made, witness):
     """Whether the witness is legal and keeps real time."""
-    order = [made.by_id[one] for one in witness]
-    assert {one.id for one in made.operations if one.outcome == "ok"} <= set(witness) and len(set(witness)) == len(witness)
+    order = [made.by_id[id_] for id_ in witness]
+    assert {operation.id for operation in made.operations if operation.outcome == "ok"} <= set(witness) and len(set(witness)) == len(witness)
     states = [objects.FIRST[made.kind]]
-    for place, one in enumerate(order):
-        assert not any(later.ends is not None and later.ends < one.begins for later in order[place + 1:])
-        states = [new for state in states for new in objects.after(made.kind, state, one)]
-        assert states, (one.id, witness)
+    for place, operation in enumerate(order):
+        assert not any(later.ends is not None and later.ends < operation.begins for later in order[place + 1:])
+        states = [new for state in states for new in objects.after(made.kind, state, operation)]
+        assert states, (operation.id, witness)
 
 
 @pytest.mark.quick_rows("Lock-LockHeldTwice-60 seeds", "Queue-QueueThatRepeats-60 seeds")

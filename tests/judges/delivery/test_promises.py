@@ -19,12 +19,12 @@ tried = pytest.mark.parametrize("tried", seeds(40, 1000, first=0))
 
 
 def verdicts(history):
-    return {one.model: one for one in judge(history)}
+    return {verdict.model: verdict for verdict in judge(history)}
 
 
 @tried
 def test_a_right_log_keeps_every_promise(tried):
-    assert [seed for seed in tried if any(one.verdict != "yes" for one in judge(logs.Log(seed).history()))] == []
+    assert [seed for seed in tried if any(verdict.verdict != "yes" for verdict in judge(logs.Log(seed).history()))] == []
 
 
 @tried
@@ -32,8 +32,8 @@ def test_a_right_log_keeps_every_promise(tried):
 def test_each_broken_log_is_seen_by_name(broken, tried):
     promise, names = BROKEN[broken]
     found = [verdicts(broken(seed).history())[promise] for seed in tried]
-    caught = [one for one in found if one.verdict == "no"]
-    assert len(caught) > 0.8 * len(found) and {one.more["anomaly"] for one in caught} == names
+    caught = [verdict for verdict in found if verdict.verdict == "no"]
+    assert len(caught) > 0.8 * len(found) and {verdict.more["anomaly"] for verdict in caught} == names
 
 
 def test_exactly_once_is_at_least_once_and_at_most_once():
@@ -66,7 +66,7 @@ def test_what_stands_before_the_place_where_reading_began_is_not_lost():
 def test_without_a_reader_nothing_is_decided():
     log = logs.Log(1)
     log.told("producer-1", "send", "a", "first", 0)
-    assert {one.verdict for one in judge(logs.of_rows(log.rows))} == {"unknown"}
+    assert {verdict.verdict for verdict in judge(logs.of_rows(log.rows))} == {"unknown"}
 
 
 @pytest.mark.quick_rows(
@@ -79,7 +79,7 @@ def test_an_exported_history_gets_the_same_verdicts(kind, write):
         log = kind(seed)
         made = log.history()
         found, = read(write(log.rows))
-        assert [one.row() for one in judge(found.history)] == [one.row() for one in judge(made)], seed
+        assert [verdict.row() for verdict in judge(found.history)] == [verdict.row() for verdict in judge(made)], seed
 
 
 KAFKA = """
@@ -96,13 +96,13 @@ KAFKA = """
 
 def test_histories_of_jepsens_workload_for_kafka_are_judged():
     right, = read(KAFKA % "[1 2] ")
-    assert {one.verdict for one in judge(right.history)} == {"yes"} and not right.transactional
+    assert {verdict.verdict for verdict in judge(right.history)} == {"yes"} and not right.transactional
     wrong, = read(KAFKA % "")
-    found = {one.model: one.more.get("anomaly") for one in judge(wrong.history) if one.verdict == "no"}
+    found = {verdict.model: verdict.more.get("anomaly") for verdict in judge(wrong.history) if verdict.verdict == "no"}
     assert found == {"exactly_once": "lost-write", "at_least_once": "lost-write", "in_order": "poll-skip"}
     assert lost(wrong.history) == {0: [0, 3]}
 
 
 def test_all_promises_are_asked_for_by_name():
     for promise in PROMISES:
-        assert [one.model for one in judge(logs.Log(3).history(), [promise])] == [promise]
+        assert [verdict.model for verdict in judge(logs.Log(3).history(), [promise])] == [promise]

@@ -9,8 +9,8 @@ DIRTY = object()
 
 def levels(transactions):
     """{level: whether it holds} of Transactions; None where it hangs on whether one must see its own writes."""
-    sure = [one for one in transactions if one.outcome == "ok"]
-    open_ = [one for one in transactions if one.outcome == "info" and one.steps]
+    sure = [transaction for transaction in transactions if transaction.outcome == "ok"]
+    open_ = [transaction for transaction in transactions if transaction.outcome == "info" and transaction.steps]
     choices = [[*sure, *some] for size in range(len(open_) + 1) for some in combinations(open_, size)]
     found = {
         "strict-serializable": any(_serial(choice, {}, [], True) for choice in choices),
@@ -18,14 +18,14 @@ def levels(transactions):
         "snapshot-isolation": any(_snapshots(choice) for choice in choices),
         "repeatable-read": any(_versions(choice, True) for choice in choices),
         "read-committed": any(_versions(choice, False) for choice in choices)}
-    blind = any(_blind(one) for one in sure)
+    blind = any(_blind(txn) for txn in sure)
     return {level: None if blind and level in ("repeatable-read", "read-committed") else holds for level, holds in found.items()}
 
 
-def _play(one, state):
+def _play(txn, state):
     """The state after a transaction; None where it could not have read what it did."""
     state = dict(state)
-    for f, key, value in one.steps:
+    for f, key, value in txn.steps:
         if f == READ:
             there = state.get(key, ())
             if there != (() if value is None else tuple(value) if isinstance(value, list) else value):
@@ -38,44 +38,44 @@ def _play(one, state):
 def _serial(rest, state, done, timed):
     if not rest:
         return True
-    for one in rest:
-        if timed and any(other.ends is not None and other.ends < one.begins for other in rest if other is not one):
+    for txn in rest:
+        if timed and any(other.ends is not None and other.ends < txn.begins for other in rest if other is not txn):
             continue
-        after = _play(one, state)
-        if after is not None and _serial([other for other in rest if other is not one], after, [*done, one], timed):
+        after = _play(txn, state)
+        if after is not None and _serial([other for other in rest if other is not txn], after, [*done, txn], timed):
             return True
     return False
 
 
 def _snapshots(choice):
     """Every order of points to start and to commit at."""
-    writes = {one.id: {key for f, key, _value in one.steps if f != READ} for one in choice}
+    writes = {txn.id: {key for f, key, _value in txn.steps if f != READ} for txn in choice}
 
     def go(waiting, running, state):
         if not waiting and not running:
             return True
-        for one in running:
-            left = [other for other in running if other is not one]
+        for txn in running:
+            left = [other for other in running if other is not txn]
             after = dict(state)
-            for f, key, value in one.steps:
+            for f, key, value in txn.steps:
                 if f != READ:
                     after[key] = (*after.get(key, ()), value) if f == "append" else value
             if go(waiting, left, after):
                 return True
-        for one in waiting:
-            if any(writes[one.id] & writes[other.id] for other in running) or _play(one, state) is None:
+        for txn in waiting:
+            if any(writes[txn.id] & writes[other.id] for other in running) or _play(txn, state) is None:
                 continue
-            if go([other for other in waiting if other is not one], [*running, one], state):
+            if go([other for other in waiting if other is not txn], [*running, txn], state):
                 return True
         return False
 
     return go(choice, [], {})
 
 
-def _blind(one):
+def _blind(txn):
     """Whether a transaction reads something else than what it wrote."""
     own = {}
-    for f, key, value in one.steps:
+    for f, key, value in txn.steps:
         if f == "append":
             own.setdefault(key, []).append(value)
         elif f != READ:
@@ -90,46 +90,46 @@ def _blind(one):
 def _versions(choice, repeatable):
     """Every order of the versions of each key: whether one allows the reads and gives no cycle."""
     writers = {}
-    for one in choice:
-        for f, key, value in one.steps:
+    for txn in choice:
+        for f, key, value in txn.steps:
             if f != READ:
-                writers.setdefault(key, {}).setdefault(one.id, []).append(value)
+                writers.setdefault(key, {}).setdefault(txn.id, []).append(value)
     orders = [[(key, order) for order in permutations(of_key)] for key, of_key in writers.items()]
     return any(_allowed(choice, writers, dict(order), repeatable) for order in product(*orders))
 
 
 def _allowed(choice, writers, orders, repeatable):
     edges = {(source, target) for order in orders.values() for source, target in pairwise(order)}
-    for one in choice:
+    for txn in choice:
         own = set()
-        for f, key, value in one.steps:
+        for f, key, value in txn.steps:
             if f != READ:
                 own.add(key)
                 continue
             order = orders.get(key, ())
-            place = _version(one, key, value, writers.get(key, {}), order, key in own)
+            place = _version(txn, key, value, writers.get(key, {}), order, key in own)
             if place is None:
                 return False
             if place is DIRTY:
                 continue
-            edges |= {(order[place - 1], one.id)} if place else set()
-            later = [writer for writer in order[place:] if writer != one.id][:1]
-            edges |= {(one.id, writer) for writer in later if repeatable}
+            edges |= {(order[place - 1], txn.id)} if place else set()
+            later = [writer for writer in order[place:] if writer != txn.id][:1]
+            edges |= {(txn.id, writer) for writer in later if repeatable}
     return _acyclic({(source, target) for source, target in edges if source != target})
 
 
-def _version(one, key, value, writers, order, own):
+def _version(txn, key, value, writers, order, own):
     """How many versions of others were there for a read; None where the version order does not allow it, DIRTY where it saw only itself."""
     if value is None or value == []:
         return 0 if not own else DIRTY
     if not isinstance(value, list):
         if own:
             return DIRTY
-        return next((place + 1 for place, writer in enumerate(order) if writers[writer][-1] == value and writer != one.id), None)
+        return next((place + 1 for place, writer in enumerate(order) if writers[writer][-1] == value and writer != txn.id), None)
     whole, place = [], 0
     for turn, writer in enumerate(order):
-        if writer == one.id:
-            whole += writers[writer][:len([step for step in _before(one, key, value) if step.f == "append" and step.key == key])]
+        if writer == txn.id:
+            whole += writers[writer][:len([step for step in _before(txn, key, value) if step.f == "append" and step.key == key])]
             return place if whole == value else None
         if len(whole) == len(value):
             return place if whole == value else None
@@ -138,8 +138,8 @@ def _version(one, key, value, writers, order, own):
     return place if whole == value else None
 
 
-def _before(one, key, value):
-    return one.steps[:next(number for number, step in enumerate(one.steps) if step.f == READ and step.key == key and step.value is value)]
+def _before(txn, key, value):
+    return txn.steps[:next(number for number, step in enumerate(txn.steps) if step.f == READ and step.key == key and step.value is value)]
 
 
 def _acyclic(edges):

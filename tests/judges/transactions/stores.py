@@ -103,18 +103,18 @@ class Sites(Store):
         self.log = []
 
     def begin(self, process):
-        here = [one for one in self.log if one["site"] == process % 2 or one["shown"]]
-        for one in self.log:
-            one["shown"] = one["shown"] or self.chance.random() < 0.1
+        here = [commit for commit in self.log if commit["site"] == process % 2 or commit["shown"]]
+        for commit in self.log:
+            commit["shown"] = commit["shown"] or self.chance.random() < 0.1
         return super().begin(process) | {"there": here}
 
     def seen(self, txn, key):
-        values = [value for one in txn["there"] for value in one["own"].get(key, [])]
+        values = [value for commit in txn["there"] for value in commit["own"].get(key, [])]
         return values if self.lists else values[-1] if values else None
 
     def commit(self, txn):
-        known = {one["number"] for one in txn["there"]}
-        if any(one["number"] not in known and set(one["own"]) & set(txn["own"]) for one in self.log):
+        known = {commit["number"] for commit in txn["there"]}
+        if any(commit["number"] not in known and set(commit["own"]) & set(txn["own"]) for commit in self.log):
             return False
         self.log.append({"number": len(self.log), "site": txn["process"] % 2, "shown": False, "own": txn["own"]})
         return True

@@ -29,7 +29,7 @@ def verdicts(found):
 
 
 def names(found):
-    return [one.name for one in found.anomalies]
+    return [anomaly.name for anomaly in found.anomalies]
 
 
 def test_an_anomaly_is_told_in_sentences():
@@ -88,7 +88,7 @@ def test_processes_and_beginnings_may_be_left_out():
 @pytest.mark.parametrize("seed", range(20))
 def test_a_round_trip_changes_no_verdict(seed):
     made = stores.history(seed, stores.ReadCommitted, seed % 2 == 0, transactions=12)
-    rows = [one.row() | {"outcome": None if one.completed_ns is None else one.outcome} for one in made.operations]
+    rows = [operation.row() | {"outcome": None if operation.completed_ns is None else operation.outcome} for operation in made.operations]
     known = judge(made)
     for text in ("".join(jepsen.edn_lines(rows)), "".join(jepsen.json_lines(rows)), "\n".join(map(json.dumps, rows))):
         again, = read(text)
@@ -98,9 +98,9 @@ def test_a_round_trip_changes_no_verdict(seed):
 
 def test_a_search_that_finds_no_end_says_so():
     entries = stores.entries(1, stores.Snapshots, lists=False, transactions=300, processes=20, keys=6, lost=0)
-    ended = [one | {"process": number} for number, one in enumerate(one for one in entries if one["type"] == "ok")]
+    ended = [completion | {"process": number} for number, completion in enumerate(entry for entry in entries if entry["type"] == "ok")]
     Random(1).shuffle(ended)
-    text = "\n".join(json.dumps(one) for kind in ("invoke", "ok") for one in (entry | {"type": kind} for entry in ended))
+    text = "\n".join(json.dumps(record) for kind in ("invoke", "ok") for record in (entry | {"type": kind} for entry in ended))
     history, = read(text)
     assert verdicts(judge(history.history))["snapshot-isolation"] == "yes"
     short = judge(history.history, steps=20)
@@ -117,8 +117,8 @@ def test_a_spoiled_history_is_judged_or_refused_in_a_sentence(seed):
     for _ in range(chance.randint(1, 4)):
         _spoil(chance, entries)
     try:
-        for one in read("\n".join(map(json.dumps, entries))):
-            judge(one.history)
+        for parsed in read("\n".join(map(json.dumps, entries))):
+            judge(parsed.history)
     except Malformed as trouble:
         assert str(trouble).startswith("Line ")
 

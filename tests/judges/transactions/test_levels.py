@@ -25,12 +25,12 @@ known = pytest.mark.skipif(not KNOWN.exists(), reason="the known histories are n
 def levels(judged):
     """{model: verdict}; every name that was given must break what it is said to break."""
     found = {verdict.model: verdict.verdict for verdict in judged.verdicts}
-    assert all(found[model] == "no" for one in judged.anomalies for model in BROKEN[one.name])
+    assert all(found[model] == "no" for anomaly in judged.anomalies for model in BROKEN[anomaly.name])
     return found
 
 
 def names(judged):
-    return {one.name for one in judged.anomalies}
+    return {anomaly.name for anomaly in judged.anomalies}
 
 
 @pytest.mark.proof
@@ -72,11 +72,11 @@ def test_known_histories_get_their_verdicts_and_anomalies():
     lines = (KNOWN / "transactions.jsonl").read_text(encoding="utf-8").splitlines()
     assert len(lines) == 630
     for line in lines:
-        one = json.loads(line)
-        judged = judge(of_entries(list(enumerate(one["ops"]))))
+        case = json.loads(line)
+        judged = judge(of_entries(list(enumerate(case["ops"]))))
         found = levels(judged)
-        assert all(found[model] == YES[holds] for model, holds in one["models"].items()), one["name"]
-        assert set(one["anomalies"]) <= names(judged), one["name"]
+        assert all(found[model] == YES[holds] for model, holds in case["models"].items()), case["name"]
+        assert set(case["anomalies"]) <= names(judged), case["name"]
 
 
 @known

@@ -41,9 +41,9 @@ def test_what_a_rule_prevents_is_found_where_it_is_left_out(name):
     found = []
     for seed in range(60):
         judged = judge(stores.history(seed, TWINS[name], transactions=20, processes=4, keys=3))
-        found += [one for one in judged.anomalies if one.name == name]
+        found += [anomaly for anomaly in judged.anomalies if anomaly.name == name]
     assert found
-    for one in found:
-        assert one.concerned and all(link.source in one.concerned for link in one.links)
-        if len(one.links) > 1:
-            assert [link.target for link in one.links] == [*one.concerned[1:], one.concerned[0]], "the links go round"
+    for anomaly in found:
+        assert anomaly.concerned and all(link.source in anomaly.concerned for link in anomaly.links)
+        if len(anomaly.links) > 1:
+            assert [link.target for link in anomaly.links] == [*anomaly.concerned[1:], anomaly.concerned[0]], "the links go round"
