@@ -2,10 +2,11 @@
 
 import re
 from collections.abc import Callable
-from typing import Any, BinaryIO, Literal
+from typing import BinaryIO, Literal
 
 from simulator.engine.words import N_
 from simulator.importers.compose import read_compose, scenario_of_compose
+from simulator.importers.diagram.common import ImportedScenario
 from simulator.importers.logs.lines import Limits, decoded
 from simulator.importers.traces import call_graph, read_traces, scenario_of_traces
 from simulator.scenarios.document import parse
@@ -36,27 +37,27 @@ def kind_of_file(file: BinaryIO, filename: str) -> Kind | None:
     return "traces" if any(together <= names for together in _SPANS) else None
 
 
-def scenario_of_file(file: BinaryIO, filename: str) -> tuple[dict[str, Any], tuple[Phrase, ...]]:
+def scenario_of_file(file: BinaryIO, filename: str) -> tuple[ImportedScenario, tuple[Phrase, ...]]:
     """The scenario document for a trace export or Compose file, and caveats for the user. Raises Mistake for an invalid file."""
     name = _ENDINGS.sub("", "".join(letter for letter in filename if letter.isprintable())).strip() or "file"
     document, remarks = _MAKERS[kind_of_file(file, filename) or "traces"](file, name)
     try:
-        parse(document)
+        parse(dict(document))
     except Mistake as invalid:
         sentence = N_("The scenario generated from this file exceeds a limit. {reason}")
         raise Mistake("file", Phrase(sentence, reason=invalid.sentence), invalid.status) from invalid
     return document, remarks
 
 
-def _of_traces(file: BinaryIO, name: str) -> tuple[dict[str, Any], tuple[Phrase, ...]]:
+def _of_traces(file: BinaryIO, name: str) -> tuple[ImportedScenario, tuple[Phrase, ...]]:
     traces = read_traces(file)
     graph = call_graph(traces.spans)
     return scenario_of_traces(graph, name), (*traces.remarks, *graph.remarks)
 
 
-def _of_compose(file: BinaryIO, name: str) -> tuple[dict[str, Any], tuple[Phrase, ...]]:
+def _of_compose(file: BinaryIO, name: str) -> tuple[ImportedScenario, tuple[Phrase, ...]]:
     composition = read_compose(file)
     return scenario_of_compose(composition, name), composition.remarks
 
 
-_MAKERS: dict[Kind, Callable[[BinaryIO, str], tuple[dict[str, Any], tuple[Phrase, ...]]]] = {"traces": _of_traces, "compose": _of_compose}
+_MAKERS: dict[Kind, Callable[[BinaryIO, str], tuple[ImportedScenario, tuple[Phrase, ...]]]] = {"traces": _of_traces, "compose": _of_compose}

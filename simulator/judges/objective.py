@@ -6,7 +6,6 @@ B. Beyer et al., Site Reliability Engineering, 2016, chapter 4.
 
 from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
-from typing import Any
 
 from simulator.engine.words import N_
 from simulator.judges.service import FAILURES_AT_MOST, Service, less_than, more_than
@@ -84,7 +83,7 @@ def judge(objective: Objective, stable: bool, found: Account) -> Held:
     return Held(True, late, failures, MET, timely | {"used": used})
 
 
-def told(objective: Objective, stable: bool, found: Account, accounts: Sequence[tuple[int, Account]]) -> dict[str, Any]:
+def told(objective: Objective, stable: bool, found: Account, accounts: Sequence[tuple[int, Account]]) -> dict[str, object]:
     """The SLO and its result as JSON. `accounts` holds (at_ns, cumulative request counts) in time order."""
     return report(objective, judge(objective, stable, found), found, accounts)
 

@@ -9,7 +9,8 @@ from tests.fuzz._mutations import mutate_tree
 from tests.importers.importing import outcome
 from tests.importers.traces.written import FORMATS, Piece, numbered, zipkin
 
-TRACED = ("importers/traces", "importers/compose", "importers/diagram", "importers/uploads.py", "importers/logs/lines.py")
+TRACED = ("importers/traces", "importers/compose", "importers/diagram", "importers/uploads.py", "importers/logs/lines.py",
+          "importers/encoding.py")
 
 
 def _request() -> Piece:

@@ -73,7 +73,7 @@ COMPOSE_REFUSALS = {
     "replicas of many digits": (f"services: {{a: {{image: a, scale: '{'9' * 5000}'}}}}", "1,000 instances"),
     "queues times consumers": (services(11, lambda at: "image: kafka") + "".join(
         f"  worker{at}: {{image: a, links: [{', '.join(f's{n}' for n in range(11))}]}}\n" for at in range(11)), "100 components"),
-    "only consumers": ("services: {worker: {image: a, links: [mq]}, mq: {image: kafka}}", "no service that could answer"),
+    "only consumers": ("services: {worker: {image: a, links: [mq]}, mq: {image: kafka}}", "no service that can handle"),
 }
 
 
@@ -86,7 +86,7 @@ def test_a_compose_file_past_a_limit_is_refused_with_that_limit(case):
 
 @pytest.mark.parametrize("key", ["!reset []", "!reset {}", "[b]"])
 def test_a_key_that_is_no_scalar_is_refused_with_its_line(key):
-    assert outcome(f"services:\n  a: {{image: a, {key}}}", "compose.yaml") == "The YAML in the file is damaged at line 2."
+    assert outcome(f"services:\n  a: {{image: a, {key}}}", "compose.yaml") == "Invalid YAML at line 2."
 
 
 def test_aliases_are_refused_before_they_are_expanded():
@@ -178,8 +178,8 @@ def test_the_structure_of_an_export_is_limited(monkeypatch, limit, text, message
 
 
 TRACE_REFUSALS = {
-    "long step": (lambda: [span(1, duration=4 * 10**9)], "more than one hour"),
-    "rate": (lambda: [span(1, trace=at, start=at % 2) for at in range(1, 30)], "10,000,000 requests a second"),
+    "long step": (lambda: [span(1, duration=4 * 10**9)], "more than the limit of one hour"),
+    "rate": (lambda: [span(1, trace=at, start=at % 2) for at in range(1, 30)], "10,000,000 requests per second"),
     "instances": (lambda: [span(1, trace=at, start=at, duration=10**9) for at in range(1, 30)], "1,000 instances"),
     "queues": (lambda: [span(1)] + [span(at + 2, 1, f"s{at % 2}", name=word(at), kind="CONSUMER") for at in range(120)], "100 components"),
     "spans without a time": (lambda: {"scopeSpans": [{"spans": [{"name": "a"}] * 100_001}]}, "100,000 spans"),

@@ -68,7 +68,7 @@ def test_the_apache_log_is_read_and_doubted():
         seen = logs.preview(file, "apache").document()
     assert (seen["rows"], seen["mapping"]["format"], seen["mapping"]["time"]) == (10000, "combined", "time")
     assert any("whole seconds" in warning for warning in seen["warnings"])
-    assert any("earlier than the row before" in warning for warning in seen["warnings"])
+    assert any("Rows out of order" in warning for warning in seen["warnings"])
 
 
 def test_bytes_of_the_apache_log_can_be_the_demand():
@@ -131,7 +131,7 @@ def test_rows_out_of_order_are_sorted_stably_and_said():
     assert recording.arrival_ns.tolist() == [0, 1_000000000, 2_000000000, 2_000000000]
     assert (recording.demand_ns // 10**9).tolist() == [2, 4, 1, 3]
     assert recording.offset_ns == 3_000000000
-    assert any("2 rows are earlier" in warning for warning in recording.warnings)
+    assert any("Rows out of order: 2." in warning for warning in recording.warnings)
 
 
 def test_refused_rows_are_numbered_with_their_reason():
@@ -141,14 +141,14 @@ def test_refused_rows_are_numbered_with_their_reason():
     assert recording.refused_total == 5
     assert [line for line, _reason in recording.refused] == [3, 4, 5, 6, 7]
     assert "later" in recording.refused[0][1] and "missing" in recording.refused[2][1]
-    assert "1 columns instead of 2" in recording.refused[4][1]
+    assert "wrong number of columns: 1 instead of 2" in recording.refused[4][1]
 
 
 def test_only_the_first_refused_rows_are_kept_and_all_are_counted():
     recording = read(
         "t,d\n" + "1,1\n" * 200 + "x,1\n" * 500, {"format": "csv", "time": "t"}, SMALL)
     assert (len(recording.refused), recording.refused_total) == (20, 500)
-    assert any("is the mapping right" in warning for warning in recording.warnings)
+    assert any("Check the column mapping" in warning for warning in recording.warnings)
 
 
 @pytest.mark.parametrize(("text", "cv2"), [
@@ -213,12 +213,12 @@ def _bomb() -> bytes:
 
 
 @pytest.mark.parametrize(("data", "words"), [
-    (b"", "empty"), (b"\n\n\n", "empty"), (random.Random(1).randbytes(100_000), "not text"),
-    (b"\xff\xfet\0i\0m\0e\0", "No column|no requests"), (b"PK\3\4 zip", "zip"), (b"\x1f\x8b" + b"x" * 50, "damaged"),
-    (gzip.compress(random.Random(2).randbytes(50_000)), "not text"), (gzip.compress(b"".join(b"%d\n" % (n * n) for n in range(900)))[:-20], "cut off"),
+    (b"", "empty"), (b"\n\n\n", "empty"), (random.Random(1).randbytes(100_000), "not a text file"),
+    (b"\xff\xfet\0i\0m\0e\0", "No column|no requests"), (b"PK\3\4 zip", "zip"), (b"\x1f\x8b" + b"x" * 50, "corrupt"),
+    (gzip.compress(random.Random(2).randbytes(50_000)), "not a text file"), (gzip.compress(b"".join(b"%d\n" % (n * n) for n in range(900)))[:-20], "truncated"),
     (gzip.compress(b"0\n" * 300_000), "400,000 bytes"), (b"1\n" + b"x\n" * 1001, "more than 1,000 rows|No column"),
     (b"1\n2\n" * 150 + b"x\n" * 1001, "more than 1,000 rows"), (b"x" * 20_000, "line longer than 10,000"),
-    (b"t\n" + b"1\n" * 1001, "more than 1,000 rows"), (b"1\n" * 150_000, "at most 200,000 bytes"),
+    (b"t\n" + b"1\n" * 1001, "more than 1,000 rows"), (b"1\n" * 150_000, "must not exceed 200,000 bytes"),
     (b"once upon a time\nthere was no number\n", "No column"), (b'[{"t": "a"},\n{"t": "b"}]\n', "No column"), (b"a,time\nb,x\n", "No column"),
     (b"time,x\n", "No column|no requests"), (gzip.compress(b""), "empty"),
 ], ids=lambda value: value if isinstance(value, str) else "")

@@ -15,11 +15,11 @@ def test_at_exactly_its_capacity_a_queue_grows_as_soon_as_anything_is_random(off
 
 
 def test_the_sentence_says_how_much_is_asked_of_whom():
-    assert "120 % of the work that the servers can do" in overload(12.0, [1.0] * 10).sentence
+    assert "120 % of the servers' capacity" in overload(12.0, [1.0] * 10).sentence
     one = overload(5.52, [1.0] * 9 + [0.2], [0.1] * 10)
-    assert (one.code, one.server) == ("one_server", 9) and "server-9 is given 276 %" in one.sentence
+    assert (one.code, one.server) == ("one_server", 9) and "the load on server-9 is 276 %" in one.sentence
     some = overload(5.0, [1.0, 0.4, 0.3, 5.0], [0.25] * 4, names=["a", "b", "c", "d"])
-    assert (some.code, some.server) == ("some_servers", 2) and "3 servers" in some.sentence and "c most, 416.7 %" in some.sentence
+    assert (some.code, some.server) == ("some_servers", 2) and "3 servers" in some.sentence and "the worst is c, at 416.7 %" in some.sentence
 
 
 def test_nothing_is_said_of_a_share_that_depends_on_the_queues():

@@ -8,11 +8,11 @@ WITHIN = Objective(percentile=0.99, below_ms=300, failure_share=0.001)
 
 
 @pytest.mark.parametrize(("found", "met", "words"), [
-    (Account(10_000, 9_950, 5), True, "99.5 % of the requests were answered within 300 ms; 50 % of the error budget"),
-    (Account(10_000, 9_899, 5), False, "98.9 % of the requests were answered within 300 ms, not 99 %"),
-    (Account(10_000, 9_989, 11), False, "0.11 % of the requests were not answered; at most 0.1 % may be"),
-    (Account(10_000, 9_000, 20), False, "90 % of the requests were answered within 300 ms, not 99 %, and 0.2 % were not answered at all"),
-    (Account(0, 0, 0), True, "No request is over"),
+    (Account(10_000, 9_950, 5), True, "99.5 % of requests succeeded within 300 ms; 50 % of the error budget"),
+    (Account(10_000, 9_899, 5), False, "98.9 % of requests succeeded within 300 ms; the target is 99 %"),
+    (Account(10_000, 9_989, 11), False, "0.11 % of requests failed; the limit is 0.1 %"),
+    (Account(10_000, 9_000, 20), False, "90 % of requests succeeded within 300 ms (target: 99 %), and 0.2 % failed"),
+    (Account(0, 0, 0), True, "No request has finished"),
 ])
 def test_what_is_said(found, met, words):
     held = judge(WITHIN, True, found)
@@ -31,5 +31,5 @@ def test_the_budget_is_what_may_go_wrong():
 
 def test_without_a_limit_only_failures_count():
     held = judge(Objective(failure_share=0.01), True, Account(1000, 995, 5))
-    assert held.met and held.late_budget is None and "0.5 % of the requests were not answered" in held.sentence
+    assert held.met and held.late_budget is None and "0.5 % of requests failed" in held.sentence
     assert judge(Objective(failure_share=0.0), True, Account(1000, 1000, 0)).failure_budget is None, "nothing may go wrong: no budget"

@@ -7,7 +7,7 @@ from simulator.judges.service import HANGING_AT_LEAST, judge, less_than, more_th
 
 
 def test_a_load_is_served_where_enough_of_it_is_answered():
-    assert judge(True, 1000, 0).sentence == "The load is served: all 1,000 requests were answered, and no queue keeps growing."
+    assert judge(True, 1000, 0).sentence == "Load served: all 1,000 requests succeeded, and all queues are stable."
     assert judge(True, 999, 1).served and not judge(True, 998, 2).served
     assert judge(True, 998, 2, most=0.01).served, "how much may fail is for the clients to say"
 
@@ -28,7 +28,7 @@ def test_a_queue_that_grows_is_not_served_though_all_were_answered_so_far():
 
 def test_a_short_run_claims_nothing_of_its_queues():
     said = judge(True, 10, 0, too_short=True)
-    assert said.served and "too short" in said.sentence and "no queue" not in said.sentence
+    assert said.served and "too short" in said.sentence and "all queues are stable" not in said.sentence
     assert not judge(True, 5, 5, too_short=True).served
 
 

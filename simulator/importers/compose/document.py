@@ -1,7 +1,7 @@
 """Loads a Compose file safely: YAML with anchors and merge keys, without code execution or unbounded expansion."""
 
 import re
-from typing import Any, BinaryIO
+from typing import BinaryIO
 
 import yaml
 
@@ -15,7 +15,7 @@ _PASTED = re.compile(r"^```.*$", re.M)
 """Markdown code fences around a pasted file."""
 
 
-def documents(file: BinaryIO, limits: Limits = LIMITS) -> list[dict[str, Any]]:
+def documents(file: BinaryIO, limits: Limits = LIMITS) -> list[dict[str, object]]:
     """The top-level mapping of each YAML document in `file`."""
     text = "".join(decoded(file, limits, N_("This is not a text file. Upload a Compose file, as plain text or .gz.")))
     text = _PASTED.sub("", text).replace("\xa0", " ")

@@ -2,7 +2,6 @@
 
 import re
 from collections.abc import Iterator, Mapping
-from typing import Any
 
 from simulator.importers.compose.composition import Evidence, Link
 from simulator.importers.compose.services import Service, as_mapping
@@ -62,7 +61,7 @@ def _said(service: Service, hosts: Mapping[str, str]) -> Iterator[tuple[str, Evi
             yield target, "command"
 
 
-def _words(command: Any) -> str:
+def _words(command: object) -> str:
     return " ".join(map(str, command)) if isinstance(command, list) else str(command or "")
 
 

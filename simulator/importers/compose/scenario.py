@@ -2,18 +2,17 @@
 
 from collections.abc import Iterator
 from pathlib import Path
-from typing import Any
 
 from simulator.importers.compose.composition import Composition
 from simulator.importers.compose.diagram import CORES, WORK_MS, Drawing
 from simulator.importers.diagram.bounds import check_diagram
-from simulator.importers.diagram.common import Said, clients, duration_s, listed, told
+from simulator.importers.diagram.common import ImportedScenario, Said, clients, duration_s, listed, told
 from simulator.scenarios.document import FORMAT
 
 _SENTENCES = Path(__file__).parent / "scenario.json"
 
 
-def scenario_of_compose(composition: Composition, name: str) -> dict[str, Any]:
+def scenario_of_compose(composition: Composition, name: str) -> ImportedScenario:
     """The scenario document (for `parse`) of a Composition, titled after `name`. Raises Mistake if no valid diagram can be built."""
     drawing = Drawing(composition)
     senders = clients([(drawing.names[entry], "", 1.0) for entry in drawing.entries], drawing.rate_per_s)

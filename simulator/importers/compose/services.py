@@ -2,7 +2,6 @@
 
 import re
 from collections.abc import Mapping
-from typing import Any
 
 from simulator.engine.words import N_
 from simulator.importers.compose.expansion import Budget
@@ -10,7 +9,7 @@ from simulator.importers.compose.variables import filled
 from simulator.importers.diagram.common import shortened
 from simulator.scenarios.mistake import Mistake, Phrase
 
-Service = dict[str, Any]
+Service = dict[str, object]
 
 SERVICES_AT_MOST = 99
 _READ = ("image", "build", "deploy", "scale", "cpus", "cpu_count", "cpu_quota", "cpu_period", "mem_limit", "profiles", "depends_on",
@@ -22,7 +21,7 @@ _MAPPED = ("environment", "depends_on", "networks", "labels")
 _ADDRESS = re.compile(r"(\w+?)_(?:SERVICE_)?(?:ADDR|ADDRESS|HOST|HOSTNAME|URL|URI|ENDPOINT)")
 
 
-def services(documents: list[dict[str, Any]], variables: Mapping[str, str], remarks: list[Phrase]) -> dict[str, Service]:
+def services(documents: list[dict[str, object]], variables: Mapping[str, str], remarks: list[Phrase]) -> dict[str, Service]:
     """The resolved services by name. Appends a remark for each reference that the file does not resolve."""
     written: dict[str, Service] = {}
     values = Budget()
@@ -47,24 +46,26 @@ def services(documents: list[dict[str, Any]], variables: Mapping[str, str], rema
     return found
 
 
-def merged(base: Any, over: Any, values: Budget) -> Any:
+def merged(base: Service, over: Service, values: Budget) -> Service:
     """Merge `over` into `base` by Compose's rules for multiple files and `extends`."""
-    if isinstance(base, list) and isinstance(over, list):
-        values.take(len(base) + len(over))
-        return base + over
-    if not (isinstance(base, dict) and isinstance(over, dict)):
-        return over
     values.take(len(base) + len(over))
     both = dict(base)
     for name, value in over.items():
         if name in _MAPPED:
             both[name] = merged(as_mapping(base.get(name)), as_mapping(value), values)
         else:
-            both[name] = value if name in _REPLACED or name not in base else merged(base[name], value, values)
+            both[name] = value if name in _REPLACED or name not in base else _merged_value(base[name], value, values)
     return both
 
 
-def as_mapping(value: Any) -> dict[str, Any]:
+def _merged_value(base: object, over: object, values: Budget) -> object:
+    if isinstance(base, list) and isinstance(over, list):
+        values.take(len(base) + len(over))
+        return base + over
+    return merged(base, over, values) if isinstance(base, dict) and isinstance(over, dict) else over
+
+
+def as_mapping(value: object) -> dict[str, object]:
     """Convert a list of names or NAME=value strings to the equivalent mapping."""
     if isinstance(value, list):
         parts = (str(item).partition("=") for item in value if not isinstance(item, (dict, list)))
@@ -72,11 +73,11 @@ def as_mapping(value: Any) -> dict[str, Any]:
     return _mapping(value)
 
 
-def _mapping(value: Any) -> dict[str, Any]:
+def _mapping(value: object) -> dict[str, object]:
     return value if isinstance(value, dict) else {}
 
 
-def _written(document: dict[str, Any]) -> dict[str, Any]:
+def _written(document: dict[str, object]) -> dict[str, object]:
     """The services in `document`. Version 1 files have them at the top level."""
     if "services" in document:
         return _mapping(document["services"])
@@ -84,7 +85,7 @@ def _written(document: dict[str, Any]) -> dict[str, Any]:
     return document if bare else {}
 
 
-def _no_compose_file(documents: list[dict[str, Any]]) -> Mistake:
+def _no_compose_file(documents: list[dict[str, object]]) -> Mistake:
     if any("apiVersion" in document and "kind" in document for document in documents):
         return Mistake("file", N_("This is a Kubernetes manifest. Upload a Compose file instead."))
     return Mistake("file", N_("This is not a Compose file: it defines no services."))
@@ -109,10 +110,10 @@ class _Extending:
         field = f"services.{shown}.extends"
         if name in heirs:
             raise Mistake(field, Phrase(N_("{name} extends itself: {names}."), name=shown, names=shortened(" → ".join((*heirs, name)))))
-        base = service.get("extends")
-        if not base:
+        extends = service.get("extends")
+        if not extends:
             return service
-        file, base = (base.get("file"), str(base.get("service", ""))) if isinstance(base, dict) else (None, str(base))
+        file, base = (extends.get("file"), str(extends.get("service", ""))) if isinstance(extends, dict) else (None, str(extends))
         if file:
             sentence = N_("{name} extends a service in {file}, which was not uploaded.")
             self.remarks.append(Phrase(sentence, name=shown, file=shortened(str(file))))
@@ -120,8 +121,7 @@ class _Extending:
         if base not in self.written:
             raise Mistake(field, Phrase(N_("{name} extends {base}, which is not defined in the file."), name=shown, base=shortened(base)))
         own = {key: value for key, value in service.items() if key != "extends"}
-        inherited: Service = merged(self.service(base, (*heirs, name)), own, self.values)
-        return inherited
+        return merged(self.service(base, (*heirs, name)), own, self.values)
 
 
 class _Filling:
@@ -134,18 +134,18 @@ class _Filling:
     def service(self, service: Service) -> Service:
         """The relevant settings of a service, interpolated."""
         known = set(self.unset)
-        found: Service = {name: self.all(service[name]) for name in _REPLACED if name in service}
+        found: Service = {name: self.interpolate(service[name]) for name in _REPLACED if name in service}
         environment = as_mapping(service.get("environment"))  # a name without a value inherits the host's variable
-        found["environment"] = self.all({name: f"${{{name}}}" if value is None else value for name, value in environment.items()})
+        found["environment"] = self.interpolate({name: f"${{{name}}}" if value is None else value for name, value in environment.items()})
         self.unset = known  # undefined variables in the environment and commands are not reported
-        return found | {name: self.all(service[name]) for name in _READ if name in service}
+        return found | {name: self.interpolate(service[name]) for name in _READ if name in service}
 
-    def all(self, value: Any) -> Any:
+    def interpolate(self, value: object) -> object:
         """`value` with its variables interpolated, recursively."""
         if isinstance(value, dict):
-            return {name: self.all(inner) for name, inner in value.items()}
+            return {name: self.interpolate(inner) for name, inner in value.items()}
         if isinstance(value, list):
-            return [self.all(item) for item in value]
+            return [self.interpolate(item) for item in value]
         return filled(value, self.variables, self.missing, self.values) if isinstance(value, str) else value
 
     def missing(self, name: str) -> str:

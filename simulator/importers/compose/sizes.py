@@ -1,7 +1,6 @@
 """Replica counts and resource limits of a Compose service."""
 
 import re
-from typing import Any
 
 from simulator.importers.compose.services import Service, as_mapping
 
@@ -35,13 +34,15 @@ def memory_bytes(service: Service) -> int | None:
     return int(size) if 0 < size < 2**63 else None
 
 
-def _limits(service: Service) -> dict[str, Any]:
+def _limits(service: Service) -> dict[str, object]:
     return as_mapping(as_mapping(as_mapping(service.get("deploy")).get("resources")).get("limits"))
 
 
-def _number(written: Any) -> float | None:
+def _number(written: object) -> float | None:
+    if not isinstance(written, str | int | float):
+        return None
     try:
         number = float(written)
-    except (TypeError, ValueError):
+    except ValueError:
         return None
     return number if 1e-9 < number < 1e6 * _PERIOD_US else None

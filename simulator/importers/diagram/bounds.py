@@ -1,6 +1,6 @@
 """The limits of a diagram, checked while one is made from a file, so that the error describes the file and not the diagram's JSON."""
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 
 from simulator.engine.words import N_
 from simulator.importers.diagram.common import Json
@@ -22,10 +22,10 @@ def check_calls(count: int) -> None:
     _check(count, MAX_CALLS, N_("The diagram for this file would have more than {most:,} calls."))
 
 
-def check_diagram(parts: Sequence[Json], links: Sequence[Json] = ()) -> None:
+def check_diagram(parts: Sequence[Mapping[str, object]], links: Sequence[Json] = ()) -> None:
     """Raise Mistake (413) if the finished diagram has too many components, instances or links."""
     check_components(len(parts))
-    instances = sum(part.get("instances", 1) for part in parts)
+    instances = sum(count for part in parts if isinstance(count := part.get("instances", 1), int))
     _check(instances, INSTANCES_AT_MOST, N_("The diagram for this file would have more than {most:,} instances."))
     _check(len(links), MAX_LINKS, N_("The diagram for this file would have more than {most:,} links."))
 

@@ -2,15 +2,15 @@
 
 import json
 import re
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from functools import cache
 from pathlib import Path
-from typing import Any
+from typing import TypedDict
 
 from simulator.engine.clock import MS, S
 
-Json = dict[str, Any]
-Said = tuple[str, Json]
+Json = dict[str, object]
+Said = tuple[str, Mapping[str, object]]
 """The key of a sentence template, and the values of its placeholders."""
 
 LANGUAGES = {"en": " ", "zh-hans": ""}
@@ -19,6 +19,35 @@ LANGUAGES = {"en": " ", "zh-hans": ""}
 NAME_LENGTH, ASKS_AT_MOST = 31, 20
 _NAMED_AT_MOST = 5
 _QUOTED_LENGTH = 200
+
+
+class RequestType(TypedDict):
+    """An endpoint that a client component calls, and its fraction of the requests."""
+
+    part: str
+    endpoint: str
+    share: float
+
+
+class Clients(TypedDict):
+    """The options of a client component."""
+
+    kind: str
+    name: str
+    arrivals: Json
+    asks: list[RequestType]
+
+
+class ImportedScenario(TypedDict):
+    """A scenario document that was built from a file. Its texts are keyed by language."""
+
+    format: int
+    system: str
+    title: dict[str, str]
+    text: dict[str, str]
+    watch_for: Mapping[str, str | list[str]]
+    duration_s: float
+    config: Json
 
 
 class Names:
@@ -45,13 +74,13 @@ class Names:
         return found
 
 
-def clients(asks: Sequence[tuple[str, str, float]], rate_per_s: float) -> list[Json]:
+def clients(asks: Sequence[tuple[str, str, float]], rate_per_s: float) -> list[Clients]:
     """Client components that send `rate_per_s` requests in total.
 
     `requests` holds (component, endpoint, weight). One client component has at most MAX_REQUEST_TYPES request types.
     """
     whole = sum(share for _part, _endpoint, share in asks)
-    found: list[Json] = []
+    found: list[Clients] = []
     for first in range(0, len(asks), ASKS_AT_MOST):
         mine = asks[first:first + ASKS_AT_MOST]
         rate = max(0.001, rate_per_s * sum(share for _part, _endpoint, share in mine) / whole)

@@ -2,9 +2,9 @@
 
 import re
 from datetime import date
-from typing import Any
 
 import numpy as np
+from numpy.typing import NDArray
 
 from simulator.engine.words import N_
 from simulator.scenarios.mistake import Mistake, Phrase
@@ -41,7 +41,7 @@ class DayOrder:
         month, day = (second, first) if order == "dmy" else (first, second)
         return date(year, month, day)
 
-    def settled(self, times_ns: np.ndarray[Any, Any]) -> np.ndarray[Any, Any]:
+    def settled(self, times_ns: NDArray[np.int64]) -> NDArray[np.int64]:
         """The parsed times in the final field order. Raises Mistake if the file is ambiguous or uses both orders."""
         if len(self._seen) > 1 or (self._unclear and not self._seen):
             example = self._unclear if not self._seen else " / ".join(self._seen.values())
@@ -51,7 +51,7 @@ class DayOrder:
             return times_ns
         days, of_day = np.unique(times_ns // _DAY_NS, return_inverse=True)
         moves = [_swapped(int(day)) - int(day) for day in days]
-        settled: np.ndarray[Any, Any] = times_ns + np.array(moves, np.int64)[of_day] * _DAY_NS
+        settled: NDArray[np.int64] = times_ns + np.array(moves, np.int64)[of_day] * _DAY_NS
         return settled
 
 

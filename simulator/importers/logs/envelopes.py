@@ -5,7 +5,6 @@ import re
 from collections.abc import Callable, Iterator
 from functools import partial
 from itertools import chain
-from typing import Any
 from xml.parsers import expat
 
 from simulator.engine.words import N_
@@ -70,7 +69,7 @@ def _json_values(pieces: Iterator[str]) -> Iterator[str]:
         yield re.sub(r"\s*\n\s*", " ", rest.strip(" \n,[]")) + "\n"  # a truncated value is rejected later, with its line number
 
 
-def _each(inside: Callable[[dict[str, Any]], str], pieces: Iterator[str]) -> Iterator[str]:
+def _each(inside: Callable[[dict[str, object]], str], pieces: Iterator[str]) -> Iterator[str]:
     """Unwrap the object on each line: Docker's {"log": ..., "stream": "stdout"} or a log store's {"_source": {...}}."""
     rest = ""
     for piece in pieces:
@@ -84,20 +83,20 @@ def _each(inside: Callable[[dict[str, Any]], str], pieces: Iterator[str]) -> Ite
 
 def _jmeter(pieces: Iterator[str]) -> Iterator[str]:
     """The attributes of each sample as JSON. With nested samples (redirects, transactions), only the innermost are requests."""
-    stack: list[dict[str, Any]] = []
+    stack: list[dict[str, str] | None] = []  # None for a sample that contains others
     lines: list[str] = []
 
     def start(name: str, attributes: dict[str, str]) -> None:
         if name in _SAMPLES:
-            stack.append({"attributes": attributes, "inner": False})
+            stack.append(attributes)
 
     def end(name: str) -> None:
         if name in _SAMPLES:
             sample = stack.pop()
-            if not sample["inner"]:
-                lines.append(json.dumps(sample["attributes"], ensure_ascii=False))
+            if sample is not None:
+                lines.append(json.dumps(sample, ensure_ascii=False))
             if stack:
-                stack[-1]["inner"] = True
+                stack[-1] = None
 
     parser = expat.ParserCreate()
     parser.StartElementHandler, parser.EndElementHandler = start, end
@@ -112,5 +111,5 @@ def _jmeter(pieces: Iterator[str]) -> Iterator[str]:
             lines.clear()
 
 
-def _no_entities(*_told: Any) -> None:
+def _no_entities(*_declaration: object) -> None:
     raise Mistake("file", N_("The XML declares entities, which JMeter result files never do."))

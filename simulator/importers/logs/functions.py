@@ -14,7 +14,7 @@ from simulator.scenarios.recordings.recording import Recording
 AFTERWARDS_S = 1200
 """The run continues this long after the last invocation ends, so that every fixed keep-alive has expired."""
 
-POLICIES: dict[str, tuple[str, dict[str, Any]]] = {
+POLICIES: dict[str, tuple[str, dict[str, float | bool]]] = {
     "none": (N_("No keep-alive"), {"keep_alive_s": 0.0}),
     "fixed_1": (N_("1-minute keep-alive"), {"keep_alive_s": 60.0}),
     "fixed_10": (N_("10-minute keep-alive"), {"keep_alive_s": 600.0}),
@@ -48,7 +48,7 @@ def functions_scenario(recording: Recording) -> dict[str, Any]:
     return document
 
 
-def under(document: dict[str, Any], policy: str) -> dict[str, Any]:
+def under(document: dict[str, Any], policy: str) -> dict[str, object]:
     """The config override for one of POLICIES."""
     clients, function = document["config"]["parts"]
     return {"parts": [clients, function | POLICIES[policy][1]]}

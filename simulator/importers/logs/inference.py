@@ -7,7 +7,6 @@ import re
 from collections import Counter
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
-from typing import Any
 
 from simulator.importers.logs.times import DateReader, NotATime
 from simulator.importers.logs.vocabulary import UNIT_SECONDS, unit_of
@@ -36,7 +35,7 @@ class Token:
     values: list[str]
     name: str
 
-    def all(self, test: Callable[[str], Any]) -> bool:
+    def all(self, test: Callable[[str], object]) -> bool:
         """Whether at least 90 % of the non-empty values pass `test`."""
         there = [value for value in self.values if value not in ("-", "")]
         return bool(there) and sum(bool(test(value)) for value in there) >= 0.9 * len(there)
@@ -51,7 +50,7 @@ class Token:
         return (f"{self.key}=" if self.key else "") + f"{self.opening}${self.name}{_CLOSING[self.opening]}"
 
 
-def inferred(head: Sequence[str]) -> dict[str, Any] | None:
+def inferred(head: Sequence[str]) -> dict[str, object] | None:
     """Mapping fields for lines that contain a timestamp and a request; None for other lines."""
     tokens = _tokens(head)
     time = _first(tokens, lambda token: token.all(_is_date))
@@ -116,7 +115,7 @@ def _name_texts(rest: list[Token]) -> None:
             rest[agent + at].name = name
 
 
-def _durations(rest: list[Token]) -> dict[str, Any]:
+def _durations(rest: list[Token]) -> dict[str, object]:
     """Find the durations: by key; else as fractional seconds or values with a unit; else as integers."""
     numbers = [token for token in rest if token.all(_NUMBER.fullmatch)]
     whole = [token for token in numbers if _WHOLE.fullmatch(token.key)]
@@ -128,7 +127,7 @@ def _durations(rest: list[Token]) -> dict[str, Any]:
         behind = [token for token in exact if token not in whole][:1]
     if not whole and not behind:
         return _whole_numbers([token for token in numbers if not token.key and not token.opening])
-    found: dict[str, Any] = {}
+    found: dict[str, object] = {}
     for token, name, role in [*((token, "upstream_response_time", "upstream") for token in behind[:1]),
                               *((token, "request_time", "duration") for token in whole[:1])]:
         token.name, found[role] = name, f"${name}"
@@ -140,7 +139,7 @@ def _durations(rest: list[Token]) -> dict[str, Any]:
     return {"duration": found.get("upstream")} | found | ({"duration_factor": UNIT_SECONDS[unit]} if unit else {})
 
 
-def _whole_numbers(numbers: list[Token]) -> dict[str, Any]:
+def _whole_numbers(numbers: list[Token]) -> dict[str, object]:
     """Find Apache's %D (µs) and %T (s) after the body size. More or other integers may be the byte counts %I and %O."""
     body, rest = numbers[:1], [token for token in numbers[1:] if not set(token.values) <= _PORTS]
     if not body or not 1 <= len(rest) <= 2:

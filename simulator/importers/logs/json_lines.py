@@ -1,12 +1,11 @@
 """Parses JSON Lines objects. Numbers stay strings, so that no digit is lost."""
 
 import json
-from typing import Any
 
 DECODER = json.JSONDecoder(parse_float=str, parse_int=str, parse_constant=str)
 
 
-def object_in(line: str) -> dict[str, Any] | None:
+def object_in(line: str) -> dict[str, object] | None:
     """The JSON object on a line; None if the line holds anything else."""
     try:
         value = DECODER.decode(line)

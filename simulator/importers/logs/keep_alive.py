@@ -1,7 +1,7 @@
 """Compares keep-alive policies on recorded function invocations."""
 
 from collections.abc import Iterable
-from typing import Any
+from typing import TypedDict
 
 from simulator.importers.logs.functions import POLICIES, functions_scenario, under
 from simulator.scenarios import play
@@ -9,12 +9,28 @@ from simulator.scenarios.document import parse
 from simulator.scenarios.recordings.recording import Recording
 
 
-def compared(recording: Recording, start_ms: float | None = None, policies: Iterable[str] = POLICIES) -> list[dict[str, Any]]:
+class PolicyResult(TypedDict):
+    """The result of one policy.
+
+    cold: invocations that started an execution environment.
+    waited: invocations that waited for an environment that was being pre-warmed.
+    idle_gb_s: the memory of idle environments, integrated over time.
+    """
+
+    policy: str
+    title: str
+    calls: int
+    cold: int
+    waited: int
+    idle_gb_s: float
+
+
+def compared(recording: Recording, start_ms: float | None = None, policies: Iterable[str] = POLICIES) -> list[PolicyResult]:
     """Simulate each policy. `start_ms` overrides the cold start time."""
     document = functions_scenario(recording)
     if start_ms is not None:
         document["config"]["parts"][1]["start"] = {"law": "deterministic", "mean_ms": start_ms}
-    found = []
+    found: list[PolicyResult] = []
     for policy in policies:
         chosen = parse(document | {"config": document["config"] | under(document, policy)})
         playing = play.simulate(chosen, 1, (), {recording.key: recording})

@@ -4,9 +4,9 @@ A format is recognised by its line pattern or by its column names. Duration unit
 request, follow each program's documentation.
 """
 
-from collections.abc import Mapping as Names
+from collections.abc import Mapping
 from dataclasses import dataclass, field
-from typing import Any, Literal
+from typing import Literal
 
 from simulator.engine.words import N_
 
@@ -36,10 +36,10 @@ class Known:
 
     title: str
     kind: Literal["lines", "table", "objects", "fields"]
-    mapping: Names[str, Any]
+    mapping: Mapping[str, object]
     marks: tuple[str, ...] = ()
     patterns: tuple[str, ...] = ()
-    only: Names[str, str] = field(default_factory=dict)
+    only: Mapping[str, str] = field(default_factory=dict)
     others: str = ""
     note: str = ""
     tick_ns: int = 0

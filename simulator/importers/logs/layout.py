@@ -39,8 +39,7 @@ def cutter(mapping: Mapping, head: list[str]) -> Cutter:
     known = KNOWN.get(mapping.format)
     if mapping.pattern and json_names(mapping.pattern):
         return Objects(head)
-    if mapping.pattern or (known and known.patterns):
-        pattern = mapping.pattern or known.patterns[0]  # type: ignore[union-attr]
+    if pattern := mapping.pattern or (known.patterns[0] if known and known.patterns else ""):
         return fitted(pattern, tuple(line[:SEEN] for line in head), known.others if known else "")[0]
     if mapping.format == "combined":
         return Combined(head)

@@ -11,6 +11,7 @@ from typing import Any, BinaryIO
 
 from simulator.engine.words import N_
 from simulator.scenarios.mistake import Mistake, Phrase
+from simulator.importers.encoding import stream_encoding
 from simulator.importers.logs.envelopes import opened
 from simulator.importers.logs.gatling import as_text, is_binary
 
@@ -18,8 +19,6 @@ CHUNK = 1 << 20
 _RATIO_FROM = 16 << 20
 _OTHERS = {b"\xfd7zXZ\0": "xz", b"BZh": "bzip2", b"PK\3\4": "zip", b"(\xb5/\xfd": "zstd", b"PAR1": "Parquet",
            b"7z\xbc\xaf": "7z", b"%PDF": "PDF", b"SQLite format": "SQLite"}
-_MARKS = {b"\xef\xbb\xbf": "utf-8-sig", codecs.BOM_UTF32_LE: "utf-32", codecs.BOM_UTF32_BE: "utf-32",
-          b"\xff\xfe": "utf-16", b"\xfe\xff": "utf-16"}
 _LOOKED_AT = 65536
 _NO_LOG = N_("This is not a text file. Upload a CSV, JSON Lines or access log file, as plain text or .gz.")
 
@@ -87,28 +86,13 @@ def _pieces(chunks: Iterator[bytes], otherwise: str) -> Iterator[str]:
     if is_binary(first):
         yield from as_text(chain([first], chunks))
         return
-    decoder = io.IncrementalNewlineDecoder(codecs.getincrementaldecoder(_encoding(first[:_LOOKED_AT]))("replace"), translate=True)
+    decoder = io.IncrementalNewlineDecoder(codecs.getincrementaldecoder(stream_encoding(first[:_LOOKED_AT]))("replace"), translate=True)
     text = decoder.decode(first)
     _check_text(text[:_LOOKED_AT], otherwise)
     yield text
     for chunk in chunks:
         yield decoder.decode(chunk)
     yield decoder.decode(b"", final=True)
-
-
-def _encoding(head: bytes) -> str:
-    """What the file marks or shows: Unicode, else the code page of Chinese or of Western Windows."""
-    for mark, name in _MARKS.items():
-        if head.startswith(mark):
-            return name
-    if len(head) > 3 and head[:200].count(0) * 3 > len(head[:200]):
-        return "utf-16-le" if head[1] == 0 else "utf-16-be"
-    text = head.decode("utf-8", "replace")
-    odd = text[:-1].count("\ufffd")  # the last letter may be cut off
-    if odd * 2 <= sum(len(letters) for letters in re.findall(r"[^\x00-\x7f]+", text)):
-        return "utf-8"
-    runs = re.findall(rb"[\x80-\xff]+", head)
-    return "gb18030" if sum(len(run) > 3 and len(run) % 2 == 0 for run in runs) * 2 > len(runs) else "cp1252"
 
 
 def _check_text(head: str, otherwise: str) -> None:

@@ -4,7 +4,6 @@ import json
 import re
 from collections.abc import Iterator
 from itertools import chain
-from typing import Any
 
 from simulator.engine.words import N_
 from simulator.importers.logs.json_lines import DECODER
@@ -52,7 +51,7 @@ def listed(pieces: Iterator[str]) -> Iterator[str]:
         yield re.sub(r"\s*\n\s*", " ", rest.strip(" \n,")[:_CUT]) + "\n"  # a truncated object is rejected later, with its line number
 
 
-def line_of(value: dict[str, Any]) -> str:
+def line_of(value: dict[str, object]) -> str:
     """The original log line if the entry contains it; otherwise the entry's fields as JSON."""
     inner = value.get("_source")
     inner = inner if isinstance(inner, dict) else value
@@ -63,7 +62,7 @@ def line_of(value: dict[str, Any]) -> str:
     return json.dumps(_short(inner), ensure_ascii=False)
 
 
-def _short(value: dict[str, Any], depth: int = 0) -> dict[str, Any]:
+def _short(value: dict[str, object], depth: int = 0) -> dict[str, object]:
     """The object without arrays and with long strings truncated, which drops most of the headers and bodies."""
     return {name: _short(inner, depth + 1) if isinstance(inner, dict) else inner[:_CUT] if isinstance(inner, str) else inner
             for name, inner in value.items() if not isinstance(inner, list) and not (isinstance(inner, dict) and depth == _DEEP)}

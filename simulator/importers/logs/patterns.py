@@ -7,7 +7,6 @@ import json
 import re
 from collections.abc import Collection, Iterator
 from dataclasses import dataclass
-from typing import Any
 
 from simulator.engine.words import N_
 from simulator.scenarios.mistake import Mistake, Phrase
@@ -26,7 +25,7 @@ _DIRECTIVES = (
     re.compile(r"""(?:LogFormat|CustomLog\s+(?:"[^"]*"|\S+))\s+("(?:[^"\\]|\\.)*").*""", re.S | re.I))
 _QUOTED = re.compile(r"""'(?:[^'\\]|\\.)*'|"(?:[^"\\]|\\.)*\"""")
 
-MEANINGS: dict[str, list[tuple[str, dict[str, Any]]]] = {
+MEANINGS: dict[str, list[tuple[str, dict[str, object]]]] = {
     "time": [
         (r"\$msec", {"time_unit": "s", "time_is": "end"}), (r"\$time_(iso8601|local)", {"time_is": "end"}),
         (r"%\{(end:)?sec\}t", {"time_unit": "s"}), (r"%\{(end:)?msec\}t", {"time_unit": "ms"}),
@@ -119,13 +118,13 @@ def parsed(text: str) -> Pattern:
     return Pattern(tuple(texts), tuple(columns))
 
 
-def roles(text: str, timed: bool = False) -> dict[str, Any]:
+def roles(text: str, timed: bool = False) -> dict[str, object]:
     """The Mapping fields that a pattern's variables imply: {"time": "$time_local", "time_is": "end", ...}.
 
     If `timed`, the timestamp column is already known and the pattern need not contain one.
     """
     names = json_names(text) or {column.name: column.name for column in parsed(text).columns}
-    found: dict[str, Any] = {}
+    found: dict[str, object] = {}
     for role, meanings in MEANINGS.items():
         for meaning, settled in meanings:
             name = next((name for name, variable in names.items() if re.fullmatch(meaning, variable)), None)
@@ -154,7 +153,7 @@ def json_names(text: str) -> dict[str, str]:
     return dict(_leaves(tree))
 
 
-def _leaves(tree: dict[str, Any], before: str = "") -> Iterator[tuple[str, str]]:
+def _leaves(tree: dict[str, object], before: str = "") -> Iterator[tuple[str, str]]:
     for name, value in tree.items():
         if isinstance(value, dict):
             yield from _leaves(value, f"{before}{name}.")

@@ -1,7 +1,7 @@
 """The provenance of a recording, shown beside every result that uses it: how the log was parsed and where service times come from."""
 
 from collections.abc import Callable
-from typing import Any, get_args
+from typing import get_args
 
 import numpy as np
 from numpy.typing import NDArray
@@ -27,7 +27,7 @@ OF_LINES = ("mapping", "refused_rows", "endpoints")
 _FEW = 20
 
 
-def provenance(recording: Recording, keep: Callable[[Any], Any] = str) -> dict[str, Any]:
+def provenance(recording: Recording, keep: Callable[[str], object] = str) -> dict[str, object]:
     """The provenance of `recording` as JSON. `render` converts each sentence. Values that the log lacks are null.
 
     Keys: format, format_title, mapping, time_is, tick_s, rows, refused, refused_rows (line, reason), span_s, mean_demand_s,
@@ -60,7 +60,7 @@ def formats() -> dict[str, str]:
     return {form: title_of(form) for form in get_args(Format)}
 
 
-def endpoints(recording: Recording) -> list[dict[str, Any]]:
+def endpoints(recording: Recording) -> list[dict[str, object]]:
     """Statistics of the most requested endpoints: name, requests, failed, mean_duration_ms, p99_duration_ms and mean_demand_ms."""
     if recording.endpoint is None or not recording.endpoints:
         return []

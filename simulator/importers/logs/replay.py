@@ -24,9 +24,10 @@ GRACEFUL_STOP_S = 3600
 
 _LAW_SERVERS = 10
 _DEMAND = {
-    "recorded": {"en": "Each request's work is the recorded one.", "zh-hans": "每个请求的工作量取自录制数据。"},
-    "estimated": {"en": "Each request's work was estimated from how long it took.", "zh-hans": "每个请求的工作量由其耗时估算而来。"},
-    "drawn": {"en": "The recording holds no demands: they are exponential.", "zh-hans": "录制数据不含工作量，因此采用指数分布。"},
+    "recorded": {"en": "Service times are taken from the recording.", "zh-hans": "服务时间取自流量记录。"},
+    "estimated": {"en": "Service times were estimated from request durations.", "zh-hans": "服务时间由请求时长估算而来。"},
+    "drawn": {"en": "The recording has no service times, so they are exponentially distributed.",
+              "zh-hans": "流量记录不含服务时间，因此采用指数分布。"},
 }
 ESTIMATED = ("fitted", "quiet")
 """Sources of work (work.py) that made it out of response times."""

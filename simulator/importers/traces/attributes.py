@@ -2,7 +2,7 @@
 
 import re
 from collections.abc import Mapping
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 from simulator.importers.diagram.common import storable
 from simulator.importers.diagram.kinds import PartKind, kind_by_name, kind_of
@@ -34,7 +34,7 @@ class Facts(NamedTuple):
     peer: Peer | None
 
 
-def facts(tags: Mapping[str, Any], kind: SpanKind) -> Facts:
+def facts(tags: Mapping[str, object], kind: SpanKind) -> Facts:
     """Interpret the attributes {name: value} of a span of this kind."""
     return Facts(_failed(tags), _route(tags), _peer(tags) if kind in ("client", "producer") else None)
 
@@ -44,19 +44,19 @@ def kind_in(said: object) -> SpanKind:
     return _KINDS.get(str(said).lower().removeprefix("span_kind_").removesuffix(".0"), "internal")
 
 
-def _failed(tags: Mapping[str, Any]) -> bool:
+def _failed(tags: Mapping[str, object]) -> bool:
     if any(name in tags and str(tags[name]).lower() not in ("false", "unset", "ok", "0", "1") for name in _FAILED):
         return True
     return any(str(tags.get(name, "")).startswith("5") for name in _STATUS)
 
 
-def _route(tags: Mapping[str, Any]) -> str:
+def _route(tags: Mapping[str, object]) -> str:
     written = next((scalar(tags[name]) for name in _ROUTE if tags.get(name)), "")
     path = _PATH.match(written)
     return path[1] if path else ""
 
 
-def _peer(tags: Mapping[str, Any]) -> Peer | None:
+def _peer(tags: Mapping[str, object]) -> Peer | None:
     """The peer, by host name or else by system: a database reached by IP address is called "postgresql"."""
     system, kind = next(((scalar(tags[name]), kind) for name, kind in _SYSTEMS.items() if tags.get(name)), ("", None))
     hosts = (_HOST.match(scalar(tags[name])) for name in _NAMED if tags.get(name))

@@ -3,7 +3,7 @@
 import re
 from collections.abc import Iterable, Sequence
 from math import ceil
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 import numpy as np
 
@@ -52,6 +52,7 @@ class Drawing:
         self.unread: list[str] = []
         self._names = Names("clients", *[f"clients_{number}" for number in range(2, 100)])
         self._network: dict[tuple[str, str], list[Samples]] = {}
+        self._cache_links: list[tuple[str, str]] = []
         self._queues: dict[Queued, str] = {}
         self._calls = 0
         services, self.loops = cast(graph)
@@ -103,6 +104,7 @@ class Drawing:
 
     def _cache(self, name: str, behind: str, work: Json | None, cores: Json) -> None:
         """Add a cache that always hits: the traces already contain the callers' own database calls after a miss."""
+        self._cache_links.append((name, behind))
         self.parts.append({"kind": "cache", "name": name, "target": behind, "hit_share": 1.0, **cores} | ({"work": work} if work else {}))
 
     # Services
@@ -206,7 +208,7 @@ class Drawing:
     def links(self, entries: Iterable[tuple[str, str]]) -> list[Json]:
         """Links between all communicating components, without timeouts, which traces do not record. `entries` holds (clients, target)."""
         between: dict[tuple[str, str], list[Samples]] = {entry: [] for entry in entries} | self._network
-        between |= {(part["name"], part["target"]): [] for part in self.parts if part["kind"] == "cache"}
+        between |= {link: [] for link in self._cache_links}
         return [{"source": source, "target": target, "timeout_ms": None} | _delay(samples) for (source, target), samples in between.items()]
 
 
@@ -218,7 +220,7 @@ def _asked(part: str, endpoint: str, share: float, times: float) -> Json:
     return step | ({"share": chance} if chance < 1 else {}) | ({"times": min(made, 1000)} if made > 1 else {})
 
 
-def _delay(samples: list[Samples]) -> dict[str, Any]:
+def _delay(samples: list[Samples]) -> Json:
     """The one-way delay of a link: half of the call time that was not spent at the server."""
     both_ms = np.concatenate(samples) / MS if samples else np.zeros(0)
     if not len(both_ms) or both_ms.mean() < 2 * SHORTEST_MS:

@@ -1,6 +1,5 @@
 """Fits a distribution to measured times, matching the mean exactly and the variance as closely as possible."""
 
-from typing import Any
 
 from simulator.engine.clock import MS
 from simulator.engine.words import N_
@@ -22,7 +21,7 @@ def option_ms(time_ms: float) -> float:
     return rounded(time_ms)
 
 
-def law(samples_ns: Samples, factor: float = 1.0) -> dict[str, Any] | None:
+def law(samples_ns: Samples, factor: float = 1.0) -> dict[str, object] | None:
     """The options of a distribution for the samples scaled by `factor`; None if they take no time."""
     mean_ms = float(samples_ns.mean()) / MS * factor if len(samples_ns) else 0.0
     if mean_ms < SHORTEST_MS:

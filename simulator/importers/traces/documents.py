@@ -4,7 +4,6 @@ import json
 import re
 from collections.abc import Iterator
 from itertools import chain
-from typing import Any
 
 from simulator.engine.words import N_
 from simulator.importers.traces.attributes import READ
@@ -18,7 +17,7 @@ _TYPED = ("vStr", "vBool", "vInt64", "vFloat64")
 """The attribute value fields of Jaeger's protobuf JSON."""
 
 
-def documents(pieces: Iterator[str], remarks: list[Phrase]) -> Iterator[Any]:
+def documents(pieces: Iterator[str], remarks: list[Phrase]) -> Iterator[object]:
     """Yield each document without its unused fields. A truncated last document is reported in `remarks`."""
     held: list[str] = []
     size = enough = line = found = 0
@@ -72,7 +71,7 @@ def _refuse(wrong: json.JSONDecodeError, line: int, found: int, remarks: list[Ph
     remarks.append(Phrase(N_("The last line is truncated and was skipped.")))
 
 
-def _lean(found: dict[str, Any]) -> dict[str, Any] | None:
+def _lean(found: dict[str, object]) -> dict[str, object] | None:
     """Drop unused attributes, logs and events, which make up most of an export. Attributes become {name: value}."""
     if not found:
         return None
@@ -92,7 +91,7 @@ def _lean(found: dict[str, Any]) -> dict[str, Any] | None:
     return found
 
 
-def _bare(value: Any) -> Any:
+def _bare(value: object) -> object:
     """Unwrap an OpenTelemetry value from its type name."""
     return next(iter(value.values()), None) if isinstance(value, dict) else value
 

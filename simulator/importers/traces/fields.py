@@ -6,7 +6,6 @@ import unicodedata
 from datetime import datetime
 from decimal import Decimal, InvalidOperation
 from functools import lru_cache
-from typing import Any
 
 from simulator.importers.diagram.common import storable
 
@@ -91,11 +90,11 @@ def _name(written: str) -> str:
     return unicodedata.normalize("NFC", storable(written)).strip()
 
 
-def dictionaries(found: object) -> list[dict[str, Any]]:
+def dictionaries(found: object) -> list[dict[str, object]]:
     """The dictionaries in a list; empty if `data` is not a list."""
     return [item for item in found if isinstance(item, dict)] if isinstance(found, list) else []
 
 
-def dictionary(found: object) -> dict[str, Any]:
+def dictionary(found: object) -> dict[str, object]:
     """`data` if it is a dictionary, otherwise an empty one."""
     return found if isinstance(found, dict) else {}

@@ -1,7 +1,6 @@
 """Reads Jaeger traces: UI and API exports, storage dumps and protobuf JSON."""
 
 from collections.abc import Iterator
-from typing import Any
 
 from simulator.importers.traces.attributes import facts, kind_in
 from simulator.importers.traces.fields import dated, dictionaries, dictionary, hexadecimal, lasting, name, nanoseconds, spelled
@@ -10,29 +9,29 @@ from simulator.importers.traces.span import Span
 _US = 1000
 
 
-def is_trace(found: dict[str, Any]) -> bool:
+def is_trace(found: dict[str, object]) -> bool:
     """Whether this is a trace with spans and processes."""
     return "spans" in found and "processes" in found
 
 
-def is_span(found: dict[str, Any]) -> bool:
+def is_span(found: dict[str, object]) -> bool:
     """Whether this is a standalone span with an embedded process."""
     return "spanID" in found or ("spanId" in found and "operationName" in found)
 
 
-def trace(found: dict[str, Any]) -> Iterator[Span]:
+def trace(found: dict[str, object]) -> Iterator[Span]:
     """The spans of a trace."""
     processes = dictionary(found["processes"])
     for record in dictionaries(found["spans"]):
         yield _span(record, dictionary(record.get("process")) or dictionary(processes.get(str(record.get("processID")))))
 
 
-def span(found: dict[str, Any]) -> Iterator[Span]:
+def span(found: dict[str, object]) -> Iterator[Span]:
     """Read a standalone span."""
     yield _span(found, dictionary(found.get("process")))
 
 
-def _span(found: dict[str, Any], process: dict[str, Any]) -> Span:
+def _span(found: dict[str, object], process: dict[str, object]) -> Span:
     start, lasted = nanoseconds(found.get("startTime"), _US), nanoseconds(found.get("duration"), _US)
     if "spanId" in found:
         start, lasted = dated(str(found.get("startTime"))), spelled(str(found.get("duration")))
@@ -44,11 +43,11 @@ def _span(found: dict[str, Any], process: dict[str, Any]) -> Span:
                 name(found.get("operationName")), kind, *lasting(start, lasted), failed, links, route, peer)
 
 
-def _id(found: dict[str, Any], of: str) -> str:
+def _id(found: dict[str, object], of: str) -> str:
     return hexadecimal(found.get(f"{of}ID") or found.get(f"{of}Id"))
 
 
-def _references(found: dict[str, Any], trace: str) -> tuple[str, tuple[tuple[str, str], ...]]:
+def _references(found: dict[str, object], trace: str) -> tuple[str, tuple[tuple[str, str], ...]]:
     """The parent and the links. A span without a CHILD_OF reference uses its first FOLLOWS_FROM reference as the parent."""
     named = [(reference.get("refType"), _id(reference, "trace") or trace, _id(reference, "span"))
              for reference in dictionaries(found.get("references"))]

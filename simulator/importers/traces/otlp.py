@@ -1,7 +1,6 @@
 """Reads OpenTelemetry traces in OTLP JSON: from a collector's file exporter, Tempo or Jaeger's v3 API."""
 
 from collections.abc import Iterator
-from typing import Any
 
 from simulator.importers.traces.attributes import facts, kind_in
 from simulator.importers.traces.fields import dictionaries, dictionary, hexadecimal, lasting, name, nanoseconds
@@ -11,12 +10,12 @@ _SCOPES = ("scopeSpans", "instrumentationLibrarySpans")
 """The second is the name that was used until 2022."""
 
 
-def is_resource(found: dict[str, Any]) -> bool:
+def is_resource(found: dict[str, object]) -> bool:
     """Whether this is a ResourceSpans object."""
     return any(scopes in found for scopes in _SCOPES)
 
 
-def resource(found: dict[str, Any]) -> Iterator[Span]:
+def resource(found: dict[str, object]) -> Iterator[Span]:
     """The spans of a resource."""
     service = name(dictionary(dictionary(found.get("resource")).get("attributes")).get("service.name")) or "unknown"
     for scopes in _SCOPES:
@@ -25,7 +24,7 @@ def resource(found: dict[str, Any]) -> Iterator[Span]:
                 yield _span(record, service)
 
 
-def _span(found: dict[str, Any], service: str) -> Span:
+def _span(found: dict[str, object], service: str) -> Span:
     start, end = nanoseconds(found.get("startTimeUnixNano"), 1), nanoseconds(found.get("endTimeUnixNano"), 1)
     tags, kind = dictionary(found.get("attributes")), kind_in(found.get("kind"))
     failed, route, peer = facts(tags, kind)

@@ -2,7 +2,7 @@
 
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass
-from typing import Any, BinaryIO
+from typing import BinaryIO
 
 from simulator.engine.words import N_
 from simulator.importers.logs.lines import Limits, decoded
@@ -16,7 +16,7 @@ from simulator.scenarios.mistake import Mistake, Phrase
 SPANS_AT_MOST = 100_000
 LIMITS = Limits(max_bytes=128 << 20, max_text_bytes=128 << 20, max_ratio=2000)
 
-_READERS: tuple[tuple[str, Callable[[dict[str, Any]], bool], Callable[[dict[str, Any]], Iterator[Span]]], ...] = (
+_READERS: tuple[tuple[str, Callable[[dict[str, object]], bool], Callable[[dict[str, object]], Iterator[Span]]], ...] = (
     ("OpenTelemetry", otlp.is_resource, otlp.resource),
     ("Jaeger", jaeger.is_trace, jaeger.trace),
     ("Jaeger", jaeger.is_span, jaeger.span),
@@ -88,7 +88,7 @@ def _limited(spans: Iterator[tuple[str, Span]], at_most: int) -> Iterator[tuple[
         raise too_deep() from None
 
 
-def _spans(values: Iterator[Any]) -> Iterator[tuple[str, Span]]:
+def _spans(values: Iterator[object]) -> Iterator[tuple[str, Span]]:
     """Yield (tool, span) for all documents, ignoring enclosing arrays and objects."""
     for value in values:
         around = [value]

@@ -2,14 +2,14 @@
 
 from collections.abc import Iterator
 from pathlib import Path
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 import numpy as np
 
 from simulator.engine.clock import MS, S
 from simulator.engine.words import N_
 from simulator.importers.diagram.bounds import check_diagram
-from simulator.importers.diagram.common import Json, Said, clients, duration_s, listed, rounded, spoken, told
+from simulator.importers.diagram.common import ImportedScenario, Said, clients, duration_s, listed, rounded, spoken, told
 from simulator.importers.traces.diagram import Drawing
 from simulator.importers.traces.graph import CallGraph
 from simulator.importers.traces.names import Place
@@ -39,7 +39,7 @@ class Rate(NamedTuple):
     measured: bool
 
 
-def scenario_of_traces(graph: CallGraph, name: str) -> dict[str, Any]:
+def scenario_of_traces(graph: CallGraph, name: str) -> ImportedScenario:
     """The scenario document (for `parse`) of a call graph, titled after `name`. Raises Mistake if no valid diagram can be built."""
     entries = _entries(graph)
     began, rate = sum(graph.endpoints[place].began for place in entries), _rate(graph, entries)
@@ -57,7 +57,7 @@ def scenario_of_traces(graph: CallGraph, name: str) -> dict[str, Any]:
 def calibration(graph: CallGraph, seconds: float | None = None) -> dict[Place, Compared]:
     """Compare the measured and simulated latency of each entry endpoint. `seconds` overrides the simulated duration."""
     document = scenario_of_traces(graph, "")
-    playing = prepare(parse(document | ({"duration_s": seconds} if seconds else {})), keep=False)
+    playing = prepare(parse(dict(document) | ({"duration_s": seconds} if seconds else {})), keep=False)
     playing.rush()
     found = {}
     for place, asked in zip(_entries(graph), playing.summary()["requests"], strict=True):
@@ -107,7 +107,7 @@ def _text(graph: CallGraph, drawing: Drawing, began: int, rate: Rate) -> Iterato
         yield "unread", {"names": listed(drawing.unread)}
 
 
-def _watch_for(graph: CallGraph, entries: list[Place]) -> Json:
+def _watch_for(graph: CallGraph, entries: list[Place]) -> dict[str, list[str]]:
     """The measured latencies, for comparison with the results, and a suggested experiment."""
     points = []
     for service, name in entries[:_TOLD]:

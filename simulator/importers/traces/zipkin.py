@@ -1,7 +1,6 @@
 """Reads Zipkin spans in the v2 format and in the annotation-based v1 format."""
 
 from collections.abc import Iterator
-from typing import Any
 
 from simulator.importers.traces.attributes import facts, kind_in
 from simulator.importers.traces.fields import dictionaries, dictionary, hexadecimal, lasting, name, nanoseconds
@@ -13,12 +12,12 @@ _HALVES: dict[SpanKind, tuple[str, str, str]] = {
 """For each span kind: the start annotation, the end annotation and the annotation that names the peer."""
 
 
-def is_span(found: dict[str, Any]) -> bool:
+def is_span(found: dict[str, object]) -> bool:
     """Whether this is a v1 or v2 span."""
     return "traceId" in found and "id" in found
 
 
-def span(found: dict[str, Any]) -> Iterator[Span]:
+def span(found: dict[str, object]) -> Iterator[Span]:
     """Read a span. A v1 record that holds both sides of a call yields two."""
     if "binaryAnnotations" in found or any("endpoint" in annotation for annotation in dictionaries(found.get("annotations"))):
         yield from _first_format(found)
@@ -28,7 +27,7 @@ def span(found: dict[str, Any]) -> Iterator[Span]:
                     tags, nanoseconds(found.get("timestamp"), _US), nanoseconds(found.get("duration"), _US))
 
 
-def _first_format(found: dict[str, Any]) -> Iterator[Span]:
+def _first_format(found: dict[str, object]) -> Iterator[Span]:
     """One span for each side that annotated the record, or a single internal span."""
     said = {str(annotation.get("value")): annotation for annotation in dictionaries(found.get("annotations"))}
     named = {str(annotation.get("key")): annotation for annotation in dictionaries(found.get("binaryAnnotations"))}
@@ -47,7 +46,7 @@ def _first_format(found: dict[str, Any]) -> Iterator[Span]:
         yield _span(found, "internal", next(filter(None, endpoints), {}), {}, tags, start, lasted)
 
 
-def _span(found: dict[str, Any], kind: SpanKind, here: dict[str, Any], there: dict[str, Any], tags: dict[str, Any],
+def _span(found: dict[str, object], kind: SpanKind, here: dict[str, object], there: dict[str, object], tags: dict[str, object],
           start: int | None, lasted: int | None) -> Span:
     failed, route, peer = facts({"peer.service": there.get("serviceName")} | tags, kind)
     service, operation = name(here.get("serviceName")) or "unknown", name(found.get("name"))

@@ -10,7 +10,7 @@ Jepsen and Maelstrom use lists of micro-operations: ["send", partition, record] 
 """
 
 from collections.abc import Iterator
-from typing import Any, NamedTuple, TypeGuard
+from typing import NamedTuple, TypeGuard
 
 from simulator.judges.consistency.history import Operation, named
 
@@ -66,7 +66,7 @@ def polls(operation: Operation) -> bool:
     return operation.f == "poll" or bool(_steps(operation.value, "poll"))
 
 
-def steps(row: dict[str, Any], ended: bool) -> list[Any]:
+def steps(row: dict[str, object], ended: bool) -> list[object]:
     """Convert a row of a run's operation table to micro-operations, as invoked or, if `ended`, as completed."""
     if row["f"] == "send":
         return [["send", row["key"], [row["result"], row["value"]] if ended else row["value"]]]
@@ -100,7 +100,7 @@ def is_offset(value: object) -> TypeGuard[int]:
     return isinstance(value, int) and not isinstance(value, bool)
 
 
-def _steps(value: object, kind: str) -> list[list[Any]]:
+def _steps(value: object, kind: str) -> list[list[object]]:
     return [step for step in value if isinstance(step, list) and step != [] and step[0] == kind] if isinstance(value, list) else []
 
 

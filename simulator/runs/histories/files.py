@@ -4,16 +4,16 @@ import bz2
 import gzip
 import lzma
 import os
-import re
 import tarfile
 import zipfile
 import zlib
 from collections.abc import Callable, Iterable
-from io import BytesIO
+from io import BufferedIOBase, BytesIO
 from pathlib import Path, PurePosixPath
-from typing import IO, Any, NamedTuple, cast
+from typing import IO, NamedTuple
 
 from simulator.engine.words import N_
+from simulator.importers.encoding import decode_text
 from simulator.runs import Mistake
 
 TEXT_BYTES = 32 * 1024 * 1024
@@ -25,14 +25,12 @@ HISTORIES = ("history.edn", "history.json", "history.jsonl", "history.ndjson", "
 """The equivalent history files of a store directory, in order of preference."""
 NO_HISTORY = N_("No history found. A Jepsen store directory should contain history.edn, history.txt or jepsen.log.")
 SUFFIXES = (".edn", ".json", ".jsonl", ".ndjson", ".txt", ".log")
-COMPRESSIONS: tuple[tuple[bytes, Callable[[BytesIO], Any]], ...] = (
+COMPRESSIONS: tuple[tuple[bytes, Callable[[BytesIO], BufferedIOBase]], ...] = (
     (b"\x1f\x8b", lambda file: gzip.GzipFile(fileobj=file)), (b"BZh", bz2.BZ2File), (b"\xfd7zXZ\x00", lzma.LZMAFile))
 BROKEN = (OSError, EOFError, zlib.error, lzma.LZMAError, tarfile.TarError, zipfile.BadZipFile, NotImplementedError,
           RuntimeError, ValueError)
 """The standard library's exceptions for corrupt or encrypted archives."""
 TAR_MARK = slice(257, 262)
-CONTROL = re.compile(r"[\x00-\x08\x0e-\x1f]")
-SAMPLE = 4096
 
 
 class Text(NamedTuple):
@@ -65,25 +63,10 @@ def of_folder(folder: Path) -> list[Text]:
 
 def decoded(content: bytes) -> str:
     """Decode UTF-8, UTF-16, UTF-32 or a Windows code page. Raises Mistake for binary content."""
-    encoding = "utf-16" if content.startswith((b"\xff\xfe", b"\xfe\xff")) else _by_zeros(content[:SAMPLE]) or "utf-8-sig"
-    if content.startswith((b"\xff\xfe\0\0", b"\0\0\xfe\xff")):
-        encoding = "utf-32"
-    try:
-        text = content.decode(encoding)
-    except UnicodeDecodeError:
-        text = content.decode("cp1252", errors="replace")
-        if encoding != "utf-8-sig" or CONTROL.search(text):
-            raise Mistake("file",
-                          N_("This is not a text file. Use a history file such as history.edn, history.txt or jepsen.log.")) from None
+    text = decode_text(content)
+    if text is None:
+        raise Mistake("file", N_("This is not a text file. Use a history file such as history.edn, history.txt or jepsen.log."))
     return text
-
-
-def _by_zeros(sample: bytes) -> str | None:
-    """UTF-16 without its mark: every other byte of what is ASCII is zero."""
-    half = len(sample) // 2
-    if half > 1 and sample[1::2].count(0) > 0.9 * half and not sample[::2].count(0):
-        return "utf-16-le"
-    return "utf-16-be" if half > 1 and sample[::2].count(0) > 0.9 * half and not sample[1::2].count(0) else None
 
 
 def _unpacked(content: bytes, most: int) -> list[tuple[str, bytes]]:
@@ -104,10 +87,10 @@ def _unpacked(content: bytes, most: int) -> list[tuple[str, bytes]]:
 
 def _of_tar(stream: Callable[[], "_Counted"], most: int) -> list[tuple[str, bytes]]:
     """Read a tar stream in two passes, because it cannot seek: first the names, then the selected members."""
-    with tarfile.open(fileobj=cast(Any, stream()), mode="r|") as archive:
+    with tarfile.open(fileobj=stream(), mode="r|") as archive:
         wanted = {path: name for name, path in _needed(member.name for member in archive if member.isfile())}
     found: dict[str, bytes] = {}
-    with tarfile.open(fileobj=cast(Any, stream()), mode="r|") as archive:
+    with tarfile.open(fileobj=stream(), mode="r|") as archive:
         for member in archive:
             inner = archive.extractfile(member) if member.isfile() and member.name in wanted else None
             if inner is not None:
@@ -149,20 +132,21 @@ def _chosen(paths: Iterable[str]) -> list[tuple[str, str]]:
     return [("" if len(alone) == 1 else path, path) for path in alone]
 
 
-def _limited(file: IO[bytes] | "_Counted", most: int) -> bytes:
+def _limited(file: IO[bytes] | BufferedIOBase, most: int) -> bytes:
     content = file.read(max(0, most) + 1)
     if len(content) > most:
         raise Mistake("file", N_("The contents of this archive are too large to be checked here."), status=413)
     return content
 
 
-class _Counted:
+class _Counted(BufferedIOBase):
     """A stream with a limit on the number of bytes read."""
 
-    def __init__(self, file: IO[bytes], left: int):
+    def __init__(self, file: BufferedIOBase, left: int):
+        super().__init__()
         self.file, self.left = file, left
 
-    def read(self, size: int = -1) -> bytes:
+    def read(self, size: int | None = -1) -> bytes:
         """Read the next bytes. Raises Mistake if the limit is exceeded."""
         content = self.file.read(size)
         self.left -= len(content)

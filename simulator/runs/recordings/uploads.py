@@ -2,7 +2,7 @@
 
 from collections.abc import Callable
 from io import BytesIO
-from typing import Any, BinaryIO, TypeVar
+from typing import BinaryIO, TypeVar, TypeVarTuple
 
 from django.utils import translation
 from django.utils.translation import gettext
@@ -31,23 +31,24 @@ TEXT_AT_MOST = 5000
 """The maximum length of a scenario's text."""
 
 T = TypeVar("T")
+Arguments = TypeVarTuple("Arguments")
 
 
-def preview_recording(file: BinaryIO, filename: str, mapping: dict[str, Any] | None, who: Who,
-                      servers: int | None = None) -> dict[str, Any]:
+def preview_recording(file: BinaryIO, filename: str, mapping: dict[str, object] | None, who: Who,
+                      servers: int | None = None) -> dict[str, object]:
     """Like storage.preview_recording. For traces or a Compose file, `send_to` names the endpoint to use instead."""
     needs_create(who)
     return _read(_preview, file, filename, mapping, who, servers)
 
 
-def _preview(file: BinaryIO, filename: str, mapping: dict[str, Any] | None, who: Who, servers: int | None) -> dict[str, Any]:
+def _preview(file: BinaryIO, filename: str, mapping: dict[str, object] | None, who: Who, servers: int | None) -> dict[str, object]:
     if kind := _architecture(file, filename, mapping):
         return {"format": kind, "columns": [], "mapping": {}, "rows": 0, "span_ns": 0, "warnings": [gettext(_NO_LOG[kind])],
                 "send_to": ADDRESS}
     return storage.preview_recording(file, filename, mapping, who, servers)
 
 
-def store_recording(file: BinaryIO, filename: str, mapping: dict[str, Any] | None, name: str, who: Who,
+def store_recording(file: BinaryIO, filename: str, mapping: dict[str, object] | None, name: str, who: Who,
                     visibility: str = "private", servers: int | None = None) -> Recording:
     """Like storage.store_recording, with the arrays deferred. Raises Mistake (415) for traces or a Compose file."""
     made = _read(_stored, file, filename, mapping, name, who, visibility, servers)
@@ -61,29 +62,29 @@ def store_architecture(file: BinaryIO, filename: str, who: Who, visibility: str 
     for language, text in document["text"].items():
         with translation.override(language):
             document["text"][language] = " ".join([text, *(remark.say(gettext) for remark in remarks)])[:TEXT_AT_MOST]
-    return save_scenario(document, who, visibility=visibility)
+    return save_scenario(dict(document), who, visibility=visibility)
 
 
-def _architecture(file: BinaryIO, filename: str, mapping: dict[str, Any] | None) -> uploads.Kind | None:
+def _architecture(file: BinaryIO, filename: str, mapping: dict[str, object] | None) -> uploads.Kind | None:
     """The kind of the file, or None for a request log. An explicit mapping implies a request log."""
     return uploads.kind_of_file(file, filename) if mapping is None else None
 
 
-def _stored(file: BinaryIO, filename: str, mapping: dict[str, Any] | None, name: str, who: Who, visibility: str,
+def _stored(file: BinaryIO, filename: str, mapping: dict[str, object] | None, name: str, who: Who, visibility: str,
             servers: int | None) -> int:
     if kind := _architecture(file, filename, mapping):
         raise Mistake("file", _NO_LOG[kind], status=415)
     return storage.store_recording(file, filename, mapping, name, who, visibility, servers).pk
 
 
-def _read(function: Callable[..., T], file: BinaryIO, *arguments: Any) -> T:
+def _read(function: Callable[[BinaryIO, *Arguments], T], file: BinaryIO, *arguments: *Arguments) -> T:
     """Run `function(file, *arguments)` in a job."""
     file.seek(0)
     there = file.temporary_file_path() if hasattr(file, "temporary_file_path") else file.read()
     return web_jobs.call(_opened, function, there, *arguments, time_factor=TIME_FACTOR)
 
 
-def _opened(function: Callable[..., T], there: str | bytes, *arguments: Any) -> T:
+def _opened(function: Callable[[BinaryIO, *Arguments], T], there: str | bytes, *arguments: *Arguments) -> T:
     """Call `function` on a file that is given by its path or, if small, by its content."""
     with open(there, "rb") if isinstance(there, str) else BytesIO(there) as file:
         return function(file, *arguments)

@@ -2,7 +2,6 @@
 
 from collections.abc import Callable
 from dataclasses import dataclass
-from typing import Any
 
 import numpy as np
 
@@ -61,7 +60,7 @@ class Calibration:
         replay = Phrase(_GIVEN if self.given else _FOUND, servers=self.servers, strategy=Phrase(STRATEGIES[self.strategy]))
         return Phrase(VERDICTS[self.verdict], replay=replay)
 
-    def document(self, keep: Callable[[str], Any]) -> dict[str, Any]:
+    def document(self, keep: Callable[[str], object]) -> dict[str, object]:
         """The calibration as JSON. `render` converts the sentence."""
         return {
             "servers": self.servers, "strategy": self.strategy, "given": self.given, "verdict": self.verdict, "trusted": self.trusted,
@@ -97,6 +96,6 @@ def _verdict(off: float, hurry: float) -> str:
     return "unhurried" if hurry > GOOD[1] and off <= ROUGH[0] else "poor"
 
 
-def _distribution(times: Floats, mean: float) -> dict[str, Any]:
+def _distribution(times: Floats, mean: float) -> dict[str, object]:
     figures = {f"{name}_ms": float(times[SHARES.index(share)]) / MS for name, share in FIGURES.items()}
     return {"mean_ms": mean / MS, **figures, "ms": [float(f"{time / MS:.4g}") for time in times]}

@@ -4,8 +4,10 @@ from collections.abc import Iterator
 from typing import Any
 
 import numpy as np
+from numpy.typing import NDArray
 
-Column = np.ndarray[Any, Any]
+Column = NDArray[Any]
+"""Integers of any width: each column uses the smallest type that fits."""
 
 _STEP = 1 << 20
 

@@ -1,13 +1,9 @@
 """Compact encoding of integer columns, so that ten million requests fit into one database row."""
 
-from typing import Any
-
 import numpy as np
-from numpy.typing import NDArray
 
-from simulator.scenarios.recordings.columns import slices
+from simulator.scenarios.recordings.columns import Column, slices
 
-Column = NDArray[Any]
 UNITS = (1_000_000_000, 1_000_000, 1_000)
 _TYPES = (np.uint8, np.uint16, np.uint32)
 

@@ -2,11 +2,10 @@
 
 from collections.abc import Sequence
 from dataclasses import dataclass, field
-from typing import Any, Literal
-
-import numpy as np
+from typing import Literal
 
 from simulator.scenarios.mistake import Phrase
+from simulator.scenarios.recordings.columns import Column
 
 UNKNOWN = -1
 """The marker for a missing value in any column."""
@@ -25,7 +24,7 @@ class Reading:
     """
 
     format: str
-    mapping: dict[str, Any]
+    mapping: dict[str, object]
     time_is: Literal["start", "end"] = "start"
     tick_ns: int = 0
     duration_is: Literal["response", "none"] = "none"
@@ -48,13 +47,13 @@ class Requests:
     key: int32[n], numbered from 0 and equal for requests to the same resource.
     """
 
-    start_ns: np.ndarray
+    start_ns: Column
     reading: Reading
     offset_ns: int = 0
-    duration_ns: np.ndarray | None = None
-    upstream_ns: np.ndarray | None = None
-    demand_ns: np.ndarray | None = None
-    endpoint: np.ndarray | None = None
+    duration_ns: Column | None = None
+    upstream_ns: Column | None = None
+    demand_ns: Column | None = None
+    endpoint: Column | None = None
     endpoints: Sequence[str] = field(default_factory=list)
-    status: np.ndarray | None = None
-    key: np.ndarray | None = None
+    status: Column | None = None
+    key: Column | None = None

@@ -43,9 +43,11 @@ class Day(NamedTuple):
     span_ns: int
 
 
-def taken(recording: Recording, how: Mapping[str, Any], seed: int, until_ns: int) -> Recording:
-    """Apply the replay `options` to `recording`. Requests after `until_ns` may be omitted. Raises Mistake if there would be too many."""
-    growth, again = how.get("growth", 1.0), how.get("repeated", False)
+def taken(recording: Recording, how: Mapping[str, object], seed: int, until_ns: int) -> Recording:
+    """Apply the replay `options` to `recording`: "part" ("all" or "peak_hour"), "resampled", "growth" and "repeated", all optional.
+
+    Requests after `until_ns` may be omitted. Raises Mistake if there would be too many."""
+    growth, again = _growth(how), how.get("repeated", False)
     if how.get("resampled"):
         growth *= 1 + DIFFERING * (2 * uniform(key(seed, "recording/load"), 0) - 1)
     if how.get("part", "all") == "all" and growth == 1.0 and not again and not how.get("resampled"):
@@ -68,12 +70,11 @@ def taken(recording: Recording, how: Mapping[str, Any], seed: int, until_ns: int
     return _picked(recording, np.concatenate(times), np.concatenate(picked))
 
 
-def expected_requests(recording: Recording, how: Mapping[str, Any], until_ns: int) -> float:
+def expected_requests(recording: Recording, how: Mapping[str, object], until_ns: int) -> float:
     """The expected number of requests in the replay up to `until_ns`."""
     day = _part(recording, how)
     whole, rest = divmod(until_ns, day.span_ns) if how.get("repeated") else (0, until_ns)
-    growth: float = how.get("growth", 1.0)
-    return growth * (whole * len(day.times_ns) + int(np.searchsorted(day.times_ns, rest, "right")))
+    return _growth(how) * (whole * len(day.times_ns) + int(np.searchsorted(day.times_ns, rest, "right")))
 
 
 def another(day: Day, stream: int, until_ns: int) -> Day:
@@ -98,7 +99,13 @@ def block_ns(day: Day) -> int:
     return max(1, round(day.span_ns / (2 * len(day.times_ns) ** (1 / 3))))
 
 
-def _part(recording: Recording, how: Mapping[str, Any]) -> Day:
+def _growth(how: Mapping[str, object]) -> float:
+    growth = how.get("growth", 1.0)
+    assert isinstance(growth, int | float), "the options have been validated"
+    return growth
+
+
+def _part(recording: Recording, how: Mapping[str, object]) -> Day:
     """The whole recording or its peak hour. The span extends to when the next request would be due."""
     times, places = recording.arrival_ns, np.arange(recording.rows)
     if how.get("part", "all") == "peak_hour" and recording.span_ns > HOUR:

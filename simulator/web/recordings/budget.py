@@ -1,7 +1,8 @@
 """Rejects an upload that exceeds its sender's limit before the body is read."""
 
+from collections.abc import Awaitable, Callable, Mapping
 from io import BytesIO
-from typing import Any
+from typing import TypedDict
 
 from channels.db import database_sync_to_async
 from django.conf import settings
@@ -22,14 +23,24 @@ from simulator.web.who import who_of
 HEADS_BYTES = 64 * 1024
 """The allowance for multipart headers and fields besides the file."""
 
+Receive = Callable[[], Awaitable[Mapping[str, object]]]
+Send = Callable[[Mapping[str, object]], Awaitable[None]]
+
+
+class HttpScope(TypedDict):
+    """The fields of an ASGI HTTP scope that this module reads."""
+
+    path: str
+    headers: list[tuple[bytes, bytes]]
+
 
 class UploadBudget:
     """ASGI middleware that authenticates the sender of a large upload. Small uploads skip the check."""
 
-    def __init__(self, application: Any):
+    def __init__(self, application: Callable[[HttpScope, Receive, Send], Awaitable[None]]):
         self.application = application
 
-    async def __call__(self, scope: dict[str, Any], receive: Any, send: Any) -> None:
+    async def __call__(self, scope: HttpScope, receive: Receive, send: Send) -> None:
         """Handle a request."""
         refusal = None
         if scope["path"].startswith((UPLOAD_PATH, IMPORT_PATH)) and declared(scope["headers"]) > JSON_BYTES:
@@ -47,7 +58,7 @@ def check(who: access.Who, length: int) -> None:
         raise Mistake("file", Phrase(N_("file must not exceed {most:,} bytes."), most=most), status=413)
 
 
-def _refusal(scope: dict[str, Any]) -> Response | None:
+def _refusal(scope: HttpScope) -> Response | None:
     request = ASGIRequest(scope, BytesIO())
     try:
         for middleware in (SessionMiddleware, AuthenticationMiddleware):

@@ -134,7 +134,7 @@ services:
 def test_variables_have_their_values_or_defaults(written, value):
     found = read(json.dumps({"services": {"web": {"image": written}}}), A="1", EMPTY="")
     assert found.parts[0].image == value
-    assert found.remarks == (("Variables without a value: NONE.",) if value == "${NONE}" else ())
+    assert found.remarks == (("Undefined variables: NONE.",) if value == "${NONE}" else ())
 
 
 def test_later_documents_add_to_the_first():
@@ -144,7 +144,7 @@ def test_later_documents_add_to_the_first():
 
 def test_what_is_in_other_files_is_told():
     found = read("include: [more.yml]\nservices: {a: {image: a, extends: {file: base.yml, service: a}}}")
-    assert found.remarks == ("The file includes others that are not here: more.yml.", "a extends a service of base.yml, which is not here.")
+    assert found.remarks == ("The file includes other files that were not uploaded: more.yml.", "a extends a service in base.yml, which was not uploaded.")
 
 
 @pytest.mark.parametrize("saved", [
@@ -164,19 +164,19 @@ def test_the_first_compose_files_had_nothing_around_their_services():
 @pytest.mark.parametrize(("text", "message"), [
     ("", "empty"),
     ("services:\n  web:\n\timage: a\n", "Line 3 is indented with a tab"),
-    ("hello", "names no services"),
-    ("services: {}", "names no services"),
+    ("hello", "defines no services"),
+    ("services: {}", "defines no services"),
     ("apiVersion: v1\nkind: Service\nmetadata: {}\n", "Kubernetes"),
     ("services: {a: {extends: b}, b: {extends: a}}", "a extends itself: a → b → a"),
-    ("services: {a: {extends: b}}", "a extends b, which is not in the file"),
+    ("services: {a: {extends: b}}", "a extends b, which is not defined in the file"),
     ("[" * 500, "nested too deeply"),
     ("services: &a {a: {image: *a}}", "nested too deeply"),
-    ("services: {a: {image: !!python/object:os.system x}}", "damaged at line 1"),
-    ("#" * (257 << 10), "at most 262,144 bytes"),
+    ("services: {a: {image: !!python/object:os.system x}}", "Invalid YAML at line 1"),
+    ("#" * (257 << 10), "must not exceed 262,144 bytes"),
     (f"x: &x {{{', '.join(f'k{n}: 1' for n in range(500))}}}\n" + "".join(f"y{n}: {{<<: *x}}\n" for n in range(300)),
-     "more than 100,000 values"),
+     "exceeds 100,000 values"),
     ("x0: &x0 [a]\n" + "".join(f"x{n}: &x{n} [{', '.join([f'*x{n - 1}'] * 9)}]\n" for n in range(1, 9)) + "services: {a: {image: *x8}}",
-     "more than 500,000 values"),
+     "exceeds 500,000 values"),
 ], ids=lambda value: value[:40])
 def test_what_cannot_be_read_is_refused_in_a_sentence(text, message):
     with pytest.raises(Mistake, match=message):

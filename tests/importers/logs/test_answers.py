@@ -18,7 +18,7 @@ def told(text: str, mapping=None) -> logs.Recording:
 
 @pytest.mark.parametrize(("order", "month"), [("dmy", 3), ("mdy", 4)])
 def test_which_of_day_and_month_comes_first_is_asked(order, month):
-    with pytest.raises(Mistake, match="day or the month could come first") as asked:
+    with pytest.raises(Mistake, match="does the day or the month come first") as asked:
         told(DAYS)
     found = told(DAYS, {asked.value.field.removeprefix("mapping."): order})
     assert (found.rows, datetime.fromtimestamp(found.offset_ns / 1e9, UTC).month) == (30, month)
@@ -32,7 +32,7 @@ def test_work_that_would_last_longer_than_the_log_is_asked_for():
 
 @pytest.mark.parametrize("role", ["time", "duration"])
 def test_a_status_is_neither_a_time_nor_a_duration(role):
-    with pytest.raises(Mistake, match=f"mapping.{role} must be a column of {role}s"):
+    with pytest.raises(Mistake, match=f"mapping.{role} must be a {'timestamp' if role == 'time' else role} column"):
         told(LONG, {role: "status"})
 
 

@@ -73,7 +73,7 @@ def test_offsets_without_a_unit_are_said_to_be_a_guess():
 
 
 def test_sums_of_many_requests_are_refused():
-    with pytest.raises(Mistake, match="holds totals, not single requests"):
+    with pytest.raises(Mistake, match="contains aggregates rather than individual requests"):
         read(shared("cases/locust-history.csv"))
 
 

@@ -90,24 +90,24 @@ def test_a_span_without_a_time_is_left_out_and_told():
     del spans[3]["timestamp"]
     spans[2]["timestamp"] = float("nan")
     found = read(json.dumps(spans))
-    assert len(found.spans) == 2 and found.remarks == ("Spans without a time, left out: 2.",)
+    assert len(found.spans) == 2 and found.remarks == ("Spans skipped because they have no timestamp: 2.",)
     addition = {name: value for name, value in spans[0].items() if name not in ("timestamp", "duration", "kind")}
     assert read(json.dumps([*spans[:2], addition])) == read(json.dumps(spans[:2]))
 
 
 @pytest.mark.parametrize(("text", "said"), [
     (b"", "The file is empty."),
-    (b" \n ", "holds no spans"),
-    (b"[]", "holds no spans"),
-    (b'{"data": [], "errors": [{"code": 404, "msg": "trace not found"}]}', "holds no spans"),
-    (b'{"resourceMetrics": [{"scopeMetrics": []}]}', "holds no spans"),
+    (b" \n ", "contains no spans"),
+    (b"[]", "contains no spans"),
+    (b'{"data": [], "errors": [{"code": 404, "msg": "trace not found"}]}', "contains no spans"),
+    (b'{"resourceMetrics": [{"scopeMetrics": []}]}', "contains no spans"),
     (b"services:\n  web:\n    image: nginx\n", "is not JSON"),
-    (zipkin_1(PIECES)[:-300].encode(), "ends in the middle"),
-    (otlp(PIECES).replace("}\n{", "}\n{,").encode(), "damaged at line 2"),
+    (zipkin_1(PIECES)[:-300].encode(), "Unexpected end of JSON"),
+    (otlp(PIECES).replace("}\n{", "}\n{,").encode(), "Invalid JSON at line 2"),
     (b"[" * 100_000, "nested too deeply"),
-    (b'{"traceId": "1", "id": "2", "timestamp": ' + b"9" * 5000 + b"}", "a number that is far too long"),
-    (bytes(range(32)) * 9, "is not text"),
-    (b"PK\3\4", "in the zip format"),
+    (b'{"traceId": "1", "id": "2", "timestamp": ' + b"9" * 5000 + b"}", "a number with too many digits"),
+    (bytes(range(32)) * 9, "is not a text file"),
+    (b"PK\3\4", "in zip format"),
 ], ids=lambda value: str(value[:20]))
 def test_what_is_no_export_is_refused_in_a_sentence(text, said):
     with pytest.raises(Mistake, match=said):
@@ -119,7 +119,7 @@ def test_past_its_limits_a_file_is_refused():
     with pytest.raises(Mistake, match="more than 3 spans") as refused:
         read_traces(BytesIO(text), spans_at_most=3)
     assert refused.value.status == 413
-    with pytest.raises(Mistake, match="at most 100 bytes") as refused:
+    with pytest.raises(Mistake, match="must not exceed 100 bytes") as refused:
         read_traces(BytesIO(gzip.compress(text)), Limits(max_text_bytes=100))
     assert refused.value.status == 413
 
@@ -132,5 +132,5 @@ def test_a_value_that_should_not_be_there_is_passed_over_or_refused(write):
         try:
             read_at_all += bool(told(call_graph(read(json.dumps(document)).spans)))
         except Mistake as refused:
-            assert "holds no spans" in refused.sentence
+            assert "contains no spans" in refused.sentence
     assert read_at_all > 100

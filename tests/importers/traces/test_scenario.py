@@ -147,7 +147,7 @@ def test_whatever_was_traced_can_be_drawn(root):
 
 def test_more_parts_than_a_drawing_can_have_are_refused_in_a_sentence():
     many = Piece("shop", "GET /", 0, 1000, "server", children=[Piece(f"part {at}", "x", 0, 9, "server") for at in range(120)])
-    with pytest.raises(Mistake, match="The traces show 121 parts; a drawing has at most 99"):
+    with pytest.raises(Mistake, match="The traces contain 121 components, but a diagram is limited to 99"):
         scenario_of_traces(graph(many), "shop")
 
 

@@ -35,7 +35,7 @@ def test_a_queue_without_order_is_judged_by_its_own_definition(kind, tried):
     for seed in tried:
         made = replace(history(seed, kind), kind="unordered-queue")
         found = verdict(made)
-        assert found.verdict == YES[explained(made)] or (found.verdict == "unknown" and "nobody knows" in found.template), seed
+        assert found.verdict == YES[explained(made)] or (found.verdict == "unknown" and "unknown which element" in found.template), seed
 
 
 @tried
@@ -88,7 +88,7 @@ def test_of_many_who_wait_for_a_lock_the_two_who_have_it_are_told():
         place += 3
     made[10], made[11] = operation(10, "c10", "acquire", 10, place), operation(11, "c11", "acquire", 11, place + 1)
     found = verdict(History(tuple(made)))
-    assert (found.verdict, found.conflict, found.template.format(**found.values)) == ("no", (10, 11), "c11 acquired it while c10 held it.")
+    assert (found.verdict, found.conflict, found.template.format(**found.values)) == ("no", (10, 11), "c11 acquired the lock while c10 held it.")
 
 
 def operation(number, client, f, begins, ends):

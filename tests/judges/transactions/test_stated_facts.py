@@ -122,14 +122,14 @@ def same_version(links, everybody):
 
 
 CLAIMS = {
-    "committed before it began|replaced by the time it began|^Stale read": stale,
+    "committed before it began|^Stale read": stale,
     "read the same version": same_version,
     "At least two of these transactions each missed": lambda links, _: len(missed(links)) > 1,
-    "in a row each missed": lambda links, _: any(a.target == b.source for a in missed(links) for b in missed(links)),
-    "One of these transactions (missed|read what was there before)": lambda links, _: len(missed(links)) == 1,
-    "The writes of these transactions are ordered in a cycle": lambda links, _: {link.kind for link in links} == {"ww"},
-    "saw or overwrote what another one did": lambda links, _: {link.kind for link in links} <= {"ww", "wr"},
-    "real time|in which they (happened|ran)": lambda links, _: any(link.kind == "rt" or link.inferred for link in links),
+    "consecutive transactions in this cycle each missed": lambda links, _: any(a.target == b.source for a in missed(links) for b in missed(links)),
+    "One of these transactions missed": lambda links, _: len(missed(links)) == 1,
+    "The write dependencies of these transactions form a cycle": lambda links, _: {link.kind for link in links} == {"ww"},
+    "read or overwrote another's write": lambda links, _: {link.kind for link in links} <= {"ww", "wr"},
+    "real time|real-time order": lambda links, _: any(link.kind == "rt" or link.inferred for link in links),
 }
 
 

@@ -24,7 +24,7 @@ SHRUNK = N_("{value} was read earlier but is missing from a later read.")
 class Read(NamedTuple):
     """A read with the canonical names of its elements."""
 
-    one: Operation
+    operation: Operation
     elements: frozenset[str]
 
 
@@ -66,15 +66,15 @@ def _impossible(reads: list[Read], adds: dict[str, list[Operation]], there: Iter
     if not reads:
         return None
     if missing := set(there) - reads[0].elements:
-        return Answer(conflict=(reads[0].one.id,), template=LOST, values={"value": min(missing)})
+        return Answer(conflict=(reads[0].operation.id,), template=LOST, values={"value": min(missing)})
     for less, more in pairwise(reads):
         if not less.elements <= more.elements:
             value, other = min(less.elements - more.elements), min(more.elements - less.elements, default="")
             sources = tuple(adds[name][0].id for name in (value, other) if name in adds)
-            return Answer(conflict=(less.one.id, more.one.id), sources=sources, template=NOT_NESTED, values={"value": value, "other": other})
+            return Answer(conflict=(less.operation.id, more.operation.id), sources=sources, template=NOT_NESTED, values={"value": value, "other": other})
     if strange := reads[-1].elements - adds.keys() - set(there):
         name = min(strange)
-        return Answer(conflict=(next(read.one.id for read in reads if name in read.elements),), template=NOWHERE, values={"value": name})
+        return Answer(conflict=(next(read.operation.id for read in reads if name in read.elements),), template=NOWHERE, values={"value": name})
     return None
 
 
@@ -89,7 +89,7 @@ def _layers(reads: list[Read], adds: dict[str, list[Operation]], there: frozense
         loose = [add for name in fresh for add in adds[name] if add is not first[name] and add.outcome == "ok"]
         there = group[0].elements
         yield Layer(list(first.values()), loose)
-        yield Layer([read.one for read in group], [])
+        yield Layer([read.operation for read in group], [])
     yield Layer([add for name, several in adds.items() if name not in there for add in several if add.outcome == "ok"], [])
 
 
@@ -109,7 +109,7 @@ def _placed(layers: Iterable[Layer], reads: list[Read]) -> Answer:
 
 def _late(operation: Operation, later: Operation, reads: list[Read]) -> Answer:
     """Explain why `operation`, which completed before `later` was invoked, must come after it."""
-    elements = {read.one.id: read.elements for read in reads}
+    elements = {read.operation.id: read.elements for read in reads}
     if operation.f == "read" and later.f == "read":
         return Answer(conflict=(operation.id, later.id), template=SHRUNK, values={"value": min(elements[operation.id] - elements[later.id])})
     if operation.f == "read":
@@ -117,5 +117,5 @@ def _late(operation: Operation, later: Operation, reads: list[Read]) -> Answer:
     name = _name(operation.value)
     if later.f == "read":
         return Answer(conflict=(operation.id, later.id), template=LOST, values={"value": name})
-    between = next(read.one for read in reads if _name(later.value) in read.elements and name not in read.elements)
+    between = next(read.operation for read in reads if _name(later.value) in read.elements and name not in read.elements)
     return Answer(conflict=(operation.id, between.id), sources=(later.id,), template=LOST, values={"value": name})

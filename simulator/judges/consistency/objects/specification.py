@@ -5,7 +5,6 @@ Every state is interned as an integer. A read-only operation is a READ of the st
 
 from bisect import bisect_left
 from collections.abc import Iterable, Sequence
-from typing import Any
 
 from simulator.judges.consistency.history import Operation, named
 from simulator.judges.consistency.specification import APPEND, READ, REFUSED, WRITE, Step
@@ -85,7 +84,8 @@ class Counter(Thing):
 
     def compiled(self, operation: Operation) -> Iterable[tuple[int, int]]:
         """See ObjectModel."""
-        value: Any = operation.result if operation.f == "read" else operation.value
+        value = operation.result if operation.f == "read" else operation.value
+        assert isinstance(value, int), "unsupported values are rejected before the search"
         return [(READ, self._number(value))] if operation.f == "read" else [(ADD, value)]
 
 

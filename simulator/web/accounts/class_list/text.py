@@ -1,27 +1,19 @@
 """The lines of an uploaded class list: size limits, compression and character encoding."""
 
-import codecs
 import re
-import unicodedata
 import zlib
 from contextlib import suppress
 
 from django.utils.translation import gettext_noop as N_
 
 from simulator.runs import Mistake, Phrase
+from simulator.runs.encoding import CODE_PAGES, code_page, unicode_encoding
 
 BYTES_AT_MOST = 4 << 20
 LINES_AT_MOST = 20_000
 LINE_LENGTH_AT_MOST = 65_536
 
-_BYTE_ORDER_MARKS = {codecs.BOM_UTF32_LE: "utf-32", codecs.BOM_UTF32_BE: "utf-32", codecs.BOM_UTF8: "utf-8",
-                     codecs.BOM_UTF16_LE: "utf-16", codecs.BOM_UTF16_BE: "utf-16"}
-_CODE_PAGES = {"cp1252": "Windows-1252", "gb18030": "GBK", "mac_roman": "Mac OS Roman", "cp850": "DOS 850"}
 _GZIP_MEMBERS_AT_MOST = 100
-_BYTES_SAMPLED = 65_536
-_WORDS_SAMPLED = 2_000
-_WORD = re.compile(r"[A-Za-z\x80-\x9f\xa1-\U0010ffff]{1,40}")
-_PUNCTUATION = re.compile("(?<=[A-Za-z])[’´](?=[A-Za-z])|^[„“«‘¿¡]|[“”»’°ºª…]$|^[–—€£§°·×•]$")
 _INVISIBLE = re.compile("[\0\x1a\xad\u200b\u200e\u200f\u202a-\u202e\u2060\ufeff]")
 _CONTROL = re.compile(r"[\x01-\x08\x0e-\x19\x1b-\x1f]")
 _TERMINAL_COLOUR = re.compile(r"\x1b\[[\d;]*+[A-Za-z]")
@@ -73,77 +65,15 @@ def _decompressed(content: bytes) -> bytes:
 
 def _decoded(content: bytes) -> tuple[str, list[Phrase]]:
     """Decoding is strict: a name with a replaced character would be a silent misread."""
-    declared = _unicode_encoding(content)
+    declared = unicode_encoding(content)
     try:
         return content.decode(declared or "utf-8"), []
     except UnicodeDecodeError as error:
-        line = content[:error.start].decode(declared or "utf-8", "replace").count("\n") + 1
+        line = error.object[:error.start].decode(declared or "utf-8", "replace").count("\n") + 1
     if not declared and _CONTROL.search(content[:4096].decode("latin-1")):
         raise Mistake("file", _NOT_TEXT)
-    if not declared and (guess := _code_page(content)):
+    if not declared and (guess := code_page(content)):
         note = N_("The file is not UTF-8 and was read as {encoding}. If names look wrong, save it as “CSV UTF-8” and upload it again.")
-        return content.decode(guess), [Phrase(note, encoding=_CODE_PAGES[guess])]
+        return content.decode(guess), [Phrase(note, encoding=CODE_PAGES[guess])]
     sentence = N_("Line {line} has characters in an unknown encoding. Save the file as “CSV UTF-8” and upload it again.")
     raise Mistake("file", Phrase(sentence, line=line))
-
-
-def _unicode_encoding(content: bytes) -> str:
-    """The encoding that a byte order mark declares, or that the zero bytes of UTF-16 reveal; otherwise empty."""
-    for mark, encoding in _BYTE_ORDER_MARKS.items():
-        if content.startswith(mark):
-            return encoding
-    start = content[:4096].rstrip(b"\0")
-    even, odd = start[0::2].count(0), start[1::2].count(0)
-    if abs(even - odd) * 16 > len(start):
-        return "utf-16-le" if odd > even else "utf-16-be"
-    return ""
-
-
-def _code_page(content: bytes) -> str:
-    """The legacy encoding in which most non-ASCII words look like words; empty if there is none."""
-    sample = b"\n".join(line for line in content.replace(b"\r", b"\n").split(b"\n", 2 * LINES_AT_MOST) if not line.isascii())
-    sample = sample[:_BYTES_SAMPLED]
-    shares: dict[str, float] = {}
-    for encoding in _CODE_PAGES:
-        with suppress(UnicodeDecodeError):
-            content.decode(encoding)
-            words = [word for word in _WORD.findall(sample.decode(encoding, "ignore")) if not word.isascii()][:_WORDS_SAMPLED]
-            if encoding == "cp1252" and any(map(_is_utf8, words)):
-                return ""  # UTF-8 and a code page in one file
-            shares[encoding] = sum(_is_plausible(word, encoding) for word in words) / len(words) if words else 1
-    best = max(shares, key=shares.__getitem__)
-    return best if shares[best] > 0.7 else ""
-
-
-def _is_plausible(word: str, encoding: str) -> bool:
-    if encoding == "gb18030":
-        return _is_chinese(word)
-    # Capitals of other code pages often become small letters in the two rare ones.
-    return _is_western(word) and (encoding == "cp1252" or word[0].isascii() or word[0].isupper())
-
-
-def _is_utf8(word: str) -> bool:
-    """Whether a word read as Windows-1252 is a Latin word in UTF-8, such as "JosÃ©"."""
-    try:
-        return _is_western(word.encode("cp1252").decode("utf-8")) and len(re.findall("[A-Za-z]", word)) > 1
-    except UnicodeDecodeError:
-        return False
-
-
-def _is_western(word: str) -> bool:
-    letters = _PUNCTUATION.sub("", word)
-    if letters.isascii():
-        return True
-    accented = [place for place, letter in enumerate(letters) if not letter.isascii()]
-    if len(letters) == len(accented) > 1 or not all(unicodedata.name(letters[place], "").startswith("LATIN") for place in accented):
-        return False
-    return letters.replace("ß", "").isupper() or not any(letters[place].isupper() for place in accented if place)
-
-
-def _is_chinese(word: str) -> bool:
-    """Latin text read as GBK gives rare characters in the middle of words; Chinese text has mostly those of GB 2312."""
-    others = re.sub("[A-Za-z]", "", word)
-    common = len(others.encode("gb2312", "ignore")) // 2
-    if len(others) < len(word):
-        return common == len(others) > 1
-    return common * 2 >= len(others) or len(others) == 1
