@@ -13,7 +13,7 @@ from hypothesis import strategies as st
 from tests.fuzz import compose, traces
 from tests.fuzz._mutations import mutated_bytes
 from tests.importers.importing import imported, outcome
-from tests.importers.traces.drawn import requests
+from tests.importers.traces.generated import requests
 from tests.importers.traces.written import FORMATS, Piece, jaeger, numbered, otlp, zipkin
 
 EXAMPLES = pytest.mark.parametrize("examples", [5, pytest.param(300, marks=pytest.mark.proof)])

@@ -41,7 +41,7 @@ class Clients(TypedDict):
 class ImportedScenario(TypedDict):
     """A scenario document that was built from a file. Its texts are keyed by language."""
 
-    format: int
+    format: str
     system: str
     title: dict[str, str]
     text: dict[str, str]

@@ -8,8 +8,8 @@ from itertools import chain
 from xml.parsers import expat
 
 from simulator.engine.words import N_
+from simulator.importers.logs.json_arrays import holds_list, line_of, listed
 from simulator.importers.logs.json_lines import DECODER, object_in
-from simulator.importers.logs.listed import holds_list, line_of, listed
 from simulator.scenarios.mistake import Mistake, Phrase
 
 _LONGEST = 1 << 20  # characters of one JSON value

@@ -13,7 +13,7 @@ from simulator.engine.words import N_
 from simulator.scenarios.mistake import Phrase
 from simulator.scenarios.recordings.calibration import Calibration, compared
 from simulator.scenarios.recordings.columns import parts
-from simulator.scenarios.recordings.crowding import Clock, Counts, Times, others
+from simulator.scenarios.recordings.concurrency import Clock, Counts, Times, others
 from simulator.scenarios.recordings.demand import Fit, Sample, Shape, fit, play, rescaled, sample, shuffle
 from simulator.scenarios.recordings.queues import Floats
 from simulator.scenarios.recordings.requests import Requests

@@ -11,7 +11,7 @@ from simulator.engine.clock import MS, S
 from simulator.importers.diagram.bounds import check_calls, check_components
 from simulator.importers.diagram.common import Json, Names, rounded
 from simulator.importers.diagram.steps import in_a_row, side_by_side
-from simulator.importers.traces.cast import cast
+from simulator.importers.traces.components import cast
 from simulator.importers.traces.distributions import SHORTEST_MS, law, option_ms
 from simulator.importers.traces.graph import CallGraph
 from simulator.importers.traces.names import Place

@@ -8,7 +8,7 @@ import numpy as np
 
 from simulator.engine.words import N_
 from simulator.importers.diagram.kinds import PartKind
-from simulator.importers.traces.answer import steps
+from simulator.importers.traces.aggregation import steps
 from simulator.importers.traces.limits import check_graph
 from simulator.importers.traces.names import Place
 from simulator.importers.traces.span import Span

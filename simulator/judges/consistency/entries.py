@@ -11,7 +11,7 @@ from simulator.engine.words import N_
 from simulator.judges.consistency.history import History, Operation
 from simulator.judges.consistency.malformed import Malformed
 from simulator.judges.consistency.vocabulary import ACKNOWLEDGED, ANSWERED, meant
-from simulator.judges.delivery import deeds
+from simulator.judges.delivery import micro_ops
 
 ENDS = ("ok", "fail", "info")
 BEGINNINGS = ("start", "kill", "pause", "partition", "bump", "crash", "isolate")
@@ -98,7 +98,7 @@ def _operation(number: int, row: dict, apart: bool) -> Operation:
     partial = _partial(row)
     f, key, value, answer = _single(f, key, value, answer)
     if f in ("send", "poll"):
-        key, value, answer = deeds.alone(f, _name(key), value, answer, row["group"])
+        key, value, answer = micro_ops.alone(f, _name(key), value, answer, row["group"])
     f, value = meant(f, value)
     check_value(row["line"], f, value)
     result = answer if (kind == "ok" or partial) and f not in ACKNOWLEDGED else None
@@ -115,7 +115,7 @@ def _whole(number: int, row: dict) -> Operation:
 def _partial(row: dict) -> bool:
     """Whether an indeterminate operation on a log reports what it had got by then: offsets of its sends, or polled records."""
     _place, _at, kind, answer = row["end"] or (None, None, None, None)
-    return kind == "info" and deeds.of_log(row["f"], row["value"]) and isinstance(answer, list) and answer != row["value"]
+    return kind == "info" and micro_ops.of_log(row["f"], row["value"]) and isinstance(answer, list) and answer != row["value"]
 
 
 def _name(key) -> str | None:

@@ -17,7 +17,7 @@ from simulator.judges.consistency import console, edn, entries
 from simulator.judges.consistency.history import OUTCOMES, History, Operation, of_rows
 from simulator.judges.consistency.malformed import Malformed
 from simulator.judges.consistency.vocabulary import ANSWERED, meant
-from simulator.judges.delivery.deeds import of_log
+from simulator.judges.delivery.micro_ops import of_log
 from simulator.judges.transactions.reading import transactional
 
 BLANK = re.compile(r"[\s,]*")

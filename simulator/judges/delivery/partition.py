@@ -6,7 +6,7 @@ from itertools import chain
 from typing import NamedTuple
 
 from simulator.judges.consistency.history import History, Operation
-from simulator.judges.delivery.deeds import MOVES, is_offset, polled, polls, sent
+from simulator.judges.delivery.micro_ops import MOVES, is_offset, polled, polls, sent
 
 
 class Sending(NamedTuple):

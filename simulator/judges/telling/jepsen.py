@@ -10,7 +10,7 @@ import json
 import re
 from collections.abc import Iterable, Iterator
 
-from simulator.judges.delivery import deeds
+from simulator.judges.delivery import micro_ops
 
 ENDS = ("ok", "fail", "info")
 KEYWORD = re.compile(r"[A-Za-z*!_?<>=.+-][A-Za-z0-9*!_?<>=.+#/-]*")
@@ -96,7 +96,7 @@ def _entry(index: int, at_ns: int, kind: str, operation: dict, processes: _Proce
     value = operation["result"] if kind == "ok" and operation["result"] is not None else operation["value"]
     on_log = operation["f"] in ("send", "poll") and operation["key"] is not None
     if on_log:
-        value = deeds.steps(operation, kind == "ok")
+        value = micro_ops.steps(operation, kind == "ok")
     entry = {"index": index, "type": kind, "process": process, "f": operation["f"], "value": value, "time": at_ns, "client": operation["client"]}
     if on_log and operation["f"] == "poll" and operation["value"] is not None:
         entry["group"] = operation["value"]

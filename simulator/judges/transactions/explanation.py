@@ -7,9 +7,9 @@ from simulator.judges.consistency.verdict import Budget
 from simulator.judges.transactions.anomaly import RW, WW, Anomaly
 from simulator.judges.transactions.cycles import DIRTY, SKEWED, Cycle, Graph, Shape
 from simulator.judges.transactions.dependencies import Dependencies, Edge
+from simulator.judges.transactions.descriptions import anomaly
 from simulator.judges.transactions.observed import SHOWN
 from simulator.judges.transactions.ordering import Ordered, Pair
-from simulator.judges.transactions.telling import anomaly
 
 CYCLE_STEPS = 300_000
 """The search budget for the shortest cycle of one type: a few seconds."""

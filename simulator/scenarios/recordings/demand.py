@@ -14,7 +14,7 @@ from numpy.typing import NDArray
 from simulator.engine.chance import key
 from simulator.engine.draws import uniforms_at
 from simulator.scenarios.recordings.columns import parts
-from simulator.scenarios.recordings.crowding import Clock, Counts, Times, difference, level, others, others_by, waits
+from simulator.scenarios.recordings.concurrency import Clock, Counts, Times, difference, level, others, others_by, waits
 from simulator.scenarios.recordings.queues import STRATEGIES, Floats, draws, unwound
 
 REPLAYED = 24_000

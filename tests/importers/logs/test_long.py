@@ -8,7 +8,7 @@ import pytest
 from simulator.importers import logs
 from simulator.scenarios.recordings import columns, demand
 from simulator.scenarios.recordings.columns import Columns, numbered
-from simulator.scenarios.recordings.crowding import others
+from simulator.scenarios.recordings.concurrency import others
 from tests.importers.logs.reading import read
 from tests.importers.logs.written import KINDS, asked
 

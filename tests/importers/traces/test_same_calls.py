@@ -5,7 +5,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from simulator.importers.traces import call_graph
-from tests.importers.traces.drawn import requests
+from tests.importers.traces.generated import requests
 from tests.importers.traces.written import FORMATS, graph, jaeger, numbered, played_ns, read, told, zipkin
 
 

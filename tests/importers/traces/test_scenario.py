@@ -14,7 +14,7 @@ from simulator.scenarios.document import parse, with_config
 from simulator.scenarios.mistake import Mistake
 from simulator.scenarios.play import prepare
 from tests.importers.logs.reading import shared
-from tests.importers.traces.drawn import requests
+from tests.importers.traces.generated import requests
 from tests.importers.traces.test_samples import SAMPLES
 from tests.importers.traces.written import Piece, graph
 

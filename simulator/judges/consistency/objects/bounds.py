@@ -10,7 +10,7 @@ from itertools import accumulate
 
 from simulator.engine.words import N_
 from simulator.judges.consistency.history import Operation
-from simulator.judges.consistency.objects.answer import Answer
+from simulator.judges.consistency.objects.result import Answer
 
 OUTSIDE = N_("A read returned {value}, outside the possible range of {least} to {most}.")
 

@@ -9,7 +9,7 @@ from simulator.judges.consistency.history import History, Operation, named
 from simulator.judges.consistency.linearizable import search
 from simulator.judges.consistency.objects import bounds, locks, queues, sets
 from simulator.judges.consistency.objects import kind as kinds
-from simulator.judges.consistency.objects.answer import NO_ORDER, Answer
+from simulator.judges.consistency.objects.result import NO_ORDER, Answer
 from simulator.judges.consistency.objects.specification import Counter, Lock, Queue, Text, Thing, steps
 from simulator.judges.consistency.smallest import smallest
 from simulator.judges.consistency.specification import READ, Step

@@ -3,8 +3,8 @@
 from collections.abc import Iterable
 
 from simulator.judges.consistency.history import Operation
-from simulator.judges.delivery.deeds import OPERATIONS as OF_LOGS
-from simulator.judges.delivery.deeds import of_log
+from simulator.judges.delivery.micro_ops import OPERATIONS as OF_LOGS
+from simulator.judges.delivery.micro_ops import of_log
 
 REGISTER, LOCK, SET, COUNTER = "register", "lock", "set", "counter"
 QUEUE, UNORDERED_QUEUE, TEXT, LOG = "queue", "unordered-queue", "text", "log"

@@ -8,7 +8,7 @@ from collections.abc import Sequence
 
 from simulator.engine.words import N_
 from simulator.judges.consistency.history import Operation
-from simulator.judges.consistency.objects.answer import Answer
+from simulator.judges.consistency.objects.result import Answer
 from simulator.judges.consistency.specification import Step
 
 BOTH = N_("{client} acquired the lock while {other} held it.")

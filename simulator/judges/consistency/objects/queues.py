@@ -15,7 +15,7 @@ from typing import NamedTuple
 
 from simulator.engine.words import N_
 from simulator.judges.consistency.history import Operation, named
-from simulator.judges.consistency.objects.answer import Answer, Order
+from simulator.judges.consistency.objects.result import Answer, Order
 
 NOWHERE = N_("{value} was dequeued but never enqueued.")
 TWICE = N_("{value} was dequeued more often than it was enqueued.")

@@ -12,7 +12,7 @@ from typing import NamedTuple
 
 from simulator.engine.words import N_
 from simulator.judges.consistency.history import Operation, named
-from simulator.judges.consistency.objects.answer import Answer, Order
+from simulator.judges.consistency.objects.result import Answer, Order
 
 TWICE = N_("{value} appeared twice in one read.")
 NOWHERE = N_("{value} was read but never added.")
