@@ -106,10 +106,10 @@ def _is_western(word: str) -> bool:
     letters = _PUNCTUATION.sub("", word)
     if letters.isascii():
         return True
-    accented = [place for place, letter in enumerate(letters) if not letter.isascii()]
-    if len(letters) == len(accented) > 1 or not all(unicodedata.name(letters[place], "").startswith("LATIN") for place in accented):
+    accented = [index for index, letter in enumerate(letters) if not letter.isascii()]
+    if len(letters) == len(accented) > 1 or not all(unicodedata.name(letters[index], "").startswith("LATIN") for index in accented):
         return False
-    return letters.replace("ß", "").isupper() or not any(letters[place].isupper() for place in accented if place)
+    return letters.replace("ß", "").isupper() or not any(letters[index].isupper() for index in accented if index)
 
 
 def _is_chinese(word: str) -> bool:

@@ -14,7 +14,7 @@ from simulator.scenarios.mistake import Mistake, Phrase
 
 Kind = Literal["traces", "compose"]
 
-_LOOKED_AT = 65536
+_HEAD_LENGTH = 65536
 _SPANS = ({"resourceSpans"}, {"instrumentationLibrarySpans"}, {"startTimeUnixNano"}, {"traceID", "operationName", "startTime"},
           {"traceId", "operationName", "startTime"}, {"traceId", "localEndpoint"}, {"traceId", "binaryAnnotations"})
 """Key combinations that occur in OpenTelemetry, Jaeger and Zipkin spans, but not in a log that merely has trace IDs."""
@@ -26,7 +26,7 @@ _SERVICES = re.compile(r"^services[ \t]*:[ \t]*(?:\{.*|#.*)?$", re.M)
 def kind_of_file(file: BinaryIO, filename: str) -> Kind | None:
     """Classify a file by its first bytes and rewind it. None means a request log or an unreadable file."""
     try:
-        head = next(decoded(file, Limits()))[:_LOOKED_AT]
+        head = next(decoded(file, Limits()))[:_HEAD_LENGTH]
     except Mistake:
         return None
     finally:
@@ -34,13 +34,13 @@ def kind_of_file(file: BinaryIO, filename: str) -> Kind | None:
     if re.search(r"\.ya?ml(?:\.gz)?$", filename, re.I) or _SERVICES.search(head):
         return "compose"
     names = set(re.findall(r'"(\w+)"\s*:', head))
-    return "traces" if any(together <= names for together in _SPANS) else None
+    return "traces" if any(keys <= names for keys in _SPANS) else None
 
 
 def scenario_of_file(file: BinaryIO, filename: str) -> tuple[ImportedScenario, tuple[Phrase, ...]]:
     """The scenario document for a trace export or Compose file, and caveats for the user. Raises Mistake for an invalid file."""
-    name = _ENDINGS.sub("", "".join(letter for letter in filename if letter.isprintable())).strip() or "file"
-    document, remarks = _MAKERS[kind_of_file(file, filename) or "traces"](file, name)
+    name = _ENDINGS.sub("", "".join(character for character in filename if character.isprintable())).strip() or "file"
+    document, remarks = _BUILDERS[kind_of_file(file, filename) or "traces"](file, name)
     try:
         parse(dict(document))
     except Mistake as invalid:
@@ -60,4 +60,5 @@ def _of_compose(file: BinaryIO, name: str) -> tuple[ImportedScenario, tuple[Phra
     return scenario_of_compose(composition, name), composition.remarks
 
 
-_MAKERS: dict[Kind, Callable[[BinaryIO, str], tuple[ImportedScenario, tuple[Phrase, ...]]]] = {"traces": _of_traces, "compose": _of_compose}
+_BUILDERS: dict[Kind, Callable[[BinaryIO, str], tuple[ImportedScenario, tuple[Phrase, ...]]]] = {"traces": _of_traces,
+                                                                                                 "compose": _of_compose}

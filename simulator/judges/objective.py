@@ -60,16 +60,16 @@ class Held:
         return self.template.format(**self.params)
 
 
-def judge(objective: Objective, stable: bool, found: Account) -> Held:
+def judge(objective: Objective, stable: bool, counts: Account) -> Held:
     """Evaluate `objective` on the request counts."""
-    late, failures = budgets(objective, found, found.asked)
-    if not found.asked:
+    late, failures = budgets(objective, counts, counts.asked)
+    if not counts.asked:
         return Held(stable, late, failures, NOTHING if stable else GROWS)
-    failed = more_than(found.missed / found.asked)
-    timely = {"share": less_than(found.timely / found.asked), "below": f"{objective.below_ms or 0:,.6g}"}
+    failed = more_than(counts.missed / counts.asked)
+    timely = {"share": less_than(counts.timely / counts.asked), "below": f"{objective.below_ms or 0:,.6g}"}
     too_late = timely | {"wanted": f"{100 * objective.percentile:.6g}"}
-    is_late = late is not None and found.timely < objective.percentile * found.asked
-    if found.missed > objective.failure_share * found.asked:
+    is_late = late is not None and counts.timely < objective.percentile * counts.asked
+    if counts.missed > objective.failure_share * counts.asked:
         too_many = {"failed": failed, "most": f"{100 * objective.failure_share:.6g}"}
         template, values = (LATE_AND_FAILED, too_late | too_many) if is_late else (FAILED, too_many)
         return Held(False, late, failures, template, values)
@@ -83,35 +83,35 @@ def judge(objective: Objective, stable: bool, found: Account) -> Held:
     return Held(True, late, failures, MET, timely | {"used": used})
 
 
-def told(objective: Objective, stable: bool, found: Account, accounts: Sequence[tuple[int, Account]]) -> dict[str, object]:
+def told(objective: Objective, stable: bool, counts: Account, accounts: Sequence[tuple[int, Account]]) -> dict[str, object]:
     """The SLO and its result as JSON. `accounts` holds (at_ns, cumulative request counts) in time order."""
-    return report(objective, judge(objective, stable, found), found, accounts)
+    return report(objective, judge(objective, stable, counts), counts, accounts)
 
 
-def unless(said: Held, failure: Service | None) -> Held:
+def unless(result: Held, failure: Service | None) -> Held:
     """An SLO that the requests meet is still missed if the load is not served for another reason."""
-    return replace(said, met=False, template=failure.template, params=failure.params) if said.met and failure else said
+    return replace(result, met=False, template=failure.template, params=failure.params) if result.met and failure else result
 
 
-def report(objective: Objective, said: Held, found: Account, accounts: Sequence[tuple[int, Account]]) -> dict[str, object]:
+def report(objective: Objective, result: Held, counts: Account, accounts: Sequence[tuple[int, Account]]) -> dict[str, object]:
     """The SLO as JSON with a result that is already known. `accounts` holds (at_ns, cumulative request counts) in time order."""
     timed = objective.below_ms is not None
-    used = [budgets(objective, counts, found.asked) for _at_ns, counts in accounts]
+    used = [budgets(objective, so_far, counts.asked) for _at_ns, so_far in accounts]
     return objective.model_dump() | {
-        "met": said.met, "sentence": said.sentence, "template": said.template, "values": said.params,
-        "timely_share": found.timely / found.asked if found.asked and timed else None,
-        "unanswered_share": found.missed / found.asked if found.asked else None,
-        "late_budget": said.late_budget, "failure_budget": said.failure_budget,
-        "spent": {"t_ns": [at_ns for at_ns, _one in accounts], "late": [late for late, _failures in used],
+        "met": result.met, "sentence": result.sentence, "template": result.template, "values": result.params,
+        "timely_share": counts.timely / counts.asked if counts.asked and timed else None,
+        "unanswered_share": counts.missed / counts.asked if counts.asked else None,
+        "late_budget": result.late_budget, "failure_budget": result.failure_budget,
+        "spent": {"t_ns": [at_ns for at_ns, _so_far in accounts], "late": [late for late, _failures in used],
                   "failures": [failures for _late, failures in used]},
     }
 
 
-def budgets(objective: Objective, found: Account, asked: int) -> tuple[float | None, float | None]:
+def budgets(objective: Objective, counts: Account, asked: int) -> tuple[float | None, float | None]:
     """The fractions (late, failures) that `counts` consumes of the error budgets for `asked` requests."""
-    late = None if objective.below_ms is None else _used(found.asked - found.timely, (1.0 - objective.percentile) * asked)
-    return late, _used(found.missed, objective.failure_share * asked)
+    late = None if objective.below_ms is None else _used(counts.asked - counts.timely, (1.0 - objective.percentile) * asked)
+    return late, _used(counts.missed, objective.failure_share * asked)
 
 
-def _used(wrong: int, allowed: float) -> float | None:
-    return wrong / allowed if allowed else None
+def _used(consumed: int, allowed: float) -> float | None:
+    return consumed / allowed if allowed else None

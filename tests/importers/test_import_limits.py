@@ -9,7 +9,7 @@ from contextlib import suppress
 import pytest
 
 from simulator.importers.compose.expansion import Budget
-from simulator.importers.compose.variables import filled
+from simulator.importers.compose.variables import interpolated
 from simulator.importers.traces import limits, sizing
 from simulator.scenarios.mistake import Mistake
 from tests.importers.importing import imported, outcome
@@ -95,7 +95,7 @@ def test_aliases_are_refused_before_they_are_expanded():
 
 def test_the_values_of_variables_count_as_characters():
     with pytest.raises(Mistake, match="4,000,000 characters"):
-        filled("$A" * 100, {"A": WORDS}, str, Budget())
+        interpolated("$A" * 100, {"A": WORDS}, str, Budget())
 
 
 @pytest.mark.parametrize("service", [
@@ -168,7 +168,8 @@ def test_millions_of_empty_objects_are_refused_before_they_are_parsed():
 @pytest.mark.parametrize(("limit", "text", "message"), [
     ("MAX_CONTAINERS", "[" + "[]," * 20 + "0]", "10 JSON objects"), ("MAX_VALUES", "[" + "0," * 20 + "0]", "10 JSON values"),
     ("MAX_DOCUMENTS", "0 " * 20, "10 JSON documents"),
-    ("MAX_SAMPLES", json.dumps([record for at in range(1, 5) for record in (span(1, trace=at), span(2, 1, f"s{at}", trace=at))]), "exceed 10"),
+    ("MAX_SAMPLES", json.dumps([record for at in range(1, 5) for record in (span(1, trace=at), span(2, 1, f"s{at}", trace=at))]),
+     "exceed 10"),
 ], ids=lambda value: value[:14])
 def test_the_structure_of_an_export_is_limited(monkeypatch, limit, text, message):
     monkeypatch.setattr(limits, limit, 10)

@@ -3,30 +3,31 @@
 from collections.abc import Mapping
 from typing import BinaryIO
 
-from simulator.importers.compose.composition import Composition, Link, Part
+from simulator.importers.compose.composition import Component, Composition, Link
 from simulator.importers.compose.document import documents
 from simulator.importers.compose.links import links
 from simulator.importers.compose.scenario import scenario_of_compose
 from simulator.importers.compose.services import Service, as_mapping, services
 from simulator.importers.compose.sizes import cpus, instances, memory_bytes
-from simulator.importers.diagram.kinds import PartKind, kind_by_name, kind_of, watches
+from simulator.importers.diagram.kinds import ComponentKind, is_monitoring, kind_by_name, kind_of
 from simulator.scenarios.mistake import Phrase
 
-__all__ = ["Composition", "Link", "Part", "PartKind", "kind_of", "read_compose", "scenario_of_compose"]
+__all__ = ["Component", "ComponentKind", "Composition", "Link", "kind_of", "read_compose", "scenario_of_compose"]
 
 
 def read_compose(file: BinaryIO, variables: Mapping[str, str] | None = None) -> Composition:
     """Parse a Compose file. `variables` are those of its .env file. Raises Mistake for an invalid file."""
     remarks: list[Phrase] = []
     found = services(documents(file), variables or {}, remarks)
-    parts = tuple(_part(name, service) for name, service in found.items())
-    return Composition(parts, links(found, {part.name: part.kind for part in parts}), tuple(dict.fromkeys(remarks)))
+    components = tuple(_component(name, service) for name, service in found.items())
+    return Composition(components, links(found, {component.name: component.kind for component in components}),
+                       tuple(dict.fromkeys(remarks)))
 
 
-def _part(name: str, service: Service) -> Part:
+def _component(name: str, service: Service) -> Component:
     image, profiles = str(service.get("image") or ""), service.get("profiles") or ()
     kind = kind_of(image, built="build" in service)
     kind = kind if kind != "service" else kind_by_name(name)
-    return Part(name, image, kind, instances(service), cpus(service), memory_bytes(service),
-                tuple(map(str, profiles)) if isinstance(profiles, list) else (), tuple(map(str, as_mapping(service.get("networks")))),
-                kind == "service" and watches(image or name))
+    return Component(name, image, kind, instances(service), cpus(service), memory_bytes(service),
+                     tuple(map(str, profiles)) if isinstance(profiles, list) else (), tuple(map(str, as_mapping(service.get("networks")))),
+                     kind == "service" and is_monitoring(image or name))

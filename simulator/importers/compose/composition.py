@@ -3,14 +3,14 @@
 from dataclasses import dataclass
 from typing import Literal
 
-from simulator.importers.diagram.kinds import PartKind
+from simulator.importers.diagram.kinds import ComponentKind
 from simulator.scenarios.mistake import Phrase
 
 Evidence = Literal["depends_on", "links", "environment", "command", "networks"]
 
 
 @dataclass(frozen=True)
-class Part:
+class Component:
     """A Compose service.
 
     cpus, memory_bytes: the limits of one instance, or None.
@@ -20,13 +20,13 @@ class Part:
 
     name: str
     image: str
-    kind: PartKind
+    kind: ComponentKind
     instances: int
     cpus: float | None
     memory_bytes: int | None
     profiles: tuple[str, ...]
     networks: tuple[str, ...]
-    watches: bool
+    monitoring: bool
 
 
 @dataclass(frozen=True)
@@ -35,18 +35,18 @@ class Link:
 
     source: str
     target: str
-    said: tuple[Evidence, ...]
+    evidence: tuple[Evidence, ...]
 
     @property
     def is_call(self) -> bool:
         """Whether `source` has the address of `target`, as opposed to only starting after it or sharing a private network with it."""
-        return not {"links", "environment", "command"}.isdisjoint(self.said)
+        return not {"links", "environment", "command"}.isdisjoint(self.evidence)
 
 
 @dataclass(frozen=True)
 class Composition:
     """A parsed Compose file. Components are in file order and links in component order. `remarks` report what the file leaves undefined."""
 
-    parts: tuple[Part, ...]
+    components: tuple[Component, ...]
     links: tuple[Link, ...]
     remarks: tuple[Phrase, ...]

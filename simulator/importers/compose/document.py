@@ -21,9 +21,9 @@ def documents(file: BinaryIO, limits: Limits = LIMITS) -> list[dict[str, object]
     text = _PASTED.sub("", text).replace("\xa0", " ")
     try:
         found = list(yaml.load_all(text, Loader))
-    except yaml.MarkedYAMLError as wrong:
-        line = wrong.problem_mark.line + 1 if wrong.problem_mark else 1
-        if "'\\t'" in str(wrong.problem):
+    except yaml.MarkedYAMLError as error:
+        line = error.problem_mark.line + 1 if error.problem_mark else 1
+        if "'\\t'" in str(error.problem):
             raise Mistake("file",
                           Phrase(N_("Line {line:,} is indented with a tab. YAML allows only spaces for indentation."), line=line)) from None
         raise Mistake("file", Phrase(N_("Invalid YAML at line {line:,}."), line=line)) from None

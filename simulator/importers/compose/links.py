@@ -5,33 +5,33 @@ from collections.abc import Iterator, Mapping
 
 from simulator.importers.compose.composition import Evidence, Link
 from simulator.importers.compose.services import Service, as_mapping
-from simulator.importers.diagram.kinds import PartKind
+from simulator.importers.diagram.kinds import ComponentKind
 
 _HOST = re.compile(
     r"(?P<before>//|@|^|[\s=,;|'\"(\[])(?P<host>[a-z0-9][\w.-]*)(?P<after>:(?=\d|\$|$|[\s,;])|(?=[/\s,;|'\")\]?]|$))", re.I | re.A)
-_SAID = re.compile(r"(?:-h|--?host(?:name)?|server|host|address|data source)[\s=]+\Z", re.I)
-_FOR_ADDRESSES = re.compile(
+_HOST_OPTION = re.compile(r"(?:-h|--?host(?:name)?|server|host|address|data source)[\s=]+\Z", re.I)
+_ADDRESS_SETTING = re.compile(
     r"\w*?(?:HOSTS?|HOSTNAME|ADDR|ADDRESS|ADDRESSES|URLS?|URI|ENDPOINTS?|SERVERS?|BROKERS?|NODES?|PEERS?|UPSTREAMS?|SERVICE|SEEDS|POINTS|CONNECT)",
     re.I)
-_FOR_CALLERS = re.compile(r"CORS|ORIGIN|ALLOWED|CALLBACK|REDIRECT|PUBLIC|EXTERNAL|ADVERTISED|LISTENERS", re.I)
+_CALLER_SETTING = re.compile(r"CORS|ORIGIN|ALLOWED|CALLBACK|REDIRECT|PUBLIC|EXTERNAL|ADVERTISED|LISTENERS", re.I)
 """Settings that name a service's callers, or its own address."""
 
-_ORDER: tuple[PartKind, ...] = ("proxy", "service", "cache", "queue", "store")
+_ORDER: tuple[ComponentKind, ...] = ("proxy", "service", "cache", "queue", "store")
 
 
-def links(services: Mapping[str, Service], kinds: Mapping[str, PartKind]) -> tuple[Link, ...]:
+def links(services: Mapping[str, Service], kinds: Mapping[str, ComponentKind]) -> tuple[Link, ...]:
     """One link for each dependent pair, with all the evidence for it."""
     hosts = _hosts(services)
     found: dict[tuple[str, str], list[Evidence]] = {}
     for name, service in services.items():
-        for target, evidence in _said(service, hosts):
+        for target, evidence in _references(service, hosts):
             if target in services and target != name and evidence not in found.setdefault((name, target), []):
                 found[name, target].append(evidence)
-    for first, other in _alone(services):
-        if (first, other) not in found and (other, first) not in found:
-            found[(first, other) if _ORDER.index(kinds[first]) <= _ORDER.index(kinds[other]) else (other, first)] = ["networks"]
-    places = {name: place for place, name in enumerate(services)}
-    return tuple(Link(*pair, tuple(found[pair])) for pair in sorted(found, key=lambda pair: (places[pair[0]], places[pair[1]])))
+    for first, second in _private_pairs(services):
+        if (first, second) not in found and (second, first) not in found:
+            found[(first, second) if _ORDER.index(kinds[first]) <= _ORDER.index(kinds[second]) else (second, first)] = ["networks"]
+    positions = {name: position for position, name in enumerate(services)}
+    return tuple(Link(*pair, tuple(found[pair])) for pair in sorted(found, key=lambda pair: (positions[pair[0]], positions[pair[1]])))
 
 
 def _hosts(services: Mapping[str, Service]) -> dict[str, str]:
@@ -44,7 +44,7 @@ def _hosts(services: Mapping[str, Service]) -> dict[str, str]:
     return hosts | {name.lower(): name for name in services}
 
 
-def _said(service: Service, hosts: Mapping[str, str]) -> Iterator[tuple[str, Evidence]]:
+def _references(service: Service, hosts: Mapping[str, str]) -> Iterator[tuple[str, Evidence]]:
     """The services that a service refers to, each with the setting that does so."""
     for target in as_mapping(service.get("depends_on")):
         yield target, "depends_on"
@@ -53,8 +53,8 @@ def _said(service: Service, hosts: Mapping[str, str]) -> Iterator[tuple[str, Evi
         yield target, "links"
     hosts = {**hosts, **{alias.lower(): target for target, _colon, alias in linked if alias}}
     for name, value in as_mapping(service.get("environment")).items():
-        if not _FOR_CALLERS.search(str(name)):
-            for target in _addresses(str(value), hosts, _FOR_ADDRESSES.fullmatch(str(name)) is not None):
+        if not _CALLER_SETTING.search(str(name)):
+            for target in _addresses(str(value), hosts, _ADDRESS_SETTING.fullmatch(str(name)) is not None):
                 yield target, "environment"
     for command in (service.get("entrypoint"), service.get("command")):
         for target in _addresses(_words(command), hosts, False):
@@ -70,11 +70,12 @@ def _addresses(text: str, hosts: Mapping[str, str], expected: bool) -> Iterator[
     for found in _HOST.finditer(text):
         target = hosts.get(found["host"].lower())
         start = found.start("host")
-        if target and (expected or found["before"] in ("//", "@") or found["after"] or _SAID.search(text, max(0, start - 20), start)):
+        if target and (expected or found["before"] in ("//", "@") or found["after"]
+                       or _HOST_OPTION.search(text, max(0, start - 20), start)):
             yield target
 
 
-def _alone(services: Mapping[str, Service]) -> Iterator[tuple[str, str]]:
+def _private_pairs(services: Mapping[str, Service]) -> Iterator[tuple[str, str]]:
     """Pairs of services that are the only members of a network."""
     members: dict[str, list[str]] = {}
     for name, service in services.items():

@@ -5,13 +5,13 @@ from collections.abc import Mapping
 
 from simulator.engine.words import N_
 from simulator.importers.compose.expansion import Budget
-from simulator.importers.compose.variables import filled
+from simulator.importers.compose.variables import interpolated
 from simulator.importers.diagram.common import shortened
 from simulator.scenarios.mistake import Mistake, Phrase
 
 Service = dict[str, object]
 
-SERVICES_AT_MOST = 99
+MAX_SERVICES = 99
 _READ = ("image", "build", "deploy", "scale", "cpus", "cpu_count", "cpu_quota", "cpu_period", "mem_limit", "profiles", "depends_on",
          "links", "networks", "hostname", "container_name")
 """The service keys that are read, besides the environment and the commands."""
@@ -23,25 +23,25 @@ _ADDRESS = re.compile(r"(\w+?)_(?:SERVICE_)?(?:ADDR|ADDRESS|HOST|HOSTNAME|URL|UR
 
 def services(documents: list[dict[str, object]], variables: Mapping[str, str], remarks: list[Phrase]) -> dict[str, Service]:
     """The resolved services by name. Appends a remark for each reference that the file does not resolve."""
-    written: dict[str, Service] = {}
+    declared: dict[str, Service] = {}
     values = Budget()
     for document in documents:
-        for name, service in _written(document).items():
-            written[str(name)] = merged(written.get(str(name), {}), _mapping(service), values)
+        for name, service in _declared(document).items():
+            declared[str(name)] = merged(declared.get(str(name), {}), _mapping(service), values)
         if isinstance(others := document.get("include"), list):
             names = ", ".join(entry if isinstance(entry, str) else str(_mapping(entry).get("path")) for entry in others)
             remarks.append(Phrase(N_("The file includes other files that were not uploaded: {names}."), names=shortened(names)))
-    if not written:
+    if not declared:
         raise _no_compose_file(documents)
-    if len(written) > SERVICES_AT_MOST:
+    if len(declared) > MAX_SERVICES:
         sentence = N_("The file defines {count:,} services, but a diagram is limited to {most:,} components.")
-        raise Mistake("file", Phrase(sentence, count=len(written), most=SERVICES_AT_MOST), status=413)
-    extending = _Extending(written, remarks, values)
-    found = {name: extending.service(name) for name in written}
-    filling = _Filling(variables, found, values)
-    found = {name: filling.service(service) for name, service in found.items()}
-    if filling.unset:
-        names = ", ".join(map(shortened, sorted(filling.unset)[:10])) + (", …" if len(filling.unset) > 10 else "")
+        raise Mistake("file", Phrase(sentence, count=len(declared), most=MAX_SERVICES), status=413)
+    resolver = _ExtendsResolver(declared, remarks, values)
+    found = {name: resolver.service(name) for name in declared}
+    interpolator = _Interpolator(variables, found, values)
+    found = {name: interpolator.service(service) for name, service in found.items()}
+    if interpolator.unset:
+        names = ", ".join(map(shortened, sorted(interpolator.unset)[:10])) + (", …" if len(interpolator.unset) > 10 else "")
         remarks.append(Phrase(N_("Undefined variables: {names}."), names=names))
     return found
 
@@ -49,13 +49,13 @@ def services(documents: list[dict[str, object]], variables: Mapping[str, str], r
 def merged(base: Service, over: Service, values: Budget) -> Service:
     """Merge `over` into `base` by Compose's rules for multiple files and `extends`."""
     values.take(len(base) + len(over))
-    both = dict(base)
+    result = dict(base)
     for name, value in over.items():
         if name in _MAPPED:
-            both[name] = merged(as_mapping(base.get(name)), as_mapping(value), values)
+            result[name] = merged(as_mapping(base.get(name)), as_mapping(value), values)
         else:
-            both[name] = value if name in _REPLACED or name not in base else _merged_value(base[name], value, values)
-    return both
+            result[name] = value if name in _REPLACED or name not in base else _merged_value(base[name], value, values)
+    return result
 
 
 def _merged_value(base: object, over: object, values: Budget) -> object:
@@ -68,8 +68,8 @@ def _merged_value(base: object, over: object, values: Budget) -> object:
 def as_mapping(value: object) -> dict[str, object]:
     """Convert a list of names or NAME=value strings to the equivalent mapping."""
     if isinstance(value, list):
-        parts = (str(item).partition("=") for item in value if not isinstance(item, (dict, list)))
-        return {name.strip(): text if equals else None for name, equals, text in parts}
+        pairs = (str(item).partition("=") for item in value if not isinstance(item, (dict, list)))
+        return {name.strip(): text if equals else None for name, equals, text in pairs}
     return _mapping(value)
 
 
@@ -77,7 +77,7 @@ def _mapping(value: object) -> dict[str, object]:
     return value if isinstance(value, dict) else {}
 
 
-def _written(document: dict[str, object]) -> dict[str, object]:
+def _declared(document: dict[str, object]) -> dict[str, object]:
     """The services in `document`. Version 1 files have them at the top level."""
     if "services" in document:
         return _mapping(document["services"])
@@ -91,11 +91,11 @@ def _no_compose_file(documents: list[dict[str, object]]) -> Mistake:
     return Mistake("file", N_("This is not a Compose file: it defines no services."))
 
 
-class _Extending:
+class _ExtendsResolver:
     """Resolves `extends`, each service once, and counts every service with all that it inherits."""
 
-    def __init__(self, written: dict[str, Service], remarks: list[Phrase], values: Budget):
-        self.written, self.remarks, self.values = written, remarks, values
+    def __init__(self, declared: dict[str, Service], remarks: list[Phrase], values: Budget):
+        self.declared, self.remarks, self.values = declared, remarks, values
         self.resolved: dict[str, Service] = {}
 
     def service(self, name: str, heirs: tuple[str, ...] = ()) -> Service:
@@ -106,7 +106,7 @@ class _Extending:
         return self.resolved[name]
 
     def _extended(self, name: str, heirs: tuple[str, ...]) -> Service:
-        service, shown = self.written[name], shortened(name)
+        service, shown = self.declared[name], shortened(name)
         field = f"services.{shown}.extends"
         if name in heirs:
             raise Mistake(field, Phrase(N_("{name} extends itself: {names}."), name=shown, names=shortened(" → ".join((*heirs, name)))))
@@ -118,13 +118,13 @@ class _Extending:
             sentence = N_("{name} extends a service in {file}, which was not uploaded.")
             self.remarks.append(Phrase(sentence, name=shown, file=shortened(str(file))))
             return service
-        if base not in self.written:
+        if base not in self.declared:
             raise Mistake(field, Phrase(N_("{name} extends {base}, which is not defined in the file."), name=shown, base=shortened(base)))
         own = {key: value for key, value in service.items() if key != "extends"}
         return merged(self.service(base, (*heirs, name)), own, self.values)
 
 
-class _Filling:
+class _Interpolator:
     """Interpolates variables into service settings. `unset` collects the names of undefined variables."""
 
     def __init__(self, variables: Mapping[str, str], names: Mapping[str, Service], values: Budget):
@@ -146,7 +146,7 @@ class _Filling:
             return {name: self.interpolate(inner) for name, inner in value.items()}
         if isinstance(value, list):
             return [self.interpolate(item) for item in value]
-        return filled(value, self.variables, self.missing, self.values) if isinstance(value, str) else value
+        return interpolated(value, self.variables, self.missing, self.values) if isinstance(value, str) else value
 
     def missing(self, name: str) -> str:
         """The substitute for an undefined variable: CART_ADDR becomes `cart` if that service exists; any other is left as written."""

@@ -9,37 +9,38 @@ _VARIABLE = re.compile(r"\$(?:(?P<dollar>\$)|(?P<bare>[A-Za-z_]\w*)|\{(?P<name>[
 _LITERAL = re.compile(r".[^$}]*", re.S)
 
 
-def filled(text: str, variables: Mapping[str, str], unset: Callable[[str], str], budget: Budget) -> str:
+def interpolated(text: str, variables: Mapping[str, str], unset: Callable[[str], str], budget: Budget) -> str:
     """Substitute variable values or defaults into `text`. `unset` supplies the text for a variable that has neither."""
-    return _filled(text, 0, variables, unset, budget, depth=0)[0] if "$" in text else text
+    return _interpolated(text, 0, variables, unset, budget, depth=0)[0] if "$" in text else text
 
 
-def _filled(text: str, at: int, variables: Mapping[str, str], unset: Callable[[str], str], budget: Budget, depth: int) -> tuple[str, int]:
+def _interpolated(text: str, at: int, variables: Mapping[str, str], unset: Callable[[str], str], budget: Budget, depth: int) -> tuple[str,
+                                                                                                                                      int]:
     """Interpolate from `at` to the end of the text or, inside a variable, to its closing brace. Returns the result and the end position."""
     if depth > MAX_DEPTH:
         raise too_deep()
-    parts: list[str] = []
+    pieces: list[str] = []
     while found := _VARIABLE.match(text, at) or _LITERAL.match(text, at):
         if depth and text[at] == "}":
-            return "".join(parts), at + 1
+            return "".join(pieces), at + 1
         at = found.end()
         budget.take(1)
         if found.re is _LITERAL or found["dollar"]:
-            parts.append(found[0] if found.re is _LITERAL else "$")
+            pieces.append(found[0] if found.re is _LITERAL else "$")
             continue
-        other = ""
+        alternative = ""
         if found["name"]:
-            other, at = _filled(text, at, variables, unset, budget, depth + 1)
-        parts.append(_value(found["bare"] or found["name"], found["how"] or "", other, variables, unset))
-        budget.take(0, len(parts[-1]))
-    return "".join(parts), at
+            alternative, at = _interpolated(text, at, variables, unset, budget, depth + 1)
+        pieces.append(_value(found["bare"] or found["name"], found["how"] or "", alternative, variables, unset))
+        budget.take(0, len(pieces[-1]))
+    return "".join(pieces), at
 
 
-def _value(name: str, how: str, other: str, variables: Mapping[str, str], unset: Callable[[str], str]) -> str:
+def _value(name: str, modifier: str, alternative: str, variables: Mapping[str, str], unset: Callable[[str], str]) -> str:
     value = variables.get(name)
-    there = bool(value) if how.startswith(":") else value is not None
-    if how.endswith("+"):
-        return other if there else ""
-    if how.endswith("-"):
-        return value if there and value is not None else other
+    is_set = bool(value) if modifier.startswith(":") else value is not None
+    if modifier.endswith("+"):
+        return alternative if is_set else ""
+    if modifier.endswith("-"):
+        return value if is_set and value is not None else alternative
     return value if value is not None else unset(name)

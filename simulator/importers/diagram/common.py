@@ -10,14 +10,14 @@ from typing import TypedDict
 from simulator.engine.clock import MS, S
 
 Json = dict[str, object]
-Said = tuple[str, Mapping[str, object]]
+Sentence = tuple[str, Mapping[str, object]]
 """The key of a sentence template, and the values of its placeholders."""
 
 LANGUAGES = {"en": " ", "zh-hans": ""}
 """The separator between sentences in each language."""
 
-NAME_LENGTH, ASKS_AT_MOST = 31, 20
-_NAMED_AT_MOST = 5
+NAME_LENGTH, MAX_REQUEST_TYPES = 31, 20
+_MAX_LISTED = 5
 _QUOTED_LENGTH = 200
 
 
@@ -53,40 +53,40 @@ class ImportedScenario(TypedDict):
 class Names:
     """Allocates unique names."""
 
-    def __init__(self, *taken: str, at_most: int = NAME_LENGTH):
-        self._taken, self._at_most = set(taken), at_most
+    def __init__(self, *taken: str, limit: int = NAME_LENGTH):
+        self._taken, self._limit = set(taken), limit
         self._numbers: dict[str, int] = {}
 
-    def part(self, name: str) -> str:
+    def component(self, name: str) -> str:
         """A unique, valid component name derived from `name`: lower-case letters, digits and underscores."""
         plain = re.sub(r"[^a-z0-9]+", "_", name.lower()).strip("_")
         return self.new(plain if plain[:1].isalpha() else f"part_{plain}".rstrip("_"))
 
     def new(self, name: str) -> str:
         """`name`, truncated if too long and with a numeric suffix if already taken."""
-        found = stem = name[:self._at_most]
+        found = stem = name[:self._limit]
         number = self._numbers.get(stem, 1)
         while found in self._taken:
             number += 1
-            found = f"{name[:self._at_most - len(str(number)) - 1]}_{number}"
+            found = f"{name[:self._limit - len(str(number)) - 1]}_{number}"
         self._taken.add(found)
         self._numbers[stem] = number
         return found
 
 
-def clients(asks: Sequence[tuple[str, str, float]], rate_per_s: float) -> list[Clients]:
+def clients(requests: Sequence[tuple[str, str, float]], rate_per_s: float) -> list[Clients]:
     """Client components that send `rate_per_s` requests in total.
 
     `requests` holds (component, endpoint, weight). One client component has at most MAX_REQUEST_TYPES request types.
     """
-    whole = sum(share for _part, _endpoint, share in asks)
+    total = sum(share for _part, _endpoint, share in requests)
     found: list[Clients] = []
-    for first in range(0, len(asks), ASKS_AT_MOST):
-        mine = asks[first:first + ASKS_AT_MOST]
-        rate = max(0.001, rate_per_s * sum(share for _part, _endpoint, share in mine) / whole)
+    for first in range(0, len(requests), MAX_REQUEST_TYPES):
+        batch = requests[first:first + MAX_REQUEST_TYPES]
+        rate = max(0.001, rate_per_s * sum(share for _part, _endpoint, share in batch) / total)
         found.append({"kind": "clients", "name": f"clients_{len(found) + 1}" if found else "clients",
                       "arrivals": {"law": "poisson", "rate_per_s": rounded(rate)},
-                      "asks": [{"part": part, "endpoint": endpoint, "share": rounded(share / whole)} for part, endpoint, share in mine]})
+                      "asks": [{"part": part, "endpoint": endpoint, "share": rounded(share / total)} for part, endpoint, share in batch]})
     return found
 
 
@@ -100,7 +100,7 @@ def rounded(number: float, digits: int = 6) -> float:
     return float(f"{number:.{digits}g}")
 
 
-def spoken(time_ns: float) -> str:
+def format_duration(time_ns: float) -> str:
     """A human-readable duration: 12.3 ms, 44 s."""
     return f"{rounded(time_ns / S, 3):,.10g} s" if time_ns >= S else f"{rounded(time_ns / MS, 3):.10g} ms"
 
@@ -116,17 +116,17 @@ def shortened(text: str) -> str:
     return text if len(text) <= _QUOTED_LENGTH else f"{text[:_QUOTED_LENGTH]}…"
 
 
-def listed(names: Iterable[str]) -> str:
+def name_list(names: Iterable[str]) -> str:
     """The first few names, followed by an ellipsis if there are more."""
     found = list(names)
-    return ", ".join(map(shortened, found[:_NAMED_AT_MOST])) + (", …" if len(found) > _NAMED_AT_MOST else "")
+    return ", ".join(map(shortened, found[:_MAX_LISTED])) + (", …" if len(found) > _MAX_LISTED else "")
 
 
-def told(file: Path, said: Iterable[Said]) -> dict[str, str]:
+def localized(file: Path, sentences: Iterable[Sentence]) -> dict[str, str]:
     """Render and join the sentences in each language. `file` holds the templates by key."""
-    chosen = list(said)
-    return {language: between.join(_sentences(file)[key][language].format(**values) for key, values in chosen)
-            for language, between in LANGUAGES.items()}
+    chosen = list(sentences)
+    return {language: separator.join(_sentences(file)[key][language].format(**values) for key, values in chosen)
+            for language, separator in LANGUAGES.items()}
 
 
 @cache

@@ -3,9 +3,9 @@
 import re
 from typing import Literal
 
-PartKind = Literal["service", "store", "cache", "queue", "proxy"]
+ComponentKind = Literal["service", "store", "cache", "queue", "proxy"]
 
-_PROGRAMS: dict[PartKind, str] = {
+_PROGRAMS: dict[ComponentKind, str] = {
     "store": """
         arangodb azurite cassandra chroma clickhouse cockroach cockroachdb consul cosmosdb couch couchbase couchdb db2 dgraph
         dynamodb elasticsearch etcd firebird foundationdb h2 hbase influxdb mariadb meilisearch milvus minio mongo mongodb mssql
@@ -20,7 +20,7 @@ _PROGRAMS: dict[PartKind, str] = {
         apache apisix caddy envoy haproxy httpd kong krakend linkerd mcrouter mysqlrouter nginx openresty pgbouncer pgpool proxysql traefik
         twemproxy tyk zuul""",
 }
-_KINDS: dict[str, PartKind] = {name: kind for kind, names in _PROGRAMS.items() for name in names.split()}
+_KINDS: dict[str, ComponentKind] = {name: kind for kind, names in _PROGRAMS.items() for name in names.split()}
 _TOOLS = re.compile(
     r"\b(?:exporter|g?ui|web|express|commander|admin|console|connect|rest|manager|backup|cli|insight|init|setup|schema|seed|client)\b")
 """Words that mark a tool for a database rather than the database itself, as in redis-commander."""
@@ -33,7 +33,7 @@ def _untagged(image: str) -> str:
     return name if colon < 0 else name[:colon]
 
 
-def kind_of(image: str, built: bool = False) -> PartKind:
+def kind_of(image: str, built: bool = False) -> ComponentKind:
     """The kind of an image such as "bitnami/postgresql:16", "redis" or "${VALKEY_IMAGE}". Unknown images are services.
 
     If the image is `built` locally, only its first word counts: "postgres-with-words" is a database, but "reader-for-kafka" is not a
@@ -46,21 +46,21 @@ def kind_of(image: str, built: bool = False) -> PartKind:
     return next((_KINDS[word] for word in (words[:1] if built else words) if word in _KINDS), "service")
 
 
-_ENDINGS: dict[str, PartKind] = {
+_ENDINGS: dict[str, ComponentKind] = {
     "db": "store", "database": "store", "cache": "cache", "queue": "queue", "broker": "queue",
     "proxy": "proxy", "lb": "proxy", "ingress": "proxy"}
 
-_WATCHING = re.compile(
+_MONITORING = re.compile(
     r"(?<![a-z])(?:jaeger\w*|zipkin|otel|opentelemetry|prometheus|grafana|loki|tempo|kibana|fluent\w*|filebeat|cadvisor|alertmanager|adminer"
     r"|pgadmin\d?|phpmyadmin|portainer|dozzle|exporter|collector|commander|redisinsight|mongo-express|kafka-ui|all-in-one)(?![a-z])")
 
 
-def watches(image: str) -> bool:
+def is_monitoring(image: str) -> bool:
     """Whether the image is a monitoring or admin tool, which is off the request path."""
-    return _WATCHING.search(image.lower().rsplit("/", 1)[-1].replace("_", "-")) is not None
+    return _MONITORING.search(image.lower().rsplit("/", 1)[-1].replace("_", "-")) is not None
 
 
-def kind_by_name(name: str) -> PartKind:
+def kind_by_name(name: str) -> ComponentKind:
     """The kind of a component whose image is uninformative: "redis", "orders-db" or "frontend-proxy". A "kafka-consumer" is a service."""
     words = re.findall(r"[a-z]+", name.lower())
     if len(words) == 1 and words[0] in _KINDS:

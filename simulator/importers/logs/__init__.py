@@ -4,7 +4,7 @@ from typing import BinaryIO
 
 from simulator.engine.words import N_
 from simulator.scenarios.mistake import Mistake, Phrase
-from simulator.importers.logs.functions import functions_scenario, tells_functions
+from simulator.importers.logs.functions import functions_scenario, is_function_log
 from simulator.importers.logs.lines import Limits
 from simulator.importers.logs.mapping import Mapping, parse_mapping
 from simulator.importers.logs.preview import Preview, columns_of, figures, first_rows
@@ -42,7 +42,7 @@ def read(file: BinaryIO, filename: str, mapping: Mapping | dict | None = None, l
 
 def replay(recording: Recording, servers: int | None = None) -> dict:
     """The Scenario that suits `recording` best: calls of functions start environments, all others go to `servers` servers."""
-    return functions_scenario(recording) if tells_functions(recording) else scenario(recording, servers)
+    return functions_scenario(recording) if is_function_log(recording) else scenario(recording, servers)
 
 
 def today(servers: int | None) -> int | None:

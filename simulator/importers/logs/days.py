@@ -25,34 +25,34 @@ class DayOrder:
     Ambiguous dates are parsed month first until the order is known; `corrected` fixes them afterwards.
     """
 
-    def __init__(self, told: str | None = None):
-        self.told = told
+    def __init__(self, given: str | None = None):
+        self.given = given
         self._seen: dict[str, str] = {}
-        self._unclear = ""
+        self._ambiguous = ""
 
     def day(self, first: int, second: int, year: int, text: str) -> date:
         """The date for two numbers and a year."""
-        order = self.told
+        order = self.given
         if order is None and (first > 12 or second > 12):
             order = "dmy" if first > 12 else "mdy"
             self._seen.setdefault(order, text)
         elif order is None and first != second:
-            self._unclear = self._unclear or text
+            self._ambiguous = self._ambiguous or text
         month, day = (second, first) if order == "dmy" else (first, second)
         return date(year, month, day)
 
-    def settled(self, times_ns: NDArray[np.int64]) -> NDArray[np.int64]:
+    def corrected(self, times_ns: NDArray[np.int64]) -> NDArray[np.int64]:
         """The parsed times in the final field order. Raises Mistake if the file is ambiguous or uses both orders."""
-        if len(self._seen) > 1 or (self._unclear and not self._seen):
-            example = self._unclear if not self._seen else " / ".join(self._seen.values())
+        if len(self._seen) > 1 or (self._ambiguous and not self._seen):
+            example = self._ambiguous if not self._seen else " / ".join(self._seen.values())
             raise Mistake("mapping.time_unit", Phrase(
                 N_('The date "{text}" is ambiguous: does the day or the month come first?'), text=example[:80]))
-        if not self._unclear or "mdy" in self._seen:
+        if not self._ambiguous or "mdy" in self._seen:
             return times_ns
         days, of_day = np.unique(times_ns // _DAY_NS, return_inverse=True)
-        moves = [_swapped(int(day)) - int(day) for day in days]
-        settled: NDArray[np.int64] = times_ns + np.array(moves, np.int64)[of_day] * _DAY_NS
-        return settled
+        shifts = [_swapped(int(day)) - int(day) for day in days]
+        corrected: NDArray[np.int64] = times_ns + np.array(shifts, np.int64)[of_day] * _DAY_NS
+        return corrected
 
 
 def day_of(text: str, order: DayOrder, whole: str) -> int:

@@ -9,22 +9,22 @@ from simulator.engine.draws import bits
 from simulator.scenarios.recordings.columns import Column, slices
 from simulator.scenarios.recordings.requests import UNKNOWN
 
-MOST = 48
+MAX_ENDPOINTS = 48
 """The number of distinct endpoints that are kept. All others become OTHER."""
 
 OTHER = "other"
 _FACTORS = bits(0, 0, 1 << 16)
-_MOST_MET = 10_000
-_REMEMBERED = 100_000
+_MAX_TRACKED = 10_000
+_CACHE_SIZE = 100_000
 
 _PROTOCOL = re.compile(r" +HTTP/[\d.]+$", re.M)
 _METHOD = re.compile(r"^[A-Z]{3,10} +", re.M)
 _HOST = re.compile(r"(?:^|(?<= ))https?://[^/\s?]*", re.M)
 _QUERY = re.compile(r"[?#;][^\n]*$", re.M)
 _END = r"(?=[/=:|,._\s-]|$)"
-_STEP = re.compile(  # a whole path segment: number, UUID, hex or long token
+_SEGMENT = re.compile(  # a whole path segment: number, UUID, hex or long token
     rf"/(?:\d++|[0-9a-fA-F]{{8}}-[0-9a-fA-F]{{4}}-[0-9a-fA-F-]{{22}}|[0-9a-fA-F]{{8,}}+|(?=[^/\s\d]*\d)[\w%~+-]{{20,}}+){_END}", re.M)
-_PART = re.compile(rf"[0-9a-fA-F](?<=[=:|,._-].)(?:[0-9a-fA-F]{{7,}}+|(?<=\d)\d\d++){_END}", re.M)
+_SEGMENT_PART = re.compile(rf"[0-9a-fA-F](?<=[=:|,._-].)(?:[0-9a-fA-F]{{7,}}+|(?<=\d)\d\d++){_END}", re.M)
 """Part of a path segment: item-12345, app.3f2a9c01.js. Matching the first character before the lookbehind is faster."""
 
 
@@ -37,37 +37,37 @@ class Endpoints:
 
     def columns(self, requests: Sequence[str]) -> tuple[Column, Column]:
         """The endpoint number and the key of each request line, such as "GET /a/7?b=1 HTTP/1.1". Method and protocol are optional."""
-        places = {request: place for place, request in enumerate(dict.fromkeys(requests))}
-        targets = _tidy(list(places))
+        indices = {request: index for index, request in enumerate(dict.fromkeys(requests))}
+        targets = _tidy(list(indices))
         paths = _QUERY.sub("", targets).split("\n")
-        if len(self._seen) > _REMEMBERED:
+        if len(self._seen) > _CACHE_SIZE:
             self._seen.clear()
         fresh = [path for path in dict.fromkeys(paths) if path not in self._seen]
         folded = without_ids("\n".join(fresh)).split("\n")
         self._seen.update(zip(fresh, map(self._numbers.__getitem__, folded), strict=False))
-        place = np.fromiter(map(places.__getitem__, requests), np.int64, len(requests))
+        index = np.fromiter(map(indices.__getitem__, requests), np.int64, len(requests))
         endpoints = np.fromiter(map(self._seen.__getitem__, paths), np.int32, len(paths))
-        return endpoints[place], _keys(_METHOD.sub("", targets))[place]
+        return endpoints[index], _keys(_METHOD.sub("", targets))[index]
 
-    def settle(self, numbers: Column) -> list[str]:
+    def finalize(self, numbers: Column) -> list[str]:
         """The most requested endpoints in descending order. Rewrites `numbers` in place to indices into that list."""
         counts = np.zeros(len(self._numbers) + 1, np.int64)  # the last entry counts UNKNOWN (-1)
-        for some in slices(numbers):
-            counts += np.bincount(some + 1, minlength=len(counts))[[*range(1, len(counts)), 0]]
-        order = np.argsort(-counts[:-1], kind="stable")[:MOST]
-        names, kept = list(self._numbers), [int(number) for number in order if counts[number]]
-        places = np.full(len(counts), len(kept), np.int32)
-        places[kept] = np.arange(len(kept))
-        for some in slices(numbers):
-            some[:] = places[some]
-        return [_shown(names[number]) for number in kept] + [OTHER] * (int(counts[kept].sum()) < len(numbers))
+        for chunk in slices(numbers):
+            counts += np.bincount(chunk + 1, minlength=len(counts))[[*range(1, len(counts)), 0]]
+        order = np.argsort(-counts[:-1], kind="stable")[:MAX_ENDPOINTS]
+        names, top = list(self._numbers), [int(number) for number in order if counts[number]]
+        indices = np.full(len(counts), len(top), np.int32)
+        indices[top] = np.arange(len(top))
+        for chunk in slices(numbers):
+            chunk[:] = indices[chunk]
+        return [_printable(names[number]) for number in top] + [OTHER] * (int(counts[top].sum()) < len(numbers))
 
 
 class _Numbers(dict[str, int]):
     """Numbers strings in order of first appearance; UNKNOWN once the table is full."""
 
     def __missing__(self, text: str) -> int:
-        if len(self) >= _MOST_MET:
+        if len(self) >= _MAX_TRACKED:
             return UNKNOWN
         number = self[text] = len(self)
         return number
@@ -75,22 +75,22 @@ class _Numbers(dict[str, int]):
 
 def without_ids(paths: str) -> str:
     """Replace each ID in newline-separated `paths` with {id}."""
-    return _PART.sub("{id}", _STEP.sub("/{id}", paths))
+    return _SEGMENT_PART.sub("{id}", _SEGMENT.sub("/{id}", paths))
 
 
 def keys(texts: Sequence[str]) -> Column:
     """A hash of each text."""
-    places = {text: place for place, text in enumerate(dict.fromkeys(texts))}
-    return _keys(_lines(list(places)))[np.fromiter(map(places.__getitem__, texts), np.int64, len(texts))]
+    indices = {text: index for index, text in enumerate(dict.fromkeys(texts))}
+    return _keys(_lines(list(indices)))[np.fromiter(map(indices.__getitem__, texts), np.int64, len(texts))]
 
 
 def _keys(lines: str) -> Column:
     """A non-negative hash of each line: the sum of its bytes, each multiplied by a factor that depends on its position."""
-    letters = np.frombuffer(f"{lines}\n".encode("utf-8", "replace"), np.uint8)
-    after = np.flatnonzero(letters == ord("\n")) + 1
+    characters = np.frombuffer(f"{lines}\n".encode("utf-8", "replace"), np.uint8)
+    after = np.flatnonzero(characters == ord("\n")) + 1
     starts = np.concatenate(([0], after[:-1]))
-    places = np.arange(len(letters)) - np.repeat(starts, after - starts)
-    sums = np.add.reduceat(letters * _FACTORS[places % len(_FACTORS)], starts)
+    indices = np.arange(len(characters)) - np.repeat(starts, after - starts)
+    sums = np.add.reduceat(characters * _FACTORS[indices % len(_FACTORS)], starts)
     return ((sums ^ (sums >> np.uint64(32))) >> np.uint64(1)).astype(np.int64)
 
 
@@ -108,6 +108,6 @@ def _tidy(requests: list[str]) -> str:
     return _HOST.sub("", lines) if "://" in lines else lines
 
 
-def _shown(name: str) -> str:
+def _printable(name: str) -> str:
     """`name` truncated and without unprintable characters."""
-    return "".join(letter for letter in name if letter.isprintable())[:200].strip() or "-"
+    return "".join(character for character in name if character.isprintable())[:200].strip() or "-"

@@ -8,7 +8,7 @@ from itertools import chain
 from xml.parsers import expat
 
 from simulator.engine.words import N_
-from simulator.importers.logs.json_arrays import holds_list, line_of, listed
+from simulator.importers.logs.json_arrays import array_lines, line_of, wraps_array
 from simulator.importers.logs.json_lines import DECODER, object_in
 from simulator.scenarios.mistake import Mistake, Phrase
 
@@ -30,8 +30,8 @@ def opened(pieces: Iterator[str]) -> Iterator[str]:
 def _envelope(text: str) -> Callable[[Iterator[str]], Iterator[str]] | None:
     if re.match(r"<\?xml|<testResults", text):
         return _jmeter
-    if holds_list(re.sub(r"^(?://|#|```)[^\n]*\n\s*", "", text)):
-        return listed
+    if wraps_array(re.sub(r"^(?://|#|```)[^\n]*\n\s*", "", text)):
+        return array_lines
     line = next((line for line in text.split("\n", _FIRST)[:_FIRST] if line.startswith("{")), "")
     value = object_in(line) or {}
     if isinstance(value.get("log"), str) and "stream" in value:
@@ -39,7 +39,7 @@ def _envelope(text: str) -> Callable[[Iterator[str]], Iterator[str]] | None:
     if isinstance(value.get("_source"), dict):
         return partial(_each, lambda value: line_of(value) + "\n")
     if re.match(r"\[\s*\{", text) and re.match(r'[^{}]*"_source"', text[text.index("{") + 1:]):
-        return listed
+        return array_lines
     return _json_values if re.match(r"\[\s*(\{|$)", text) or _begins_json(text) else None
 
 
@@ -104,8 +104,8 @@ def _jmeter(pieces: Iterator[str]) -> Iterator[str]:
     for piece in pieces:
         try:
             parser.Parse(piece, False)  # never finalised: an aborted test leaves no closing tag
-        except expat.ExpatError as wrong:
-            raise Mistake("file", Phrase(N_("Invalid XML at line {line}."), line=wrong.lineno)) from None
+        except expat.ExpatError as error:
+            raise Mistake("file", Phrase(N_("Invalid XML at line {line}."), line=error.lineno)) from None
         if lines:
             yield "\n".join(lines) + "\n"
             lines.clear()

@@ -11,7 +11,7 @@ from simulator.engine.words import N_
 from simulator.importers.logs.vocabulary import FUNCTION, plain
 from simulator.scenarios.recordings.recording import Recording
 
-AFTERWARDS_S = 1200
+DRAIN_S = 1200
 """The run continues this long after the last invocation ends, so that every fixed keep-alive has expired."""
 
 POLICIES: dict[str, tuple[str, dict[str, float | bool]]] = {
@@ -24,10 +24,10 @@ POLICIES: dict[str, tuple[str, dict[str, float | bool]]] = {
 """Keep-alive policies by key: the title and the options of the function component."""
 
 
-def tells_functions(recording: Recording) -> bool:
+def is_function_log(recording: Recording) -> bool:
     """Whether the log records function invocations."""
     mapping = recording.reading.mapping if recording.reading else {}
-    return bool(re.search(FUNCTION, plain(mapping.get("key") or "")))
+    return bool(re.search(FUNCTION, plain(str(mapping.get("key") or ""))))
 
 
 def functions_scenario(recording: Recording) -> dict[str, Any]:
@@ -38,17 +38,17 @@ def functions_scenario(recording: Recording) -> dict[str, Any]:
     for part in ("title", "text"):
         document[part] = {language: text.format(**values) for language, text in document[part].items()}
     last_ns = recording.span_ns if recording.demand_ns is None else int((recording.arrival_ns + recording.demand_ns).max())
-    document["duration_s"] = min(last_ns // S + 1 + AFTERWARDS_S, MAX_NS // S)
+    document["duration_s"] = min(last_ns // S + 1 + DRAIN_S, MAX_NS // S)
     clients, function = document["config"]["parts"]
     clients["arrivals"]["recording"] = recording.key
     if recording.demand_ns is None:
         function["steps"][0]["time"] = {"law": "exponential", "mean_ms": 1000.0}
     for lane in document["compare"]:
-        lane["config"] = under(document, lane.pop("policy"))
+        lane["config"] = policy_config(document, lane.pop("policy"))
     return document
 
 
-def under(document: dict[str, Any], policy: str) -> dict[str, object]:
+def policy_config(document: dict[str, Any], policy: str) -> dict[str, object]:
     """The config override for one of POLICIES."""
     clients, function = document["config"]["parts"]
     return {"parts": [clients, function | POLICIES[policy][1]]}

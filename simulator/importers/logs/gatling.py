@@ -8,10 +8,13 @@ from simulator.engine.words import N_
 from simulator.scenarios.mistake import Mistake
 
 _RUN = re.compile(rb"\0\0\0\0[\5-\x20]\d+\.\d+\.")  # a record of type 0, then the length-prefixed version
-_REQUEST, _USER, _GROUP, _ERROR = 1, 2, 3, 4
+_REQUEST = 1
+_USER = 2
+_GROUP = 3
+_ERROR = 4
 
 
-class _CutOffError(Exception):
+class _IncompleteRecordError(Exception):
     """The record continues in the next chunk."""
 
 
@@ -29,7 +32,7 @@ def as_text(chunks: Iterator[bytes]) -> Iterator[str]:
         while True:
             try:
                 line = records.request() if begun else records.run()
-            except _CutOffError:
+            except _IncompleteRecordError:
                 break
             begun = True
             lines.append(line)
@@ -40,7 +43,7 @@ class _Records:
     """Decodes big-endian records. A string is sent once with an index; later occurrences are the negated index."""
 
     def __init__(self) -> None:
-        self._data, self._at, self._began_ms = b"", 0, 0
+        self._data, self._at, self._start_ms = b"", 0, 0
         self._texts: dict[int, str] = {}
 
     def add(self, chunk: bytes) -> None:
@@ -53,23 +56,23 @@ class _Records:
         try:
             self._number("b")
             version, name = self._text(), self._text()
-            self._began_ms = self._number("q")
+            self._start_ms = self._number("q")
             about = self._text()
             for _scenario in range(self._number("i")):
                 self._text()
             for _assertion in range(self._number("i")):
                 self._bytes(self._number("i"))
-        except _CutOffError:
+        except _IncompleteRecordError:
             self._at = at
             raise
-        return "\t".join(("RUN", name, "", str(self._began_ms), about, version)) + "\n"
+        return "\t".join(("RUN", name, "", str(self._start_ms), about, version)) + "\n"
 
     def request(self) -> str:
         """Read the next record. Returns a line for a request and "" for any other type."""
         at = self._at
         try:
             return self._record(self._number("b"))
-        except _CutOffError:
+        except _IncompleteRecordError:
             self._at = at
             raise
 
@@ -77,24 +80,24 @@ class _Records:
         if kind == _USER:
             self._bytes(9)
         elif kind == _ERROR:
-            self._known_text()
+            self._cached_text()
             self._bytes(4)
         elif kind == _GROUP:
             self._groups()
             self._bytes(13)
         elif kind == _REQUEST:
-            groups, name = self._groups(), self._known_text()
-            start, end = self._number("i") + self._began_ms, self._number("i") + self._began_ms
-            passed, message = self._number("b"), self._known_text()
+            groups, name = self._groups(), self._cached_text()
+            start, end = self._number("i") + self._start_ms, self._number("i") + self._start_ms
+            passed, message = self._number("b"), self._cached_text()
             return f"REQUEST\t{groups}\t{name}\t{start}\t{end}\t{'OK' if passed else 'KO'}\t{message}\n"
         else:
             raise Mistake("file", N_("This Gatling binary log is corrupt or comes from an unsupported version."))
         return ""
 
     def _groups(self) -> str:
-        return ",".join(self._known_text() for _group in range(self._number("i")))
+        return ",".join(self._cached_text() for _group in range(self._number("i")))
 
-    def _known_text(self) -> str:
+    def _cached_text(self) -> str:
         number = self._number("i")
         if number >= 0:
             self._texts[number] = re.sub(r"\s", " ", self._text())
@@ -104,8 +107,8 @@ class _Records:
         length = self._number("i")
         if length <= 0:
             return ""
-        letters = self._bytes(length)
-        return letters.decode("utf-16-le" if self._number("b") else "latin-1", "replace")
+        characters = self._bytes(length)
+        return characters.decode("utf-16-le" if self._number("b") else "latin-1", "replace")
 
     def _number(self, kind: str) -> int:
         value: int = struct.unpack(f">{kind}", self._bytes(struct.calcsize(kind)))[0]
@@ -114,6 +117,6 @@ class _Records:
     def _bytes(self, count: int) -> bytes:
         found = self._data[self._at:self._at + max(count, 0)]
         if len(found) < count:
-            raise _CutOffError
+            raise _IncompleteRecordError
         self._at += len(found)
         return found

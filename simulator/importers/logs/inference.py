@@ -19,8 +19,9 @@ _METHOD = re.compile(r"GET|HEAD|POST|PUT|DELETE|PATCH|OPTIONS|CONNECT|TRACE")
 _NUMBER = re.compile(r"\d+(\.\d+)?(, \d+(\.\d+)?)*(ns|us|µs|ms|s)?")
 _EXACT = re.compile(r"\d+\.\d+(, .*)?|.*s")
 _SECONDS = re.compile(r"\d{1,2}\.\d+(, .*)?|\d+\.\d{3}(, .*)?|.*s")
-_WHOLE = re.compile(r"rt|t|(req|request|resp|response|total)_time(_\w+)?|duration(_\w+)?|elapsed(_\w+)?|took(_\w+)?|latency(_\w+)?", re.I)
-_BEHIND = re.compile(r"urt|(upstream|ups|backend)(_response)?_?(rt|time)(_\w+)?", re.I)
+_TOTAL_TIME = re.compile(r"rt|t|(req|request|resp|response|total)_time(_\w+)?|duration(_\w+)?|elapsed(_\w+)?|took(_\w+)?|latency(_\w+)?",
+                         re.I)
+_UPSTREAM_TIME = re.compile(r"urt|(upstream|ups|backend)(_response)?_?(rt|time)(_\w+)?", re.I)
 _AGENT = re.compile(r"[\w.-]+/\d|\w+ \w")
 _PORTS = {"80", "443", "8080", "8443"}
 _CLOSING = {"[": "]", '"': '"', "": ""}
@@ -37,8 +38,8 @@ class Token:
 
     def all(self, test: Callable[[str], object]) -> bool:
         """Whether at least 90 % of the non-empty values pass `test`."""
-        there = [value for value in self.values if value not in ("-", "")]
-        return bool(there) and sum(bool(test(value)) for value in there) >= 0.9 * len(there)
+        present = [value for value in self.values if value not in ("-", "")]
+        return bool(present) and sum(bool(test(value)) for value in present) >= 0.9 * len(present)
 
     def numbers(self) -> list[float]:
         """The values as numbers; 0 for non-numeric ones."""
@@ -81,14 +82,14 @@ def inferred(head: Sequence[str]) -> dict[str, object] | None:
 
 def _tokens(head: Sequence[str]) -> list[Token]:
     """The fields of the most common line shape."""
-    cut = [[(found[1] or "", found[2]) for found in _TOKEN.finditer(line)] for line in head if line.strip()]
-    shapes = [tuple((key, text[0] if text[0] in '["' else "") for key, text in line) for line in cut]
+    fields = [[(found[1] or "", found[2]) for found in _TOKEN.finditer(line)] for line in head if line.strip()]
+    shapes = [tuple((key, text[0] if text[0] in '["' else "") for key, text in line) for line in fields]
     if not shapes:
         return []
-    usual = Counter(shapes).most_common(1)[0][0]
-    own = [line for line, shape in zip(cut, shapes, strict=True) if shape == usual]
-    return [Token(key, opening, [line[at][1][1:-1] if opening else line[at][1] for line in own],
-                  re.sub(r"\W", "_", key) or f"value_{at + 1}") for at, (key, opening) in enumerate(usual)]
+    common = Counter(shapes).most_common(1)[0][0]
+    matching = [line for line, shape in zip(fields, shapes, strict=True) if shape == common]
+    return [Token(key, opening, [line[at][1][1:-1] if opening else line[at][1] for line in matching],
+                  re.sub(r"\W", "_", key) or f"value_{at + 1}") for at, (key, opening) in enumerate(common)]
 
 
 def _first(tokens: list[Token], test: Callable[[Token], bool]) -> int | None:
@@ -118,20 +119,20 @@ def _name_texts(rest: list[Token]) -> None:
 def _durations(rest: list[Token]) -> dict[str, object]:
     """Find the durations: by key; else as fractional seconds or values with a unit; else as integers."""
     numbers = [token for token in rest if token.all(_NUMBER.fullmatch)]
-    whole = [token for token in numbers if _WHOLE.fullmatch(token.key)]
-    behind = [token for token in numbers if _BEHIND.fullmatch(token.key)]
-    if not whole and not behind:
+    total = [token for token in numbers if _TOTAL_TIME.fullmatch(token.key)]
+    upstream = [token for token in numbers if _UPSTREAM_TIME.fullmatch(token.key)]
+    if not total and not upstream:
         exact = [token for token in numbers if not token.key and token.all(_EXACT.fullmatch)]
         complete = [token for token in exact if "-" not in token.values]  # the total request time is never missing
-        whole = sorted(complete, key=lambda token: -sum(token.numbers()))[:1]
-        behind = [token for token in exact if token not in whole][:1]
-    if not whole and not behind:
-        return _whole_numbers([token for token in numbers if not token.key and not token.opening])
+        total = sorted(complete, key=lambda token: -sum(token.numbers()))[:1]
+        upstream = [token for token in exact if token not in total][:1]
+    if not total and not upstream:
+        return _integer_durations([token for token in numbers if not token.key and not token.opening])
     found: dict[str, object] = {}
-    for token, name, role in [*((token, "upstream_response_time", "upstream") for token in behind[:1]),
-                              *((token, "request_time", "duration") for token in whole[:1])]:
+    for token, name, role in [*((token, "upstream_response_time", "upstream") for token in upstream[:1]),
+                              *((token, "request_time", "duration") for token in total[:1])]:
         token.name, found[role] = name, f"${name}"
-    first = (whole or behind)[0]
+    first = (total or upstream)[0]
     following = rest[rest.index(first) + 1:][:1]
     unit = next((unit for unit in UNIT_SECONDS if following and following[0].all(unit.__eq__)), unit_of(f"x_{first.key}"))
     if not unit and first.all(_SECONDS.fullmatch):
@@ -139,7 +140,7 @@ def _durations(rest: list[Token]) -> dict[str, object]:
     return {"duration": found.get("upstream")} | found | ({"duration_factor": UNIT_SECONDS[unit]} if unit else {})
 
 
-def _whole_numbers(numbers: list[Token]) -> dict[str, object]:
+def _integer_durations(numbers: list[Token]) -> dict[str, object]:
     """Find Apache's %D (µs) and %T (s) after the body size. More or other integers may be the byte counts %I and %O."""
     body, rest = numbers[:1], [token for token in numbers[1:] if not set(token.values) <= _PORTS]
     if not body or not 1 <= len(rest) <= 2:

@@ -11,26 +11,26 @@ from simulator.scenarios.mistake import Mistake
 
 _LIST = re.compile(r'(?:^\s*|"(?:entries|hits|events|logs|requests|records|results|items|data|rows)"\s*:\s*)\[(?=\s*\{)')
 _LONGEST = 64 << 20  # characters per request: a HAR file contains whole responses
-_CUT = 2000
-_DEEP = 6
+_MAX_STRING_LENGTH = 2000
+_MAX_DEPTH = 6
 _MESSAGES = ("message", "log")
 _LOGGED = re.compile(r'\s*\{"|.*"[A-Z]{3,10} \S+ HTTP/|.*\[GIN\] ')
 """A message that is itself a log line."""
 
 
-def holds_list(text: str) -> bool:
+def wraps_array(text: str) -> bool:
     """Whether `text` starts a single object that wraps an array of objects, as opposed to JSON Lines."""
     return text.startswith("{") and _LIST.search(text) is not None and re.search(r"\}[ \t]*+\n\s*+\{", text) is None
 
 
-def listed(pieces: Iterator[str]) -> Iterator[str]:
+def array_lines(pieces: Iterator[str]) -> Iterator[str]:
     """One line per object of the array."""
-    rest, enough, begun = "", 0, False
+    rest, retry_size, begun = "", 0, False
     for piece in chain(pieces, [""]):
         rest += piece
         if not begun and (found := _LIST.search(rest)):
             rest, begun = rest[found.end():], True
-        if piece and len(rest) < enough:
+        if piece and len(rest) < retry_size:
             continue
         lines, at = [], 0
         while start := re.compile(r"[\s,]*(?=\{)").match(rest, at):
@@ -46,9 +46,10 @@ def listed(pieces: Iterator[str]) -> Iterator[str]:
             return
         if len(rest) > _LONGEST:
             raise Mistake("file", N_("Invalid JSON: unterminated object."))
-        enough = 2 * len(rest)  # reparse an incomplete object only when the buffer has doubled
+        retry_size = 2 * len(rest)  # reparse an incomplete object only when the buffer has doubled
     if rest.strip(" \n,"):
-        yield re.sub(r"\s*\n\s*", " ", rest.strip(" \n,")[:_CUT]) + "\n"  # a truncated object is rejected later, with its line number
+        yield re.sub(r"\s*\n\s*", " ",
+                     rest.strip(" \n,")[:_MAX_STRING_LENGTH]) + "\n"  # a truncated object is rejected later, with its line number
 
 
 def line_of(value: dict[str, object]) -> str:
@@ -64,5 +65,5 @@ def line_of(value: dict[str, object]) -> str:
 
 def _short(value: dict[str, object], depth: int = 0) -> dict[str, object]:
     """The object without arrays and with long strings truncated, which drops most of the headers and bodies."""
-    return {name: _short(inner, depth + 1) if isinstance(inner, dict) else inner[:_CUT] if isinstance(inner, str) else inner
-            for name, inner in value.items() if not isinstance(inner, list) and not (isinstance(inner, dict) and depth == _DEEP)}
+    return {name: _short(inner, depth + 1) if isinstance(inner, dict) else inner[:_MAX_STRING_LENGTH] if isinstance(inner, str) else inner
+            for name, inner in value.items() if not isinstance(inner, list) and not (isinstance(inner, dict) and depth == _MAX_DEPTH)}

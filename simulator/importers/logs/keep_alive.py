@@ -3,7 +3,7 @@
 from collections.abc import Iterable
 from typing import TypedDict
 
-from simulator.importers.logs.functions import POLICIES, functions_scenario, under
+from simulator.importers.logs.functions import POLICIES, functions_scenario, policy_config
 from simulator.scenarios import play
 from simulator.scenarios.document import parse
 from simulator.scenarios.recordings.recording import Recording
@@ -32,10 +32,10 @@ def compared(recording: Recording, start_ms: float | None = None, policies: Iter
         document["config"]["parts"][1]["start"] = {"law": "deterministic", "mean_ms": start_ms}
     found: list[PolicyResult] = []
     for policy in policies:
-        chosen = parse(document | {"config": document["config"] | under(document, policy)})
-        playing = play.simulate(chosen, 1, (), {recording.key: recording})
-        told = {row["key"].removeprefix("functions_"): row["value"] for row in playing["metrics"]}
-        calls = playing["operations"]["ok"] + playing["operations"]["fail"] + playing["operations"]["open"]
-        found.append({"policy": policy, "title": POLICIES[policy][0], "calls": calls, "cold": round(told["cold"] * calls),
-                      "waited": round(told.get("waited", 0.0) * calls), "idle_gb_s": told["idle_memory"]})
+        chosen = parse(document | {"config": document["config"] | policy_config(document, policy)})
+        summary = play.simulate(chosen, 1, (), {recording.key: recording})
+        metrics = {row["key"].removeprefix("functions_"): row["value"] for row in summary["metrics"]}
+        calls = summary["operations"]["ok"] + summary["operations"]["fail"] + summary["operations"]["open"]
+        found.append({"policy": policy, "title": POLICIES[policy][0], "calls": calls, "cold": round(metrics["cold"] * calls),
+                      "waited": round(metrics.get("waited", 0.0) * calls), "idle_gb_s": metrics["idle_memory"]})
     return found

@@ -10,7 +10,10 @@ from typing import Literal
 
 from simulator.engine.words import N_
 
-S, MS, US, NS = 1.0, 1e-3, 1e-6, 1e-9
+S = 1.0
+MS = 1e-3
+US = 1e-6
+NS = 1e-9
 
 _ENVOY = '[%START_TIME%] "%REQ(:METHOD)% %REQ(X-ENVOY-ORIGINAL-PATH?:PATH)% %PROTOCOL%" %RESPONSE_CODE% %RESPONSE_FLAGS% '
 _TIMES = "%BYTES_RECEIVED% %BYTES_SENT% %DURATION% %RESP(X-ENVOY-UPSTREAM-SERVICE-TIME)%"

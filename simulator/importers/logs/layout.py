@@ -11,7 +11,7 @@ from simulator.importers.logs.known import KNOWN
 from simulator.importers.logs.mapping import Mapping
 from simulator.importers.logs.patterns import Manner, json_names, parsed
 from simulator.importers.logs.times import usual_unit
-from simulator.importers.logs.vocabulary import alike
+from simulator.importers.logs.vocabulary import normalized
 from simulator.scenarios.mistake import Mistake
 
 SEEN = 4000
@@ -19,7 +19,7 @@ SEEN = 4000
 
 _STAMP = r"\d{4}-\d\d-\d\dT[\d:.]+(?:Z|[+-]\d\d:?\d\d)"
 DELIMITERS = (",", "\t", ";", "|", " ")
-BEFORE = (
+PREFIXES = (
     "",
     rf"{_STAMP} (?:std(?:out|err) [FP] )?",  # kubectl logs --timestamps, containerd
     r"[\w.-]+ +\| |\[[\w./ -]+\] ",  # docker compose, kubectl logs --prefix
@@ -54,17 +54,17 @@ def cutter(mapping: Mapping, head: list[str]) -> Cutter:
 
 def delimiter_of(lines: list[str]) -> str:
     """The delimiter that gives the most lines the same number of columns; a comma by default."""
-    told = _SEPARATOR.match(lines[0])
-    if told:
-        return told[1] if told[1] in DELIMITERS else ","
+    declared = _SEPARATOR.match(lines[0])
+    if declared:
+        return declared[1] if declared[1] in DELIMITERS else ","
     lines = lines[:30]
     best, best_score = ",", 0.0
     one_column = usual_unit(lines[1:] or lines) is not None
     decimal = all(re.search(r"[\t;|]", line) and not re.search(r"(?<!\d),|,(?!\d)", line) for line in lines[1:] or lines)
     for delimiter in () if one_column else DELIMITERS:
         lengths = [len(cells) for cells, _line in _rows(lines, delimiter)]
-        usual = _usual(lengths)
-        score = lengths.count(usual) / len(lengths) if usual > 1 and not (decimal and delimiter == ",") else 0.0
+        width = _mode(lengths)
+        score = lengths.count(width) / len(lengths) if width > 1 and not (decimal and delimiter == ",") else 0.0
         if score > best_score + 0.05 and score >= (0.8 if delimiter == " " else 0.5):
             best, best_score = delimiter, score
     return best
@@ -73,7 +73,7 @@ def delimiter_of(lines: list[str]) -> str:
 def has_header(head: list[str], delimiter: str) -> bool:
     """Whether the first full-width row holds column names."""
     rows = [_trimmed(cells) for cells, _line in _rows(head, delimiter)]
-    width = _usual([len(cells) for cells in rows if cells] or [0])
+    width = _mode([len(cells) for cells in rows if cells] or [0])
     return not any(_VALUE.match(cell) for cell in next((cells for cells in rows if len(cells) >= width), []))
 
 
@@ -83,9 +83,9 @@ def table(head: list[str], delimiter: str, header: bool) -> Table:
     if not rows:
         return Table(delimiter, [])
     if not header:
-        return Table(delimiter, [f"column {n + 1}" for n in range(_usual([len(cells) for cells, _line in rows]))],
+        return Table(delimiter, [f"column {n + 1}" for n in range(_mode([len(cells) for cells, _line in rows]))],
                      1 if _SEPARATOR.match(head[0]) else 0)
-    width = _usual([len(_trimmed(cells)) for cells, _line in rows])
+    width = _mode([len(_trimmed(cells)) for cells, _line in rows])
     full = [at for at, (cells, _line) in enumerate(rows) if len(_trimmed(cells)) >= width]
     data = next((at for at in range(full[0] + 1, len(rows)) if any(map(_VALUE.match, rows[at][0]))), full[0] + 1)
     names = max((rows[at][0] for at in reversed(full) if at < data), key=lambda cells: sum(not _UNIT.fullmatch(cell) for cell in cells))
@@ -97,7 +97,7 @@ def fitted(text: str, head: tuple[str, ...], others: str = "") -> tuple[Lines, f
     """The parser for a pattern, strict or loose, that matches the most lines, and the fraction that it matches."""
     pattern, best, most = parsed(text), None, -1.0
     lines = [line for line in head if line.strip() and not (others and re.match(others, line))]
-    for before in BEFORE:
+    for before in PREFIXES:
         for loose in (False, True):
             found = Lines(pattern, Manner(loose, before), N_("does not match this format"), others)
             share = len(first_rows(found, lines)) / max(len(lines), 1)
@@ -109,12 +109,13 @@ def fitted(text: str, head: tuple[str, ...], others: str = "") -> tuple[Lines, f
     return best, most
 
 
-def places_of(name: str, columns: list[str]) -> list[int]:
+def column_indices(name: str, columns: list[str]) -> list[int]:
     """The index of a column, ignoring case and punctuation, or of each term in "date + time" or "end - start". Empty if any is missing."""
-    same = [alike(column) for column in columns]
+    same = [normalized(column) for column in columns]
     parts = [name] if name in columns else name.split(" - ") if " - " in name else name.split(" + ")
-    places = [columns.index(part) if part in columns else same.index(alike(part)) if alike(part) in same else -1 for part in parts]
-    return [] if -1 in places or len(places) > 8 else places
+    indices = [columns.index(part) if part in columns else same.index(normalized(part)) if normalized(part) in same else -1
+               for part in parts]
+    return [] if -1 in indices or len(indices) > 8 else indices
 
 
 def first_rows(found: Cutter, head: list[str]) -> list[list[str]]:
@@ -122,7 +123,7 @@ def first_rows(found: Cutter, head: list[str]) -> list[list[str]]:
     if not head:
         return []
     rows: Iterator[Rows] = found.cut(["\n".join(head) + "\n"], range(len(found.columns)))
-    return [list(cells) for some in rows for cells in zip(*some.columns, strict=True)]
+    return [list(cells) for chunk in rows for cells in zip(*chunk.columns, strict=True)]
 
 
 def _rows(head: list[str], delimiter: str) -> Iterator[tuple[list[str], int]]:
@@ -146,6 +147,6 @@ def _trimmed(cells: list[str]) -> list[str]:
     return cells
 
 
-def _usual(lengths: list[int]) -> int:
+def _mode(lengths: list[int]) -> int:
     """The most common length; the largest in a tie."""
     return max(set(lengths), key=lambda length: (lengths.count(length), length))

@@ -11,7 +11,7 @@ from simulator.importers.logs.layout import cutter
 from simulator.importers.logs.lines import Limits
 from simulator.importers.logs.mapping import Mapping
 from simulator.importers.logs.proposal import propose
-from simulator.importers.logs.remarks import check, nothing, remarks, spread_remark
+from simulator.importers.logs.remarks import check, no_requests, remarks, spread_remark
 from simulator.importers.logs.roles import Roles
 from simulator.importers.logs.source import Source
 from simulator.importers.logs.ticks import coarse_tick, spread
@@ -26,10 +26,10 @@ REFUSED_SHOWN = 20
 def read_requests(source: Source, mapping: Mapping | None = None, limits: Limits | None = None) -> Requests:
     """Read the requests in `source`, detecting the mapping if none is given. Raises Mistake if no row can be parsed."""
     mapping = mapping or propose(source.head)
-    cutting = cutter(mapping, source.head)
-    roles = Roles(mapping, cutting, source.head)
+    parser = cutter(mapping, source.head)
+    roles = Roles(mapping, parser, source.head)
     log = _Log((limits or Limits()).max_rows)
-    for rows in cutting.cut(source.texts(), roles.places):
+    for rows in parser.cut(source.texts(), roles.indices):
         log.add(roles.requests_only(rows), roles)
     return log.requests(mapping, roles)
 
@@ -63,13 +63,13 @@ class _Log:
         """All requests, sorted by start time and shifted so that the first starts at 0."""
         columns = self._columns
         if not columns.count:
-            raise nothing(self._refused, self._refused_total)
+            raise no_requests(self._refused, self._refused_total)
         columns.end()
         for times in slices(columns["time"]):
-            times[:] = roles.times.settled(times)
+            times[:] = roles.times.corrected(times)
         check(columns, mapping, roles)
         warnings = remarks(columns, self._refused_total, mapping, roles)
-        endpoints = roles.endpoints.settle(columns["endpoint"]) if "endpoint" in columns else []
+        endpoints = roles.endpoints.finalize(columns["endpoint"]) if "endpoint" in columns else []
         if endpoints:
             columns["endpoint"] = columns["endpoint"].astype(np.int8)
         if "key" in columns:

@@ -126,10 +126,10 @@ def roles(text: str, timed: bool = False) -> dict[str, object]:
     names = json_names(text) or {column.name: column.name for column in parsed(text).columns}
     found: dict[str, object] = {}
     for role, meanings in MEANINGS.items():
-        for meaning, settled in meanings:
+        for meaning, implied in meanings:
             name = next((name for name, variable in names.items() if re.fullmatch(meaning, variable)), None)
             if name:
-                found |= {role: name} | settled | {key: value for key, value in found.items() if key in settled}
+                found |= {role: name} | implied | {key: value for key, value in found.items() if key in implied}
                 break
     if "time" not in found and not timed:
         raise Mistake("mapping.pattern", N_("mapping.pattern has no timestamp. Add $time_local, $time_iso8601, $msec, %t or %START_TIME%."))
@@ -147,9 +147,9 @@ def json_names(text: str) -> dict[str, str]:
     quoted = re.sub(rf'(?<=[:\s])({variable})(?=\s*[,}}])', lambda found: json.dumps(found[0]), bare)
     try:
         tree = json.loads(quoted)
-    except ValueError as wrong:
+    except ValueError as error:
         sentence = N_("mapping.pattern looks like JSON but cannot be parsed: {reason}.")
-        raise Mistake("mapping.pattern", Phrase(sentence, reason=str(wrong))) from None
+        raise Mistake("mapping.pattern", Phrase(sentence, reason=str(error))) from None
     return dict(_leaves(tree))
 
 

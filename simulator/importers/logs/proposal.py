@@ -12,16 +12,16 @@ from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.importers.logs.formats import Combined, Cutter, Fields, Objects
 from simulator.importers.logs.inference import inferred
 from simulator.importers.logs.known import KNOWN, SUMMARIES, Known
-from simulator.importers.logs.layout import SEEN, cutter, delimiter_of, first_rows, fitted, has_header, places_of, table
+from simulator.importers.logs.layout import SEEN, cutter, delimiter_of, first_rows, fitted, has_header, column_indices, table
 from simulator.importers.logs.mapping import FACTOR, Mapping, parse_mapping
 from simulator.importers.logs.patterns import Manner, parsed, roles
-from simulator.importers.logs.remarks import nothing
+from simulator.importers.logs.remarks import no_requests
 from simulator.scenarios.recordings.requests import UNKNOWN
 from simulator.importers.logs.ticks import tick_of
 from simulator.importers.logs.times import NotATime, scaled, usual_unit
-from simulator.importers.logs.units import states, time_unit
+from simulator.importers.logs.units import are_status_codes, time_unit
 from simulator.importers.logs.values import BAD, Times, decimal_mark, lengths
-from simulator.importers.logs.vocabulary import ROLES, UNIT_SECONDS, alike, is_clock, is_end, is_length, is_start, plain, unit_of
+from simulator.importers.logs.vocabulary import ROLES, UNIT_SECONDS, normalized, is_clock, is_end, is_length, is_start, plain, unit_of
 
 _LINES = 60
 _NGINX = {"request_time", "upstream_response_time", "body_bytes_sent", "body_bytes", "time_local", "time_iso8601", "http_user_agent"}
@@ -36,7 +36,7 @@ def propose(head: list[str]) -> Mapping:
     mapping = _proposed(head)
     cutting = cutter(mapping, head)
     rows = first_rows(cutting, head)
-    places = places_of(mapping.time, cutting.columns)
+    places = column_indices(mapping.time, cutting.columns)
     texts = [" ".join(row[at] for at in places) for row in rows]
     times = Times(time_unit(mapping, texts)[0], decimal_mark(texts, mapping.delimiter)).column(texts)
     ticking = mapping.format in KNOWN and KNOWN[mapping.format].tick_ns
@@ -136,17 +136,17 @@ def _table(head: list[str], lines: list[str]) -> Mapping:
 
 def _named(generic: str, cutter: Cutter, head: list[str], kind: str, settled: dict[str, Any]) -> Mapping:
     """The Mapping of a format that is told by the names of its columns, or of one that nobody knows."""
-    names = {alike(name): name for name in cutter.columns}
+    names = {normalized(name): name for name in cutter.columns}
     rows = first_rows(cutter, head)
     if not rows:
-        raise nothing(next((part.refused for part in cutter.cut(["\n".join([*head, ""])], []) if part.refused), []))
+        raise no_requests(next((part.refused for part in cutter.cut(["\n".join([*head, ""])], []) if part.refused), []))
     for title, marks in SUMMARIES.items():
-        if set(map(alike, marks)) <= set(names):
+        if set(map(normalized, marks)) <= set(names):
             raise Mistake("file", Phrase(
                 N_("The file is {title}, which contains aggregates rather than individual requests. Upload a log with one line per "
                    "request."), title=Phrase(title)))
     for key, known in KNOWN.items():
-        if known.kind == kind and known.marks and set(map(alike, known.marks)) <= set(names):
+        if known.kind == kind and known.marks and set(map(normalized, known.marks)) <= set(names):
             return Mapping.model_validate({"format": key, **settled, **_present(known.mapping, names)})
     if kind == "objects" and _NGINX & set(cutter.columns):
         generic = "nginx_json"
@@ -166,9 +166,9 @@ def _present(mapping: Names[str, Any], names: dict[str, str]) -> dict[str, Any]:
         if not isinstance(options[0], str) or field in ("time_is", "time_unit"):
             found[field] = value
         else:
-            there = [option for option in options if all(alike(part) in names for part in option.split(" + "))]
+            there = [option for option in options if all(normalized(part) in names for part in option.split(" + "))]
             if there:
-                found[field] = " + ".join(names[alike(part)] for part in there[0].split(" + "))
+                found[field] = " + ".join(names[normalized(part)] for part in there[0].split(" + "))
     return found
 
 
@@ -221,7 +221,7 @@ def _time(cells: dict[str, list[str]]) -> str | None:
     def score(name: str) -> float:
         unit = usual_unit(cells[name])
         named, risen = is_clock(name), _rises(cells[name])
-        if unit is None or states(cells[name]) or not (unit == "iso" or named or risen or len(cells) == 1):
+        if unit is None or are_status_codes(cells[name]) or not (unit == "iso" or named or risen or len(cells) == 1):
             return 0.0
         return 1.0 + 2.0 * (unit == "iso") + 1.5 * named + 0.2 * is_start(name) + 0.5 * risen - 0.5 * is_length(name)
 
@@ -258,7 +258,7 @@ _CLOCK = re.compile(r"\d\d?:\d\d")
 _DAY = re.compile(r"\d{4}[-/.]\d\d?[-/.]\d\d?|\d\d?[-/. ](\d\d?|[A-Z][a-z][a-z])[-/. ]\d{2,4}|\d{8}")
 _LENGTHS = lengths(Decimal(1), ",")
 _FITS: dict[str, Callable[[list[str]], bool]] = {
-    "status": states, "method": lambda texts: sum(text.isalpha() for text in texts) * 2 > len(texts),
+    "status": are_status_codes, "method": lambda texts: sum(text.isalpha() for text in texts) * 2 > len(texts),
     "path": lambda texts: any(text.strip() for text in texts) and not numbers(texts),
     "query": lambda _texts: True, "key": lambda _texts: True,
 }

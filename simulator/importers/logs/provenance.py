@@ -27,26 +27,26 @@ OF_LINES = ("mapping", "refused_rows", "endpoints")
 _FEW = 20
 
 
-def provenance(recording: Recording, keep: Callable[[str], object] = str) -> dict[str, object]:
+def provenance(recording: Recording, render: Callable[[str], object] = str) -> dict[str, object]:
     """The provenance of `recording` as JSON. `render` converts each sentence. Values that the log lacks are null.
 
     Keys: format, format_title, mapping, time_is, tick_s, rows, refused, refused_rows (line, reason), span_s, mean_demand_s,
     mean_duration_s (as logged), work_is, work (a sentence), warnings, calibration and endpoints.
     """
     reading = recording.reading
-    told = {
-        "format": reading.format, "format_title": keep(Phrase(title_of(reading.format))), "mapping": reading.mapping,
+    details = {
+        "format": reading.format, "format_title": render(Phrase(title_of(reading.format))), "mapping": reading.mapping,
         "time_is": reading.time_is, "tick_s": reading.tick_ns / S,
     } if reading else {"format": None, "format_title": None, "mapping": None, "time_is": "start", "tick_s": 0.0}
-    duration, demand = _told(recording.duration_ns), recording.demand_ns
-    return told | {
+    duration, demand = _logged(recording.duration_ns), recording.demand_ns
+    return details | {
         "rows": recording.rows, "refused": recording.refused_total,
-        "refused_rows": [{"line": line, "reason": keep(reason)} for line, reason in recording.refused],
+        "refused_rows": [{"line": line, "reason": render(reason)} for line, reason in recording.refused],
         "span_s": recording.span_ns / S, "mean_demand_s": None if demand is None else float(demand.mean()) / S,
         "mean_duration_s": float(duration.mean()) / S if len(duration) else None,
-        "work_is": recording.work_is or None, "work": keep(Phrase(SOURCES[recording.work_is])) if recording.work_is else None,
-        "warnings": [keep(warning) for warning in recording.warnings],
-        "calibration": recording.calibration and recording.calibration.document(keep), "endpoints": endpoints(recording),
+        "work_is": recording.work_is or None, "work": render(Phrase(SOURCES[recording.work_is])) if recording.work_is else None,
+        "warnings": [render(warning) for warning in recording.warnings],
+        "calibration": recording.calibration and recording.calibration.document(render), "endpoints": endpoints(recording),
     }
 
 
@@ -66,19 +66,19 @@ def endpoints(recording: Recording) -> list[dict[str, object]]:
         return []
     found = []
     for number, name in enumerate(recording.endpoints):
-        places = np.flatnonzero(recording.endpoint == number)
-        duration = _told(None if recording.duration_ns is None else recording.duration_ns[places])
+        indices = np.flatnonzero(recording.endpoint == number)
+        duration = _logged(None if recording.duration_ns is None else recording.duration_ns[indices])
         found.append({
-            "name": name, "requests": len(places),
-            "failed": None if recording.status is None else int(np.count_nonzero(recording.status[places] >= FAILED)),
+            "name": name, "requests": len(indices),
+            "failed": None if recording.status is None else int(np.count_nonzero(recording.status[indices] >= FAILED)),
             "mean_duration_ms": float(duration.mean()) / MS if len(duration) else None,
             "p99_duration_ms": float(np.quantile(duration, 0.99)) / MS if len(duration) >= _FEW else None,
-            "mean_demand_ms": None if recording.demand_ns is None or not len(places) else float(recording.demand_ns[places].mean()) / MS,
+            "mean_demand_ms": None if recording.demand_ns is None or not len(indices) else float(recording.demand_ns[indices].mean()) / MS,
         })
     return found
 
 
-def _told(duration: NDArray[np.int64] | None) -> NDArray[np.int64]:
+def _logged(duration: NDArray[np.int64] | None) -> NDArray[np.int64]:
     """The durations that are present in the log."""
     if duration is None:
         return np.zeros(0, np.int64)

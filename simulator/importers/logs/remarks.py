@@ -20,7 +20,7 @@ _TICKS = {60 * S: N_("whole minutes"), S: N_("whole seconds"), 100 * MS: N_("ten
 _FEW = 20
 
 
-def nothing(refused: Sequence[tuple[int, Phrase]], count: int = 0) -> Mistake:
+def no_requests(refused: Sequence[tuple[int, Phrase]], count: int = 0) -> Mistake:
     """The error for a log without a valid row. `refused` holds the first of `count` rejected rows, with reasons."""
     if not refused:
         return Mistake("file", N_("The file contains no requests: it is empty or has only a header."))

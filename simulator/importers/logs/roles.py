@@ -10,10 +10,10 @@ from simulator.engine.words import N_
 from simulator.importers.logs.endpoints import Endpoints, keys
 from simulator.importers.logs.formats import Cutter, Rows
 from simulator.importers.logs.known import KNOWN
-from simulator.importers.logs.layout import first_rows, places_of
+from simulator.importers.logs.layout import column_indices, first_rows
 from simulator.importers.logs.mapping import Mapping
 from simulator.importers.logs.units import length_seconds, time_unit
-from simulator.importers.logs.values import BAD, Column, Remembered, Times, codes, decimal_mark, demands, lengths
+from simulator.importers.logs.values import BAD, CachedParser, Column, Times, codes, decimal_mark, demands, lengths
 from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.scenarios.recordings.requests import UNKNOWN
 
@@ -28,16 +28,16 @@ class Roles:
     time_guess, length_guess: the guessed units of timestamps and durations, or "" if they are known.
     """
 
-    def __init__(self, mapping: Mapping, cutting: Cutter, head: list[str]):
-        self.places: list[int] = []
+    def __init__(self, mapping: Mapping, parser: Cutter, head: list[str]):
+        self.indices: list[int] = []
         self.endpoints = Endpoints()
-        self._mapping, self._names = mapping, cutting.columns
+        self._mapping, self._names = mapping, parser.columns
         known = KNOWN.get(mapping.format)
-        self._only = [(self._place(at), re.compile(fits)) for name, fits in (known.only if known else {}).items()
-                      for at in places_of(name, cutting.columns)]
+        self._only = [(self._index(at), re.compile(fits)) for name, fits in (known.only if known else {}).items()
+                      for at in column_indices(name, parser.columns)]
         self._at = {role: self._resolved(role) for role in _ROLES if getattr(mapping, role)}
-        rows = first_rows(cutting, head)
-        self._first: Cells = [[row[at] for row in rows] for at in self.places]
+        rows = first_rows(parser, head)
+        self._first: Cells = [[row[at] for row in rows] for at in self.indices]
         self._read_by(mapping)
 
     def _read_by(self, mapping: Mapping) -> None:
@@ -46,17 +46,17 @@ class Roles:
         self.time_guess = unit if guess else ""
         self.times = Times(unit, decimal_mark(times, mapping.delimiter))
         texts = [text for role in ("duration", "upstream") if role in self._at and not self._differs(role)
-                 for place in self._at[role] for text in self._first[place]]
+                 for index in self._at[role] for text in self._first[index]]
         seconds, self.length_guess = length_seconds(mapping, texts) if texts else (1.0, "")
         self._lengths = lengths(Decimal(str(seconds)) * 1_000_000_000, decimal_mark(texts, mapping.delimiter))
         work = self._first[self._at["demand"][0]] if "demand" in self._at else []
         self._demands = demands(mapping.factor_ns(), decimal_mark(work, mapping.delimiter))
-        self._codes: Remembered = codes()
+        self._codes: CachedParser = codes()
 
     def requests_only(self, rows: Rows) -> Rows:
         """Drop the rows that are not requests in this format."""
-        for place, fits in self._only:
-            rows = rows.only([fits.match(text) is not None for text in rows.columns[place]])
+        for index, fits in self._only:
+            rows = rows.only([fits.match(text) is not None for text in rows.columns[index]])
         return rows
 
     def read(self, cells: Cells) -> dict[str, Column]:
@@ -85,7 +85,7 @@ class Roles:
             return Phrase(N_('{column} is "{text}": not in the timestamp format of the other rows'), column=self._mapping.time,
                           text=time[:40])
         if "duration" in self._at and self._length("duration", row)[0] == BAD:
-            text = " - ".join(row[place][0] for place in self._at["duration"])
+            text = " - ".join(row[index][0] for index in self._at["duration"])
             return Phrase(N_('{column} is "{text}": not a duration between 0 and 90 days'), column=self._mapping.duration, text=text[:40])
         demand = row[self._at["demand"][0]][0]
         if not demand.strip():
@@ -94,13 +94,13 @@ class Roles:
 
     def _length(self, role: str, cells: Cells) -> Column:
         """Durations from one column, the sum of several, or the difference between two timestamps."""
-        places = self._at[role]
+        indices = self._at[role]
         if self._differs(role):
-            end, start = (self.times.column(cells[place]) for place in places)
+            end, start = (self.times.column(cells[index]) for index in indices)
             return np.where((end == BAD) | (start == BAD) | (end < start), BAD, end - start)
-        total = self._lengths.column(cells[places[0]])
-        for place in places[1:]:
-            part = self._lengths.column(cells[place])
+        total = self._lengths.column(cells[indices[0]])
+        for index in indices[1:]:
+            part = self._lengths.column(cells[index])
             total = np.where((total == BAD) | (part == BAD), BAD, np.where(part == UNKNOWN, total, np.maximum(total, 0) + part))
         return total
 
@@ -116,7 +116,7 @@ class Roles:
 
     def _joined(self, role: str, cells: Cells) -> Sequence[str]:
         """The text of a role. Date and time of day may be in two columns."""
-        columns = [cells[place] for place in self._at[role]]
+        columns = [cells[index] for index in self._at[role]]
         return columns[0] if len(columns) == 1 else [" ".join(parts) for parts in zip(*columns, strict=True)]
 
     def _differs(self, role: str) -> bool:
@@ -125,14 +125,14 @@ class Roles:
 
     def _resolved(self, role: str) -> list[int]:
         """The extracted-column indices for a role, which may be an expression such as "date + time" or "end - start"."""
-        places = places_of(str(getattr(self._mapping, role)), self._names)
-        if not places:
+        indices = column_indices(str(getattr(self._mapping, role)), self._names)
+        if not indices:
             sentence = N_("{field} must be one of the file's columns: {known}.")
             raise Mistake(f"mapping.{role}", Phrase(sentence, field=f"mapping.{role}", known=", ".join(self._names)[:1000]))
-        return [self._place(place) for place in places]
+        return [self._index(index) for index in indices]
 
-    def _place(self, column: int) -> int:
+    def _index(self, column: int) -> int:
         """The index of a file column among the extracted columns, adding it if necessary."""
-        if column not in self.places:
-            self.places.append(column)
-        return self.places.index(column)
+        if column not in self.indices:
+            self.indices.append(column)
+        return self.indices.index(column)

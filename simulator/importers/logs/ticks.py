@@ -11,7 +11,7 @@ from simulator.scenarios.recordings.columns import Column, slices
 EQUAL_SHARE = 0.05
 """The resolution is too coarse if at least this fraction of requests repeat the previous timestamp."""
 
-_FEW = 10
+_MIN_REPEATS = 10
 """Fewer repeated timestamps than this are inconclusive."""
 
 TICKS_NS = (60 * S, S, 100 * MS, 10 * MS)
@@ -32,11 +32,12 @@ def coarse_tick(times_ns: Column) -> int:
     """
     tick, count = tick_of(times_ns), len(times_ns)
     ticks = 1 + int(np.count_nonzero(times_ns[1:] != times_ns[:-1]))
-    if not tick or count - ticks < max(EQUAL_SHARE * count, _FEW):
+    if not tick or count - ticks < max(EQUAL_SHARE * count, _MIN_REPEATS):
         return 0
-    there = int(times_ns[-1] - times_ns[0]) // tick + 1
-    meant = times_ns[0] < _YEAR_NS and ticks < there * -np.expm1(-count / there) / 2  # half of the ticks that steady traffic would fill
-    return 0 if meant else tick
+    possible = int(times_ns[-1] - times_ns[0]) // tick + 1
+    intentional = times_ns[0] < _YEAR_NS and ticks < possible * -np.expm1(
+        -count / possible) / 2  # half of the ticks that steady traffic would fill
+    return 0 if intentional else tick
 
 
 def spread(times_ns: Column, tick_ns: int) -> None:
@@ -47,12 +48,12 @@ def spread(times_ns: Column, tick_ns: int) -> None:
     key = int.from_bytes(sha256(times_ns.data).digest()[:8], "little")
     begin, end = int(times_ns[0]), int(times_ns[-1])
     first, last = int(np.searchsorted(times_ns, begin, "right")), int(np.searchsorted(times_ns, end, "left"))
-    usual = (last - first) / max((end - begin) / tick_ns - 1, 1)
+    per_tick = (last - first) / max((end - begin) / tick_ns - 1, 1)
     drawn = 0
     for times in slices(times_ns):
         np.add(times, (bits(key, drawn, len(times)) >> np.uint64(11)).astype(np.int64) % tick_ns, out=times)
         drawn += len(times)
-    if usual:
-        times_ns[:first] = begin + tick_ns - 1 - ((times_ns[:first] - begin) * min(first / usual, 1)).astype(np.int64)
-        times_ns[last:] = end + ((times_ns[last:] - end) * min((len(times_ns) - last) / usual, 1)).astype(np.int64)
+    if per_tick:
+        times_ns[:first] = begin + tick_ns - 1 - ((times_ns[:first] - begin) * min(first / per_tick, 1)).astype(np.int64)
+        times_ns[last:] = end + ((times_ns[last:] - end) * min((len(times_ns) - last) / per_tick, 1)).astype(np.int64)
     times_ns.sort()

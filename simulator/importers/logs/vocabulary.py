@@ -38,7 +38,7 @@ def plain(name: str) -> str:
     return re.sub(r"[^\w%µμ]+", "_", parted).strip("_").lower()
 
 
-def alike(name: str) -> str:
+def normalized(name: str) -> str:
     """`name` without case and separators, so that timeStamp, TIMESTAMP and "Time Stamp" are equal."""
     return re.sub(r"[\W_]+", "", name).lower()
 

@@ -13,14 +13,14 @@ from simulator.engine.words import N_
 from simulator.scenarios.mistake import Phrase
 from simulator.scenarios.recordings.calibration import Calibration, compared
 from simulator.scenarios.recordings.columns import parts
-from simulator.scenarios.recordings.concurrency import Clock, Counts, Times, others
-from simulator.scenarios.recordings.demand import Fit, Sample, Shape, fit, play, rescaled, sample, shuffle
+from simulator.scenarios.recordings.concurrency import Clock, Counts, Times, in_flight
+from simulator.scenarios.recordings.demand import Fit, Sample, Shape, fit, replay, rescaled, sample, shuffle
 from simulator.scenarios.recordings.queues import Floats
 from simulator.scenarios.recordings.requests import Requests
 
-There = slice | NDArray[np.bool_]
+Selection = slice | NDArray[np.bool_]
 
-TOLD_APART = 200
+MIN_ENDPOINT_REQUESTS = 200
 """The minimum number of requests for an endpoint to get its own estimate of mean demand."""
 
 SOURCES = {
@@ -56,8 +56,8 @@ def work_of(log: Requests, servers: int | None = None) -> Work:
     name = next((name for name in ("demand", "upstream") if _known(getattr(log, f"{name}_ns"))), None)
     timed = _known(log.duration_ns)
     if name:
-        told = getattr(log, f"{name}_ns")
-        demand = told if told.min() >= 0 else np.maximum(told, 0)
+        logged = getattr(log, f"{name}_ns")
+        demand = logged if logged.min() >= 0 else np.maximum(logged, 0)
         calibration = _check(log, demand, servers) if timed and servers else None
         if name == "upstream" and calibration and not calibration.trusted:  # much of the upstream time is queueing
             fitted = _estimated(log, servers)
@@ -75,78 +75,79 @@ def _known(column: NDArray[np.int64] | None) -> bool:
 
 def _check(log: Requests, demand: NDArray[np.int64], servers: int) -> Calibration:
     """Compare the log with a replay of the known demand on the current servers."""
-    there = _there(log)
-    seen = _sample(log, there)
-    return compared(seen, play(seen, demand[there][seen.places].astype(float), servers, "power_of_two"), given=True)
+    timed_rows = _timed_rows(log)
+    observed = _sample(log, timed_rows)
+    return compared(observed, replay(observed, demand[timed_rows][observed.indices].astype(float), servers, "power_of_two"), given=True)
 
 
-def _there(log: Requests) -> There:
+def _timed_rows(log: Requests) -> Selection:
     """Select the requests that have a logged duration."""
     assert log.duration_ns is not None, "there are durations"
     return slice(None) if log.duration_ns.min() >= 0 else log.duration_ns >= 0  # a slice avoids copies
 
 
-def _sample(log: Requests, there: There) -> Sample:
+def _sample(log: Requests, timed_rows: Selection) -> Sample:
     assert log.duration_ns is not None, "there are durations"
-    return sample(log.start_ns[there], log.duration_ns[there], Clock(log.reading.tick_ns, log.reading.time_is == "end"))
+    return sample(log.start_ns[timed_rows], log.duration_ns[timed_rows], Clock(log.reading.tick_ns, log.reading.time_is == "end"))
 
 
 def _estimated(log: Requests, servers: int | None) -> Work:
     assert log.duration_ns is not None, "there are durations"
-    there = _there(log)
-    seen = _sample(log, there)
-    found = fit(seen, servers)
-    start, response = log.start_ns[there], log.duration_ns[there]
+    timed_rows = _timed_rows(log)
+    observed = _sample(log, timed_rows)
+    found = fit(observed, servers)
+    start, response = log.start_ns[timed_rows], log.duration_ns[timed_rows]
     if found is None:
         work_ns = response if response.max() <= MAX_NS else np.minimum(response, MAX_NS)
-        return Work(_filled(work_ns, there), "response" if seen.enough else "few")
+        return Work(_filled(work_ns, timed_rows), "response" if observed.enough else "few")
     work = found.work.copy()
-    if len(start) > len(seen.start) or (log.endpoint is not None and not found.exact):
-        crowd = seen.crowd if len(start) == len(seen.start) else others(start, response)
-        work = Shape(seen.crowd, seen.response, work).work(crowd, response)
+    if len(start) > len(observed.start) or (log.endpoint is not None and not found.exact):
+        concurrency = observed.concurrency if len(start) == len(observed.start) else in_flight(start, response)
+        work = Shape(observed.concurrency, observed.response, work).work(concurrency, response)
         if not found.exact:
-            kind = np.zeros(len(start), np.int8) if log.endpoint is None else log.endpoint[there]
+            kind = np.zeros(len(start), np.int8) if log.endpoint is None else log.endpoint[timed_rows]
             shuffle(work, kind)
-            factors = _by_endpoint(kind, response, work, crowd, _waiting(seen, found))
+            factors = _by_endpoint(kind, response, work, concurrency, _queueing_delay(observed, found))
             for part in parts(len(work)):
                 work[part] *= factors[kind[part]]
-            found = rescaled(seen, work, found)
-    return Work(_filled(_whole(work), there), "fitted" if servers else "quiet", compared(seen, found, given=servers is not None))
+            found = rescaled(observed, work, found)
+    return Work(_filled(_as_integers(work), timed_rows), "fitted" if servers else "quiet",
+                compared(observed, found, given=servers is not None))
 
 
-def _waiting(seen: Sample, found: Fit) -> tuple[Floats, Floats]:
+def _queueing_delay(observed: Sample, found: Fit) -> tuple[Floats, Floats]:
     """Mean queueing delay by concurrency. It is the same for all endpoints, because they share the queues."""
-    sums = np.bincount(seen.crowd, seen.response - found.work)
-    counts = np.bincount(seen.crowd)
+    sums = np.bincount(observed.concurrency, observed.response - found.work)
+    counts = np.bincount(observed.concurrency)
     known = np.flatnonzero(counts)
     return known.astype(float), sums[known] / counts[known]
 
 
-def _by_endpoint(kind: Counts, response: Times, work: Floats, crowd: Counts, waiting: tuple[Floats, Floats]) -> Floats:
+def _by_endpoint(kind: Counts, response: Times, work: Floats, concurrency: Counts, waiting: tuple[Floats, Floats]) -> Floats:
     """For each endpoint, the factor that makes its mean demand equal its mean response time minus queueing delay."""
     kinds = np.arange(int(kind.max()) + 1)
     counts, sums = np.zeros(len(kinds), np.int64), np.zeros((3, len(kinds)))
     for part in parts(len(kind)):
         counts += np.bincount(kind[part], minlength=len(kinds))
         here = np.concatenate((kinds, kind[part]))  # running sums first, so that rounding is the same as in a single pass
-        for total, column in zip(sums, (response[part], work[part], np.interp(crowd[part], *waiting)), strict=True):
+        for total, column in zip(sums, (response[part], work[part], np.interp(concurrency[part], *waiting)), strict=True):
             total[:] = np.bincount(here, np.concatenate((total, column)))
     response_sum, work_sum, waiting_sum = sums
-    wanted = np.clip(response_sum - waiting_sum, 0.05 * response_sum, response_sum)
-    return np.where(counts >= TOLD_APART, wanted / np.maximum(work_sum, 1.0), 1.0)
+    target = np.clip(response_sum - waiting_sum, 0.05 * response_sum, response_sum)
+    return np.where(counts >= MIN_ENDPOINT_REQUESTS, target / np.maximum(work_sum, 1.0), 1.0)
 
 
-def _whole(work: Floats) -> NDArray[np.int64]:
+def _as_integers(work: Floats) -> NDArray[np.int64]:
     """Round to integer nanoseconds in place. This overwrites `work`."""
-    whole = work.view(np.int64)
+    integers = work.view(np.int64)
     for part in parts(len(work)):
-        whole[part] = np.clip(np.rint(work[part]), 0, MAX_NS).astype(np.int64)
-    return whole
+        integers[part] = np.clip(np.rint(work[part]), 0, MAX_NS).astype(np.int64)
+    return integers
 
 
-def _filled(work: NDArray[np.int64], there: There) -> NDArray[np.int64]:
+def _filled(work: NDArray[np.int64], timed_rows: Selection) -> NDArray[np.int64]:
     """The demand of all requests. A request without a duration gets that of its predecessor."""
-    if isinstance(there, slice):
+    if isinstance(timed_rows, slice):
         return work
-    last = np.cumsum(there, dtype=np.int32) - 1
+    last = np.cumsum(timed_rows, dtype=np.int32) - 1
     return work[np.maximum(last, 0)]

@@ -2,9 +2,24 @@
 
 from simulator.importers.traces.graph import CallGraph, Endpoint, call_graph
 from simulator.importers.traces.reading import Traces, read_traces
-from simulator.importers.traces.scenario import Compared, calibration, scenario_of_traces
+from simulator.importers.traces.scenario import LatencyComparison, calibration, scenario_of_traces
 from simulator.importers.traces.span import Span
-from simulator.importers.traces.steps import Call, Step, Together, Wait, Work, calls_in
+from simulator.importers.traces.steps import Call, Parallel, Step, Wait, Work, calls_in
 
-__all__ = ["Call", "CallGraph", "Compared", "Endpoint", "Span", "Step", "Together", "Traces", "Wait", "Work", "calibration", "call_graph",
-           "calls_in", "read_traces", "scenario_of_traces"]
+__all__ = [
+           "Call",
+           "CallGraph",
+           "Endpoint",
+           "LatencyComparison",
+           "Parallel",
+           "Span",
+           "Step",
+           "Traces",
+           "Wait",
+           "Work",
+           "calibration",
+           "call_graph",
+           "calls_in",
+           "read_traces",
+           "scenario_of_traces",
+]

@@ -4,149 +4,150 @@ from collections import Counter
 from collections.abc import Callable, Iterable, Sequence
 from typing import NamedTuple, TypeAlias
 
-from simulator.importers.traces.names import Place
-from simulator.importers.traces.visits import Doing, Visit
+from simulator.importers.traces.names import EndpointKey
+from simulator.importers.traces.visits import Activity, Visit
 
-ARRANGED = 100
+MAX_COMPARED = 100
 """Only this many of an endpoint's most frequent activities are compared. The others come last, sequentially."""
 
 _PATTERNS = 1000
-_BY_CHANCE = 20
+_OVERLAP_DIVISOR = 20
 """An overlap of less than 1/20 of the shorter activity is ignored."""
 
 
-class Beside(NamedTuple):
+class ParallelGroup(NamedTuple):
     """Series that run in parallel."""
 
     branches: tuple["Series", ...]
 
 
-Series: TypeAlias = tuple[Place | Beside, ...]
+Series: TypeAlias = tuple[EndpointKey | ParallelGroup, ...]
 """Sequential steps."""
 
-Pair: TypeAlias = tuple[Place, Place]
+Pair: TypeAlias = tuple[EndpointKey, EndpointKey]
 
 
 class Relations(NamedTuple):
     """parallel: for each key, the keys that overlap it. follows: how often the second of a pair started exactly when the first ended."""
 
-    beside: dict[Place, set[Place]]
+    parallel: dict[EndpointKey, set[EndpointKey]]
     follows: Counter[Pair]
 
 
 def arranged(visits: Sequence[Visit]) -> Series:
     """Arrange all calls of an endpoint, and the work that overlaps them or other work."""
-    done = [sorted([*visit.calls, *visit.work]) for visit in visits]
-    counts = Counter(activity.place for doings in done for activity in doings)
-    compared = {place for place, _count in sorted(counts.items(), key=lambda item: (not item[0][0], -item[1], item[0]))[:ARRANGED]}
-    known = [[activity for activity in doings if activity.place in compared] for doings in done]
-    beside = _beside(known)
-    places = [place for place in counts if place[0] or place in beside]
-    order = _in_order([place for place in places if place in compared], done)
-    late = sorted(place for place in places if place not in compared)
-    return (*_series(order, Relations(beside, _follows(known))), *late)
+    per_visit = [sorted([*visit.calls, *visit.work]) for visit in visits]
+    counts = Counter(activity.key for activities in per_visit for activity in activities)
+    compared = {key for key, _count in sorted(counts.items(), key=lambda item: (not item[0][0], -item[1], item[0]))[:MAX_COMPARED]}
+    known = [[activity for activity in activities if activity.key in compared] for activities in per_visit]
+    parallel = _parallel_keys(known)
+    keys = [key for key in counts if key[0] or key in parallel]
+    order = _in_order([key for key in keys if key in compared], per_visit)
+    late = sorted(key for key in keys if key not in compared)
+    return (*_series(order, Relations(parallel, _follows(known))), *late)
 
 
-def _beside(done: Iterable[list[Doing]]) -> dict[Place, set[Place]]:
+def _parallel_keys(per_visit: Iterable[list[Activity]]) -> dict[EndpointKey, set[EndpointKey]]:
     """For each key, the keys that overlap it in at least half of the visits that have both."""
-    met: Counter[Pair] = Counter()
-    there: dict[Place, set[int]] = {}
-    for number, doings in enumerate(done):
-        for place in {activity.place for activity in doings}:
-            there.setdefault(place, set()).add(number)
-        met.update(_overlaps(doings))
-    beside: dict[Place, set[Place]] = {}
-    for (first, other), count in met.items():
-        if 2 * count >= len(there[first] & there[other]):
-            beside.setdefault(first, set()).add(other)
-            beside.setdefault(other, set()).add(first)
-    return beside
+    overlaps: Counter[Pair] = Counter()
+    visits_with: dict[EndpointKey, set[int]] = {}
+    for number, activities in enumerate(per_visit):
+        for key in {activity.key for activity in activities}:
+            visits_with.setdefault(key, set()).add(number)
+        overlaps.update(_overlaps(activities))
+    parallel: dict[EndpointKey, set[EndpointKey]] = {}
+    for (first, other), count in overlaps.items():
+        if 2 * count >= len(visits_with[first] & visits_with[other]):
+            parallel.setdefault(first, set()).add(other)
+            parallel.setdefault(other, set()).add(first)
+    return parallel
 
 
-def _overlaps(doings: list[Doing]) -> set[Pair]:
+def _overlaps(activities: list[Activity]) -> set[Pair]:
     """The pairs that overlap in one visit; multithreaded work overlaps itself. `activities` must be sorted by start time."""
     pairs: set[Pair] = set()
-    open_: dict[Place, Doing] = {}
-    for activity in doings:
-        for place, other in list(open_.items()):
+    open_: dict[EndpointKey, Activity] = {}
+    for activity in activities:
+        for key, other in list(open_.items()):
             if other.end_ns <= activity.start_ns:
-                del open_[place]
-            elif place != activity.place or not place[0]:  # Call.concurrency covers parallel calls to one endpoint
+                del open_[key]
+            elif key != activity.key or not key[0]:  # Call.concurrency covers parallel calls to one endpoint
                 shorter = min(activity.end_ns - activity.start_ns, other.end_ns - other.start_ns)
-                if (min(activity.end_ns, other.end_ns) - activity.start_ns) * _BY_CHANCE > shorter:
-                    pairs.add((min(place, activity.place), max(place, activity.place)))
-        if activity.place not in open_ or open_[activity.place].end_ns < activity.end_ns:
-            open_[activity.place] = activity
+                if (min(activity.end_ns, other.end_ns) - activity.start_ns) * _OVERLAP_DIVISOR > shorter:
+                    pairs.add((min(key, activity.key), max(key, activity.key)))
+        if activity.key not in open_ or open_[activity.key].end_ns < activity.end_ns:
+            open_[activity.key] = activity
     return pairs
 
 
-def _follows(done: Iterable[list[Doing]]) -> Counter[Pair]:
+def _follows(per_visit: Iterable[list[Activity]]) -> Counter[Pair]:
     """Count exact successions. A thread's work ends in the nanosecond in which its call starts, which identifies the call's thread."""
     follows: Counter[Pair] = Counter()
-    for doings in done:
-        ended: dict[int, set[Place]] = {}
-        for activity in doings:
-            ended.setdefault(activity.end_ns, set()).add(activity.place)
-        follows.update((before, activity.place) for activity in doings for before in ended.get(activity.start_ns, ()))
+    for activities in per_visit:
+        ended: dict[int, set[EndpointKey]] = {}
+        for activity in activities:
+            ended.setdefault(activity.end_ns, set()).add(activity.key)
+        follows.update((before, activity.key) for activity in activities for before in ended.get(activity.start_ns, ()))
     return follows
 
 
-def _in_order(places: list[Place], done: Iterable[list[Doing]]) -> list[Place]:
+def _in_order(keys: list[EndpointKey], per_visit: Iterable[list[Activity]]) -> list[EndpointKey]:
     """Sort the keys by their majority start order."""
-    wanted = set(places)
-    patterns = Counter(tuple(dict.fromkeys(activity.place for activity in doings if activity.place in wanted)) for doings in done)
+    included = set(keys)
+    patterns = Counter(tuple(dict.fromkeys(activity.key for activity in activities if activity.key in included))
+                       for activities in per_visit)
     before: Counter[Pair] = Counter()
     for pattern, count in sorted(patterns.items(), key=lambda item: (-item[1], item[0]))[:_PATTERNS]:
-        for at, place in enumerate(pattern):
+        for at, key in enumerate(pattern):
             for after in pattern[at + 1:]:
-                before[place, after] += count
-    first = {place: sum(before[other, place] > before[place, other] for other in places) for place in places}
+                before[key, after] += count
+    first = {key: sum(before[other, key] > before[key, other] for other in keys) for key in keys}
     order = []
     while first:
-        place = min(first, key=lambda candidate: (first[candidate], candidate))  # fewest predecessors first, which also breaks cycles
-        order.append(place)
-        del first[place]
+        key = min(first, key=lambda candidate: (first[candidate], candidate))  # fewest predecessors first, which also breaks cycles
+        order.append(key)
+        del first[key]
         for other in first:
-            first[other] -= before[place, other] > before[other, place]
+            first[other] -= before[key, other] > before[other, key]
     return order
 
 
-def _series(order: list[Place], known: Relations) -> Series:
+def _series(order: list[EndpointKey], known: Relations) -> Series:
     """`order` with overlapping keys grouped."""
-    return tuple(_step(group, known) for group in _groups(order, lambda first, other: other in known.beside.get(first, ())))
+    return tuple(_step(group, known) for group in _groups(order, lambda first, other: other in known.parallel.get(first, ())))
 
 
-def _step(group: list[Place], known: Relations) -> Place | Beside:
+def _step(group: list[EndpointKey], known: Relations) -> EndpointKey | ParallelGroup:
     if len(group) == 1:
         return group[0]
-    branches = _groups(group, lambda first, other: other not in known.beside[first])
+    branches = _groups(group, lambda first, other: other not in known.parallel[first])
     if len(branches) == 1:
         branches = _tracks(group, known)
-    return Beside(tuple(_series(branch, known) for branch in branches))
+    return ParallelGroup(tuple(_series(branch, known) for branch in branches))
 
 
-def _groups(places: list[Place], tied: Callable[[Place, Place], bool]) -> list[list[Place]]:
+def _groups(keys: list[EndpointKey], tied: Callable[[EndpointKey, EndpointKey], bool]) -> list[list[EndpointKey]]:
     """The connected components of `keys` under `tied`, preserving order within and between components."""
-    left, groups = list(places), []
-    while left:
-        reached, edge = {left[0]}, [left[0]]
-        while edge:
-            current = edge.pop()
-            new = [other for other in left if other not in reached and tied(current, other)]
+    remaining, groups = list(keys), []
+    while remaining:
+        reached, frontier = {remaining[0]}, [remaining[0]]
+        while frontier:
+            current = frontier.pop()
+            new = [other for other in remaining if other not in reached and tied(current, other)]
             reached.update(new)
-            edge += new
-        groups.append([place for place in left if place in reached])
-        left = [place for place in left if place not in reached]
+            frontier += new
+        groups.append([key for key in remaining if key in reached])
+        remaining = [key for key in remaining if key not in reached]
     return groups
 
 
-def _tracks(places: list[Place], known: Relations) -> list[list[Place]]:
+def _tracks(keys: list[EndpointKey], known: Relations) -> list[list[EndpointKey]]:
     """Assign keys that overlap in a chain to sequential tracks, greedily and in order, preferring the track of the same thread."""
-    tracks: list[list[Place]] = []
-    for place in places:
-        free = [track for track in tracks if known.beside[place].isdisjoint(track)]
+    tracks: list[list[EndpointKey]] = []
+    for key in keys:
+        free = [track for track in tracks if known.parallel[key].isdisjoint(track)]
         if not free:
-            tracks.append([place])
+            tracks.append([key])
             continue
-        max(free, key=lambda track: sum(known.follows[earlier, place] for earlier in track)).append(place)
+        max(free, key=lambda track: sum(known.follows[earlier, key] for earlier in track)).append(key)
     return tracks

@@ -5,7 +5,7 @@ from collections.abc import Mapping
 from typing import NamedTuple
 
 from simulator.importers.diagram.common import storable
-from simulator.importers.diagram.kinds import PartKind, kind_by_name, kind_of
+from simulator.importers.diagram.kinds import ComponentKind, kind_by_name, kind_of
 from simulator.importers.traces.fields import scalar
 from simulator.importers.traces.span import Peer, SpanKind
 
@@ -13,7 +13,7 @@ _FAILED = ("error", "otel.status_code", "status.code")
 _STATUS = ("http.status_code", "http.response.status_code")
 _ROUTE = ("http.route", "http.target", "url.path", "http.path", "http.url", "url.full")
 _NAMED = ("peer.service", "server.address", "net.peer.name", "http.url", "url.full", "peer.hostname")
-_SYSTEMS: dict[str, PartKind] = {"db.system.name": "store", "db.system": "store", "db.type": "store", "messaging.system": "queue"}
+_SYSTEMS: dict[str, ComponentKind] = {"db.system.name": "store", "db.system": "store", "db.type": "store", "messaging.system": "queue"}
 _OTHERS = ("service.name", "span.kind", "lc", "sa", "ca", "ma")
 
 READ = frozenset((*_FAILED, *_STATUS, *_ROUTE, *_NAMED, *_SYSTEMS, *_OTHERS))
@@ -26,7 +26,7 @@ _KINDS: dict[str, SpanKind] = {"client": "client", "server": "server", "producer
                                "2": "server", "3": "client", "4": "producer", "5": "consumer"}
 
 
-class Facts(NamedTuple):
+class Attributes(NamedTuple):
     """The Span fields that come from attributes."""
 
     failed: bool
@@ -34,14 +34,14 @@ class Facts(NamedTuple):
     peer: Peer | None
 
 
-def facts(tags: Mapping[str, object], kind: SpanKind) -> Facts:
+def parse_attributes(tags: Mapping[str, object], kind: SpanKind) -> Attributes:
     """Interpret the attributes {name: value} of a span of this kind."""
-    return Facts(_failed(tags), _route(tags), _peer(tags) if kind in ("client", "producer") else None)
+    return Attributes(_failed(tags), _route(tags), _peer(tags) if kind in ("client", "producer") else None)
 
 
-def kind_in(said: object) -> SpanKind:
+def span_kind(value: object) -> SpanKind:
     """Parse a span kind: a name in any case (including SPAN_KIND_SERVER) or OpenTelemetry's number."""
-    return _KINDS.get(str(said).lower().removeprefix("span_kind_").removesuffix(".0"), "internal")
+    return _KINDS.get(str(value).lower().removeprefix("span_kind_").removesuffix(".0"), "internal")
 
 
 def _failed(tags: Mapping[str, object]) -> bool:
@@ -51,8 +51,8 @@ def _failed(tags: Mapping[str, object]) -> bool:
 
 
 def _route(tags: Mapping[str, object]) -> str:
-    written = next((scalar(tags[name]) for name in _ROUTE if tags.get(name)), "")
-    path = _PATH.match(written)
+    value = next((scalar(tags[name]) for name in _ROUTE if tags.get(name)), "")
+    path = _PATH.match(value)
     return path[1] if path else ""
 
 

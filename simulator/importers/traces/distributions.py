@@ -3,7 +3,7 @@
 
 from simulator.engine.clock import MS
 from simulator.engine.words import N_
-from simulator.importers.diagram.common import rounded
+from simulator.importers.diagram.common import Json, rounded
 from simulator.importers.traces.steps import Samples
 from simulator.scenarios.mistake import Mistake
 
@@ -11,7 +11,7 @@ SHORTEST_MS = 0.0001
 """The smallest mean of a distribution. Anything shorter takes no time."""
 
 _LONGEST_MS = 3_600_000
-_STAGES_AT_MOST, _SCV_AT_MOST = 50, 10_000.0
+_MAX_STAGES, _MAX_SCV = 50, 10_000.0
 
 
 def option_ms(time_ms: float) -> float:
@@ -21,16 +21,16 @@ def option_ms(time_ms: float) -> float:
     return rounded(time_ms)
 
 
-def law(samples_ns: Samples, factor: float = 1.0) -> dict[str, object] | None:
+def distribution(samples_ns: Samples, factor: float = 1.0) -> Json | None:
     """The options of a distribution for the samples scaled by `factor`; None if they take no time."""
     mean_ms = float(samples_ns.mean()) / MS * factor if len(samples_ns) else 0.0
     if mean_ms < SHORTEST_MS:
         return None
     scv = float(samples_ns.var()) / float(samples_ns.mean()) ** 2  # squared coefficient of variation
-    mean = {"mean_ms": option_ms(mean_ms)}
-    if scv * _STAGES_AT_MOST < 0.5:
-        return {"law": "deterministic"} | mean
+    mean: Json = {"mean_ms": option_ms(mean_ms)}
+    if scv * _MAX_STAGES < 0.5:
+        return {"law": "deterministic", **mean}
     if scv > 1.05:
-        return {"law": "hyperexponential"} | mean | {"scv": rounded(min(scv, _SCV_AT_MOST), 4)}
-    stages = min(_STAGES_AT_MOST, round(1 / scv))
-    return {"law": "erlang"} | mean | {"stages": stages} if stages > 1 else {"law": "exponential"} | mean
+        return {"law": "hyperexponential", **mean, "scv": rounded(min(scv, _MAX_SCV), 4)}
+    stages = min(_MAX_STAGES, round(1 / scv))
+    return {"law": "erlang", **mean, "stages": stages} if stages > 1 else {"law": "exponential", **mean}

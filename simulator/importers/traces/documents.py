@@ -19,22 +19,25 @@ _TYPED = ("vStr", "vBool", "vInt64", "vFloat64")
 
 def documents(pieces: Iterator[str], remarks: list[Phrase]) -> Iterator[object]:
     """Yield each document without its unused fields. A truncated last document is reported in `remarks`."""
-    held: list[str] = []
-    size = enough = line = found = 0
+    buffer: list[str] = []
+    size = 0
+    retry_size = 0
+    line = 0
+    found = 0
     for piece in chain(bounded_json(pieces), [None]):
         if piece is not None:
-            held.append(piece)
+            buffer.append(piece)
             size += len(piece)
-            if size < enough:
+            if size < retry_size:
                 continue  # reparse an incomplete document only when the buffer has grown a lot
-        text, at = "".join(held), 0
-        held.clear()
+        text, at = "".join(buffer), 0
+        buffer.clear()
         while (at := _end(text, at)) < len(text):
             try:
                 value, at = _DECODER.raw_decode(text, at)
-            except json.JSONDecodeError as wrong:
+            except json.JSONDecodeError as error:
                 if piece is None:
-                    _refuse(wrong, line, found, remarks)
+                    _refuse(error, line, found, remarks)
                 break
             except (RecursionError, ValueError):
                 raise too_deep() from None
@@ -42,9 +45,9 @@ def documents(pieces: Iterator[str], remarks: list[Phrase]) -> Iterator[object]:
             check_documents(found)
             yield value
         line += text.count("\n", 0, at)
-        held = [text[at:]]
-        size = len(held[0])
-        enough = 32 * size
+        buffer = [text[at:]]
+        size = len(buffer[0])
+        retry_size = 32 * size
 
 
 def too_deep() -> Mistake:
@@ -58,20 +61,20 @@ def _end(text: str, at: int) -> int:
     return between.end() if between else at
 
 
-def _refuse(wrong: json.JSONDecodeError, line: int, found: int, remarks: list[Phrase]) -> None:
+def _refuse(error: json.JSONDecodeError, line: int, found: int, remarks: list[Phrase]) -> None:
     """Raise an error that locates the damage. A partly written last line only adds a remark."""
-    if not found and wrong.doc[_end(wrong.doc, 0)] not in "{[":
+    if not found and error.doc[_end(error.doc, 0)] not in "{[":
         raise Mistake("file", N_("The file is not JSON. Upload traces exported from Jaeger, Zipkin or OpenTelemetry.")) from None
-    if not (wrong.pos >= len(wrong.doc.rstrip()) or wrong.msg.startswith("Unterminated string")):
-        near = wrong.doc[max(0, wrong.pos - 15):wrong.pos + 15].replace("\n", " ").strip()
+    if not (error.pos >= len(error.doc.rstrip()) or error.msg.startswith("Unterminated string")):
+        near = error.doc[max(0, error.pos - 15):error.pos + 15].replace("\n", " ").strip()
         sentence = N_("Invalid JSON at line {line:,}, near: {near}")
-        raise Mistake("file", Phrase(sentence, line=line + wrong.lineno, near=near)) from None
+        raise Mistake("file", Phrase(sentence, line=line + error.lineno, near=near)) from None
     if not found:
         raise Mistake("file", N_("Unexpected end of JSON: the file is truncated.")) from None
     remarks.append(Phrase(N_("The last line is truncated and was skipped.")))
 
 
-def _lean(found: dict[str, object]) -> dict[str, object] | None:
+def _pruned(found: dict[str, object]) -> dict[str, object] | None:
     """Drop unused attributes, logs and events, which make up most of an export. Attributes become {name: value}."""
     if not found:
         return None
@@ -80,21 +83,22 @@ def _lean(found: dict[str, object]) -> dict[str, object] | None:
     if "key" in found and "value" in found:
         return found if isinstance(found["key"], str) and found["key"] in READ else None
     for name in ("tags", "attributes"):
-        listed = found.get(name)
-        if isinstance(listed, list):
-            found[name] = {tag["key"]: _bare(tag["value"]) for tag in listed if isinstance(tag, dict) and "key" in tag and "value" in tag}
-        elif isinstance(listed, dict):
-            found[name] = {key: value for key, value in listed.items() if key in READ}
+        tags = found.get(name)
+        if isinstance(tags, list):
+            found[name] = {tag["key"]: _unwrapped(tag["value"])
+                           for tag in tags if isinstance(tag, dict) and "key" in tag and "value" in tag}
+        elif isinstance(tags, dict):
+            found[name] = {key: value for key, value in tags.items() if key in READ}
     if "startTime" in found or "startTimeUnixNano" in found:
         found.pop("logs", None)
         found.pop("events", None)
     return found
 
 
-def _bare(value: object) -> object:
+def _unwrapped(value: object) -> object:
     """Unwrap an OpenTelemetry value from its type name."""
     return next(iter(value.values()), None) if isinstance(value, dict) else value
 
 
-_DECODER = json.JSONDecoder(object_hook=_lean, parse_float=str, parse_constant=str)
+_DECODER = json.JSONDecoder(object_hook=_pruned, parse_float=str, parse_constant=str)
 """Fractions stay strings, so that no digit is lost."""

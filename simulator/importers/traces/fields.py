@@ -19,82 +19,82 @@ _UNITS = {"ns": 1, "us": 1000, "µs": 1000, "ms": 10**6, "s": 10**9}
 MAX_TEXT_LENGTH = 1000
 """Names, IDs and attributes are truncated to this length."""
 
-TIMELESS = -1
+NO_TIME = -1
 """The start time of a span without a timestamp."""
 
 
-def scalar(written: object) -> str:
+def scalar(value: object) -> str:
     """A string or number as text of bounded length; empty for anything else, and for 0 and false."""
-    return str(written)[:MAX_TEXT_LENGTH] if written and isinstance(written, (str, int)) else ""
+    return str(value)[:MAX_TEXT_LENGTH] if value and isinstance(value, (str, int)) else ""
 
 
-def hexadecimal(written: object) -> str:
+def hexadecimal(value: object) -> str:
     """An ID in lower-case hex without leading zeros. Base64 is converted, other text is kept, and a missing ID is empty."""
-    return _hexadecimal(scalar(written))
+    return _hexadecimal(scalar(value))
 
 
 @lru_cache(maxsize=1 << 16)
-def _hexadecimal(written: str) -> str:
-    text = written.strip()
-    if found := _HEX.fullmatch(text):
-        return found[1].lower()
+def _hexadecimal(value: str) -> str:
+    text = value.strip()
+    if match := _HEX.fullmatch(text):
+        return match[1].lower()
     if _BASE64.fullmatch(text):
         octets = base64.urlsafe_b64decode(text.rstrip("=").replace("+", "-").replace("/", "_") + "=" * (-len(text.rstrip("=")) % 4))
         return octets.hex().lstrip("0")
     return text
 
 
-def nanoseconds(written: object, unit: int) -> int | None:
+def nanoseconds(value: object, unit: int) -> int | None:
     """Convert a number or numeric string in units of `unit` ns to nanoseconds; None if it is missing or invalid."""
-    if isinstance(written, str):
+    if isinstance(value, str):
         try:
-            written = int(written) if written.isdecimal() else Decimal(written)
+            value = int(value) if value.isdecimal() else Decimal(value)
         except (InvalidOperation, ValueError):
             return None
-    if isinstance(written, bool) or not isinstance(written, (int, Decimal)):
+    if isinstance(value, bool) or not isinstance(value, (int, Decimal)):
         return None
-    if (isinstance(written, Decimal) and not written.is_finite()) or not 0 <= written < _LATEST:
+    if (isinstance(value, Decimal) and not value.is_finite()) or not 0 <= value < _LATEST:
         return None
-    time = int(written * unit)
+    time = int(value * unit)
     return time if time < _LATEST else None
 
 
-def dated(written: str) -> int | None:
+def timestamp_ns(value: str) -> int | None:
     """Parse an RFC 3339 timestamp to nanoseconds since 1970; None if it is invalid."""
-    found = _DATE.fullmatch(written)
+    match = _DATE.fullmatch(value)
     try:
-        second = datetime.fromisoformat(found[1] + found[3]) if found else None
+        second = datetime.fromisoformat(match[1] + match[3]) if match else None
     except ValueError:
         return None
-    return nanoseconds(int(second.timestamp()) * 10**9 + int(found[2][:9].ljust(9, "0")), 1) if found and second else None
+    return nanoseconds(int(second.timestamp()) * 10**9 + int(match[2][:9].ljust(9, "0")), 1) if match and second else None
 
 
-def spelled(written: str) -> int | None:
+def duration_with_unit(value: str) -> int | None:
     """Parse a duration with a unit: 22938000ns or 0.022938s."""
-    found = _LENGTH.fullmatch(written)
-    return nanoseconds(found[1], _UNITS[found[2]]) if found else None
+    match = _LENGTH.fullmatch(value)
+    return nanoseconds(match[1], _UNITS[match[2]]) if match else None
 
 
-def lasting(start_ns: int | None, lasted_ns: int | None) -> tuple[int, int]:
+def interval(start_ns: int | None, duration_ns: int | None) -> tuple[int, int]:
     """The start and end of a span; both are NO_TIME if it has no start."""
-    return (TIMELESS, TIMELESS) if start_ns is None else (start_ns, start_ns + max(lasted_ns or 0, 0))
+    return (NO_TIME, NO_TIME) if start_ns is None else (start_ns, start_ns + max(duration_ns or 0, 0))
 
 
-def name(written: object) -> str:
+def name(value: object) -> str:
     """A name, Unicode-normalised and stripped; empty if it is missing."""
-    return _name(scalar(written))
+    return _name(scalar(value))
 
 
 @lru_cache(maxsize=10_000)
-def _name(written: str) -> str:
-    return unicodedata.normalize("NFC", storable(written)).strip()
+def _name(value: str) -> str:
+    return unicodedata.normalize("NFC", storable(value)).strip()
 
 
-def dictionaries(found: object) -> list[dict[str, object]]:
+def dictionaries(data: object) -> list[dict[str, object]]:
     """The dictionaries in a list; empty if `data` is not a list."""
-    return [item for item in found if isinstance(item, dict)] if isinstance(found, list) else []
+    return [item for item in data if isinstance(item, dict)] if isinstance(data, list) else []
 
 
-def dictionary(found: object) -> dict[str, object]:
+def dictionary(data: object) -> dict[str, object]:
     """`data` if it is a dictionary, otherwise an empty one."""
-    return found if isinstance(found, dict) else {}
+    return data if isinstance(data, dict) else {}

@@ -7,10 +7,10 @@ from dataclasses import dataclass
 import numpy as np
 
 from simulator.engine.words import N_
-from simulator.importers.diagram.kinds import PartKind
+from simulator.importers.diagram.kinds import ComponentKind
 from simulator.importers.traces.aggregation import steps
 from simulator.importers.traces.limits import check_graph
-from simulator.importers.traces.names import Place
+from simulator.importers.traces.names import EndpointKey
 from simulator.importers.traces.span import Span
 from simulator.importers.traces.steps import Call, Samples, Step, calls_in
 from simulator.importers.traces.trees import trees
@@ -31,10 +31,10 @@ class Endpoint:
     service: str
     name: str
     requests: int
-    began: int
+    root_requests: int
     failed: int
     steps: tuple[Step, ...]
-    later: tuple[Call, ...]
+    async_calls: tuple[Call, ...]
     latency_ns: Samples
 
 
@@ -48,16 +48,16 @@ class CallGraph:
     remarks: caveats for the user.
     """
 
-    endpoints: dict[Place, Endpoint]
-    kinds: dict[str, PartKind]
-    lasted_ns: int
+    endpoints: dict[EndpointKey, Endpoint]
+    kinds: dict[str, ComponentKind]
+    duration_ns: int
     remarks: tuple[Phrase, ...]
 
     def links(self) -> dict[tuple[str, str], int]:
         """The number of calls and messages by (caller, callee), excluding calls within a component."""
         links: Counter[tuple[str, str]] = Counter()
         for endpoint in self.endpoints.values():
-            for call in (*calls_in(endpoint.steps), *endpoint.later):
+            for call in (*calls_in(endpoint.steps), *endpoint.async_calls):
                 if call.service != endpoint.service:
                     links[endpoint.service, call.service] += round(endpoint.requests * call.share * call.times)
         return dict(links)
@@ -72,21 +72,21 @@ def call_graph(spans: Iterable[Span], peers: bool = True) -> CallGraph:
     roots = trees(spans)
     visits = Visits(roots, peers)
     check_graph(visits.of)
-    endpoints = {place: _endpoint(place, visits.of[place]) for place in sorted(visits.of)}
+    endpoints = {key: _endpoint(key, visits.of[key]) for key in sorted(visits.of)}
     services = sorted({service for service, _name in endpoints})
-    lost = sum(bool(root.span.parent) for root in roots)
+    orphans = sum(bool(root.span.parent) for root in roots)
     sentence = N_("Spans with a missing parent, treated as root spans: {count:,}.")
     return CallGraph(endpoints, {service: visits.kinds.get(service, "service") for service in services},
                      roots[-1].start_ns - roots[0].start_ns if roots else 0,
-                     (Phrase(sentence, count=lost),) if lost else ())
+                     (Phrase(sentence, count=orphans),) if orphans else ())
 
 
-def _endpoint(place: Place, visits: list[Visit]) -> Endpoint:
-    return Endpoint(*place, len(visits), sum(visit.began for visit in visits), sum(visit.failed for visit in visits), steps(visits),
-                    _later(visits), np.array([visit.end_ns - visit.start_ns for visit in visits], np.int64))
+def _endpoint(key: EndpointKey, visits: list[Visit]) -> Endpoint:
+    return Endpoint(*key, len(visits), sum(visit.is_root for visit in visits), sum(visit.failed for visit in visits), steps(visits),
+                    _async_calls(visits), np.array([visit.end_ns - visit.start_ns for visit in visits], np.int64))
 
 
-def _later(visits: list[Visit]) -> tuple[Call, ...]:
-    made = Counter(place for visit in visits for place in visit.later)
-    there = Counter(place for visit in visits for place in set(visit.later))
-    return tuple(Call(*place, there[place] / len(visits), made[place] / there[place], 1, np.zeros(0, np.int64)) for place in sorted(made))
+def _async_calls(visits: list[Visit]) -> tuple[Call, ...]:
+    calls = Counter(key for visit in visits for key in visit.async_calls)
+    callers = Counter(key for visit in visits for key in set(visit.async_calls))
+    return tuple(Call(*key, callers[key] / len(visits), calls[key] / callers[key], 1, np.zeros(0, np.int64)) for key in sorted(calls))

@@ -4,7 +4,7 @@ from collections.abc import Iterator, Mapping, Sequence
 
 from simulator.engine.words import N_
 from simulator.importers.diagram.bounds import check_calls
-from simulator.importers.traces.names import Place
+from simulator.importers.traces.names import EndpointKey
 from simulator.importers.traces.visits import Visit
 from simulator.scenarios.mistake import Mistake, Phrase
 
@@ -38,7 +38,7 @@ def check_spans(count: int, most: int) -> None:
     _check(count, most, N_("The file has more than {most:,} spans. Export a shorter time range or fewer traces."))
 
 
-def check_graph(visits: Mapping[Place, Sequence[Visit]]) -> None:
+def check_graph(visits: Mapping[EndpointKey, Sequence[Visit]]) -> None:
     """Raise Mistake (413) if the call graph of these visits, by endpoint, would be too large."""
     services = len({service for service, _name in visits})
     if services > MAX_SERVICES:
@@ -46,8 +46,8 @@ def check_graph(visits: Mapping[Place, Sequence[Visit]]) -> None:
         raise Mistake("file", Phrase(sentence, count=services, most=MAX_SERVICES), status=413)
     calls = samples = 0
     for requests in visits.values():
-        called = len({call.place for visit in requests for call in visit.calls})
-        calls += called + len({place for visit in requests for place in visit.later})
+        called = len({call.key for visit in requests for call in visit.calls})
+        calls += called + len({key for visit in requests for key in visit.async_calls})
         samples += called * len(requests)
     check_calls(calls)
     _check(samples, MAX_SAMPLES, N_("The call graph is too large: requests multiplied by distinct calls per endpoint exceed {most:,}. "

@@ -6,10 +6,10 @@ from functools import lru_cache
 from simulator.importers.logs.endpoints import OTHER, without_ids
 from simulator.importers.traces.span import Span
 
-Place = tuple[str, str]
+EndpointKey = tuple[str, str]
 """(service, endpoint name)."""
 
-ENDPOINTS_AT_MOST = 100
+MAX_ENDPOINTS = 100
 """The number of distinct endpoints per service, in order of appearance. All further ones become OTHER."""
 
 _BARE = re.compile(r"(?:HTTP[\d\W]*)?(GET|HEAD|POST|PUT|PATCH|DELETE|OPTIONS)(?: HTTP)?", re.I)
@@ -25,10 +25,10 @@ class Names:
     def __init__(self) -> None:
         self._known: dict[str, set[str]] = {}
 
-    def place(self, service: str, span: Span) -> Place:
+    def key(self, service: str, span: Span) -> EndpointKey:
         """The endpoint of `service` that `span` belongs to."""
         name, known = endpoint(span.operation, span.route), self._known.setdefault(service, set())
-        if len(known) < ENDPOINTS_AT_MOST:
+        if len(known) < MAX_ENDPOINTS:
             known.add(name)
         return service, name if name in known else OTHER
 

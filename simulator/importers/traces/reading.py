@@ -8,12 +8,12 @@ from simulator.engine.words import N_
 from simulator.importers.logs.lines import Limits, decoded
 from simulator.importers.traces import jaeger, otlp, zipkin
 from simulator.importers.traces.documents import documents, too_deep
-from simulator.importers.traces.fields import TIMELESS
+from simulator.importers.traces.fields import NO_TIME
 from simulator.importers.traces.limits import check_spans
 from simulator.importers.traces.span import Span
 from simulator.scenarios.mistake import Mistake, Phrase
 
-SPANS_AT_MOST = 100_000
+MAX_SPANS = 100_000
 LIMITS = Limits(max_bytes=128 << 20, max_text_bytes=128 << 20, max_ratio=2000)
 
 _READERS: tuple[tuple[str, Callable[[dict[str, object]], bool], Callable[[dict[str, object]], Iterator[Span]]], ...] = (
@@ -39,18 +39,18 @@ class Traces:
     remarks: tuple[Phrase, ...]
 
 
-def read_traces(file: BinaryIO, limits: Limits = LIMITS, spans_at_most: int = SPANS_AT_MOST) -> Traces:
+def read_traces(file: BinaryIO, limits: Limits = LIMITS, max_spans: int = MAX_SPANS) -> Traces:
     """Read the spans in `file`. Raises Mistake for an invalid file, with status 413 if it is too large."""
     remarks: list[Phrase] = []
     found: dict[tuple[str, str, str, str], Span] = {}
-    timeless: list[Span] = []
-    wrote = ""
+    untimed: list[Span] = []
+    first_tool = ""
     text = decoded(file, limits, N_("This is not a text file. Upload traces as JSON, plain or .gz."))
-    for tool, span in _limited(_spans(documents(_counted(text, spans_at_most), remarks)), spans_at_most):
-        if span.start_ns == TIMELESS:
-            timeless.append(span)
+    for tool, span in _limited(_spans(documents(_counted(text, max_spans), remarks)), max_spans):
+        if span.start_ns == NO_TIME:
+            untimed.append(span)
             continue
-        wrote = wrote or tool
+        first_tool = first_tool or tool
         key = (span.trace, span.id, span.service, span.kind)
         known = found.get(key)
         if known is None or span.end_ns - span.start_ns > known.end_ns - known.start_ns:
@@ -58,22 +58,22 @@ def read_traces(file: BinaryIO, limits: Limits = LIMITS, spans_at_most: int = SP
     if not found:
         raise Mistake("file", N_("The file contains no spans. Upload traces exported as JSON from Jaeger, Zipkin or OpenTelemetry."))
     known_ids = {key[:3] for key in found}  # a record without a timestamp is often a late addition to another
-    if lost := sum((span.trace, span.id, span.service) not in known_ids for span in timeless):
+    if lost := sum((span.trace, span.id, span.service) not in known_ids for span in untimed):
         remarks.append(Phrase(N_("Spans skipped because they have no timestamp: {count:,}."), count=lost))
-    return Traces(tuple(found.values()), wrote, tuple(remarks))
+    return Traces(tuple(found.values()), first_tool, tuple(remarks))
 
 
-def _counted(pieces: Iterator[str], at_most: int) -> Iterator[str]:
+def _counted(pieces: Iterator[str], limit: int) -> Iterator[str]:
     """Pass the text through, rejecting it before parsing if it mentions too many spans."""
     count, mark = 0, ""
     for piece in pieces:
         mark = mark or next((mark for mark in _ONCE_A_SPAN if mark in piece), "")
         count += piece.count(mark) if mark else 0
-        check_spans(count, at_most)
+        check_spans(count, limit)
         yield piece
 
 
-def _limited(spans: Iterator[tuple[str, Span]], at_most: int) -> Iterator[tuple[str, Span]]:
+def _limited(spans: Iterator[tuple[str, Span]], limit: int) -> Iterator[tuple[str, Span]]:
     """Count the parsed spans too: `_counted` misses those without a time, with escaped keys, or in a second format."""
     previous: tuple[str, str] | None = None
     count = 0
@@ -82,7 +82,7 @@ def _limited(spans: Iterator[tuple[str, Span]], at_most: int) -> Iterator[tuple[
             second_side = tool == "Zipkin" and (span.trace, span.id) == previous  # one Zipkin v1 record may yield two spans
             previous = None if second_side else (span.trace, span.id)
             count += not second_side
-            check_spans(count, at_most)
+            check_spans(count, limit)
             yield tool, span
     except RecursionError:  # a value that was just shallow enough to be parsed
         raise too_deep() from None
@@ -91,9 +91,9 @@ def _limited(spans: Iterator[tuple[str, Span]], at_most: int) -> Iterator[tuple[
 def _spans(values: Iterator[object]) -> Iterator[tuple[str, Span]]:
     """Yield (tool, span) for all documents, ignoring enclosing arrays and objects."""
     for value in values:
-        around = [value]
-        while around:
-            inner = around.pop()
+        pending = [value]
+        while pending:
+            inner = pending.pop()
             if isinstance(inner, dict):
                 reader = next(((tool, read) for tool, fits, read in _READERS if fits(inner)), None)
                 if reader:
@@ -101,4 +101,4 @@ def _spans(values: Iterator[object]) -> Iterator[tuple[str, Span]]:
                     continue
                 inner = list(inner.values())
             if isinstance(inner, list):
-                around += reversed([item for item in inner if item and isinstance(item, (dict, list))])
+                pending += reversed([item for item in inner if item and isinstance(item, (dict, list))])

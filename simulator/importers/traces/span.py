@@ -2,7 +2,7 @@
 
 from typing import Literal, NamedTuple
 
-from simulator.importers.diagram.kinds import PartKind
+from simulator.importers.diagram.kinds import ComponentKind
 
 SpanKind = Literal["client", "server", "producer", "consumer", "internal"]
 
@@ -11,7 +11,7 @@ class Peer(NamedTuple):
     """The callee of a span as its caller reports it. Databases and queues have no spans of their own."""
 
     name: str
-    kind: PartKind
+    kind: ComponentKind
 
 
 class Span(NamedTuple):

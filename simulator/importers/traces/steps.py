@@ -19,7 +19,7 @@ class Work:
     """
 
     samples_ns: Samples
-    at_once: int = 1
+    concurrency: int = 1
 
     @property
     def mean_ns(self) -> float:
@@ -46,24 +46,24 @@ class Call:
     endpoint: str
     share: float
     times: float
-    at_once: int
+    concurrency: int
     network_ns: Samples
 
 
 @dataclass(frozen=True, eq=False)
-class Together:
+class Parallel:
     """Parallel branches of sequential steps. The step ends when the last branch does."""
 
     branches: tuple[tuple["Step", ...], ...]
 
 
-Step: TypeAlias = Work | Wait | Call | Together
+Step: TypeAlias = Work | Wait | Call | Parallel
 
 
 def calls_in(steps: Iterable[Step]) -> Iterator[Call]:
     """All calls in `steps`, including those in branches."""
     for step in steps:
-        if isinstance(step, Together):
+        if isinstance(step, Parallel):
             yield from calls_in(inner for branch in step.branches for inner in branch)
         elif isinstance(step, Call):
             yield step

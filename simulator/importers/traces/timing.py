@@ -4,12 +4,12 @@ from collections import Counter
 from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 
-from simulator.importers.traces.trees import Node, below
+from simulator.importers.traces.trees import Node, subtree
 
 Interval = tuple[int, int]
 
 
-class Stretch(NamedTuple):
+class Segment(NamedTuple):
     """A segment of the critical path: from start_ns to end_ns, the response was waiting only for `node`."""
 
     node: Node
@@ -39,30 +39,30 @@ def self_time_ns(node: Node) -> int:
 def self_times_ns(root: Node) -> dict[str, int]:
     """The self time of each service under `root`. Parallel work counts in full, so the sum can exceed the request's latency."""
     times: Counter[str] = Counter()
-    for node in below(root):
+    for node in subtree(root):
         times[node.span.service] += self_time_ns(node)
     return dict(times)
 
 
 def calls(roots: Iterable[Node]) -> dict[tuple[str, str], int]:
     """The number of calls and messages by (caller, callee)."""
-    pairs = ((node.parent.span.service, node.span.service) for root in roots for node in below(root) if node.parent)
+    pairs = ((node.parent.span.service, node.span.service) for root in roots for node in subtree(root) if node.parent)
     return dict(Counter(pair for pair in pairs if pair[0] != pair[1]))
 
 
-def critical_path(root: Node) -> list[Stretch]:
+def critical_path(root: Node) -> list[Segment]:
     """The critical path of `root`, in time order and without gaps.
 
     The walk goes backwards from the end, always into the child that finished last. A child that outlives its parent is clipped.
     """
-    path: list[Stretch] = []
+    path: list[Segment] = []
     open_ = [_Visit(root, root.start_ns, root.end_ns)]
     while open_:
         visit = open_[-1]
         child = next((child for child in visit.children if child[1] <= visit.at_ns), None)
         begin = child[1] if child else visit.start_ns
         if begin < visit.at_ns:
-            path.append(Stretch(visit.node, begin, visit.at_ns))
+            path.append(Segment(visit.node, begin, visit.at_ns))
         if child:
             visit.at_ns = child[0]
             open_.append(_Visit(child[2], child[0], child[1]))

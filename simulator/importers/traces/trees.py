@@ -5,7 +5,7 @@ from collections.abc import Iterable, Iterator
 from simulator.importers.traces.span import Span
 
 _MS = 1_000_000
-_BY_CHANCE = 20
+_OVERRUN_DIVISOR = 20
 """A child that outlives its parent by less than 1/20 of its duration is still synchronous: clocks are coarse and spans close late."""
 
 
@@ -19,7 +19,7 @@ class Node:
     calls_remote: the span or a descendant in the same service calls another service synchronously.
     """
 
-    __slots__ = ("children", "detached", "end_ns", "followers", "linked", "parent", "reaches", "remote", "span", "start_ns")
+    __slots__ = ("calls_remote", "children", "detached", "end_ns", "followers", "linked", "parent", "remote", "span", "start_ns")
 
     def __init__(self, span: Span):
         self.span = span
@@ -27,7 +27,10 @@ class Node:
         self.parent: Node | None = None
         self.children: list[Node] = []
         self.followers: list[Node] = []
-        self.remote = self.detached = self.linked = self.reaches = False
+        self.remote = False
+        self.detached = False
+        self.linked = False
+        self.calls_remote = False
 
 
 Roles = dict[tuple[str | None, str | None], Node]
@@ -47,16 +50,16 @@ def trees(spans: Iterable[Span]) -> list[Node]:
             node.parent.children.append(node)
     nodes.sort(key=_order)
     roots = [node for node in nodes if node.parent is None]
-    _open_circles(nodes, roots)
+    _break_cycles(nodes, roots)
     roots.sort(key=_order)
     for root in roots:
-        _settle(root)
+        _align(root)
     for root in roots:
         _follow(root, known)
     return roots
 
 
-def below(root: Node) -> Iterator[Node]:
+def subtree(root: Node) -> Iterator[Node]:
     """`root` and its descendants in pre-order."""
     nodes = [root]
     while nodes:
@@ -85,9 +88,9 @@ def _parent(node: Node, known: dict[tuple[str, str], list[Node]], shared: dict[t
     return roles.get((span.service, "server")) or roles.get((span.service, None)) or roles.get((None, "server")) or known[key][0]
 
 
-def _open_circles(nodes: list[Node], roots: list[Node]) -> None:
+def _break_cycles(nodes: list[Node], roots: list[Node]) -> None:
     """Break parent cycles, which only a corrupt file has, by making the first span of each a root."""
-    reached = {node for root in roots for node in below(root)}
+    reached = {node for root in roots for node in subtree(root)}
     unreached = [node for node in nodes if node not in reached]
     for node in unreached:
         if node not in reached:
@@ -101,21 +104,21 @@ def _open_circles(nodes: list[Node], roots: list[Node]) -> None:
                 pending += current.children
 
 
-def _settle(root: Node) -> None:
+def _align(root: Node) -> None:
     """Correct clock skew from the root down, and classify each span's relation to its parent."""
-    for node in below(root):
+    for node in subtree(root):
         if parent := node.parent:
             called = parent.span.kind == "client" and node.span.kind == "server"
             node.remote = called or node.span.service != parent.span.service
-            move = _ahead_ns(node, parent) if called else 0 if node.remote else parent.start_ns - parent.span.start_ns
+            move = _skew_ns(node, parent) if called else 0 if node.remote else parent.start_ns - parent.span.start_ns
             node.start_ns, node.end_ns = node.span.start_ns + move, node.span.end_ns + move
             node.detached = _detached(node, parent, called)
-    for node in reversed(list(below(root))):
+    for node in reversed(list(subtree(root))):
         node.children.sort(key=_order)
-        node.reaches = any(not child.detached and (child.remote or child.reaches) for child in node.children)
+        node.calls_remote = any(not child.detached and (child.remote or child.calls_remote) for child in node.children)
 
 
-def _ahead_ns(server: Node, client: Node) -> int:
+def _skew_ns(server: Node, client: Node) -> int:
     """The shift for a server span that appears to start before its client: it is centred in the call, as in Zipkin."""
     early = client.start_ns - server.span.start_ns
     if early <= 0:
@@ -129,14 +132,14 @@ def _detached(node: Node, parent: Node, called: bool) -> bool:
     span = node.span
     if span.kind == "consumer" or (span.trace, span.parent) in span.links or (parent.span.kind == "producer" and node.remote):
         return True
-    lasted, late = node.end_ns - node.start_ns, node.end_ns - parent.end_ns
-    fits = lasted <= parent.end_ns - parent.start_ns  # if so, clock skew may explain a late end
+    duration, late = node.end_ns - node.start_ns, node.end_ns - parent.end_ns
+    fits = duration <= parent.end_ns - parent.start_ns  # if so, clock skew may explain a late end
     if called:
         return node.start_ns > parent.end_ns and not fits  # a server may continue after its client has timed out
     if node.remote and fits:
-        return 2 * late > lasted
+        return 2 * late > duration
     coarse = all(start and start % _MS == 0 for start in (span.start_ns, parent.span.start_ns))
-    return late > lasted // _BY_CHANCE + (_MS if coarse else 0)
+    return late > duration // _OVERRUN_DIVISOR + (_MS if coarse else 0)
 
 
 def _follow(root: Node, known: dict[tuple[str, str], list[Node]]) -> None:

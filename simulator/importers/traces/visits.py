@@ -5,13 +5,13 @@ from collections.abc import Iterable
 from dataclasses import dataclass, field
 from typing import NamedTuple
 
-from simulator.importers.diagram.kinds import PartKind
-from simulator.importers.traces.names import Names, Place
+from simulator.importers.diagram.kinds import ComponentKind
+from simulator.importers.traces.names import EndpointKey, Names
 from simulator.importers.traces.timing import Interval, free
-from simulator.importers.traces.trees import Node, below
+from simulator.importers.traces.trees import Node, subtree
 
 
-class Doing(NamedTuple):
+class Activity(NamedTuple):
     """A call to the endpoint `key`, or local work, whose key has an empty service.
 
     network_ns: the part of a call that was not spent at the server; -1 if only one side was recorded.
@@ -19,7 +19,7 @@ class Doing(NamedTuple):
 
     start_ns: int
     end_ns: int
-    place: Place
+    key: EndpointKey
     network_ns: int = -1
 
 
@@ -29,12 +29,12 @@ class Visit:
 
     start_ns: int
     end_ns: int
-    began: bool = False
+    is_root: bool = False
     failed: bool = False
-    work: list[Doing] = field(default_factory=list)
-    calls: list[Doing] = field(default_factory=list)
-    later: list[Place] = field(default_factory=list)
-    left: list[Node] = field(default_factory=list)
+    work: list[Activity] = field(default_factory=list)
+    calls: list[Activity] = field(default_factory=list)
+    async_calls: list[EndpointKey] = field(default_factory=list)
+    pending_spans: list[Node] = field(default_factory=list)
     """Asynchronous spans that have not been resolved into `async_calls` yet."""
 
 
@@ -42,107 +42,108 @@ class Visits:
     """The visits to each endpoint. `kinds` classifies the components that appear only in their callers' spans."""
 
     def __init__(self, roots: Iterable[Node], peers: bool):
-        self.of: dict[Place, list[Visit]] = {}
-        self.kinds: dict[str, PartKind] = {}
+        self.of: dict[EndpointKey, list[Visit]] = {}
+        self.kinds: dict[str, ComponentKind] = {}
         self._names, self._peers = Names(), peers
-        self._guessed: dict[Place, list[Visit]] = {}
-        self._unnamed: list[Visit] = []
-        self._places: dict[Node, Place] = {}
+        self._inferred: dict[EndpointKey, list[Visit]] = {}
+        self._unresolved: list[Visit] = []
+        self._keys: dict[Node, EndpointKey] = {}
         for root in roots:
-            for node in below(root):
-                if node is root or node.remote or (node.detached and not self._is_sent(node)):
-                    self.of.setdefault(self._place(node), []).append(self._visit(node))
-        while self._unnamed:
-            self._name(self._unnamed.pop())
+            for node in subtree(root):
+                if node is root or node.remote or (node.detached and not self._is_async_call(node)):
+                    self.of.setdefault(self._key(node), []).append(self._visit(node))
+        while self._unresolved:
+            self._name(self._unresolved.pop())
         measured = {service for service, _name in self.of}
-        for place, visits in self._guessed.items():
-            self.of.setdefault(place, visits)
+        for key, visits in self._inferred.items():
+            self.of.setdefault(key, visits)
         self.kinds = {service: kind for service, kind in self.kinds.items() if service not in measured}
 
-    def _place(self, node: Node) -> Place:
-        if node not in self._places:
-            self._places[node] = self._names.place(node.span.service, node.span)
-        return self._places[node]
+    def _key(self, node: Node) -> EndpointKey:
+        if node not in self._keys:
+            self._keys[node] = self._names.key(node.span.service, node.span)
+        return self._keys[node]
 
-    def _calls(self, node: Node) -> bool:
+    def _is_call(self, node: Node) -> bool:
         """Whether the span is a call with a known callee."""
-        return node.span.kind in ("client", "producer") and (node.reaches or (self._peers and node.span.peer is not None))
+        return node.span.kind in ("client", "producer") and (node.calls_remote or (self._peers and node.span.peer is not None))
 
-    def _is_sent(self, node: Node) -> bool:
+    def _is_async_call(self, node: Node) -> bool:
         """Whether the span is an asynchronous call, as opposed to local background work."""
-        return node.detached and not node.remote and self._calls(node)
+        return node.detached and not node.remote and self._is_call(node)
 
     def _visit(self, entry: Node) -> Visit:
         """The visit that starts at `entry`, covering all of its descendants in the same service."""
         visit = Visit(entry.start_ns, entry.end_ns, entry.parent is None and not entry.linked, entry.span.failed)
-        self._unnamed.append(visit)
-        ahead = [(entry, entry.start_ns, entry.end_ns)]
-        while ahead:
-            node, start, end = ahead.pop()
-            if self._calls(node):
+        self._unresolved.append(visit)
+        pending = [(entry, entry.start_ns, entry.end_ns)]
+        while pending:
+            node, start, end = pending.pop()
+            if self._is_call(node):
                 self._call(node, start, end, visit)
             else:
-                ahead += self._within(node, start, end, visit)
+                pending += self._within(node, start, end, visit)
         return visit
 
     def _within(self, node: Node, start: int, end: int, visit: Visit) -> list[tuple[Node, int, int]]:
         """Record the self time and remote calls of `node` within [start, end]. Returns its local children, clipped to that interval."""
-        visit.left += node.followers
+        visit.pending_spans += node.followers
         inner, taken = [], []
         for child in node.children:
             if child.detached:
-                visit.left.append(child)
+                visit.pending_spans.append(child)
                 continue
             begin, stop = _inside(child, start, end)
             taken.append((begin, stop))
             if child.remote:
-                visit.calls.append(Doing(begin, stop, self._place(child)))
+                visit.calls.append(Activity(begin, stop, self._key(child)))
             else:
                 inner.append((child, begin, stop))
-        name = self._names.place("", node.span)
-        visit.work += [Doing(*own, name) for own in free(start, end, taken)]
+        name = self._names.key("", node.span)
+        visit.work += [Activity(*own, name) for own in free(start, end, taken)]
         return inner
 
     def _call(self, node: Node, start: int, end: int, visit: Visit) -> None:
         """Record the calls that a client span represents."""
-        inside, ahead = Visit(start, end), [(node, start, end)]
-        while ahead:
-            ahead += self._within(*ahead.pop(), inside)
+        inside, pending = Visit(start, end), [(node, start, end)]
+        while pending:
+            pending += self._within(*pending.pop(), inside)
         if inside.calls:
             visit.calls += _with_network(inside)
-            visit.left += inside.left
+            visit.pending_spans += inside.pending_spans
         elif node.span.peer:
             self.kinds[node.span.peer.name] = node.span.peer.kind
-            place = self._names.place(node.span.peer.name, node.span)
-            visit.calls.append(Doing(start, end, place))
-            there = Visit(start, end, failed=node.span.failed, work=[Doing(start, end, ("", place[1]))], left=inside.left)
-            self._guessed.setdefault(place, []).append(there)
-            self._unnamed.append(there)
+            key = self._names.key(node.span.peer.name, node.span)
+            visit.calls.append(Activity(start, end, key))
+            peer_visit = Visit(start, end, failed=node.span.failed, work=[Activity(start, end, ("", key[1]))],
+                               pending_spans=inside.pending_spans)
+            self._inferred.setdefault(key, []).append(peer_visit)
+            self._unresolved.append(peer_visit)
 
     def _name(self, visit: Visit) -> None:
         """Resolve the asynchronous spans of `visit` to endpoints."""
-        while visit.left:
-            node = visit.left.pop()
-            if self._is_sent(node):
+        while visit.pending_spans:
+            node = visit.pending_spans.pop()
+            if self._is_async_call(node):
                 sent = Visit(node.start_ns, node.end_ns)
                 self._call(node, node.start_ns, node.end_ns, sent)
-                visit.later += [call.place for call in sent.calls]
-                visit.left += sent.left
+                visit.async_calls += [call.key for call in sent.calls]
+                visit.pending_spans += sent.pending_spans
             else:
-                visit.later.append(self._place(node))
+                visit.async_calls.append(self._key(node))
 
 
 def _inside(child: Node, start: int, end: int) -> Interval:
     """The interval of `child`, clipped to its parent's. A remote child is shifted instead if it fits."""
-    lasted = child.end_ns - child.start_ns
-    if child.remote and lasted <= end - start:
-        begin = min(max(child.start_ns, start), end - lasted)
-        return begin, begin + lasted
+    duration = child.end_ns - child.start_ns
+    if child.remote and duration <= end - start:
+        begin = min(max(child.start_ns, start), end - duration)
+        return begin, begin + duration
     begin = min(max(child.start_ns, start), end)
     return begin, max(begin, min(child.end_ns, end))
 
 
-def _with_network(client: Visit) -> list[Doing]:
+def _with_network(client: Visit) -> list[Activity]:
     """The calls of a client span. Client self time counts as network time of the next call, or of the last call if none follows."""
     calls = sorted(client.calls)
     starts, networks = [call.start_ns for call in calls], [0] * len(calls)
@@ -151,5 +152,5 @@ def _with_network(client: Visit) -> list[Doing]:
         at = bisect_left(starts, idle.start_ns)
         at = at if at < len(calls) else last
         networks[at] += idle.end_ns - idle.start_ns
-        calls[at] = Doing(min(calls[at].start_ns, idle.start_ns), max(calls[at].end_ns, idle.end_ns), calls[at].place)
-    return [Doing(call.start_ns, call.end_ns, call.place, network) for call, network in zip(calls, networks, strict=True)]
+        calls[at] = Activity(min(calls[at].start_ns, idle.start_ns), max(calls[at].end_ns, idle.end_ns), calls[at].key)
+    return [Activity(call.start_ns, call.end_ns, call.key, network) for call, network in zip(calls, networks, strict=True)]

@@ -2,53 +2,53 @@
 
 from collections.abc import Iterator
 
-from simulator.importers.traces.attributes import facts, kind_in
-from simulator.importers.traces.fields import dictionaries, dictionary, hexadecimal, lasting, name, nanoseconds
+from simulator.importers.traces.attributes import parse_attributes, span_kind
+from simulator.importers.traces.fields import dictionaries, dictionary, hexadecimal, interval, name, nanoseconds
 from simulator.importers.traces.span import Span, SpanKind
 
 _US = 1000
-_HALVES: dict[SpanKind, tuple[str, str, str]] = {
+_SIDES: dict[SpanKind, tuple[str, str, str]] = {
     "client": ("cs", "cr", "sa"), "server": ("sr", "ss", "ca"), "producer": ("ms", "", "ma"), "consumer": ("mr", "", "ma")}
 """For each span kind: the start annotation, the end annotation and the annotation that names the peer."""
 
 
-def is_span(found: dict[str, object]) -> bool:
+def is_span(data: dict[str, object]) -> bool:
     """Whether this is a v1 or v2 span."""
-    return "traceId" in found and "id" in found
+    return "traceId" in data and "id" in data
 
 
-def span(found: dict[str, object]) -> Iterator[Span]:
+def span(data: dict[str, object]) -> Iterator[Span]:
     """Read a span. A v1 record that holds both sides of a call yields two."""
-    if "binaryAnnotations" in found or any("endpoint" in annotation for annotation in dictionaries(found.get("annotations"))):
-        yield from _first_format(found)
+    if "binaryAnnotations" in data or any("endpoint" in annotation for annotation in dictionaries(data.get("annotations"))):
+        yield from _version_1(data)
     else:
-        tags = dictionary(found.get("tags"))
-        yield _span(found, kind_in(found.get("kind")), dictionary(found.get("localEndpoint")), dictionary(found.get("remoteEndpoint")),
-                    tags, nanoseconds(found.get("timestamp"), _US), nanoseconds(found.get("duration"), _US))
+        tags = dictionary(data.get("tags"))
+        yield _span(data, span_kind(data.get("kind")), dictionary(data.get("localEndpoint")), dictionary(data.get("remoteEndpoint")),
+                    tags, nanoseconds(data.get("timestamp"), _US), nanoseconds(data.get("duration"), _US))
 
 
-def _first_format(found: dict[str, object]) -> Iterator[Span]:
+def _version_1(data: dict[str, object]) -> Iterator[Span]:
     """One span for each side that annotated the record, or a single internal span."""
-    said = {str(annotation.get("value")): annotation for annotation in dictionaries(found.get("annotations"))}
-    named = {str(annotation.get("key")): annotation for annotation in dictionaries(found.get("binaryAnnotations"))}
-    tags = {key: annotation.get("value") for key, annotation in named.items()}
-    start, lasted = nanoseconds(found.get("timestamp"), _US), nanoseconds(found.get("duration"), _US)
-    halves = [(kind, *marks) for kind, marks in _HALVES.items() if marks[0] in said or marks[1] in said]
-    for kind, first, last, other in halves:
-        began, ended = (nanoseconds(said.get(mark, {}).get("timestamp"), _US) for mark in (first, last))
-        whole = kind != "server" or len(halves) == 1  # the record's own times are those of the side that started it
-        began = began if began is not None else start if whole else None
-        length = ended - began if ended is not None and began is not None else lasted if whole else None
-        endpoint = dictionary((said.get(first) or said[last]).get("endpoint"))
-        yield _span(found, kind, endpoint, dictionary(named.get(other, {}).get("endpoint")), tags, began, length)
-    if not halves:
-        endpoints = [dictionary(annotation.get("endpoint")) for annotation in (*named.values(), *said.values())]
-        yield _span(found, "internal", next(filter(None, endpoints), {}), {}, tags, start, lasted)
+    annotations = {str(annotation.get("value")): annotation for annotation in dictionaries(data.get("annotations"))}
+    binary_annotations = {str(annotation.get("key")): annotation for annotation in dictionaries(data.get("binaryAnnotations"))}
+    tags = {key: annotation.get("value") for key, annotation in binary_annotations.items()}
+    start, duration = nanoseconds(data.get("timestamp"), _US), nanoseconds(data.get("duration"), _US)
+    sides = [(kind, *marks) for kind, marks in _SIDES.items() if marks[0] in annotations or marks[1] in annotations]
+    for kind, first, last, other in sides:
+        started, ended = (nanoseconds(annotations.get(mark, {}).get("timestamp"), _US) for mark in (first, last))
+        owns_times = kind != "server" or len(sides) == 1  # the record's own times are those of the side that started it
+        started = started if started is not None else start if owns_times else None
+        length = ended - started if ended is not None and started is not None else duration if owns_times else None
+        endpoint = dictionary((annotations.get(first) or annotations[last]).get("endpoint"))
+        yield _span(data, kind, endpoint, dictionary(binary_annotations.get(other, {}).get("endpoint")), tags, started, length)
+    if not sides:
+        endpoints = [dictionary(annotation.get("endpoint")) for annotation in (*binary_annotations.values(), *annotations.values())]
+        yield _span(data, "internal", next(filter(None, endpoints), {}), {}, tags, start, duration)
 
 
-def _span(found: dict[str, object], kind: SpanKind, here: dict[str, object], there: dict[str, object], tags: dict[str, object],
-          start: int | None, lasted: int | None) -> Span:
-    failed, route, peer = facts({"peer.service": there.get("serviceName")} | tags, kind)
-    service, operation = name(here.get("serviceName")) or "unknown", name(found.get("name"))
-    return Span(hexadecimal(found["traceId"]), hexadecimal(found["id"]), hexadecimal(found.get("parentId")), service, operation, kind,
-                *lasting(start, lasted), failed, (), route, peer)
+def _span(data: dict[str, object], kind: SpanKind, local: dict[str, object], remote: dict[str, object], tags: dict[str, object],
+          start: int | None, duration: int | None) -> Span:
+    failed, route, peer = parse_attributes({"peer.service": remote.get("serviceName")} | tags, kind)
+    service, operation = name(local.get("serviceName")) or "unknown", name(data.get("name"))
+    return Span(hexadecimal(data["traceId"]), hexadecimal(data["id"]), hexadecimal(data.get("parentId")), service, operation, kind,
+                *interval(start, duration), failed, (), route, peer)

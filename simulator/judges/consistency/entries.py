@@ -10,7 +10,7 @@ import json
 from simulator.engine.words import N_
 from simulator.judges.consistency.history import History, Operation
 from simulator.judges.consistency.malformed import Malformed
-from simulator.judges.consistency.vocabulary import ACKNOWLEDGED, ANSWERED, meant
+from simulator.judges.consistency.vocabulary import ACKNOWLEDGED, ANSWERED, canonical
 from simulator.judges.delivery import micro_ops
 
 ENDS = ("ok", "fail", "info")
@@ -85,7 +85,7 @@ def check_value(line: int, f: str, value) -> None:
 
 def _independent(rows: list[dict]) -> bool:
     """Whether every invocation has a value [key value], reads too."""
-    return bool(rows) and any(meant(row["f"], None)[0] in ANSWERED for row in rows) and all(
+    return bool(rows) and any(canonical(row["f"], None)[0] in ANSWERED for row in rows) and all(
         row["key"] is None and isinstance(row["value"], list) and len(row["value"]) == 2 for row in rows)
 
 
@@ -98,8 +98,8 @@ def _operation(number: int, row: dict, apart: bool) -> Operation:
     partial = _partial(row)
     f, key, value, answer = _single(f, key, value, answer)
     if f in ("send", "poll"):
-        key, value, answer = micro_ops.alone(f, _name(key), value, answer, row["group"])
-    f, value = meant(f, value)
+        key, value, answer = micro_ops.flattened(f, _name(key), value, answer, row["group"])
+    f, value = canonical(f, value)
     check_value(row["line"], f, value)
     result = answer if (kind == "ok" or partial) and f not in ACKNOWLEDGED else None
     return Operation(number, row["client"], f, _name(key), value, result, row["begins"], None if kind == "info" else place, kind, row["at"], at)

@@ -9,13 +9,14 @@ from simulator.judges.consistency.objects.kind import REGISTER, recognised
 from simulator.judges.consistency.relations import observed, written
 
 
-def beginning_with(history: History, value: object) -> History:
+def with_initial(history: History, value: object) -> History:
     """The history with `value` as its initial value.
 
     If that is not null and null is never written, a read of null is treated as having an unknown result, as in Knossos.
     """
     operations = history.operations
-    if value is not None and (history.kind or recognised(operations)) == REGISTER and not any(_wrote_null(operation) for operation in operations):
+    if value is not None and (history.kind or recognised(operations)) == REGISTER and not any(_wrote_null(operation)
+                                                                                              for operation in operations):
         operations = tuple(replace(operation, f="nop") if _read_null(operation) else operation for operation in operations)
     return replace(history, operations=operations, initial=value, by_id={})
 
@@ -29,20 +30,21 @@ def _wrote_null(operation: Operation) -> bool:
     return wrote and value is None
 
 
-def only_one(history: History) -> tuple[object] | None:
+def inferred_initial(history: History) -> tuple[object] | None:
     """The only possible initial value of all registers, as a 1-tuple; None if there is none or null also fits.
 
     Such a value was read before any write completed and before any write of it, even a failed one, was invoked.
     """
-    if (history.kind or recognised(history.operations)) != REGISTER or any(operation.f in ("append", "propose") for operation in history.operations):
+    if (history.kind or recognised(history.operations)) != REGISTER or any(operation.f in ("append", "propose")
+                                                                           for operation in history.operations):
         return None
     found: dict[str, object] = {}
     for operations in keyed(history.operations).values():
-        found |= _at_first(operations)
+        found |= _initial_values(operations)
     return (next(iter(found.values())),) if len(found) == 1 and "null" not in found else None
 
 
-def _at_first(operations: Iterable[Operation]) -> dict[str, object]:
+def _initial_values(operations: Iterable[Operation]) -> dict[str, object]:
     """The values read from one key that can only be its initial value, by canonical name."""
     operations = list(operations)
     writers: dict[str, Operation] = {}

@@ -27,10 +27,10 @@ def judge(history: History, models: Sequence[str] = MODELS, steps: int = STEPS) 
     kind = history.kind or recognised(history.operations)
     if kind != REGISTER:
         return _of_object(history, kind, models, steps)
-    strange = unknown_kinds(history.operations) or _mixed(history)
-    if strange:
+    unsupported = unknown_kinds(history.operations) or _mixed(history)
+    if unsupported:
         template = N_("These operation types cannot be checked: {kinds}.")
-        return [Verdict(model, UNKNOWN, template, {"kinds": ", ".join(strange)}) for model in MODELS if model in models]
+        return [Verdict(model, UNKNOWN, template, {"kinds": ", ".join(unsupported)}) for model in MODELS if model in models]
     found: dict[str, Verdict] = {}
     if "convergence" in models:
         found["convergence"] = _convergence(history)
@@ -42,11 +42,11 @@ def judge(history: History, models: Sequence[str] = MODELS, steps: int = STEPS) 
 def _of_object(history: History, kind: str, models: Sequence[str], steps: int) -> list[Verdict]:
     fitting = of_objects.MODELS[kind]
     asked = [model for model in MODELS if model in models]
-    strange = of_objects.strange(history, kind)
-    if strange:
+    unsupported = of_objects.unsupported(history, kind)
+    if unsupported:
         template = N_("These operation types cannot be checked: {kinds}.")
-        return [Verdict(model, UNKNOWN, template, {"kinds": ", ".join(strange)}) for model in asked if model in fitting or len(asked) < len(MODELS)]
-    judged = of_logs.as_queue if kind == LOG else partial(of_objects.judge, kind=kind, steps_at_most=steps)
+        return [Verdict(model, UNKNOWN, template, {"kinds": ", ".join(unsupported)}) for model in asked if model in fitting or len(asked) < len(MODELS)]
+    judged = of_logs.as_queue if kind == LOG else partial(of_objects.judge, kind=kind, max_steps=steps)
     found = {"linearizable": judged(history)} if "linearizable" in asked else {}
     if "convergence" in asked and "convergence" in fitting:
         found["convergence"] = _convergence(of_objects.comparable(history, kind))

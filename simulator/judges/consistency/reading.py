@@ -16,7 +16,7 @@ from simulator.engine.words import N_
 from simulator.judges.consistency import console, edn, entries
 from simulator.judges.consistency.history import OUTCOMES, History, Operation, of_rows
 from simulator.judges.consistency.malformed import Malformed
-from simulator.judges.consistency.vocabulary import ANSWERED, meant
+from simulator.judges.consistency.vocabulary import ANSWERED, canonical
 from simulator.judges.delivery.micro_ops import of_log
 from simulator.judges.transactions.reading import transactional
 
@@ -157,7 +157,7 @@ def _of_events(line: int, value) -> Read:
     made, running = [], {}
     for place, (process, kind, f, value_) in enumerate(events):
         process = str(process)
-        f, value_ = meant(f, value_)
+        f, value_ = canonical(f, value_)
         if kind in ("inv", "invoke") and process not in running:
             running[process] = len(made)
             entries.check_value(line, f, value_)

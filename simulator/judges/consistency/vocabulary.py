@@ -1,6 +1,6 @@
 """Aliases of operation names, and their canonical forms."""
 
-MEANT = {
+ALIASES = {
     "r": "read", "get": "read", "w": "write", "put": "write", "set": "write",
     "compare-and-set": "cas", "compare_and_set": "cas", "compareAndSet": "cas", "compare-and-swap": "cas", "compare_and_swap": "cas",
     "lock": "acquire", "unlock": "release", "broadcast": "add",
@@ -15,9 +15,9 @@ ACKNOWLEDGED = ("write", "cas", "casfail", "append", "add", "enqueue", "acquire"
 """Operations that return only an acknowledgement."""
 
 
-def meant(f: str, value: object) -> tuple[str, object]:
+def canonical(f: str, value: object) -> tuple[str, object]:
     """The canonical (f, value). Unknown operations are unchanged."""
     step = STEPS.get(f)
     if step is not None and (value is None or type(value) is int):
         value = step if value is None else step * value
-    return MEANT.get(f, f), value
+    return ALIASES.get(f, f), value

@@ -7,7 +7,7 @@ from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
 from simulator.judges.consistency.history import Operation
-from simulator.judges.delivery.partition import Partition, Reading, Sending
+from simulator.judges.delivery.partition import Partition, Read, Send
 
 
 class Unread(NamedTuple):
@@ -18,9 +18,9 @@ class Unread(NamedTuple):
     """
 
     partition: str
-    sending: Sending
-    passed: Reading | None
-    sibling: Reading | None
+    sending: Send
+    passed: Read | None
+    sibling: Read | None
 
 
 def unread(partitions: Sequence[Partition]) -> list[Unread]:
@@ -29,20 +29,20 @@ def unread(partitions: Sequence[Partition]) -> list[Unread]:
     return [found for partition in partitions for found in _unread(partition, committed)]
 
 
-def _committed(partitions: Sequence[Partition]) -> dict[int, Reading]:
+def _committed(partitions: Sequence[Partition]) -> dict[int, Read]:
     """Indeterminate operations that must have committed, by id, each with the first completed read of a record that only it sent."""
-    found: dict[int, Reading] = {}
+    found: dict[int, Read] = {}
     for partition in partitions:
-        for reading in partition.readings:
+        for reading in partition.reads:
             senders = [sending.operation for sending in partition.senders.get(reading.record, ()) if sending.operation.outcome != "fail"]
             if len(senders) == 1 and senders[0].outcome == "info":
                 found[senders[0].id] = min(found.get(senders[0].id, reading), reading, key=lambda read: _end(read.operation))
     return found
 
 
-def _unread(partition: Partition, committed: dict[int, Reading]) -> Iterator[Unread]:
-    read = {reading.record: reading for reading in partition.readings}
-    at_offset = {reading.offset: reading for reading in partition.readings}
+def _unread(partition: Partition, committed: dict[int, Read]) -> Iterator[Unread]:
+    read = {reading.record: reading for reading in partition.reads}
+    at_offset = {reading.offset: reading for reading in partition.reads}
     last = at_offset[max(at_offset)] if at_offset else None
     newest_first = [(senders[0], read[record]) for record, senders in reversed(partition.senders.items()) if record in read]
     last_of = {sending.operation.id: (sending, reading) for sending, reading in reversed(newest_first)}
@@ -57,18 +57,18 @@ def _unread(partition: Partition, committed: dict[int, Reading]) -> Iterator[Unr
                 continue
             passed = None
             if sending.offset is not None:
-                behind = last is not None and (partition.began or 0) <= sending.offset < last.offset
+                behind = last is not None and (partition.start_offset or 0) <= sending.offset < last.offset
                 passed = at_offset.get(sending.offset, last if behind else None)
-            elif sibling is not None and not partition.began:
+            elif sibling is not None and not partition.start_offset:
                 passed = _appended_later(sending, sibling, last_of.get(sending.operation.id), newest_first[0] if newest_first else None)
-            elif not partition.began and (later := last_by.get(sending.operation.client)) and _sent_after(later[0], sending):
+            elif not partition.start_offset and (later := last_by.get(sending.operation.client)) and _sent_after(later[0], sending):
                 passed = later[1]
             found.append(Unread(partition.name, sending, passed, sibling))
         yield from sorted(found, key=lambda candidate: candidate.passed is None)[:1]
 
 
-def _appended_later(sending: Sending, sibling: Reading, own: tuple[Sending, Reading] | None,
-                    newest: tuple[Sending, Reading] | None) -> Reading | None:
+def _appended_later(sending: Send, sibling: Read, own: tuple[Send, Read] | None,
+                    newest: tuple[Send, Read] | None) -> Read | None:
     """A read of a record that comes after one without an offset: later in its transaction, or sent after the commit had been observed."""
     if own is not None and own[0].step > sending.step:
         return own[1]
@@ -77,7 +77,7 @@ def _appended_later(sending: Sending, sibling: Reading, own: tuple[Sending, Read
     return None
 
 
-def _sent_after(later: Sending, sending: Sending) -> bool:
+def _sent_after(later: Send, sending: Send) -> bool:
     """Compare two sends of one producer. Without an offset, an acknowledgement may precede the append (acks=0), so other producers prove
     nothing.
     """

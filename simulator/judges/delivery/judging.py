@@ -20,14 +20,14 @@ from simulator.judges.consistency.history import History, Operation
 from simulator.judges.consistency.verdict import NO, UNKNOWN, YES, Verdict
 from simulator.judges.delivery.delivery import Unread, unread
 from simulator.judges.delivery.origins import premature, read_cycle
-from simulator.judges.delivery.partition import Partition, Reading, Sending, partitions
+from simulator.judges.delivery.partition import Partition, Read, Send, partitions
 
 TITLES = {
     "exactly_once": N_("Exactly once"), "at_least_once": N_("At least once"), "at_most_once": N_("At most once"),
     "in_order": N_("In order"), "one_log": N_("Consistent log"),
 }
 PROMISES = tuple(TITLES)
-KEPT = {
+SATISFIED = {
     "exactly_once": N_("No acknowledged record was lost, and no record was read twice."),
     "at_least_once": N_("No acknowledged record was skipped."),
     "at_most_once": N_("No record was read twice."),
@@ -38,7 +38,7 @@ UNSEEN = {
     "exactly_once": N_("No record was skipped or read twice. Unseen records (committed, but never read): {unseen:,}."),
     "at_least_once": N_("No record was skipped. Unseen records (committed, but never read): {unseen:,}."),
 }
-BROKEN = {
+VIOLATIONS = {
     "lost-write": N_("{partition}: record {record} was acknowledged at offset {offset} and never read, but {client} read offset {last}."),
     "duplicate": N_("{partition}: record {record} appears at offset {first} and again at {second}."),
     "read-twice": N_("{partition}: record {record} was read by {first} and again by {second}."),
@@ -61,7 +61,7 @@ COLLIDED = N_("{partition}: records {record} and {other} were both acknowledged 
 UNREAD = N_("Undecided: no completed poll returned a record.")
 
 
-class Breach(NamedTuple):
+class Violation(NamedTuple):
     """A violation of a guarantee.
 
     name: a key of VIOLATIONS.
@@ -75,18 +75,19 @@ class Breach(NamedTuple):
     template: str = ""
 
 
-def judge(history: History, promises: Sequence[str] = PROMISES) -> list[Verdict]:
+def judge(history: History, guarantees: Sequence[str] = PROMISES) -> list[Verdict]:
     """A Verdict for each of `guarantees`, with the number of unseen records in `more`."""
     found = partitions(history)
     missing = unread(found)
-    breaches = {promise: [(partition.name, breach) for partition in found for breach in search(partition)]
-                for promise, search in SEARCHES.items()}
-    breaches["one_log"] += _circular(found)
-    breaches["at_least_once"] = [(record.partition, _lost(record, record.passed)) for record in missing if record.passed is not None]
-    breaches["at_least_once"] += _collided(missing)
-    breaches["exactly_once"] = breaches["at_least_once"] + breaches["at_most_once"]
-    read, unseen = any(partition.readings for partition in found), sum(record.passed is None for record in missing)
-    return [_verdict(promise, breaches[promise], len(history.operations), read, unseen) for promise in PROMISES if promise in promises]
+    violations = {guarantee: [(partition.name, violation) for partition in found for violation in search(partition)]
+                  for guarantee, search in SEARCHES.items()}
+    violations["one_log"] += _circular(found)
+    violations["at_least_once"] = [(record.partition, _lost(record, record.passed)) for record in missing if record.passed is not None]
+    violations["at_least_once"] += _collided(missing)
+    violations["exactly_once"] = violations["at_least_once"] + violations["at_most_once"]
+    read, unseen = any(partition.reads for partition in found), sum(record.passed is None for record in missing)
+    return [_verdict(guarantee, violations[guarantee], len(history.operations), read, unseen)
+            for guarantee in PROMISES if guarantee in guarantees]
 
 
 def as_queue(history: History) -> Verdict:
@@ -105,163 +106,164 @@ def affected_sends(history: History) -> dict[str, list[int]]:
     """The ids of the operations that sent a record which is "lost", "duplicated" (at two offsets) or "unseen"."""
     found = partitions(history)
     missing = unread(found)
-    sendings = {
+    sends = {
         "lost": [record.sending for record in missing if record.passed is not None],
-        "duplicated": [sending for partition in found for breach in _repeated(partition) if breach.name == "duplicate"
-                       for sending in partition.senders.get(str(breach.values["record"]), ())],
+        "duplicated": [sending for partition in found for violation in _repeated(partition) if violation.name == "duplicate"
+                       for sending in partition.senders.get(str(violation.values["record"]), ())],
         "unseen": [record.sending for record in missing if record.passed is None]}
-    return {kind: sorted({sending.operation.id: True for sending in some}) for kind, some in sendings.items()}
+    return {kind: sorted({sending.operation.id: True for sending in group}) for kind, group in sends.items()}
 
 
-def _verdict(promise: str, breaches: list[tuple[str, Breach]], steps: int, read: bool, unseen: int) -> Verdict:
-    if not breaches and not read:
-        return Verdict(promise, UNKNOWN, UNREAD, more={"unseen": unseen})
-    if not breaches and unseen and promise in UNSEEN:
-        return Verdict(promise, YES, UNSEEN[promise], {"unseen": unseen}, steps=steps, more={"unseen": unseen})
-    if not breaches:
-        return Verdict(promise, YES, KEPT[promise], steps=steps, more={"unseen": unseen})
-    partition, first = breaches[0]
+def _verdict(guarantee: str, violations: list[tuple[str, Violation]], steps: int, read: bool, unseen: int) -> Verdict:
+    if not violations and not read:
+        return Verdict(guarantee, UNKNOWN, UNREAD, more={"unseen": unseen})
+    if not violations and unseen and guarantee in UNSEEN:
+        return Verdict(guarantee, YES, UNSEEN[guarantee], {"unseen": unseen}, steps=steps, more={"unseen": unseen})
+    if not violations:
+        return Verdict(guarantee, YES, SATISFIED[guarantee], steps=steps, more={"unseen": unseen})
+    partition, first = violations[0]
     conflict = tuple(sorted(dict.fromkeys(operation.id for operation in first.conflict)))
-    same = sum(violation.name == first.name for _partition, violation in breaches)
-    return Verdict(promise, NO, first.template or BROKEN[first.name], {"partition": partition, **first.values}, key=partition,
+    same = sum(violation.name == first.name for _partition, violation in violations)
+    return Verdict(guarantee, NO, first.template or VIOLATIONS[first.name], {"partition": partition, **first.values}, key=partition,
                    conflict=conflict, steps=steps, more={"anomaly": first.name, "count": same, "unseen": unseen})
 
 
-def _lost(record: Unread, passed: Reading) -> Breach:
+def _lost(record: Unread, passed: Read) -> Violation:
     """The violation for a committed record that was never read although its offset or a later one was."""
     sending, sibling = record.sending, record.sibling
     values = {"record": sending.record, "client": passed.operation.client, "last": passed.offset}
     if sibling is not None:
-        return Breach("lost-write", (sending.operation, sibling.operation, passed.operation), values | {"other": sibling.record}, TORN)
+        return Violation("lost-write", (sending.operation, sibling.operation, passed.operation), values | {"other": sibling.record}, TORN)
     if sending.offset is None:
-        return Breach("lost-write", (sending.operation, passed.operation), values | {"other": passed.record}, OVERTAKEN)
+        return Violation("lost-write", (sending.operation, passed.operation), values | {"other": passed.record}, OVERTAKEN)
     values["offset"] = sending.offset
     if passed.offset == sending.offset:
-        return Breach("lost-write", (sending.operation, passed.operation), values | {"other": passed.record}, OVERWRITTEN)
-    return Breach("lost-write", (sending.operation, passed.operation), values)
+        return Violation("lost-write", (sending.operation, passed.operation), values | {"other": passed.record}, OVERWRITTEN)
+    return Violation("lost-write", (sending.operation, passed.operation), values)
 
 
-def _collided(missing: Sequence[Unread]) -> Iterator[tuple[str, Breach]]:
+def _collided(missing: Sequence[Unread]) -> Iterator[tuple[str, Violation]]:
     """Unseen records that were acknowledged at the offset of another: the log holds at most one of them there."""
-    first: dict[tuple[str, int], Sending] = {}
+    first: dict[tuple[str, int], Send] = {}
     for record in missing:
         sending = record.sending
         if record.passed is None and sending.offset is not None:
             earlier = first.setdefault((record.partition, sending.offset), sending)
             if earlier is not sending:
                 values = {"record": earlier.record, "other": sending.record, "offset": sending.offset}
-                yield record.partition, Breach("lost-write", (earlier.operation, sending.operation), values, COLLIDED)
+                yield record.partition, Violation("lost-write", (earlier.operation, sending.operation), values, COLLIDED)
 
 
-def _circular(found: Sequence[Partition]) -> list[tuple[str, Breach]]:
+def _circular(found: Sequence[Partition]) -> list[tuple[str, Violation]]:
     cycle = read_cycle(found)
     if not cycle:
         return []
     partition, first = cycle[0]
     values = {"client": first.operation.client, "record": first.record, "count": len(cycle)}
-    return [(partition, Breach("G1c", [reading.operation for _partition, reading in cycle], values))]
+    return [(partition, Violation("G1c", [reading.operation for _partition, reading in cycle], values))]
 
 
-def _repeated(partition: Partition) -> Iterator[Breach]:
+def _repeated(partition: Partition) -> Iterator[Violation]:
     """Find records that appear at two offsets or that one group read twice."""
-    places: dict[str, tuple[int, Operation]] = {}
+    offsets: dict[str, tuple[int, Operation]] = {}
     for offset, records in partition.records.items():
         for record, operation in records.items():
-            first, shown = places.setdefault(record, (offset, operation))
+            first, shown = offsets.setdefault(record, (offset, operation))
             if first != offset:
-                yield Breach("duplicate", (shown, operation), {"record": record, "first": first, "second": offset})
-    before: dict[tuple[str, int, str], Reading] = {}
-    for reading in partition.readings:
+                yield Violation("duplicate", (shown, operation), {"record": record, "first": first, "second": offset})
+    before: dict[tuple[str, int, str], Read] = {}
+    for reading in partition.reads:
         earlier = before.setdefault((reading.group, reading.offset, reading.record), reading)
         if earlier is not reading:
             values = {"record": reading.record, "first": earlier.operation.client, "second": reading.operation.client}
-            yield Breach("read-twice", (earlier.operation, reading.operation), values)
+            yield Violation("read-twice", (earlier.operation, reading.operation), values)
 
 
-def _disagreed(partition: Partition) -> Iterator[Breach]:
+def _inconsistent(partition: Partition) -> Iterator[Violation]:
     """Find two records at one offset, and reads of records that were rejected or not yet sent."""
     for offset, records in partition.records.items():
         if len(records) > 1:
-            (record, shown), (other, as_well) = list(records.items())[:2]
-            values = {"offset": offset, "first": shown.client, "one": record, "second": as_well.client, "other": other}
-            yield Breach("inconsistent-offsets", (shown, as_well), values)
-    refused = _refused(partition)
-    for read in partition.readings:
-        if read.record in refused:
+            (record, shown), (other, other_shown) = list(records.items())[:2]
+            values = {"offset": offset, "first": shown.client, "one": record, "second": other_shown.client, "other": other}
+            yield Violation("inconsistent-offsets", (shown, other_shown), values)
+    rejected = _rejected(partition)
+    for read in partition.reads:
+        if read.record in rejected:
             values = {"record": read.record, "client": read.operation.client, "offset": read.offset}
-            yield Breach("aborted-read", (refused[read.record], read.operation), values)
+            yield Violation("aborted-read", (rejected[read.record], read.operation), values)
     for name, read, sender in premature(partition):
         values = {"record": read.record, "client": read.operation.client, "offset": read.offset}
-        yield Breach(name, (read.operation, sender or read.operation), values)
+        yield Violation(name, (read.operation, sender or read.operation), values)
 
 
-def _refused(partition: Partition) -> dict[str, Operation]:
+def _rejected(partition: Partition) -> dict[str, Operation]:
     """The records whose every send failed."""
-    taken = {sending.record: True for sending in partition.sendings if sending.operation.outcome != "fail"}
-    return {sending.record: sending.operation for sending in partition.sendings if sending.record not in taken}
+    taken = {sending.record: True for sending in partition.sends if sending.operation.outcome != "fail"}
+    return {sending.record: sending.operation for sending in partition.sends if sending.record not in taken}
 
 
-def _disordered(partition: Partition) -> Iterator[Breach]:
+def _disordered(partition: Partition) -> Iterator[Violation]:
     """Find consumers that moved backwards or skipped a record, and records that are not in send order."""
     yield from _read_in_disorder(partition)
     yield from _sent_in_disorder(partition)
 
 
-def _read_in_disorder(partition: Partition) -> Iterator[Breach]:
-    refused = _refused(partition)
-    there = [(offset, next(iter(records.values()))) for offset, records in partition.records.items()
-             if any(record not in refused for record in records)]
-    offsets = [offset for offset, _operation in there]
-    for stretch in partition.stretches:
-        for before, after in pairwise(stretch):
+def _read_in_disorder(partition: Partition) -> Iterator[Violation]:
+    rejected = _rejected(partition)
+    present = [(offset, next(iter(records.values()))) for offset, records in partition.records.items()
+               if any(record not in rejected for record in records)]
+    offsets = [offset for offset, _operation in present]
+    for session in partition.sessions:
+        for before, after in pairwise(session):
             values = {"client": after.operation.client, "first": before.offset, "second": after.offset}
             if after.offset <= before.offset:
-                yield Breach("nonmonotonic-poll", (before.operation, after.operation), values)
+                yield Violation("nonmonotonic-poll", (before.operation, after.operation), values)
                 continue
-            place = bisect_right(offsets, before.offset)
-            if place < len(there) and there[place][0] < after.offset:
-                between, shown = there[place]
-                yield Breach("poll-skip", (before.operation, shown, after.operation), values | {"between": between})
+            index = bisect_right(offsets, before.offset)
+            if index < len(present) and present[index][0] < after.offset:
+                between, shown = present[index]
+                yield Violation("poll-skip", (before.operation, shown, after.operation), values | {"between": between})
 
 
-def _sent_in_disorder(partition: Partition) -> Iterator[Breach]:
+def _sent_in_disorder(partition: Partition) -> Iterator[Violation]:
     """Check send order: for one producer, program order; across producers, real-time order.
 
     An indeterminate send may take effect at any later time, so only later records of its own transaction must come after it.
     """
-    of_operation: dict[int, Sending] = {}
-    latest: Sending | None = None
-    of_client: dict[str, Sending] = {}
+    of_operation: dict[int, Send] = {}
+    latest: Send | None = None
+    of_client: dict[str, Send] = {}
     for send in sorted(_placed(partition), key=lambda placed: (placed.offset or 0, placed.operation.begins, placed.step)):
-        mine, ends = of_client.get(send.operation.client), send.operation.ends
+        previous, ends = of_client.get(send.operation.client), send.operation.ends
         sibling = of_operation.setdefault(send.operation.id, send)
         if sibling.step > send.step:
             yield _overtaken(send, sibling)
-        elif mine is not None and ends is not None and mine.operation.begins > send.operation.begins:
-            yield _overtaken(send, mine)
+        elif previous is not None and ends is not None and previous.operation.begins > send.operation.begins:
+            yield _overtaken(send, previous)
         elif latest is not None and ends is not None and ends < latest.operation.begins:
             yield _overtaken(send, latest)
         if send.step > sibling.step:
             of_operation[send.operation.id] = send
-        if mine is None or send.operation.begins > mine.operation.begins:
+        if previous is None or send.operation.begins > previous.operation.begins:
             of_client[send.operation.client] = send
         if latest is None or send.operation.begins > latest.operation.begins:
             latest = send
 
 
-def _overtaken(sending: Sending, other: Sending) -> Breach:
+def _overtaken(sending: Send, other: Send) -> Violation:
     values = {"one": sending.record, "other": other.record, "first": other.offset, "second": sending.offset}
-    return Breach("nonmonotonic-send", (sending.operation, other.operation), values)
+    return Violation("nonmonotonic-send", (sending.operation, other.operation), values)
 
 
-def _placed(partition: Partition) -> list[Sending]:
+def _placed(partition: Partition) -> list[Send]:
     """One send per record, with the offset at which it was first read or, if it never was, the acknowledged offset."""
-    places = {sending.record: sending.offset for sending in reversed(partition.sendings) if sending.offset is not None and sending.operation.outcome == "ok"}
-    places |= {reading.record: reading.offset for reading in reversed(partition.readings)}
-    first = {sending.record: sending for sending in reversed(partition.sendings) if sending.operation.outcome != "fail"}
-    return [send._replace(offset=places[record]) for record, send in first.items() if record in places]
+    offsets = {sending.record: sending.offset
+               for sending in reversed(partition.sends) if sending.offset is not None and sending.operation.outcome == "ok"}
+    offsets |= {reading.record: reading.offset for reading in reversed(partition.reads)}
+    first = {sending.record: sending for sending in reversed(partition.sends) if sending.operation.outcome != "fail"}
+    return [send._replace(offset=offsets[record]) for record, send in first.items() if record in offsets]
 
 
-SEARCHES: dict[str, Callable[[Partition], Iterator[Breach]]] = {
-    "at_most_once": _repeated, "in_order": _disordered, "one_log": _disagreed,
+SEARCHES: dict[str, Callable[[Partition], Iterator[Violation]]] = {
+    "at_most_once": _repeated, "in_order": _disordered, "one_log": _inconsistent,
 }

@@ -39,14 +39,14 @@ def sent(operation: Operation) -> Iterator[Sent]:
     if operation.f == "send" and operation.key is not None:
         yield Sent(operation.key, named(operation.value), operation.result if is_offset(operation.result) else None)
         return
-    answered = _steps(operation.result, "send")
-    for place, step in enumerate(_steps(operation.value, "send")):
+    completed = _steps(operation.result, "send")
+    for index, step in enumerate(_steps(operation.value, "send")):
         if len(step) < 3:
             continue
         record, offset = step[2], None
-        answer = answered[place][2] if place < len(answered) and len(answered[place]) > 2 else None
-        if isinstance(answer, list) and len(answer) == 2 and answer[1] == record:
-            offset = answer[0] if is_offset(answer[0]) else None
+        response = completed[index][2] if index < len(completed) and len(completed[index]) > 2 else None
+        if isinstance(response, list) and len(response) == 2 and response[1] == record:
+            offset = response[0] if is_offset(response[0]) else None
         yield Sent(_partition(step[1]), named(record), offset)
 
 
@@ -73,14 +73,14 @@ def steps(row: dict[str, object], ended: bool) -> list[object]:
     return [["poll", {row["key"]: row["result"] or []}]] if ended else [["poll"]]
 
 
-def alone(f: str, key: str | None, value: object, result: object, group: object = None) -> tuple[str | None, object, object]:
+def flattened(f: str, key: str | None, value: object, result: object, group: object = None) -> tuple[str | None, object, object]:
     """Convert a single-partition operation to the (key, value, result) of a run. Others are unchanged."""
-    asked, answered = _steps(value, f), _steps(result, f)
-    if f == "send" and len(asked) == 1 and len(asked[0]) == 3:
+    invoked, completed = _steps(value, f), _steps(result, f)
+    if f == "send" and len(invoked) == 1 and len(invoked[0]) == 3:
         found = next(sent(Operation(0, "", f, None, value, result, 0, None, "ok", 0, None)))
-        return found.partition, asked[0][2], found.offset
-    if f == "poll" and len(asked) == 1:
-        read = answered[0][1] if len(answered) == 1 and len(answered[0]) > 1 else None
+        return found.partition, invoked[0][2], found.offset
+    if f == "poll" and len(invoked) == 1:
+        read = completed[0][1] if len(completed) == 1 and len(completed[0]) > 1 else None
         if not read:
             return key, group, None if result is None else []
         if isinstance(read, dict) and len(read) == 1:

@@ -3,12 +3,12 @@
 from collections.abc import Iterator, Sequence
 
 from simulator.judges.consistency.history import Operation
-from simulator.judges.delivery.partition import Partition, Reading
+from simulator.judges.delivery.partition import Partition, Read
 
 
-def premature(partition: Partition) -> Iterator[tuple[str, Reading, Operation | None]]:
+def premature(partition: Partition) -> Iterator[tuple[str, Read, Operation | None]]:
     """Yield (anomaly, read, sending operation) for each read that no earlier send explains."""
-    for reading in partition.readings:
+    for reading in partition.reads:
         senders, ends = partition.senders.get(reading.record), reading.operation.ends
         if not senders:
             yield "thin-air-read", reading, None
@@ -18,12 +18,12 @@ def premature(partition: Partition) -> Iterator[tuple[str, Reading, Operation | 
             yield "precommitted-read", reading, reading.operation
 
 
-def read_cycle(partitions: Sequence[Partition]) -> list[tuple[str, Reading]]:
+def read_cycle(partitions: Sequence[Partition]) -> list[tuple[str, Read]]:
     """A cycle of transactions that each read a record of the next (G1c), as (partition, read) pairs; empty if there is none."""
-    sources: dict[int, dict[int, tuple[str, Reading]]] = {}
+    sources: dict[int, dict[int, tuple[str, Read]]] = {}
     readers: dict[int, dict[int, None]] = {}
     for partition in partitions:
-        for reading in partition.readings:
+        for reading in partition.reads:
             senders = partition.senders.get(reading.record, ())
             if len(senders) == 1 and senders[0].operation is not reading.operation:
                 sources.setdefault(reading.operation.id, {}).setdefault(senders[0].operation.id, (partition.name, reading))
@@ -37,7 +37,7 @@ def read_cycle(partitions: Sequence[Partition]) -> list[tuple[str, Reading]]:
                 explained.append(reader)
     if not sources:
         return []
-    path: dict[int, tuple[str, Reading]] = {}
+    path: dict[int, tuple[str, Read]] = {}
     at = next(iter(sources))
     while at not in path:
         following, path[at] = next(iter(sources[at].items()))

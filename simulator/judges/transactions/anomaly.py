@@ -8,7 +8,10 @@ from dataclasses import dataclass, field
 
 from simulator.engine.words import N_
 
-WW, WR, RW, RT = "ww", "wr", "rw", "rt"
+WW = "ww"
+WR = "wr"
+RW = "rw"
+RT = "rt"
 """Dependency types: write-write, write-read, read-write (anti-dependency) and real-time."""
 
 READ_UNCOMMITTED, READ_COMMITTED, REPEATABLE_READ = "read-uncommitted", "read-committed", "repeatable-read"
@@ -37,7 +40,7 @@ TITLES = {
     "G-nonadjacent-item-realtime": N_("Real-time long fork"),
     "G2-item-realtime": N_("Real-time write skew"),
 }
-BROKEN: dict[str, tuple[str, ...]] = {
+VIOLATED_LEVELS: dict[str, tuple[str, ...]] = {
     "thin-air-read": MODELS, "G0": MODELS,
     **dict.fromkeys(("G1a", "G1b", "G1c", "duplicate-elements", "incompatible-order", "future-read"), ABOVE_UNCOMMITTED),
     "internal": (SNAPSHOT_ISOLATION, SERIALIZABLE, STRICT_SERIALIZABLE),

@@ -28,25 +28,25 @@ def _any(*kinds: str) -> dict[tuple[int, str], int]:
     return {(0, kind): 0 for kind in kinds}
 
 
-_APART = {(0, WW): 1, (0, WR): 1, (1, WW): 1, (1, WR): 1, (1, RW): 2, (2, WW): 3, (2, WR): 3, (3, WW): 3, (3, WR): 3, (3, RW): 2}
-_BESIDE = {(0, RW): 1, (1, RW): 1, (1, WR): 1, (1, WW): 1}
+_NONADJACENT = {(0, WW): 1, (0, WR): 1, (1, WW): 1, (1, WR): 1, (1, RW): 2, (2, WW): 3, (2, WR): 3, (3, WW): 3, (3, WR): 3, (3, RW): 2}
+_ADJACENT = {(0, RW): 1, (1, RW): 1, (1, WR): 1, (1, WW): 1}
 DIRTY = (Shape("G0", WW, _any(WW), (0,)), Shape("G1c", WR, _any(WW, WR), (0,)))
 """Cycles that read committed forbids."""
-APART = (Shape("G-single-item", RW, _any(WW, WR), (0,)), Shape("G-nonadjacent-item", RW, _APART, (3,)))
+NONADJACENT = (Shape("G-single-item", RW, _any(WW, WR), (0,)), Shape("G-nonadjacent-item", RW, _NONADJACENT, (3,)))
 """Cycles that snapshot isolation forbids."""
-BESIDE = (Shape("G2-item", RW, _BESIDE, (1,)),)
+ADJACENT = (Shape("G2-item", RW, _ADJACENT, (1,)),)
 """Cycles that snapshot isolation allows but serializability forbids."""
-SKEWED = (*APART, *BESIDE)
+SKEWED = (*NONADJACENT, *ADJACENT)
 REAL_TIME = (
     Shape("G0-realtime", WW, _any(WW, RT), (0,)), Shape("G1c-realtime", WR, _any(WW, WR, RT), (0,)),
     Shape("G-single-item-realtime", RW, _any(WW, WR, RT), (0,)),
-    Shape("G-nonadjacent-item-realtime", RW, _APART | {(state, RT): _APART[state, WR] for state in range(4)}, (3,)),
-    Shape("G2-item-realtime", RW, _BESIDE | {(1, RT): 1}, (1,)))
+    Shape("G-nonadjacent-item-realtime", RW, _NONADJACENT | {(state, RT): _NONADJACENT[state, WR] for state in range(4)}, (3,)),
+    Shape("G2-item-realtime", RW, _ADJACENT | {(1, RT): 1}, (1,)))
 
 
 DEPTHS = (1, 2, 4, 16, 10**9)
 """Iterative deepening: the limits on the number of edges after the first."""
-FIRSTS_AT_MOST = 200_000
+MAX_FIRST_EDGES = 200_000
 """The number of edges that are tried as the first of a cycle."""
 RANKS = {WW: 0, WR: 1, RW: 2, RT: 3}
 
@@ -59,7 +59,7 @@ class Cycle(NamedTuple):
     smallest: bool
 
 
-Came = dict[tuple[int, int], tuple[int, int, Edge] | None]
+Predecessors = dict[tuple[int, int], tuple[int, int, Edge] | None]
 """For each (node, state) reached: the previous node and state, and the edge taken."""
 
 
@@ -90,57 +90,57 @@ class Graph:
 
     def smallest(self, shape: Shape, budget: Budget) -> Cycle | None:
         """The shortest cycle of a shape; None if none exists or the budget ran out first."""
-        parts = self._parts({shape.first: True} | {kind: True for _state, kind in shape.then})
-        steps = (edge for source in range(self.count) if parts[source] >= 0 for edge in self.steps(source))
-        firsts = list(islice((edge for edge in steps if edge.kind == shape.first and parts[edge.target] == parts[edge.source]
-                              and edge.target != edge.source), FIRSTS_AT_MOST))
+        components = self._components({shape.first: True} | {kind: True for _state, kind in shape.then})
+        steps = (edge for source in range(self.count) if components[source] >= 0 for edge in self.steps(source))
+        firsts = list(islice((edge for edge in steps if edge.kind == shape.first and components[edge.target] == components[edge.source]
+                              and edge.target != edge.source), MAX_FIRST_EDGES))
         for depth in DEPTHS:  # short cycles are quickly found or ruled out
             best: tuple[Edge, ...] | None = None
             most = depth
             for edge in firsts:
-                found = self._closed(shape, edge, parts, most, budget)
+                found = self._closed(shape, edge, components, most, budget)
                 if found is not None:
                     best, most = found, len(found) - 2
                 if budget.left < 0 or (best is not None and most < 1):
                     break
             if best is not None:
-                return Cycle(shape.name, best, budget.left >= 0 and len(firsts) < FIRSTS_AT_MOST)
+                return Cycle(shape.name, best, budget.left >= 0 and len(firsts) < MAX_FIRST_EDGES)
             if budget.left < 0:
                 return None
         return None
 
-    def _closed(self, shape: Shape, first: Edge, parts: list[int], most: int, budget: Budget) -> tuple[Edge, ...] | None:
+    def _closed(self, shape: Shape, first: Edge, components: list[int], most: int, budget: Budget) -> tuple[Edge, ...] | None:
         """The shortest cycle that starts with `first` and has at most `most` further edges.
 
         An edge into a junction counts towards the length, and the edge out of it does not.
         """
         source, start = first.source, first.target
-        came: Came = {}
+        predecessors: Predecessors = {}
         queue: deque[tuple[int, int, int, tuple[int, int, Edge] | None]] = deque([(start, 0, 0, None)])
         while queue:
-            node, state, length, way = queue.popleft()
-            if (node, state) in came:
+            node, state, length, path = queue.popleft()
+            if (node, state) in predecessors:
                 continue
             if not budget.take():
                 return None
-            came[node, state] = way
-            over = node >= self.count
-            if not over and shape.then.get((state, RT)) in shape.closes and self._ended(node, source):
-                found = self._cycle((first, *self._unrolled(came, node, state), Edge(node, source, RT, None)))
+            predecessors[node, state] = path
+            at_junction = node >= self.count
+            if not at_junction and shape.then.get((state, RT)) in shape.closes and self._ended(node, source):
+                found = self._cycle((first, *self._unrolled(predecessors, node, state), Edge(node, source, RT, None)))
                 if found is not None:
                     return found
             for edge in self.after[node]:
                 target = edge.target
-                after = state if over else shape.then.get((state, edge.kind))
-                if after is None or parts[target] != parts[source] or target == start or (target, after) in came:
+                after = state if at_junction else shape.then.get((state, edge.kind))
+                if after is None or components[target] != components[source] or target == start or (target, after) in predecessors:
                     continue
-                if over and edge.kind == RW and (self._before(came, node, state), target) in self.first:
+                if at_junction and edge.kind == RW and (self._before(predecessors, node, state), target) in self.first:
                     continue
                 if target == source:
-                    found = self._cycle((first, *self._unrolled(came, node, state), edge)) if after in shape.closes else None
+                    found = self._cycle((first, *self._unrolled(predecessors, node, state), edge)) if after in shape.closes else None
                     if found is not None:
                         return found
-                elif over:
+                elif at_junction:
                     queue.appendleft((target, after, length, (node, state, edge)))
                 elif length + (target < self.count or edge.kind == RT) < most:
                     queue.append((target, after, length + 1, (node, state, edge)))
@@ -151,27 +151,27 @@ class Graph:
         ends = self.transactions[first].ends
         return ends is not None and ends < self.transactions[other].begins
 
-    def _before(self, came: Came, node: int, state: int) -> int:
+    def _before(self, predecessors: Predecessors, node: int, state: int) -> int:
         """The transaction from which the path entered a junction."""
         while node >= self.count:
-            at = came[node, state]
+            at = predecessors[node, state]
             assert at is not None, "a way begins at a transaction"
             node, state, _edge = at
         return node
 
     @staticmethod
-    def _unrolled(came: Came, node: int, state: int) -> list[Edge]:
-        way = []
-        at = came[node, state]
+    def _unrolled(predecessors: Predecessors, node: int, state: int) -> list[Edge]:
+        path = []
+        at = predecessors[node, state]
         while at is not None:
-            way.append(at[2])
-            at = came[at[0], at[1]]
-        return way[::-1]
+            path.append(at[2])
+            at = predecessors[at[0], at[1]]
+        return path[::-1]
 
-    def _cycle(self, way: tuple[Edge, ...]) -> tuple[Edge, ...] | None:
+    def _cycle(self, path: tuple[Edge, ...]) -> tuple[Edge, ...] | None:
         """The path without junctions; None if it visits a transaction twice."""
         edges: list[Edge] = []
-        for edge in way:
+        for edge in path:
             if edge.source < self.count:
                 edges.append(edge)
             else:
@@ -180,18 +180,18 @@ class Graph:
             return None
         return tuple(edges)
 
-    def _parts(self, kinds: dict[str, bool]) -> list[int]:
+    def _components(self, kinds: dict[str, bool]) -> list[int]:
         """The strongly connected component of each node (Tarjan, 1972); -1 for a singleton."""
         size = len(self.after)
-        found, low, parts = [0] * size, [0] * size, [-1] * size
+        found, low, components = [0] * size, [0] * size, [-1] * size
         open_ = [False] * size
         stack: list[int] = []
-        turn = 0
+        rank = 0
         for root in range(size):
             if found[root]:
                 continue
-            turn += 1
-            found[root] = low[root] = turn
+            rank += 1
+            found[root] = low[root] = rank
             stack.append(root)
             open_[root] = True
             calls = [(root, iter(self.after[root]))]
@@ -202,8 +202,8 @@ class Graph:
                     if edge.kind not in kinds:
                         continue
                     if not found[target]:
-                        turn += 1
-                        found[target] = low[target] = turn
+                        rank += 1
+                        found[target] = low[target] = rank
                         stack.append(target)
                         open_[target] = True
                         calls.append((target, iter(self.after[target])))
@@ -215,16 +215,16 @@ class Graph:
                     if calls:
                         low[calls[-1][0]] = min(low[calls[-1][0]], low[node])
                     if low[node] == found[node]:
-                        self._close(node, stack, open_, parts)
-        return parts
+                        self._close(node, stack, open_, components)
+        return components
 
     @staticmethod
-    def _close(root: int, stack: list[int], open_: list[bool], parts: list[int]) -> None:
-        alone = stack[-1] == root
+    def _close(root: int, stack: list[int], open_: list[bool], components: list[int]) -> None:
+        singleton = stack[-1] == root
         while True:
             node = stack.pop()
             open_[node] = False
-            if not alone:
-                parts[node] = root
+            if not singleton:
+                components[node] = root
             if node == root:
                 return

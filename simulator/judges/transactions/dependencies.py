@@ -34,55 +34,55 @@ class Dependencies:
         self.observed = observed
         self.size = len(observed.transactions)
         self.edges: list[Edge] = []
-        self.joints: dict[tuple[str, int], int] = {}
+        self.junctions: dict[tuple[str, int], int] = {}
         self.updaters: dict[tuple[str, int], list[int]] = {}
         self.writes: dict[int, dict[str, bool]] = {}
         """By transaction index, the keys of which it wrote an unordered version."""
         for versions in observed.versions.values():
             self._add(versions)
 
-    def joint(self) -> int:
+    def junction(self) -> int:
         """Allocate a junction."""
         self.size += 1
         return self.size - 1
 
     def _add(self, versions: Versions) -> None:
-        key, chain, free = versions.key, versions.chain, versions.free
-        for writer in free:
+        key, chain, unordered = versions.key, versions.chain, versions.unordered
+        for writer in unordered:
             self.writes.setdefault(writer, {})[key] = True
-        writing = dict.fromkeys([*chain, *free])
+        writing = dict.fromkeys([*chain, *unordered])
         for writer, readers in versions.readers.items():
             if writer != INITIAL:
                 self.edges += [Edge(writer, reader, WR, key) for reader in readers if reader != writer]
         self.edges += [Edge(source, target, WW, key) for source, target in pairwise(chain)]
-        after = {writer: chain[place + 1] for place, writer in enumerate(chain[:-1])}
+        after = {writer: chain[index + 1] for index, writer in enumerate(chain[:-1])}
         if chain:
             after[INITIAL] = chain[0]
-            self.edges += [Edge(chain[-1], target, WW, key) for target in free if target != chain[-1]]
+            self.edges += [Edge(chain[-1], target, WW, key) for target in unordered if target != chain[-1]]
         last = chain[-1] if chain else INITIAL
         for writer, readers in versions.readers.items():
             if writer in after and writer != last:
                 self.edges += [Edge(reader, after[writer], RW, key) for reader in readers if reader != after[writer]]
-            elif free:
+            elif unordered:
                 self._join(key, writer, readers, writing)
-        for target in free:
+        for target in unordered:
             self.edges += self.overwriting(key, last, target)
 
     def _join(self, key: str, writer: int, readers: list[int], writing: dict[int, None]) -> None:
         """Add a junction after the readers of a version that has several possible successors."""
         plain = [reader for reader in readers if reader not in writing]
         if plain:
-            self.joints[key, writer] = self.joint()
-            self.edges += [Edge(reader, self.joints[key, writer], RW, key) for reader in plain]
+            self.junctions[key, writer] = self.junction()
+            self.edges += [Edge(reader, self.junctions[key, writer], RW, key) for reader in plain]
         updaters = [reader for reader in readers if reader in writing]
         if updaters:
             self.updaters[key, writer] = updaters[:2]  # two already prove a lost update
 
     def overwriting(self, key: str, writer: int, target: int) -> Iterator[Edge]:
         """The anti-dependencies from the readers of a version to `target`, which overwrites it."""
-        joint = self.joints.get((key, writer))
-        if joint is not None:
-            yield Edge(joint, target, RW, key)
+        junction = self.junctions.get((key, writer))
+        if junction is not None:
+            yield Edge(junction, target, RW, key)
         for reader in self.updaters.get((key, writer), ()):
             if reader != target:
                 yield Edge(reader, target, RW, key)
@@ -97,22 +97,22 @@ class Dependencies:
     def real_time(self) -> tuple[list[Edge], int]:
         """The real-time edges, and the node count including their junctions."""
         moments = []
-        for place, transaction in enumerate(self.observed.transactions):
-            if self.observed.committed[place]:
-                moments.append((transaction.begins, True, place))
+        for index, transaction in enumerate(self.observed.transactions):
+            if self.observed.committed[index]:
+                moments.append((transaction.begins, True, index))
                 if transaction.ends is not None:
-                    moments.append((transaction.ends, False, place))
+                    moments.append((transaction.ends, False, index))
         edges: list[Edge] = []
         gate, passed, size = INITIAL, True, self.size
-        for _at, begins, place in sorted(moments):
+        for _at, begins, index in sorted(moments):
             if begins:
                 if gate != INITIAL:
-                    edges.append(Edge(gate, place, RT, None))
+                    edges.append(Edge(gate, index, RT, None))
                     passed = True
                 continue
             if passed:
                 if gate != INITIAL:
                     edges.append(Edge(gate, size, RT, None))
                 gate, passed, size = size, False, size + 1
-            edges.append(Edge(place, gate, RT, None))
+            edges.append(Edge(index, gate, RT, None))
         return edges, size

@@ -47,7 +47,7 @@ def _is_inferred(observed: Observed, edge: Edge, inferred: dict[tuple[int, int],
         return False
     versions = observed.versions[edge.key]
     earlier = [edge.source] if edge.kind == WW else [writer for writer, readers in versions.readers.items() if edge.source in readers]
-    return all(writer in versions.free for writer in earlier) and any((writer, edge.target) in inferred for writer in earlier)
+    return all(writer in versions.unordered for writer in earlier) and any((writer, edge.target) in inferred for writer in earlier)
 
 
 def _stale(observed: Observed, cycle: Cycle) -> bool:
@@ -60,23 +60,23 @@ def _stale(observed: Observed, cycle: Cycle) -> bool:
 def link(observed: Observed, edge: Edge, inferred: bool = False) -> Link:
     """Describe an edge."""
     source, target, kind, key = edge
-    values: dict[str, object] = {"one": observed.called(source), "other": observed.called(target)}
+    values: dict[str, object] = {"one": observed.name_of(source), "other": observed.name_of(target)}
     if kind == RT or key is None:
         return Link(source, target, RT, None, N_("{one} completed before {other} began."), values)
     values["key"] = key
     if kind == WR:
-        values["value"] = _told(_seen(observed, source, target, key))
+        values["value"] = _formatted(_seen(observed, source, target, key))
         return Link(source, target, kind, key, N_("{other} read {value} from {key}, written by {one}."), values)
     if kind == RW:
         written = _written(observed, target, key)
-        values |= {"old": _read(observed, source, key, written), "value": _told(written[-1])}
+        values |= {"old": _read(observed, source, key, written), "value": _formatted(written[-1])}
         template = N_("{one} read {old} from {key} and did not see {value}, which {other} wrote.")
         if inferred and not _overwrote(observed, target, key, str(values["old"])):
             template = N_("{one} read {old} from {key} and did not see {value}, which {other} wrote. "
                           "No read shows that {value} is the later version, but the other order is impossible too.")
         return Link(source, target, kind, key, template, values, inferred)
     before, after = _neighbours(observed, source, target, key)
-    values |= {"old": _told(before), "value": _told(after)}
+    values |= {"old": _formatted(before), "value": _formatted(after)}
     if inferred:
         template = N_("In {key}, {value} (written by {other}) follows {old} (written by {one}). No read shows this, but the opposite "
                       "order is impossible too.")
@@ -88,15 +88,15 @@ def link(observed: Observed, edge: Edge, inferred: bool = False) -> Link:
     return Link(source, target, kind, key, N_("In {key}, {value} (written by {other}) follows {old} (written by {one})."), values)
 
 
-def _overwrote(observed: Observed, place: int, key: str, old: str) -> bool:
+def _overwrote(observed: Observed, index: int, key: str, old: str) -> bool:
     """Whether a transaction read this value before it wrote the key, which shows the order of the two versions."""
-    first = next(step for step in observed.transactions[place].steps if step.key == key)
-    return first.f == READ and not isinstance(first.value, list) and _told(named(first.value)) == old
+    first = next(step for step in observed.transactions[index].steps if step.key == key)
+    return first.f == READ and not isinstance(first.value, list) and _formatted(named(first.value)) == old
 
 
-def _written(observed: Observed, place: int, key: str) -> list[Name]:
+def _written(observed: Observed, index: int, key: str) -> list[Name]:
     """The values that a transaction wrote to a key."""
-    return [named(step.value) for step in observed.transactions[place].steps if step.key == key and step.f != READ]
+    return [named(step.value) for step in observed.transactions[index].steps if step.key == key and step.f != READ]
 
 
 def _seen(observed: Observed, source: int, target: int, key: str) -> Name:
@@ -113,23 +113,24 @@ def _neighbours(observed: Observed, source: int, target: int, key: str) -> tuple
     for before, after in pairwise(value for value in versions.shown if versions.writers.get(value) in (source, target)):
         if versions.writers.get(before) == source and versions.writers.get(after) == target:
             return before, after
-    ones, others = _written(observed, source, key), _written(observed, target, key)
+    earlier, later = _written(observed, source, key), _written(observed, target, key)
     shown = dict.fromkeys(versions.shown)
-    return next((element for element in reversed(ones) if element in shown), ones[-1]), next((element for element in others if element not in shown), others[0])
+    return next((element for element in reversed(earlier) if element in shown),
+                earlier[-1]), next((element for element in later if element not in shown), later[0])
 
 
-def _read(observed: Observed, place: int, key: str, unseen: list[Name]) -> str:
+def _read(observed: Observed, index: int, key: str, unseen: list[Name]) -> str:
     """Format the read in which a transaction missed another's write."""
-    told = "null"
-    for step in reversed(observed.transactions[place].steps):
+    text = "null"
+    for step in reversed(observed.transactions[index].steps):
         if step.f == READ and step.key == key:
             inner = [named(element) for element in step.value] if isinstance(step.value, list) else [named(step.value)]
             if unseen[-1] not in inner:
-                listed = ", ".join(map(_told, inner[-ELEMENTS:]))
-                told = f"[{'…, ' if len(inner) > ELEMENTS else ''}{listed}]" if isinstance(step.value, list) else _told(inner[0])
-    return told
+                listed = ", ".join(map(_formatted, inner[-ELEMENTS:]))
+                text = f"[{'…, ' if len(inner) > ELEMENTS else ''}{listed}]" if isinstance(step.value, list) else _formatted(inner[0])
+    return text
 
 
-def _told(value: Name) -> str:
+def _formatted(value: Name) -> str:
     text = str(value)
     return text if len(text) <= LONG else text[:LONG] + "…"

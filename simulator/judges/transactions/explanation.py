@@ -25,7 +25,7 @@ class Explanation:
         self._find(SKEWED, self._updating())
 
     def add(self, shapes: Sequence[Shape], found: Ordered, weaker: Sequence[int], more: Sequence[Edge] = (), size: int = 0) -> None:
-        """Find a cycle that exists under every version order, after the search `found` that no order works.
+        """Find a cycle that exists under every version order, after the search in `found` has failed.
 
         It tries the certain edges, then those that the search settled, then a transaction order that satisfies a `weaker` model. `more`
         holds extra edges and `size` the node count including theirs.
@@ -34,14 +34,14 @@ class Explanation:
         if more and self._find(shapes, edges, size):
             return
         if found.contradiction is not None:
-            ends = [self.observed.transactions[place].ends or 0 for place in found.contradiction]
+            ends = [self.observed.transactions[index].ends or 0 for index in found.contradiction]
             first = found.contradiction if ends[0] <= ends[1] else found.contradiction[::-1]
             for last in (first, first[::-1]):
                 if self._find(shapes, edges, size, [*found.settled, last]):
                     return
-        turns = {place: turn for turn, place in enumerate(weaker)}
+        ranks = {index: rank for rank, index in enumerate(weaker)}
         pairs = [pair for versions in self.observed.versions.values() if weaker
-                 for pair in pairwise(sorted(versions.free, key=turns.__getitem__))]
+                 for pair in pairwise(sorted(versions.unordered, key=ranks.__getitem__))]
         self._find(shapes, [*self.dependencies.edges, *more], size, pairs)
 
     def _updating(self) -> list[Edge]:
@@ -50,7 +50,7 @@ class Explanation:
         No other write of that key can come in between, unless an update was lost.
         """
         writes = self.dependencies.writes
-        return [edge._replace(kind=WW) if edge.kind == RW and all(edge.key in writes.get(place, ()) for place in edge[:2]) else edge
+        return [edge._replace(kind=WW) if edge.kind == RW and all(edge.key in writes.get(index, ()) for index in edge[:2]) else edge
                 for edge in self.dependencies.edges]
 
     def _find(self, shapes: Sequence[Shape], edges: Sequence[Edge], size: int = 0, inferred: Sequence[Pair] = ()) -> bool:
@@ -75,7 +75,7 @@ class Explanation:
             if len(updaters) > 1:
                 self.observed.counts["lost-update"] += len(updaters) - 1
                 if key not in found and len(found) < SHOWN:
-                    first, other = updaters[:2]
-                    edges = (Edge(first, other, RW, key), Edge(other, first, RW, key))
+                    first, second = updaters[:2]
+                    edges = (Edge(first, second, RW, key), Edge(second, first, RW, key))
                     found[key] = anomaly(self.observed, Cycle("lost-update", edges, True), {})
         return list(found.values())

@@ -11,7 +11,6 @@ from simulator.engine.words import N_
 from simulator.judges.consistency.history import History
 from simulator.judges.consistency.verdict import NO, UNKNOWN, YES, Budget, Verdict
 from simulator.judges.transactions.anomaly import (
-    BROKEN,
     MODELS,
     READ_COMMITTED,
     READ_UNCOMMITTED,
@@ -19,9 +18,10 @@ from simulator.judges.transactions.anomaly import (
     SERIALIZABLE,
     SNAPSHOT_ISOLATION,
     STRICT_SERIALIZABLE,
+    VIOLATED_LEVELS,
     Anomaly,
 )
-from simulator.judges.transactions.cycles import APART, BESIDE, REAL_TIME, SKEWED
+from simulator.judges.transactions.cycles import ADJACENT, NONADJACENT, REAL_TIME, SKEWED
 from simulator.judges.transactions.dependencies import Dependencies, Edge
 from simulator.judges.transactions.explanation import Explanation
 from simulator.judges.transactions.observation import observe
@@ -45,7 +45,7 @@ EXPLAINED = {
 
 
 @dataclass(frozen=True)
-class Judged:
+class CheckResult:
     """The verdicts (strongest level first), the anomalies (weakest violated level first) and occurrence counts for some of them."""
 
     verdicts: list[Verdict]
@@ -53,22 +53,22 @@ class Judged:
     counts: dict[str, int]
 
 
-def judge(history: History, models: Sequence[str] = MODELS, steps: int = STEPS) -> Judged:
+def judge(history: History, models: Sequence[str] = MODELS, steps: int = STEPS) -> CheckResult:
     """A Verdict for each of `models`, and the anomalies. IDs are those of the history's operations."""
-    listed, strange = transactions(history)
-    if strange:
-        return _unjudged(models, N_("These operation types cannot be checked: {kinds}."), {"kinds": ", ".join(strange[:5])})
+    listed, unsupported = transactions(history)
+    if unsupported:
+        return _unchecked(models, N_("These operation types cannot be checked: {kinds}."), {"kinds": ", ".join(unsupported[:5])})
     observed = observe(listed, history.initial)
     if observed.mixed:
-        return _unjudged(models, N_("{key} cannot be checked, because it has both writes and appends."), {"key": observed.mixed[0]})
-    return _Judge(observed, steps, history.initial).judged(models)
+        return _unchecked(models, N_("{key} cannot be checked, because it has both writes and appends."), {"key": observed.mixed[0]})
+    return _Checker(observed, steps, history.initial).check(models)
 
 
-def _unjudged(models: Sequence[str], template: str, values: dict[str, object]) -> Judged:
-    return Judged([Verdict(model, UNKNOWN, template, values) for model in MODELS if model in models], [], {})
+def _unchecked(models: Sequence[str], template: str, values: dict[str, object]) -> CheckResult:
+    return CheckResult([Verdict(model, UNKNOWN, template, values) for model in MODELS if model in models], [], {})
 
 
-class _Judge:
+class _Checker:
     """The state of one check.
 
     answers: yes, no or unknown for each model.
@@ -77,25 +77,29 @@ class _Judge:
     """
 
     def __init__(self, observed: Observed, steps: int, initial: object):
-        self.observed, self.steps, self.initial, self.taken = observed, steps, initial, 0
+        self.observed = observed
+        self.steps = steps
+        self.initial = initial
+        self.taken = 0
         self.dependencies = Dependencies(observed)
         self.explanation = Explanation(self.dependencies)
         self.answers: dict[str, str] = {}
         self.orders: dict[str, tuple[int, ...]] = {}
-        self.played: dict[str, tuple[int, ...]] = {}
+        self.replayed: dict[str, tuple[int, ...]] = {}
 
-    def judged(self, models: Sequence[str]) -> Judged:
+    def check(self, models: Sequence[str]) -> CheckResult:
         """See judge."""
         for anomaly in self.explanation.anomalies:
-            self.answers |= dict.fromkeys(BROKEN[anomaly.name], NO)
+            self.answers |= dict.fromkeys(VIOLATED_LEVELS[anomaly.name], NO)
         self._search()
         if self.observed.repeated is not None:
             self._replay()
-        ranks = {name: rank for rank, name in enumerate(BROKEN)}
+        ranks = {name: rank for rank, name in enumerate(VIOLATED_LEVELS)}
         self.explanation.anomalies.sort(key=lambda candidate: (ranks[candidate.name], len(candidate.links)))
         ids = [transaction.id for transaction in self.observed.transactions]
         anomalies = [_with_ids(found, ids) for found in self.explanation.anomalies]
-        return Judged([self._verdict(model, anomalies, ids) for model in MODELS if model in models], anomalies, dict(self.observed.counts))
+        return CheckResult([self._verdict(model, anomalies, ids) for model in MODELS if model in models], anomalies,
+                           dict(self.observed.counts))
 
     def _search(self) -> None:
         """Search for orders, strictest model first. An order that is found also satisfies the weaker models."""
@@ -111,10 +115,10 @@ class _Judge:
         for model in (READ_COMMITTED, READ_UNCOMMITTED):
             self.answers.setdefault(model, YES)
         if snapshot is not None:
-            self.explanation.add(APART, snapshot, committed(self.dependencies))
+            self.explanation.add(NONADJACENT, snapshot, committed(self.dependencies))
         elif serial is not None:
             skewed = self.orders.get(SNAPSHOT_ISOLATION)
-            self.explanation.add(BESIDE if skewed else SKEWED, Ordered(None), skewed or committed(self.dependencies))
+            self.explanation.add(ADJACENT if skewed else SKEWED, Ordered(None), skewed or committed(self.dependencies))
         elif strict is not None and SERIALIZABLE in self.orders:
             self.explanation.add(REAL_TIME, strict, self.orders[SERIALIZABLE], real_time, size)
         if NO in (self.answers[SNAPSHOT_ISOLATION], self.answers[REPEATABLE_READ]):
@@ -130,8 +134,8 @@ class _Judge:
                 found = replay(self.observed, self.initial, model == STRICT_SERIALIZABLE, budget)
                 self.taken += budget.taken
                 if found.order is not None:
-                    self.played |= dict.fromkeys(weaker, tuple(found.order))
-                    self.orders |= self.played
+                    self.replayed |= dict.fromkeys(weaker, tuple(found.order))
+                    self.orders |= self.replayed
                     return
                 if found.known:
                     self.answers[model] = NO
@@ -155,13 +159,13 @@ class _Judge:
     def _verdict(self, model: str, anomalies: Sequence[Anomaly], ids: Sequence[int]) -> Verdict:
         answer = self.answers[model]
         if answer == YES:
-            places = self.orders.get(model)
-            witness = None if places is None else tuple(ids[place] for place in places)
-            return self._hidden(model) or Verdict(model, YES, EXPLAINED[model], witness=witness, steps=self.taken)
+            indices = self.orders.get(model)
+            witness = None if indices is None else tuple(ids[index] for index in indices)
+            return self._undecidable(model) or Verdict(model, YES, EXPLAINED[model], witness=witness, steps=self.taken)
         if answer == UNKNOWN:
             template = N_("Undecided: after {steps:,} steps, the checker had neither found a valid order nor ruled one out.")
             return Verdict(model, UNKNOWN, template, {"steps": self.taken}, steps=self.taken)
-        broken = next((anomaly for anomaly in anomalies if model in BROKEN[anomaly.name]), None)
+        broken = next((anomaly for anomaly in anomalies if model in VIOLATED_LEVELS[anomaly.name]), None)
         if broken is None:
             template = (N_("No serial order of the transactions explains every read and respects real time.")
                         if model == STRICT_SERIALIZABLE
@@ -170,20 +174,20 @@ class _Judge:
         return Verdict(model, NO, broken.template, broken.values, conflict=broken.concerned, steps=self.taken, smallest=broken.smallest,
                        more={"anomaly": broken.name})
 
-    def _hidden(self, model: str) -> Verdict | None:
+    def _undecidable(self, model: str) -> Verdict | None:
         """An "unknown" verdict if a read matches several writes, or if definitions of the model disagree about this history."""
-        if self.observed.repeated is not None and model not in self.played:
+        if self.observed.repeated is not None and model not in self.replayed:
             key, value = self.observed.repeated
             template = N_("Undecided: {value} was written to {key} more than once, so a read of it cannot be matched to a write.")
             return Verdict(model, UNKNOWN, template, {"key": key, "value": str(value)}, steps=self.taken)
         if self.observed.unseen and model in (READ_COMMITTED, REPEATABLE_READ):
-            place, key = self.observed.unseen[0]
+            index, key = self.observed.unseen[0]
             template = N_("Definitions of this level differ on whether this is allowed: {who} did not see its own write to {key}.")
-            return Verdict(model, UNKNOWN, template, {"who": self.observed.called(place), "key": key}, steps=self.taken)
+            return Verdict(model, UNKNOWN, template, {"who": self.observed.name_of(index), "key": key}, steps=self.taken)
         return None
 
 
 def _with_ids(anomaly: Anomaly, ids: Sequence[int]) -> Anomaly:
     """Replace transaction indices with IDs."""
     links = tuple(replace(link, source=ids[link.source], target=ids[link.target]) for link in anomaly.links)
-    return replace(anomaly, concerned=tuple(ids[place] for place in anomaly.concerned), links=links)
+    return replace(anomaly, concerned=tuple(ids[index] for index in anomaly.concerned), links=links)

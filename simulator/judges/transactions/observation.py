@@ -17,62 +17,62 @@ LONG = 60
 
 def observe(transactions: Sequence[Transaction], initial: object = None) -> Observed:
     """Analyse the reads of committed transactions. `initial` is the initial value of registers."""
-    found = Observed(transactions, [transaction.outcome == "ok" for transaction in transactions])
-    keys = _written(found)
+    observed = Observed(transactions, [transaction.outcome == "ok" for transaction in transactions])
+    keys = _written(observed)
     for key in keys.values():
-        if initial is not None and not key.lists:
-            key.several |= {named(initial): True} if named(initial) in key.writers else {}
+        if initial is not None and not key.is_list:
+            key.duplicates |= {named(initial): True} if named(initial) in key.writers else {}
             key.writers.setdefault(named(initial), INITIAL)
-    for place, transaction in enumerate(transactions):
+    for index, transaction in enumerate(transactions):
         if transaction.outcome == "ok":
-            _Walk(found, keys, place, initial).follow(transaction)
+            _Walk(observed, keys, index, initial).follow(transaction)
     for name, key in keys.items():
-        found.versions[name] = versions(found, key)
+        observed.versions[name] = versions(observed, key)
     for name, key in keys.items():
-        known = found.versions[name]
+        known = observed.versions[name]
         shown = dict.fromkeys(known.shown)
-        free = [writer for writer, value in key.last.items() if found.committed[writer] and value not in shown]
-        known.free = [writer for writer in free if known.chain[-1:] != [writer]]
-    return found
+        unordered = [writer for writer, value in key.last.items() if observed.committed[writer] and value not in shown]
+        known.unordered = [writer for writer in unordered if known.chain[-1:] != [writer]]
+    return observed
 
 
-def _written(found: Observed) -> dict[str, Key]:
+def _written(observed: Observed) -> dict[str, Key]:
     """All written keys, with the writer of each value."""
     keys: dict[str, Key] = {}
     mixed: dict[str, bool] = {}
-    for place, transaction in enumerate(found.transactions):
+    for index, transaction in enumerate(observed.transactions):
         for f, name, value in transaction.steps:
             if f == READ:
                 continue
             key = keys.get(name)
             if key is None:
                 key = keys[name] = Key(name, f == APPEND)
-            elif key.lists != (f == APPEND):
+            elif key.is_list != (f == APPEND):
                 mixed[name] = True
-            _write(found, key, place, named(value))
-    found.mixed = list(mixed)
+            _write(observed, key, index, named(value))
+    observed.mixed = list(mixed)
     return keys
 
 
-def _write(found: Observed, key: Key, place: int, value: Name) -> None:
+def _write(observed: Observed, key: Key, index: int, value: Name) -> None:
     """Record that a transaction wrote `value`. An aborted one counts only if no other wrote the same value."""
-    before, previous = key.writers.get(value), key.last.get(place)
-    key.last[place] = value
-    if before is None or (before != place and found.transactions[before].outcome == "fail"):
+    before, previous = key.writers.get(value), key.last.get(index)
+    key.last[index] = value
+    if before is None or (before != index and observed.transactions[before].outcome == "fail"):
         key.writers.pop(value, None)  # keeps the values in write order
-        key.writers[value] = place
+        key.writers[value] = index
         key.previous.pop(value, None)
         if previous is not None:
             key.previous[value] = previous
-    elif key.lists if before == place else found.transactions[place].outcome != "fail":
-        key.several[value] = True
+    elif key.is_list if before == index else observed.transactions[index].outcome != "fail":
+        key.duplicates[value] = True
 
 
 class _Walk:
     """A walk through one transaction. By key, `own` holds its writes so far, `first` the external version and `last` the latest read."""
 
-    def __init__(self, found: Observed, keys: dict[str, Key], place: int, initial: object):
-        self.found, self.keys, self.place = found, keys, place
+    def __init__(self, observed: Observed, keys: dict[str, Key], index: int, initial: object):
+        self.observed, self.keys, self.index = observed, keys, index
         self.silent = initial is not None
         """Whether a read of null is uninformative, because the register never holds null."""
         self.own: dict[str, list[Name]] = {}
@@ -86,10 +86,10 @@ class _Walk:
                 self._read(step)
                 continue
             if step.key in self.first and step.key not in self.own:
-                there, key = self.first[step.key], self.keys[step.key]
-                version = there[-1] if there else NULL
-                if version not in key.several and (key.writers.get(version) != self.place if there else version not in key.writers):
-                    self.found.updated[step.key, version, len(there)].append(self.place)
+                current, key = self.first[step.key], self.keys[step.key]
+                version = current[-1] if current else NULL
+                if version not in key.duplicates and (key.writers.get(version) != self.index if current else version not in key.writers):
+                    self.observed.updated[step.key, version, len(current)].append(self.index)
             if step.f == APPEND:
                 self.own.setdefault(step.key, []).append(named(step.value))
             else:
@@ -99,32 +99,33 @@ class _Walk:
         key, value = self.keys.get(step.key), step.value
         if key is None:
             key = self.keys[step.key] = Key(step.key, isinstance(value, list))
-        if value is None and self.silent and not key.lists:
+        if value is None and self.silent and not key.is_list:
             return
-        told = [named(element) for element in value] if key.lists and isinstance(value, list) else [] if value is None else [named(value)]
-        there = self._of_others(key, step, told)
-        if there is not None and told != self.last.get(key.name):
-            self.first.setdefault(key.name, there)
-            self.last[key.name] = told
-            key.reads.append((self.place, told, len(there)))
+        elements = [named(element)
+                    for element in value] if key.is_list and isinstance(value, list) else [] if value is None else [named(value)]
+        current = self._of_others(key, step, elements)
+        if current is not None and elements != self.last.get(key.name):
+            self.first.setdefault(key.name, current)
+            self.last[key.name] = elements
+            key.reads.append((self.index, elements, len(current)))
 
-    def _of_others(self, key: Key, step: Step, told: list[Name]) -> list[Name] | None:
+    def _of_others(self, key: Key, step: Step, elements: list[Name]) -> list[Name] | None:
         """The part of a read that other transactions wrote; None if it saw only its own write. Records internal inconsistencies."""
         own, before = self.own.get(key.name), self.first.get(key.name)
         text = str(named(step.value))
-        values: dict[str, object] = {"who": self.found.called(self.place), "key": key.name,
+        values: dict[str, object] = {"who": self.observed.name_of(self.index), "key": key.name,
                                      "value": text if len(text) <= LONG else "[…" + text[-LONG:]}
-        if own and told[-len(own):] != own:
-            self.found.unseen.append((self.place, key.name))
+        if own and elements[-len(own):] != own:
+            self.observed.unseen.append((self.index, key.name))
             template = N_("{who} read {value} from {key}, which does not reflect its own earlier write.")
-            self.found.note("internal", template, values, (self.place,))
-            return told
-        if own and not key.lists:
+            self.observed.note("internal", template, values, (self.index,))
+            return elements
+        if own and not key.is_list:
             return None
-        there = told[:len(told) - len(own or ())]
-        if before is not None and there != before:
+        current = elements[:len(elements) - len(own or ())]
+        if before is not None and current != before:
             template = N_("{who} read {key} twice, and the second read returned a different value: {value}.")
             if own:
                 template = N_("{who} read {key} twice, and its own appends do not explain the second result: {value}.")
-            self.found.note("internal", template, values, (self.place,))
-        return there
+            self.observed.note("internal", template, values, (self.index,))
+        return current

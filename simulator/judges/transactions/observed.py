@@ -27,7 +27,7 @@ class Versions:
     key: str
     writers: dict[Name, int]
     chain: list[int] = field(default_factory=list)
-    free: list[int] = field(default_factory=list)
+    unordered: list[int] = field(default_factory=list)
     readers: dict[int, list[int]] = field(default_factory=lambda: defaultdict(list))
     shown: list[Name] = field(default_factory=list)
 
@@ -45,10 +45,10 @@ class Key:
     """
 
     name: str
-    lists: bool
+    is_list: bool
     writers: dict[Name, int] = field(default_factory=dict)
     last: dict[int, Name] = field(default_factory=dict)
-    several: dict[Name, bool] = field(default_factory=dict)
+    duplicates: dict[Name, bool] = field(default_factory=dict)
     reads: list[tuple[int, list[Name], int]] = field(default_factory=list)
     previous: dict[Name, Name] = field(default_factory=dict)
 
@@ -81,6 +81,6 @@ class Observed:
         if self.counts[name] <= SHOWN:
             self.anomalies.append(Anomaly(name, template, values, concerned, links))
 
-    def called(self, place: int) -> str:
+    def name_of(self, index: int) -> str:
         """The display name of a transaction."""
-        return f"T{self.transactions[place].id}"
+        return f"T{self.transactions[index].id}"

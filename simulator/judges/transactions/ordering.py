@@ -105,8 +105,8 @@ class _Search:
         for edge in (*dependencies.edges, *more):
             self._link(*self._points(edge), None)
         if snapshots:
-            for place in range(self.count):
-                self._link(place, place + self.shift, None)
+            for index in range(self.count):
+                self._link(index, index + self.shift, None)
 
     def _points(self, edge: Edge) -> tuple[int, int]:
         """A transaction reads at its first point and writes at its last."""
@@ -122,43 +122,43 @@ class _Search:
         """See order."""
         if not self._sorted():
             return Ordered(None)
-        keys = [versions for versions in self.dependencies.observed.versions.values() if len(versions.free) > 1]
+        keys = [versions for versions in self.dependencies.observed.versions.values() if len(versions.unordered) > 1]
         try:
-            while any([self._settle_key(versions.key, versions.free) for versions in keys]):
+            while any([self._settle_key(versions.key, versions.unordered) for versions in keys]):
                 pass
         except _Exhausted:
             return Ordered(None, known=False)
         except _Impossible as end:
             return Ordered(None, settled=tuple(pair for pair, because in self.reasons.items() if not because), contradiction=end.pair)
-        places = sorted(range(self.count), key=lambda place: self.position[place + self.shift])
-        return Ordered([place for place in places if self.dependencies.observed.committed[place]])
+        indices = sorted(range(self.count), key=lambda index: self.position[index + self.shift])
+        return Ordered([index for index in indices if self.dependencies.observed.committed[index]])
 
     def _sorted(self) -> bool:
         """Compute the initial topological order, close to the timestamps. False if there is a cycle."""
         times = [0.0] * len(self.after)
-        for place, transaction in enumerate(self.dependencies.observed.transactions):
-            times[place] = float(transaction.begins if self.shift else _late(transaction))
-            times[place + self.shift] = float(_late(transaction))
+        for index, transaction in enumerate(self.dependencies.observed.transactions):
+            times[index] = float(transaction.begins if self.shift else _late(transaction))
+            times[index + self.shift] = float(_late(transaction))
         found = _topological([[target for target, _choice in links] for links in self.after], times)
-        for turn, point in enumerate(found or ()):
-            self.position[point] = turn
+        for rank, point in enumerate(found or ()):
+            self.position[point] = rank
         return found is not None
 
-    def _settle_key(self, key: str, free: list[int]) -> bool:
+    def _settle_key(self, key: str, unordered: list[int]) -> bool:
         """Make a choice wherever the order contradicts a read of `key` or two writers overlap. Returns whether any was needed."""
         position, shift = self.position, self.shift
         chosen = False
-        writers = sorted(free, key=lambda writer: position[writer + shift])
+        writers = sorted(unordered, key=lambda writer: position[writer + shift])
         if not self.budget.take(1 + len(writers) // 8):
             raise _Exhausted
         readers = self.dependencies.observed.versions[key].readers
-        for place, writer in enumerate(writers[:-1]):
-            following = writers[place + 1]
+        for index, writer in enumerate(writers[:-1]):
+            following = writers[index + 1]
             if shift and position[writer + shift] < position[following + shift] and position[following] < position[writer + shift]:
                 self._choose(writer, following, 0)
                 chosen = True
             for reader in readers.get(writer, ()):
-                for other in writers[place + 1:]:
+                for other in writers[index + 1:]:
                     if position[other + shift] >= position[reader]:
                         break
                     if reader != other and position[writer + shift] < position[other + shift]:
@@ -193,7 +193,7 @@ class _Search:
             if not conflict:
                 raise _Impossible(pair)
             culprit = next(choice for choice in reversed(self.decided) if choice in conflict)
-            self._take_back(culprit)
+            self._undo(culprit)
             del conflict[culprit]
             pair, because = (culprit[1], culprit[0]), conflict
 
@@ -202,7 +202,7 @@ class _Search:
         added: list[tuple[int, int]] = []
         for edge in self.dependencies.before(*pair):
             source, target = self._points(edge)
-            path = self._make_room(source, target)
+            path = self._reorder(source, target)
             if path is not None:
                 for link in reversed(added):
                     self.after[link[0]].pop()
@@ -217,7 +217,7 @@ class _Search:
         self.reasons[pair] = because
         return None
 
-    def _take_back(self, culprit: Pair) -> None:
+    def _undo(self, culprit: Pair) -> None:
         """Undo a choice, all later choices and their consequences."""
         choices = list(self.decided)
         gone = dict.fromkeys(choices[choices.index(culprit):])
@@ -235,21 +235,21 @@ class _Search:
                     self.before[target].remove(source)
             self.after[source] = [link for link in self.after[source] if link[1] not in lost]
 
-    def _make_room(self, source: int, target: int) -> list[Pair] | None:
+    def _reorder(self, source: int, target: int) -> list[Pair] | None:
         """Reorder points so that `source` precedes `target`. If a path leads back from `target`, return the choices on it instead."""
         position = self.position
         low, high = position[target], position[source]
         if high < low:
             return None
-        came: dict[int, tuple[int, Pair | None]] = {target: (target, None)}
+        predecessors: dict[int, tuple[int, Pair | None]] = {target: (target, None)}
         queue = deque([target])
         while queue:
             point = queue.popleft()
             if point == source:
-                return self._way_back(came, source, target)
+                return self._path_choices(predecessors, source, target)
             for following, choice in self.after[point]:
-                if following not in came and position[following] <= high:
-                    came[following] = (point, choice)
+                if following not in predecessors and position[following] <= high:
+                    predecessors[following] = (point, choice)
                     queue.append(following)
         earlier = {source: True}
         stack = [source]
@@ -258,19 +258,19 @@ class _Search:
                 if sooner not in earlier and position[sooner] >= low:
                     earlier[sooner] = True
                     stack.append(sooner)
-        if not self.budget.take(1 + (len(came) + len(earlier)) // 8):
+        if not self.budget.take(1 + (len(predecessors) + len(earlier)) // 8):
             raise _Exhausted
-        moved = sorted(earlier, key=position.__getitem__) + sorted(came, key=position.__getitem__)
-        for point, turn in zip(moved, sorted(position[point] for point in moved), strict=True):
-            position[point] = turn
+        moved = sorted(earlier, key=position.__getitem__) + sorted(predecessors, key=position.__getitem__)
+        for point, rank in zip(moved, sorted(position[point] for point in moved), strict=True):
+            position[point] = rank
         return None
 
     @staticmethod
-    def _way_back(came: dict[int, tuple[int, Pair | None]], source: int, target: int) -> list[Pair]:
+    def _path_choices(predecessors: dict[int, tuple[int, Pair | None]], source: int, target: int) -> list[Pair]:
         choices = []
         point = source
         while point != target:
-            point, choice = came[point]
+            point, choice = predecessors[point]
             if choice is not None:
                 choices.append(choice)
         return choices

@@ -16,11 +16,12 @@ def transactional(found: Sequence[Entry]) -> list[Entry] | None:
     if not any(entry.get("f") == "txn" or ("f" not in entry and _steps(entry.get("value"))) for entry in maps):
         return None
     blank = {"f": "txn"} | ({} if any("process" in entry for entry in maps) else {"process": 0})
-    whole: list[Entry] = [(line, blank | entry if isinstance(entry, dict) else entry) for line, entry in found]
+    complete: list[Entry] = [(line, blank | entry if isinstance(entry, dict) else entry) for line, entry in found]
     if any(entry.get("type") == "invoke" for entry in maps):
-        return whole
-    alone = [(line, entry | {"process": number} if isinstance(entry, dict) else entry) for number, (line, entry) in enumerate(whole)]
-    return [(line, entry | {"type": "invoke"} if isinstance(entry, dict) else entry) for line, entry in alone] + alone
+        return complete
+    concurrent = [(line, entry | {"process": number} if isinstance(entry, dict) else entry)
+                  for number, (line, entry) in enumerate(complete)]
+    return [(line, entry | {"type": "invoke"} if isinstance(entry, dict) else entry) for line, entry in concurrent] + concurrent
 
 
 def _steps(value: object) -> bool:

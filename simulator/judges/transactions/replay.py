@@ -27,16 +27,17 @@ class _Replay:
 
     def __init__(self, observed: Observed, initial: object, timed: bool, budget: Budget):
         listed = observed.transactions
-        self.places = sorted((place for place, transaction in enumerate(listed) if transaction.outcome == "ok" or (transaction.outcome == "info" and transaction.steps)),
-                             key=lambda place: listed[place].begins)
-        self.played: Sequence[Transaction] = [listed[place] for place in self.places]
+        self.indices = sorted((index for index, transaction in enumerate(listed) if transaction.outcome == "ok"
+                               or (transaction.outcome == "info" and transaction.steps)),
+                              key=lambda index: listed[index].begins)
+        self.replayed: Sequence[Transaction] = [listed[index] for index in self.indices]
         self.keys = {key: number for number, key in enumerate(observed.versions)}
         self.initial, self.timed, self.budget = initial, timed, budget
         self.last = max((transaction.ends or transaction.begins for transaction in listed), default=0) + 1
 
     def run(self) -> Ordered:
         """See replay."""
-        sure = sum(1 << number for number, transaction in enumerate(self.played) if transaction.outcome == "ok")
+        sure = sum(1 << number for number, transaction in enumerate(self.replayed) if transaction.outcome == "ok")
         stack: list[tuple[int, State, Chain]] = [(0, (None,) * len(self.keys), None)]
         seen: dict[tuple[int, State], bool] = {}
         while stack:
@@ -50,7 +51,7 @@ class _Replay:
             if not self.budget.take(1 + len(following) // 4):
                 return Ordered(None, known=False)
             for number in following:
-                after = self._play(self.played[number], state)
+                after = self._apply(self.replayed[number], state)
                 if after is not None:
                     stack.append((done | 1 << number, after, (chain, number)))
         return Ordered(None)
@@ -58,33 +59,33 @@ class _Replay:
     def _following(self, done: int) -> list[int]:
         """The transactions that may come next, with the likeliest (earliest completion) last."""
         limit, found = self.last, []
-        for number in range((~done & (done + 1)).bit_length() - 1, len(self.played)):
-            transaction = self.played[number]
+        for number in range((~done & (done + 1)).bit_length() - 1, len(self.replayed)):
+            transaction = self.replayed[number]
             if self.timed and transaction.begins > limit:
                 break
             if not done >> number & 1:
                 found.append(number)
                 if transaction.ends is not None:
                     limit = min(limit, transaction.ends)
-        return sorted((number for number in found if not self.timed or self.played[number].begins <= limit),
-                      key=lambda number: -(self.played[number].ends or self.last))
+        return sorted((number for number in found if not self.timed or self.replayed[number].begins <= limit),
+                      key=lambda number: -(self.replayed[number].ends or self.last))
 
-    def _play(self, transaction: Transaction, state: State) -> State | None:
+    def _apply(self, transaction: Transaction, state: State) -> State | None:
         """The state after a transaction; None if its reads do not match."""
         after = list(state)
         for f, key, value in transaction.steps:
-            place = self.keys[key]
-            there = after[place]
+            index = self.keys[key]
+            current = after[index]
             if f == APPEND:
-                after[place] = (*(there if isinstance(there, tuple) else ()), named(value))
+                after[index] = (*(current if isinstance(current, tuple) else ()), named(value))
             elif f != READ:
-                after[place] = named(value)
-            elif isinstance(value, list) or isinstance(there, tuple):
-                if tuple(map(named, value if isinstance(value, list) else ())) != (there or ()):
+                after[index] = named(value)
+            elif isinstance(value, list) or isinstance(current, tuple):
+                if tuple(map(named, value if isinstance(value, list) else ())) != (current or ()):
                     return None
             elif value is None and self.initial is not None:
                 continue  # a register with an initial value never holds null, so the read is uninformative
-            elif named(value) != (named(self.initial) if there is None else there):
+            elif named(value) != (named(self.initial) if current is None else current):
                 return None
         return tuple(after)
 
@@ -92,5 +93,5 @@ class _Replay:
         order = []
         while chain is not None:
             chain, number = chain
-            order.append(self.places[number])
+            order.append(self.indices[number])
         return order[::-1]

@@ -51,30 +51,32 @@ def key_of(key: object) -> str:
 
 def transactions(history: History) -> tuple[list[Transaction], list[str]]:
     """The transactions of a history, and the unsupported operation types in it."""
-    strange: dict[str, bool] = {}
-    found = [_transaction(operation, strange) for operation in history.operations]
-    return found, list(strange)
+    unsupported: dict[str, bool] = {}
+    found = [_transaction(operation, unsupported) for operation in history.operations]
+    return found, list(unsupported)
 
 
-def _transaction(operation: Operation, strange: dict[str, bool]) -> Transaction:
+def _transaction(operation: Operation, unsupported: dict[str, bool]) -> Transaction:
     ok = operation.outcome == "ok"
     known = ok and isinstance(operation.result, list)
     if operation.f == "txn":
-        told = operation.result if known else operation.value
-        steps = _steps(told if isinstance(told, list) else [], strange)
+        elements = operation.result if known else operation.value
+        steps = _steps(elements if isinstance(elements, list) else [], unsupported)
     elif operation.f in KINDS:
-        steps, known = [Step(KINDS[operation.f], operation.key or "", operation.result if KINDS[operation.f] == READ else operation.value)], ok
+        steps, known = [Step(KINDS[operation.f], operation.key or "", operation.result if KINDS[operation.f] == READ
+                             else operation.value)], ok
     else:
         steps = []
-        strange[operation.f] = True
-    return Transaction(operation.id, operation.client, operation.outcome, tuple(step for step in steps if known or step.f != READ), operation.begins, operation.ends)
+        unsupported[operation.f] = True
+    return Transaction(operation.id, operation.client, operation.outcome, tuple(step for step in steps if known or step.f != READ),
+                       operation.begins, operation.ends)
 
 
-def _steps(told: Iterable[object], strange: dict[str, bool]) -> list[Step]:
+def _steps(elements: Iterable[object], unsupported: dict[str, bool]) -> list[Step]:
     steps = []
-    for step in told:
+    for step in elements:
         if isinstance(step, list) and len(step) == 3 and isinstance(step[0], str) and step[0] in KINDS:
             steps.append(Step(KINDS[step[0]], key_of(step[1]), step[2]))
         else:
-            strange[json.dumps(step, ensure_ascii=False)[:60]] = True
+            unsupported[json.dumps(step, ensure_ascii=False)[:60]] = True
     return steps

@@ -18,7 +18,7 @@ from simulator.runs import Mistake
 
 TEXT_BYTES = 32 * 1024 * 1024
 """The limit on the total text that is unpacked during a request."""
-THROUGH = 8
+SKIP_FACTOR = 8
 """Up to this multiple of the limit may be unpacked and skipped, because a store also contains node logs."""
 
 HISTORIES = ("history.edn", "history.json", "history.jsonl", "history.ndjson", "history.txt", "jepsen.log")
@@ -27,8 +27,8 @@ NO_HISTORY = N_("No history found. A Jepsen store directory should contain histo
 SUFFIXES = (".edn", ".json", ".jsonl", ".ndjson", ".txt", ".log")
 COMPRESSIONS: tuple[tuple[bytes, Callable[[BytesIO], BufferedIOBase]], ...] = (
     (b"\x1f\x8b", lambda file: gzip.GzipFile(fileobj=file)), (b"BZh", bz2.BZ2File), (b"\xfd7zXZ\x00", lzma.LZMAFile))
-BROKEN = (OSError, EOFError, zlib.error, lzma.LZMAError, tarfile.TarError, zipfile.BadZipFile, NotImplementedError,
-          RuntimeError, ValueError)
+ARCHIVE_ERRORS = (OSError, EOFError, zlib.error, lzma.LZMAError, tarfile.TarError, zipfile.BadZipFile, NotImplementedError,
+                  RuntimeError, ValueError)
 """The standard library's exceptions for corrupt or encrypted archives."""
 TAR_MARK = slice(257, 262)
 
@@ -46,7 +46,7 @@ def texts(content: bytes, most: int = TEXT_BYTES) -> list[Text]:
         found = _unpacked(content, most)
     except Mistake:
         raise
-    except BROKEN:
+    except ARCHIVE_ERRORS:
         raise Mistake("file", N_("This archive is corrupt or password-protected.")) from None
     return [Text(name, decoded(inner)) for name, inner in found]
 
@@ -77,15 +77,15 @@ def _unpacked(content: bytes, most: int) -> list[tuple[str, bytes]]:
             return _read(_needed(sizes), lambda path: archive.open(sizes[path]), most)
     opener = next((opener for magic, opener in COMPRESSIONS if content.startswith(magic)), None)
 
-    def stream() -> _Counted:
-        return _Counted(opener(BytesIO(content)) if opener else BytesIO(content), THROUGH * most)
+    def stream() -> _LimitedStream:
+        return _LimitedStream(opener(BytesIO(content)) if opener else BytesIO(content), SKIP_FACTOR * most)
 
     if stream().read(TAR_MARK.stop)[TAR_MARK] == b"ustar":
         return _of_tar(stream, most)
     return [("", _limited(stream(), most) if opener else content)]
 
 
-def _of_tar(stream: Callable[[], "_Counted"], most: int) -> list[tuple[str, bytes]]:
+def _of_tar(stream: Callable[[], "_LimitedStream"], most: int) -> list[tuple[str, bytes]]:
     """Read a tar stream in two passes, because it cannot seek: first the names, then the selected members."""
     with tarfile.open(fileobj=stream(), mode="r|") as archive:
         wanted = {path: name for name, path in _needed(member.name for member in archive if member.isfile())}
@@ -128,8 +128,8 @@ def _chosen(paths: Iterable[str]) -> list[tuple[str, str]]:
     tops = [folder for folder in sorted(folders) if not any(above in folders for above in folder.parents)]
     if tops:
         return [("" if len(tops) == 1 else folder.as_posix(), folders[folder]) for folder in tops]
-    alone = [path for path in usable if path.lower().endswith(SUFFIXES)]
-    return [("" if len(alone) == 1 else path, path) for path in alone]
+    text_files = [path for path in usable if path.lower().endswith(SUFFIXES)]
+    return [("" if len(text_files) == 1 else path, path) for path in text_files]
 
 
 def _limited(file: IO[bytes] | BufferedIOBase, most: int) -> bytes:
@@ -139,7 +139,7 @@ def _limited(file: IO[bytes] | BufferedIOBase, most: int) -> bytes:
     return content
 
 
-class _Counted(BufferedIOBase):
+class _LimitedStream(BufferedIOBase):
     """A stream with a limit on the number of bytes read."""
 
     def __init__(self, file: BufferedIOBase, left: int):

@@ -30,19 +30,21 @@ def levels(history: History, models: Sequence[str] = MODELS, share: int = 1) -> 
 
     `share` is the number of histories that share the search budget.
     """
-    judged = judge(history, models, STEPS // share)
+    result = judge(history, models, STEPS // share)
     rows = []
-    for verdict in judged.verdicts:
+    for verdict in result.verdicts:
         row = verdict.row()
         sentence = Phrase(row.pop("template"), **row.pop("values"))
         rows.append({"model": row["model"], "title": Phrase(LEVELS[row["model"]]), "verdict": row["verdict"], "sentence": sentence} | row)
-    return {"verdicts": rows, "isolation": [_anomaly(anomaly, judged.counts.get(anomaly.name, 1)) for anomaly in judged.anomalies]}
+    return {"verdicts": rows, "isolation": [_anomaly(anomaly, result.counts.get(anomaly.name, 1)) for anomaly in result.anomalies]}
 
 
 def _anomaly(anomaly: Anomaly, count: int) -> dict[str, object]:
-    return {"name": anomaly.name, "title": Phrase(anomaly.title or TITLES[anomaly.name]), "sentence": Phrase(anomaly.template, **anomaly.values),
+    return {"name": anomaly.name, "title": Phrase(anomaly.title or TITLES[anomaly.name]),
+            "sentence": Phrase(anomaly.template, **anomaly.values),
             "count": max(1, count),
-            "transactions": list(dict.fromkeys(anomaly.concerned)), "steps": [_step(link) for link in anomaly.links], "smallest": anomaly.smallest}
+            "transactions": list(dict.fromkeys(anomaly.concerned)), "steps": [_step(link) for link in anomaly.links],
+            "smallest": anomaly.smallest}
 
 
 def _step(link: Link) -> dict[str, object]:

@@ -5,7 +5,7 @@ from collections.abc import Iterable
 from dataclasses import dataclass, replace
 
 from simulator.engine.words import N_
-from simulator.judges.consistency.initial import beginning_with, only_one
+from simulator.judges.consistency.initial import inferred_initial, with_initial
 from simulator.judges.consistency.malformed import Malformed
 from simulator.judges.consistency.objects.kind import KINDS, recognised
 from simulator.judges.consistency.reading import Read, read
@@ -22,14 +22,14 @@ class Said:
 
 
 @dataclass(frozen=True)
-class Brought(Read):
+class UploadedHistory(Read):
     """A parsed history with its object type. `guessed` is True if the initial value was inferred because no other fits."""
 
     kind: str = KINDS[0]
     guessed: bool = False
 
 
-NOTHING = Said()
+NO_HINTS = Said()
 
 
 def typed(text: str) -> object:
@@ -42,23 +42,23 @@ def typed(text: str) -> object:
     return value
 
 
-def histories(texts: Iterable[Text], said: Said = NOTHING) -> list[Brought]:
+def histories(texts: Iterable[Text], hints: Said = NO_HINTS) -> list[UploadedHistory]:
     """All histories in `texts`. Raises Mistake, with the line number, if a text is malformed."""
-    return [_brought(replace(parsed, name=parsed.name or text.name), said) for text in texts for parsed in _read(text)]
+    return [_with_hints(replace(parsed, name=parsed.name or text.name), hints) for text in texts for parsed in _read(text)]
 
 
 def _read(text: Text) -> list[Read]:
     try:
         return read(text.text)
-    except Malformed as trouble:
-        sentence = Phrase(trouble.template, **trouble.values)
+    except Malformed as error:
+        sentence = Phrase(error.template, **error.values)
         raise Mistake("history", Phrase(N_("{name}: {sentence}"), name=text.name, sentence=sentence) if text.name else sentence) from None
 
 
-def _brought(parsed: Read, said: Said) -> Brought:
-    history = replace(parsed.history, kind=said.kind, by_id={})
-    initial = said.initial or (None if parsed.begun or parsed.transactional else only_one(history))
+def _with_hints(parsed: Read, hints: Said) -> UploadedHistory:
+    history = replace(parsed.history, kind=hints.kind, by_id={})
+    initial = hints.initial or (None if parsed.begun or parsed.transactional else inferred_initial(history))
     if initial is not None:
-        history = beginning_with(history, initial[0])
-    guessed = initial is not None and said.initial is None
-    return Brought(**(vars(parsed) | {"history": history}), kind=said.kind or recognised(history.operations), guessed=guessed)
+        history = with_initial(history, initial[0])
+    guessed = initial is not None and hints.initial is None
+    return UploadedHistory(**(vars(parsed) | {"history": history}), kind=hints.kind or recognised(history.operations), guessed=guessed)

@@ -8,13 +8,13 @@ from simulator.engine.words import N_
 from simulator.judges.consistency.anomalies import anomalies
 from simulator.judges.consistency.history import History, of_rows
 from simulator.judges.consistency.judging import STEPS, judge
-from simulator.judges.consistency.objects.judging import noticed
+from simulator.judges.consistency.objects.judging import for_anomaly_counts
 from simulator.judges.consistency.objects.kind import LOG, recognised
 from simulator.judges.consistency.reading import Read
 from simulator.judges.consistency.verdict import MODELS, TITLES, Verdict
 from simulator.judges.delivery import judging as records
 from simulator.runs import Mistake, Phrase
-from simulator.runs.histories.uploads import NOTHING, Brought, Said, histories
+from simulator.runs.histories.uploads import NO_HINTS, UploadedHistory, Said, histories
 from simulator.runs.histories.files import Text, texts
 from simulator.runs.histories.isolation import LEVELS, levels
 from simulator.runs.histories.overall import overall
@@ -32,12 +32,12 @@ KEPT = 16
 _kept = Together(KEPT)
 
 
-def judge_text(text: str, models: Sequence[str] = (), said: Said = NOTHING) -> list[dict]:
+def judge_text(text: str, models: Sequence[str] = (), said: Said = NO_HINTS) -> list[dict]:
     """Each history of a text as JSON: `operations`, `faults`, and what `judgement` says. Mistake where it is none, or too much."""
     return web_jobs.call(_judge_text, text, models, said)
 
 
-def judge_file(content: bytes, models: Sequence[str] = (), said: Said = NOTHING) -> list[dict]:
+def judge_file(content: bytes, models: Sequence[str] = (), said: Said = NO_HINTS) -> list[dict]:
     """The same of a file as somebody brings it, packed or not."""
     return web_jobs.call(_judge_file, content, models, said)
 
@@ -50,7 +50,7 @@ def _judge_file(content: bytes, models: Sequence[str], said: Said) -> list[dict]
     return _judge(histories(texts(content), said), models)
 
 
-def _judge(found: list[Brought], models: Sequence[str]) -> list[dict]:
+def _judge(found: list[UploadedHistory], models: Sequence[str]) -> list[dict]:
     if len(found) > HISTORIES_AT_MOST:
         raise Mistake("history", Phrase(N_("Too many histories to check at once: {count:,} (the limit is {most:,})."), count=len(found), most=HISTORIES_AT_MOST), status=413)
     count = sum(len(one.history.operations) for one in found)
@@ -88,12 +88,12 @@ def delivered(history: History, promises: Sequence[str]) -> dict:
     return _with_overall({"verdicts": rows, "anomalies": {"stale": [], **records.affected_sends(history)}, "isolation": None})
 
 
-def histories_in(text: str, said: Said = NOTHING) -> list[Brought]:
+def histories_in(text: str, said: Said = NO_HINTS) -> list[UploadedHistory]:
     """The histories of a text; Mistake with one sentence and the line where it holds none."""
     return histories([Text("", text)], said)
 
 
-def shown(one: Brought) -> dict:
+def shown(one: UploadedHistory) -> dict:
     """A history that was read, as JSON."""
     return {"name": one.name, "expected": one.expected, "object": one.kind, "initial": one.history.initial, "guessed": one.guessed, "operations": [operation.row() for operation in one.history.operations],
             "faults": list(one.history.faults), "timed": one.history.timed}
@@ -102,7 +102,7 @@ def shown(one: Brought) -> dict:
 def judged(history: History, models: Sequence[str] = MODELS, steps: int = STEPS) -> dict:
     """{"verdicts": rows, strongest model first, with `title` and `sentence` as Phrases, "anomalies": {kind: ids}}."""
     rows = [_row(verdict, TITLES) for verdict in judge(history, models, steps)]
-    return {"verdicts": rows, "anomalies": anomalies(noticed(history))}
+    return {"verdicts": rows, "anomalies": anomalies(for_anomaly_counts(history))}
 
 
 def _row(verdict: Verdict, titles: dict[str, str]) -> dict:

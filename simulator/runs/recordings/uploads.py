@@ -27,7 +27,7 @@ _NO_LOG: dict[uploads.Kind, str] = {
     "compose": N_("This is a Compose file, not a request log. Send it to /api/recordings/architecture/ to create a scenario from it."),
 }
 
-TEXT_AT_MOST = 5000
+MAX_TEXT_LENGTH = 5000
 """The maximum length of a scenario's text."""
 
 T = TypeVar("T")
@@ -51,8 +51,8 @@ def _preview(file: BinaryIO, filename: str, mapping: dict[str, object] | None, w
 def store_recording(file: BinaryIO, filename: str, mapping: dict[str, object] | None, name: str, who: Who,
                     visibility: str = "private", servers: int | None = None) -> Recording:
     """Like storage.store_recording, with the arrays deferred. Raises Mistake (415) for traces or a Compose file."""
-    made = _read(_stored, file, filename, mapping, name, who, visibility, servers)
-    return Recording.objects.defer("arrays").get(pk=made)
+    pk = _read(_stored, file, filename, mapping, name, who, visibility, servers)
+    return Recording.objects.defer("arrays").get(pk=pk)
 
 
 def store_architecture(file: BinaryIO, filename: str, who: Who, visibility: str = "private") -> Scenario:
@@ -61,7 +61,7 @@ def store_architecture(file: BinaryIO, filename: str, who: Who, visibility: str 
     document, remarks = _read(uploads.scenario_of_file, file, filename)
     for language, text in document["text"].items():
         with translation.override(language):
-            document["text"][language] = " ".join([text, *(remark.say(gettext) for remark in remarks)])[:TEXT_AT_MOST]
+            document["text"][language] = " ".join([text, *(remark.say(gettext) for remark in remarks)])[:MAX_TEXT_LENGTH]
     return save_scenario(dict(document), who, visibility=visibility)
 
 
@@ -80,11 +80,11 @@ def _stored(file: BinaryIO, filename: str, mapping: dict[str, object] | None, na
 def _read(function: Callable[[BinaryIO, *Arguments], T], file: BinaryIO, *arguments: *Arguments) -> T:
     """Run `function(file, *arguments)` in a job."""
     file.seek(0)
-    there = file.temporary_file_path() if hasattr(file, "temporary_file_path") else file.read()
-    return web_jobs.call(_opened, function, there, *arguments, time_factor=TIME_FACTOR)
+    source = file.temporary_file_path() if hasattr(file, "temporary_file_path") else file.read()
+    return web_jobs.call(_opened, function, source, *arguments, time_factor=TIME_FACTOR)
 
 
-def _opened(function: Callable[[BinaryIO, *Arguments], T], there: str | bytes, *arguments: *Arguments) -> T:
+def _opened(function: Callable[[BinaryIO, *Arguments], T], source: str | bytes, *arguments: *Arguments) -> T:
     """Call `function` on a file that is given by its path or, if small, by its content."""
-    with open(there, "rb") if isinstance(there, str) else BytesIO(there) as file:
+    with open(source, "rb") if isinstance(source, str) else BytesIO(source) as file:
         return function(file, *arguments)

@@ -18,7 +18,7 @@ FIGURES = {"p50": 0.5, "p90": 0.9, "p99": 0.99}
 GOOD, ROUGH = (0.1, 0.15), (0.3, 0.4)
 """Relative tolerances beyond sampling error: for each statistic, and for the slowdown under load."""
 
-PARTS = 10
+BATCHES = 10
 """The number of batches used to estimate sampling error."""
 
 STRATEGIES = {
@@ -60,40 +60,42 @@ class Calibration:
         replay = Phrase(_GIVEN if self.given else _FOUND, servers=self.servers, strategy=Phrase(STRATEGIES[self.strategy]))
         return Phrase(VERDICTS[self.verdict], replay=replay)
 
-    def document(self, keep: Callable[[str], object]) -> dict[str, object]:
+    def document(self, render: Callable[[str], object]) -> dict[str, object]:
         """The calibration as JSON. `render` converts the sentence."""
         return {
             "servers": self.servers, "strategy": self.strategy, "given": self.given, "verdict": self.verdict, "trusted": self.trusted,
-            "sentence": keep(self.sentence), "shares": list(SHARES),
+            "sentence": render(self.sentence), "shares": list(SHARES),
             **{name: _distribution(times, mean) for name, times, mean in (
                 ("log", self.log, self.log_mean), ("replay", self.replay, self.replay_mean))}}
 
 
 def compared(log: Sample, replay: Fit, given: bool) -> Calibration:
     """Compare `log` with a replay of it."""
-    ours, theirs = np.quantile(replay.response, SHARES), np.quantile(log.response, SHARES)
+    replay_quantiles, log_quantiles = np.quantile(replay.response, SHARES), np.quantile(log.response, SHARES)
     means = float(replay.response.mean()), float(log.response.mean())
-    figures = [means, *((ours[SHARES.index(share)], theirs[SHARES.index(share)]) for share in FIGURES.values())]
-    chances = _chance(log.response)
-    off = max(abs(replayed / max(other, 1.0) - 1) - chance for (replayed, other), chance in zip(figures, chances, strict=True))
-    hurry = replay.steeper * float(log.crowd.mean())
-    return Calibration(replay.servers, replay.strategy, given, _verdict(off, hurry), theirs, ours, means[1], means[0])
+    figures = [means, *((replay_quantiles[SHARES.index(share)], log_quantiles[SHARES.index(share)]) for share in FIGURES.values())]
+    tolerances = _sampling_error(log.response)
+    error = max(abs(replayed / max(logged, 1.0) - 1) - noise for (replayed, logged), noise in zip(figures, tolerances, strict=True))
+    slowdown = replay.steeper * float(log.concurrency.mean())
+    return Calibration(replay.servers, replay.strategy, given, _verdict(error, slowdown), log_quantiles, replay_quantiles, means[1],
+                       means[0])
 
 
-def _chance(response: Floats) -> Floats:
+def _sampling_error(response: Floats) -> Floats:
     """The relative sampling error between two such logs, for the mean and FIGURES: two standard errors, estimated from batches."""
-    parts = np.array([[part.mean(), *np.quantile(part, list(FIGURES.values()))] for part in np.array_split(response, PARTS) if len(part)])
-    errors = parts.std(axis=0, ddof=1) / len(parts)**0.5 if len(parts) > 1 else np.zeros(1 + len(FIGURES))
-    chance: Floats = 2 * 2**0.5 * errors / np.maximum(parts.mean(axis=0), 1.0)
-    return chance
+    batches = np.array([[batch.mean(), *np.quantile(batch, list(FIGURES.values()))]
+                        for batch in np.array_split(response, BATCHES) if len(batch)])
+    errors = batches.std(axis=0, ddof=1) / len(batches)**0.5 if len(batches) > 1 else np.zeros(1 + len(FIGURES))
+    noise: Floats = 2 * 2**0.5 * errors / np.maximum(batches.mean(axis=0), 1.0)
+    return noise
 
 
-def _verdict(off: float, hurry: float) -> str:
+def _verdict(error: float, slowdown: float) -> str:
     """Rate the fit. `error` is the largest relative difference, and `slowdown` the replay's excess slowdown at mean concurrency."""
-    for verdict, (figure, slowing) in (("good", GOOD), ("rough", ROUGH)):
-        if off <= figure and abs(hurry) <= slowing:
+    for verdict, (max_error, max_slowdown) in (("good", GOOD), ("rough", ROUGH)):
+        if error <= max_error and abs(slowdown) <= max_slowdown:
             return verdict
-    return "unhurried" if hurry > GOOD[1] and off <= ROUGH[0] else "poor"
+    return "unhurried" if slowdown > GOOD[1] and error <= ROUGH[0] else "poor"
 
 
 def _distribution(times: Floats, mean: float) -> dict[str, object]:

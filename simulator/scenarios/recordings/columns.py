@@ -44,7 +44,7 @@ class Columns(dict[str, Column]):
         by = self[name]
         if not np.any(by[1:] < by[:-1]):
             return
-        later = np.minimum.accumulate([int(some.min()) for some in slices(by)][::-1])[::-1]
+        later = np.minimum.accumulate([int(chunk.min()) for chunk in slices(by)][::-1])[::-1]
         waiting, done = {other: column[:0] for other, column in self.items()}, 0
         for part, least in zip(parts(self.count), [*later[1:].tolist(), None], strict=True):
             rows = {other: np.concatenate((waiting[other], column[part])) for other, column in self.items()}
@@ -68,9 +68,9 @@ def slices(column: Column) -> Iterator[Column]:
 
 def numbered(column: Column) -> Column:
     """The dense rank of each value, as int32, which exceeds the row limit."""
-    known = np.unique(np.concatenate([np.unique(some) for some in slices(column)]))
+    known = np.unique(np.concatenate([np.unique(chunk) for chunk in slices(column)]))
     numbers = np.empty(len(column), np.int32)
     for part in parts(len(column)):
-        values, places = np.unique(column[part], return_inverse=True)
-        numbers[part] = np.searchsorted(known, values)[places]
+        values, indices = np.unique(column[part], return_inverse=True)
+        numbers[part] = np.searchsorted(known, values)[indices]
     return numbers

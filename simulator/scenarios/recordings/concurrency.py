@@ -14,10 +14,10 @@ from simulator.scenarios.recordings.queues import Floats, draws
 Counts = NDArray[np.integer[Any]]
 Times = Counts | Floats
 
-LEAST = 150
+MIN_REQUESTS = 150
 """The minimum number of requests for comparing means."""
 
-PARTS = 10
+BATCHES = 10
 """The number of batches used to estimate the error of a slope."""
 
 
@@ -28,7 +28,7 @@ class Clock(NamedTuple):
     at_end: bool = False
 
 
-def others(start: Times, response: Times) -> Counts:
+def in_flight(start: Times, response: Times) -> Counts:
     """The number of other requests in flight when each request starts."""
     rank = None
     if np.any(start[1:] < start[:-1]):
@@ -43,13 +43,13 @@ def others(start: Times, response: Times) -> Counts:
     return found
 
 
-def others_by(clock: Clock, start: Floats, response: Floats) -> Counts:
+def in_flight_by(clock: Clock, start: Floats, response: Floats) -> Counts:
     """Concurrency as a log with this clock would show it: timestamps are spread over their tick, so order within a tick is lost."""
     if clock.tick_ns:
         moment = start + response if clock.at_end else start
         moment = (np.floor(moment / clock.tick_ns) + draws("tick", len(start))) * clock.tick_ns
         start = moment - response if clock.at_end else moment
-    return others(start, response)
+    return in_flight(start, response)
 
 
 def level(response: Floats, usual: float) -> Floats:
@@ -57,17 +57,17 @@ def level(response: Floats, usual: float) -> Floats:
     return np.log(response + usual / 20)
 
 
-def slope(crowd: Counts, levels: Floats) -> float:
+def slope(concurrency: Counts, levels: Floats) -> float:
     """The least-squares slope of `levels` over concurrency."""
-    variance = float(np.var(crowd))
-    return float(np.mean((crowd - crowd.mean()) * (levels - levels.mean()))) / variance if variance else 0.0
+    variance = float(np.var(concurrency))
+    return float(np.mean((concurrency - concurrency.mean()) * (levels - levels.mean()))) / variance if variance else 0.0
 
 
-def waits(crowd: Counts, levels: Floats) -> bool:
+def shows_queueing(concurrency: Counts, levels: Floats) -> bool:
     """Whether response time rises significantly with concurrency, by a t-test on the slopes of batches."""
-    parts = [slope(*part) for part in zip(np.array_split(crowd, PARTS), np.array_split(levels, PARTS), strict=True)]
-    error = float(np.std(parts, ddof=1)) / PARTS**0.5
-    rise = slope(crowd, levels) * float(crowd.mean())
+    parts = [slope(*part) for part in zip(np.array_split(concurrency, BATCHES), np.array_split(levels, BATCHES), strict=True)]
+    error = float(np.std(parts, ddof=1)) / BATCHES**0.5
+    rise = slope(concurrency, levels) * float(concurrency.mean())
     return float(np.mean(parts)) > 3 * error and rise > 0.03
 
 
@@ -82,19 +82,19 @@ class Difference(NamedTuple):
     steeper: float
 
 
-def difference(crowd: Counts, levels: Floats, other: Counts, other_levels: Floats) -> Difference:
+def difference(concurrency: Counts, levels: Floats, other: Counts, other_levels: Floats) -> Difference:
     """Compare requests at equal concurrency, so that the distribution of concurrency does not matter."""
-    most = int(max(crowd.max(), other.max())) + 1
+    most = int(max(concurrency.max(), other.max())) + 1
     sums = [np.cumsum(np.bincount(key, weights, most)) for key, weights in (
-        (crowd, None), (other, None), (crowd, levels), (other, other_levels), (crowd, crowd))]
+        (concurrency, None), (other, None), (concurrency, levels), (other, other_levels), (concurrency, concurrency))]
     rows, before = [], np.zeros(len(sums))
     for here in np.array(sums).T:
-        count, count_other, total, total_other, crowds = here - before
-        if min(count, count_other) >= LEAST:
-            rows.append((crowds / count, total_other / count_other - total / count, 1 / (1 / count + 1 / count_other)))
+        count, count_other, total, total_other, concurrency_sum = here - before
+        if min(count, count_other) >= MIN_REQUESTS:
+            rows.append((concurrency_sum / count, total_other / count_other - total / count, 1 / (1 / count + 1 / count_other)))
             before = here
     if len(rows) < 3:
-        return Difference(float("inf"), slope(other, other_levels) - slope(crowd, levels))
+        return Difference(float("inf"), slope(other, other_levels) - slope(concurrency, levels))
     at, gap, weight = np.array(rows).T
     away = at - np.average(at, weights=weight)
     steeper = np.sum(weight * away * gap) / np.sum(weight * away**2)

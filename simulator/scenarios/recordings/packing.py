@@ -13,7 +13,8 @@ def packed(column: Column, rising: bool = False) -> tuple[Column, list[int]]:
     values = np.diff(column, prepend=column[:1]) if rising else column.astype(np.int64)
     lowest = int(values.min())
     values -= lowest
-    unit = next((unit for unit in UNITS if not np.any(values[:1000] % unit) and not any(np.any(some % unit) for some in slices(values))), 1)
+    unit = next((unit
+                 for unit in UNITS if not np.any(values[:1000] % unit) and not any(np.any(chunk % unit) for chunk in slices(values))), 1)
     values //= unit
     most = int(values.max())
     kind = next((kind for kind in _TYPES if most <= np.iinfo(kind).max), np.int64)
@@ -21,9 +22,9 @@ def packed(column: Column, rising: bool = False) -> tuple[Column, list[int]]:
     return values.astype(kind), [lowest, unit, int(rising), first]
 
 
-def unpacked(values: Column, how: list[int]) -> Column:
+def unpacked(values: Column, layout: list[int]) -> Column:
     """The inverse of `packed`, as int64."""
-    lowest, unit, rising, first = how
+    lowest, unit, rising, first = layout
     column = values.astype(np.int64)
     column *= unit
     column += lowest

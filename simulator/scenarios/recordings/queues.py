@@ -32,8 +32,8 @@ def power_of_two(start: Floats, work: Floats, servers: int) -> Floats:
     """Response times when each request goes to the less loaded of two random servers."""
     ends: list[deque[float]] = [deque() for _ in range(servers)]
     found = []
-    for now, length, first, other in zip(start.tolist(), work.tolist(), *_pairs("play", len(start), servers), strict=True):
-        queue, rival = ends[first], ends[other]
+    for now, length, first, second in zip(start.tolist(), work.tolist(), *_pairs("play", len(start), servers), strict=True):
+        queue, rival = ends[first], ends[second]
         while queue and queue[0] <= now:
             queue.popleft()
         while rival and rival[0] <= now:
@@ -64,12 +64,12 @@ def least_connections(start: Floats, work: Floats, servers: int) -> Floats:
 
 def round_robin(start: Floats, work: Floats, servers: int) -> Floats:
     """Response times under round robin."""
-    return _dealt(start, work, np.arange(len(start)) % servers)
+    return _assigned(start, work, np.arange(len(start)) % servers)
 
 
 def random(start: Floats, work: Floats, servers: int) -> Floats:
     """Response times when each request goes to a random server."""
-    return _dealt(start, work, np.array(_pairs("play", len(start), servers)[0]))
+    return _assigned(start, work, np.array(_pairs("play", len(start), servers)[0]))
 
 
 STRATEGIES: dict[str, Callable[[Floats, Floats, int], Floats]] = {
@@ -77,18 +77,18 @@ STRATEGIES: dict[str, Callable[[Floats, Floats, int], Floats]] = {
 """Keyed by the load balancer's strategy names."""
 
 
-def _dealt(start: Floats, work: Floats, server: NDArray[np.int64]) -> Floats:
+def _assigned(start: Floats, work: Floats, server: NDArray[np.int64]) -> Floats:
     """Response times for a fixed assignment to servers, by Lindley's recursion (1952): last idle time plus the work since then."""
     order = np.argsort(server, kind="stable")
     done = np.cumsum(work[order])
-    apart = server[order] * (2.0 * (start[-1] + done[-1]))  # an offset that keeps the servers' running maxima separate
-    begun = np.maximum.accumulate(start[order] - (done - work[order]) + apart) - apart
+    offsets = server[order] * (2.0 * (start[-1] + done[-1]))  # an offset that keeps the servers' running maxima separate
+    begun = np.maximum.accumulate(start[order] - (done - work[order]) + offsets) - offsets
     response = np.empty(len(start))
     response[order] = begun + done - start[order]
     return response
 
 
-def unwound(start: Floats, response: Floats, servers: int, strategy: str) -> tuple[Floats, float]:
+def reconstructed(start: Floats, response: Floats, servers: int, strategy: str) -> tuple[Floats, float]:
     """Reconstruct demand: service starts at the later of arrival and the server's previous completion.
 
     Returns the demands and the fraction of requests that contradict the strategy. The result is exact for a deterministic strategy;
@@ -105,14 +105,14 @@ def unwound(start: Floats, response: Floats, servers: int, strategy: str) -> tup
 def _last_ends(start: list[float], end: list[float], servers: int, strategy: str) -> list[float]:
     """The previous completion time on each request's server. It is after the request's end if no server of the strategy's choice fits."""
     free, count = [-1.0] * servers, [0] * servers
-    under_way: list[tuple[float, int]] = []
+    in_flight: list[tuple[float, int]] = []
     found = []
-    for now, until, first, other in zip(start, end, *_pairs("unwind", len(start), servers), strict=True):
-        while under_way and under_way[0][0] <= now:
-            count[heappop(under_way)[1]] -= 1
+    for now, until, first, second in zip(start, end, *_pairs("unwind", len(start), servers), strict=True):
+        while in_flight and in_flight[0][0] <= now:
+            count[heappop(in_flight)[1]] -= 1
         server = count.index(min(count)) if strategy == "least_connections" else first
-        if strategy == "power_of_two" and (free[other] > until, count[other]) < (free[first] > until, count[first]):
-            server = other
+        if strategy == "power_of_two" and (free[second] > until, count[second]) < (free[first] > until, count[first]):
+            server = second
         found.append(free[server])
         if free[server] > until:  # fall back to the feasible server that was busy last
             server = max(range(servers), key=lambda each: free[each] if free[each] <= until else -2.0)
@@ -120,5 +120,5 @@ def _last_ends(start: list[float], end: list[float], servers: int, strategy: str
                 found[-1] = free[server]
         free[server] = max(until, free[server])
         count[server] += 1
-        heappush(under_way, (free[server], server))
+        heappush(in_flight, (free[server], server))
     return found

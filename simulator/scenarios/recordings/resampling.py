@@ -23,13 +23,13 @@ from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.scenarios.recordings.recording import COLUMNS, REPLAYED, Recording
 
 HOUR, DAY = 3600 * S, 86_400 * S
-AWAY = 8
+SHIFT_DIVISOR = 8
 """A block moves by at most the recording's span divided by this."""
 
 DIFFERING = 0.1
 """An assumed, typical difference between two weekdays of a site. It gives a standard deviation of 6 %."""
 
-REQUESTS_AT_MOST = 20_000_000
+MAX_REQUESTS = 20_000_000
 """The limit on the requests derived from one Recording, which are held in memory."""
 
 Times = NDArray[np.int64]
@@ -43,55 +43,55 @@ class Day(NamedTuple):
     span_ns: int
 
 
-def taken(recording: Recording, how: Mapping[str, object], seed: int, until_ns: int) -> Recording:
+def taken(recording: Recording, options: Mapping[str, object], seed: int, until_ns: int) -> Recording:
     """Apply the replay `options` to `recording`: "part" ("all" or "peak_hour"), "resampled", "growth" and "repeated", all optional.
 
     Requests after `until_ns` may be omitted. Raises Mistake if there would be too many."""
-    growth, again = _growth(how), how.get("repeated", False)
-    if how.get("resampled"):
+    growth, repeated = _growth(options), options.get("repeated", False)
+    if options.get("resampled"):
         growth *= 1 + DIFFERING * (2 * uniform(key(seed, "recording/load"), 0) - 1)
-    if how.get("part", "all") == "all" and growth == 1.0 and not again and not how.get("resampled"):
+    if options.get("part", "all") == "all" and growth == 1.0 and not repeated and not options.get("resampled"):
         return recording
-    expected = expected_requests(recording, how, until_ns)
-    if expected > REQUESTS_AT_MOST:
+    expected = expected_requests(recording, options, until_ns)
+    if expected > MAX_REQUESTS:
         sentence = N_("The replay would have {count:,} requests, but the limit is {most:,}. Lower growth or duration_s.")
-        raise Mistake("config.arrivals.growth", Phrase(sentence, count=round(expected), most=REQUESTS_AT_MOST), status=413)
-    day = _part(recording, how)
+        raise Mistake("config.arrivals.growth", Phrase(sentence, count=round(expected), most=MAX_REQUESTS), status=413)
+    day = _part(recording, options)
     times, picked = [], []
-    for cycle in range(ceil(until_ns / day.span_ns) if again else 1):
+    for cycle in range(ceil(until_ns / day.span_ns) if repeated else 1):
         for copy in range(ceil(growth)):
             name = f"recording/{cycle}/{copy}"
-            made = another(day, key(seed, name), until_ns) if how.get("resampled") or copy else day
+            resampled = bootstrapped(day, key(seed, name), until_ns) if options.get("resampled") or copy else day
             if growth - copy < 1.0:
-                there = uniforms(key(seed, f"{name}/there"), len(made.times_ns)) < growth - copy
-                made = Day(made.times_ns[there], made.picked[there], day.span_ns)
-            times.append(made.times_ns + cycle * day.span_ns)
-            picked.append(made.picked)
+                retained = uniforms(key(seed, f"{name}/there"), len(resampled.times_ns)) < growth - copy
+                resampled = Day(resampled.times_ns[retained], resampled.picked[retained], day.span_ns)
+            times.append(resampled.times_ns + cycle * day.span_ns)
+            picked.append(resampled.picked)
     return _picked(recording, np.concatenate(times), np.concatenate(picked))
 
 
-def expected_requests(recording: Recording, how: Mapping[str, object], until_ns: int) -> float:
+def expected_requests(recording: Recording, options: Mapping[str, object], until_ns: int) -> float:
     """The expected number of requests in the replay up to `until_ns`."""
-    day = _part(recording, how)
-    whole, rest = divmod(until_ns, day.span_ns) if how.get("repeated") else (0, until_ns)
-    return _growth(how) * (whole * len(day.times_ns) + int(np.searchsorted(day.times_ns, rest, "right")))
+    day = _part(recording, options)
+    whole, rest = divmod(until_ns, day.span_ns) if options.get("repeated") else (0, until_ns)
+    return _growth(options) * (whole * len(day.times_ns) + int(np.searchsorted(day.times_ns, rest, "right")))
 
 
-def another(day: Day, stream: int, until_ns: int) -> Day:
+def bootstrapped(day: Day, stream: int, until_ns: int) -> Day:
     """Bootstrap a day up to `until_ns`, using the random stream with the key `stream`."""
-    length, away = block_ns(day), min(HOUR, day.span_ns // AWAY)
+    length, away = block_ns(day), min(HOUR, day.span_ns // SHIFT_DIVISOR)
     begins = np.arange(0, min(day.span_ns, until_ns), length)
     draws = uniforms(stream, 2 * len(begins)).reshape(2, -1)
-    alike = begins
+    anchors = begins
     if day.span_ns >= 2 * DAY:  # the same time of day on any recorded day
         hour = begins % DAY
-        alike = hour + DAY * np.floor(draws[1] * -(-(day.span_ns - hour) // DAY)).astype(np.int64)
-    lows, highs = (np.clip(alike + way, 0, max(0, day.span_ns - length)) for way in (-away, away))
+        anchors = hour + DAY * np.floor(draws[1] * -(-(day.span_ns - hour) // DAY)).astype(np.int64)
+    lows, highs = (np.clip(anchors + way, 0, max(0, day.span_ns - length)) for way in (-away, away))
     sources = lows + np.floor(draws[0] * (highs - lows + 1)).astype(np.int64)
     first = np.searchsorted(day.times_ns, sources)
     counts = np.searchsorted(day.times_ns, sources + np.minimum(length, day.span_ns - begins)) - first
-    places = np.repeat(first - np.cumsum(counts) + counts, counts) + np.arange(counts.sum())
-    return Day(day.times_ns[places] - np.repeat(sources - begins, counts), day.picked[places], day.span_ns)
+    indices = np.repeat(first - np.cumsum(counts) + counts, counts) + np.arange(counts.sum())
+    return Day(day.times_ns[indices] - np.repeat(sources - begins, counts), day.picked[indices], day.span_ns)
 
 
 def block_ns(day: Day) -> int:
@@ -99,20 +99,20 @@ def block_ns(day: Day) -> int:
     return max(1, round(day.span_ns / (2 * len(day.times_ns) ** (1 / 3))))
 
 
-def _growth(how: Mapping[str, object]) -> float:
-    growth = how.get("growth", 1.0)
+def _growth(options: Mapping[str, object]) -> float:
+    growth = options.get("growth", 1.0)
     assert isinstance(growth, int | float), "the options have been validated"
     return growth
 
 
-def _part(recording: Recording, how: Mapping[str, object]) -> Day:
+def _part(recording: Recording, options: Mapping[str, object]) -> Day:
     """The whole recording or its peak hour. The span extends to when the next request would be due."""
-    times, places = recording.arrival_ns, np.arange(recording.rows)
-    if how.get("part", "all") == "peak_hour" and recording.span_ns > HOUR:
+    times, indices = recording.arrival_ns, np.arange(recording.rows)
+    if options.get("part", "all") == "peak_hour" and recording.span_ns > HOUR:
         peak = recording.peak_hour
-        return Day(times[peak] - times[peak.start], places[peak], HOUR)
+        return Day(times[peak] - times[peak.start], indices[peak], HOUR)
     gap = recording.span_ns // max(1, recording.rows - 1)
-    return Day(times, places, recording.span_ns + max(1, gap))
+    return Day(times, indices, recording.span_ns + max(1, gap))
 
 
 def _picked(recording: Recording, times: Times, picked: Times) -> Recording:

@@ -20,7 +20,7 @@ from simulator.web.api.errors import answer
 from simulator.web.bodies import IMPORT_PATH, JSON_BYTES, UPLOAD_PATH, declared, refuse
 from simulator.web.who import who_of
 
-HEADS_BYTES = 64 * 1024
+MULTIPART_OVERHEAD_BYTES = 64 * 1024
 """The allowance for multipart headers and fields besides the file."""
 
 Receive = Callable[[], Awaitable[Mapping[str, object]]]
@@ -54,7 +54,7 @@ class UploadBudget:
 def check(who: access.Who, length: int) -> None:
     """Raise Mistake if a body of `length` bytes exceeds the upload limit of `who`."""
     most = who.budget.upload_bytes
-    if length > most + HEADS_BYTES:
+    if length > most + MULTIPART_OVERHEAD_BYTES:
         raise Mistake("file", Phrase(N_("file must not exceed {most:,} bytes."), most=most), status=413)
 
 

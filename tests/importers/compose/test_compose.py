@@ -54,7 +54,7 @@ def read(text: str | bytes, **variables: str):
 
 
 def said(found) -> dict:
-    return {(link.source, link.target): link.said for link in found.links}
+    return {(link.source, link.target): link.evidence for link in found.links}
 
 
 @pytest.mark.parametrize("name", ["hotel-reservation.yml", "opentelemetry-demo-shop.yaml", "social-network.yml", "voting-app.yml"])
@@ -62,7 +62,7 @@ def test_samples_have_the_parts_and_links_that_they_name(name):
     wanted = json.loads(shared("samples/readings.json"))[f"compose/{name}"]
     found = read(shared(f"samples/compose/{name}"))
     assert [part.name for part in found.parts] == wanted["parts"]
-    named = [[link.source, link.target] for link in found.links if {"depends_on", "links"} & set(link.said)]
+    named = [[link.source, link.target] for link in found.links if {"depends_on", "links"} & set(link.evidence)]
     assert sorted(named) == sorted(wanted["links"])
 
 
@@ -72,7 +72,7 @@ def test_a_sample_tells_kinds_sizes_and_profiles():
     assert parts["seed"].profiles == ("seed",) and parts["vote"].profiles == ()
     demo = {part.name: part for part in read(shared("samples/compose/opentelemetry-demo-shop.yaml")).parts}
     assert (demo["valkey-cart"].kind, demo["astronomy-db"].kind, demo["frontend-proxy"].kind) == ("cache", "store", "proxy")
-    assert demo["ad"].memory_bytes == 300 << 20 and demo["otel-collector"].watches and not demo["cart"].watches
+    assert demo["ad"].memory_bytes == 300 << 20 and demo["otel-collector"].monitoring and not demo["cart"].monitoring
 
 
 def test_parts_have_their_kind_and_size():
@@ -83,7 +83,7 @@ def test_parts_have_their_kind_and_size():
     sizes = {part.name: (part.instances, part.cpus, part.memory_bytes) for part in found.parts}
     assert sizes["web"] == sizes["worker"] == (3, 0.5, 512 << 20)
     assert sizes["stock"] == (1, 1.5, 3 << 29) and sizes["db"] == (1, None, None)
-    assert [part.name for part in found.parts if part.watches] == ["kafka-ui"] and found.remarks == ()
+    assert [part.name for part in found.parts if part.monitoring] == ["kafka-ui"] and found.remarks == ()
 
 
 def test_addresses_are_links_and_other_words_are_none():
@@ -102,7 +102,7 @@ def test_an_image_of_ones_own_is_known_by_its_first_word():
     ("jaegertracing/all-in-one:1.60", True), ("jaegertracing/example-hotrod", False), ("otel/opentelemetry-collector-contrib", True),
     ("oliver006/redis_exporter", True), ("dpage/pgadmin4", True), ("grafana/grafana", True), ("redis", False), ("shop/hotel", False)])
 def test_a_part_that_only_watches_is_told_apart(image, watching):
-    assert read(f"services: {{a: {{image: '{image}'}}}}").parts[0].watches is watching
+    assert read(f"services: {{a: {{image: '{image}'}}}}").parts[0].monitoring is watching
 
 
 def test_a_link_is_a_call_where_an_address_is_known():
@@ -144,7 +144,8 @@ def test_later_documents_add_to_the_first():
 
 def test_what_is_in_other_files_is_told():
     found = read("include: [more.yml]\nservices: {a: {image: a, extends: {file: base.yml, service: a}}}")
-    assert found.remarks == ("The file includes other files that were not uploaded: more.yml.", "a extends a service in base.yml, which was not uploaded.")
+    assert found.remarks == ("The file includes other files that were not uploaded: more.yml.",
+                             "a extends a service in base.yml, which was not uploaded.")
 
 
 @pytest.mark.parametrize("saved", [

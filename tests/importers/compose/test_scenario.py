@@ -81,7 +81,8 @@ def test_a_store_that_is_twice_as_slow_is_felt_by_those_who_ask_it():
 
 @pytest.mark.parametrize(("text", "message"), [
     ("services: {db: {image: postgres}}", "defines no service that can handle"),
-    ("services: {" + ", ".join(f"s{at}: {{image: a}}" for at in range(120)) + "}", "defines 120 services, but a diagram is limited to 99 components")])
+    ("services: {" + ", ".join(f"s{at}: {{image: a}}" for at in range(120)) + "}",
+     "defines 120 services, but a diagram is limited to 99 components")])
 def test_what_cannot_be_drawn_is_refused_in_a_sentence(text, message):
     with pytest.raises(Mistake, match=message):
         scenario(text)

@@ -1,8 +1,8 @@
 """A replay lets its last requests finish. The expected latencies come from Lindley's recursion, not from the simulator."""
 
 import io
-import re
 import json
+import re
 from math import ceil
 from random import Random
 
@@ -66,7 +66,8 @@ def test_a_stored_scenario_stops_at_its_duration_and_reports_the_unfinished_requ
     summary, unfinished = play.simulate(document, inputs=INPUTS), (ends_ns(6) > 20 * S).sum()
     assert "graceful_stop_s" not in document.config and "graceful_stop" not in summary
     assert summary["in_system"] == unfinished >= 10 and summary["latency_ms"]["p99"] < p99_ms(6) / 1.2
-    assert summary["service"].endswith(f"Still in flight at the end: {unfinished}.") and not re.search(r"all [\d,]+ requests", summary["service"])
+    assert summary["service"].endswith(f"Still in flight at the end: {unfinished}.") and not re.search(r"all [\d,]+ requests",
+                                                                                                       summary["service"])
 
 
 @pytest.mark.parametrize("servers", [1, 6])

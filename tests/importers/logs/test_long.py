@@ -8,7 +8,7 @@ import pytest
 from simulator.importers import logs
 from simulator.scenarios.recordings import columns, demand
 from simulator.scenarios.recordings.columns import Columns, numbered
-from simulator.scenarios.recordings.concurrency import others
+from simulator.scenarios.recordings.concurrency import in_flight
 from tests.importers.logs.reading import read
 from tests.importers.logs.written import KINDS, asked
 
@@ -16,7 +16,7 @@ from tests.importers.logs.written import KINDS, asked
 @pytest.fixture
 def small_parts(monkeypatch):
     monkeypatch.setattr(columns, "_STEP", 50)
-    monkeypatch.setattr(demand, "DEALT", 70)
+    monkeypatch.setattr(demand, "SHUFFLE_BATCH", 70)
 
 
 def test_a_log_says_the_same_whatever_its_parts(monkeypatch):
@@ -24,7 +24,7 @@ def test_a_log_says_the_same_whatever_its_parts(monkeypatch):
         '$remote_addr - $remote_user [$time_local] "$request" $status $body_bytes_sent "$http_referer" "$http_user_agent" $request_time')})
     whole = logs.reading.recorded(log, "whole", servers=9)
     monkeypatch.setattr(columns, "_STEP", 50)
-    monkeypatch.setattr(demand, "DEALT", 70)
+    monkeypatch.setattr(demand, "SHUFFLE_BATCH", 70)
     parts = logs.reading.recorded(log, "parts", servers=9)
     assert whole.work_is == "fitted" and parts.digest == whole.digest
 
@@ -48,11 +48,11 @@ def test_equal_keys_have_equal_numbers_from_zero(small_parts):
 
 @pytest.mark.parametrize(("work", "bytes_each"), [
     (lambda rows: rows.sort("time"), 2), (lambda rows: numbered(rows["key"]), 5),
-    (lambda rows: others(np.sort(rows["time"]), rows["took"]), 21),
+    (lambda rows: in_flight(np.sort(rows["time"]), rows["took"]), 21),
     (lambda rows: demand.shuffle(rows["work"], rows["kind"]), 10)], ids=["order", "keys", "crowding", "work"])
 def test_each_step_needs_few_bytes_a_request_beside_the_columns(monkeypatch, work, bytes_each):
     monkeypatch.setattr(columns, "_STEP", 4000)
-    monkeypatch.setattr(demand, "DEALT", 4000)
+    monkeypatch.setattr(demand, "SHUFFLE_BATCH", 4000)
     count, chance = 400_000, np.random.default_rng(4)
     took = chance.integers(1, 90_000_000, count)
     rows = Columns()

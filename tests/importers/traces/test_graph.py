@@ -5,7 +5,7 @@ import json
 import numpy as np
 import pytest
 
-from simulator.importers.traces import Call, Together, Wait, Work, call_graph, calls_in
+from simulator.importers.traces import Call, Parallel, Wait, Work, call_graph, calls_in
 from simulator.importers.traces.names import endpoint
 from simulator.importers.traces.trees import trees
 from tests.importers.traces.written import Piece, graph, jaeger, numbered, plain, read, told, zipkin
@@ -46,23 +46,23 @@ def test_a_call_that_is_not_always_made_has_its_share_and_its_place():
 
 def test_calls_in_a_loop_are_one_step():
     call = steps(shop(*[asked("stock", "look", 100 * at, 100 * at + 80) for at in range(1, 8)]))[1]
-    assert (call.times, call.at_once) == (7, 1)
+    assert (call.times, call.concurrency) == (7, 1)
 
 
 def test_calls_of_one_endpoint_side_by_side_are_one_step_too():
     call = steps(shop(*[asked("stock", "look", 100 + at, 700 + at) for at in range(5)]))[1]
-    assert (call.times, call.at_once) == (5, 5)
+    assert (call.times, call.concurrency) == (5, 5)
 
 
 def test_a_call_that_only_the_server_wrote_down_is_one_like_the_others():
     call = steps(shop(asked("stock", "look", 100, 700), Piece("stock", "look", 100, 700, "server")))[1]
-    assert (call.times, call.at_once, call.network_ns.tolist()) == (2, 2, [20 * US])
+    assert (call.times, call.concurrency, call.network_ns.tolist()) == (2, 2, [20 * US])
 
 
 def test_branches_keep_what_comes_one_after_another():
     root = shop(asked("cart", "list", 100, 300), asked("stock", "look", 300, 800), asked("mail", "send", 100, 700))
     before, together, after = steps(root)
-    assert isinstance(together, Together)
+    assert isinstance(together, Parallel)
     assert [[step.service for step in branch] for branch in together.branches] == [["cart", "stock"], ["mail"]]
     assert (before.mean_ns, after.mean_ns) == (100 * US, 200 * US)
 
@@ -82,7 +82,7 @@ def test_work_on_threads_side_by_side_counts_for_each():
 
 def test_threads_of_one_name_share_their_work():
     before, render, after = steps(shop(*[Piece("shop", "render", 100, 900) for _thread in range(4)]))
-    assert (render.mean_ns, render.at_once) == (3200 * US, 4)
+    assert (render.mean_ns, render.concurrency) == (3200 * US, 4)
     assert before.mean_ns + after.mean_ns == 200 * US
 
 
@@ -92,8 +92,8 @@ def test_what_nobody_waits_for_is_no_part_of_the_answer():
     found = graph(shop(message, late))
     orders = found.endpoints["shop", "GET /orders"]
     assert plain(orders.steps) == (("work", (1000 * US,)),)
-    assert [(call.service, call.endpoint) for call in orders.later] == [("mail", "receive"), ("shop", "clean up")]
-    assert found.endpoints["shop", "clean up"].began == found.endpoints["mail", "receive"].began == 0
+    assert [(call.service, call.endpoint) for call in orders.async_calls] == [("mail", "receive"), ("shop", "clean up")]
+    assert found.endpoints["shop", "clean up"].root_requests == found.endpoints["mail", "receive"].root_requests == 0
     assert [step.service for step in found.endpoints["shop", "clean up"].steps if isinstance(step, Call)] == ["stock"]
 
 
@@ -106,7 +106,7 @@ def test_a_span_that_follows_from_another_keeps_it_waiting_for_nothing():
 
 def steps_of(document) -> list[Call]:
     found = call_graph(read(json.dumps(document)).spans).endpoints["shop", "GET /orders"]
-    assert len(found.later) + len(list(calls_in(found.steps))) == 1
+    assert len(found.async_calls) + len(list(calls_in(found.steps))) == 1
     return list(calls_in(found.steps))
 
 
@@ -159,7 +159,7 @@ def test_stores_and_queues_without_spans_are_parts_by_what_their_callers_tell():
     steps = found.endpoints["shop", "GET /orders"].steps
     assert [step.service for step in steps if isinstance(step, Call)] == ["postgresql", "sessions", "kafka"]
     assert found.endpoints["postgresql", "SELECT orders"].latency_ns.tolist() == [300 * US]
-    assert [call.service for call in found.endpoints["kafka", "orders publish"].later] == ["mail"]
+    assert [call.service for call in found.endpoints["kafka", "orders publish"].async_calls] == ["mail"]
     without = call_graph(spans, peers=False)
     assert set(without.kinds) == {"shop", "mail"}
     assert sum(step.mean_ns for step in without.endpoints["shop", "GET /orders"].steps) == 1000 * US
@@ -171,14 +171,14 @@ def test_a_batch_follows_the_messages_that_it_links_to():
     spans = read(zipkin(pieces)).spans
     messages = tuple((span.trace, span.id) for span in spans if span.operation == "publish")
     found = call_graph([span._replace(links=messages) if span.service == "mail" else span for span in spans])
-    assert found.endpoints["mail", "send all"].began == 0
-    assert [(call.service, call.share) for call in found.endpoints["shop", "GET /orders"].later] == [("mail", 1)]
+    assert found.endpoints["mail", "send all"].root_requests == 0
+    assert [(call.service, call.share) for call in found.endpoints["shop", "GET /orders"].async_calls] == [("mail", 1)]
 
 
 def test_requests_and_failures_are_counted_where_they_are():
     found = graph(shop(asked("stock", "look", 100, 300), Piece("shop", "x", 400, 500, failed=True)), shop(end=3000))
     orders, stock = found.endpoints["shop", "GET /orders"], found.endpoints["stock", "look"]
-    assert (orders.requests, orders.began, orders.failed, stock.requests, stock.began) == (2, 2, 0, 1, 0)
+    assert (orders.requests, orders.root_requests, orders.failed, stock.requests, stock.root_requests) == (2, 2, 0, 1, 0)
     assert sorted(orders.latency_ns.tolist()) == [1000 * US, 3000 * US]
 
 
@@ -203,7 +203,7 @@ def test_a_very_deep_tree_is_read_like_any_other(kind):
 def test_one_request_with_many_calls_is_read_in_time_that_grows_with_them():
     wide = shop(*[asked(f"part {at % 300}", f"x{at % 7}", 1 + at % 900, 950) for at in range(2000)])
     found = graph(wide)
-    calls = [step for step in found.endpoints["shop", "GET /orders"].steps if isinstance(step, (Call, Together))]
+    calls = [step for step in found.endpoints["shop", "GET /orders"].steps if isinstance(step, (Call, Parallel))]
     assert len(calls) > 1 and np.all(found.endpoints["shop", "GET /orders"].latency_ns == 1000 * US)
 
 

@@ -117,7 +117,7 @@ def test_what_is_no_export_is_refused_in_a_sentence(text, said):
 def test_past_its_limits_a_file_is_refused():
     text = zipkin(PIECES).encode()
     with pytest.raises(Mistake, match="more than 3 spans") as refused:
-        read_traces(BytesIO(text), spans_at_most=3)
+        read_traces(BytesIO(text), max_spans=3)
     assert refused.value.status == 413
     with pytest.raises(Mistake, match="must not exceed 100 bytes") as refused:
         read_traces(BytesIO(gzip.compress(text)), Limits(max_text_bytes=100))

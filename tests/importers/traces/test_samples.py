@@ -6,9 +6,9 @@ from io import BytesIO
 
 import pytest
 
-from simulator.importers.traces import Call, Together, Work, call_graph, read_traces
+from simulator.importers.traces import Call, Parallel, Work, call_graph, read_traces
 from simulator.importers.traces.timing import calls, critical_path, self_times_ns
-from simulator.importers.traces.trees import below, trees
+from simulator.importers.traces.trees import subtree, trees
 from tests.importers.logs.reading import shared
 
 SAMPLES = {
@@ -46,21 +46,23 @@ def test_samples_are_read_as_their_tools_show_them(name):
 @pytest.mark.parametrize("name", SAMPLES)
 def test_the_time_of_a_sample_goes_where_it_went(name):
     found, wanted = sample(name)
-    root, tree = max(trees(found.spans), key=lambda root: len(list(below(root)))), wanted["tree"]
+    root, tree = max(trees(found.spans), key=lambda root: len(list(subtree(root)))), wanted["tree"]
     assert (root.end_ns - root.start_ns) / 1e6 == pytest.approx(tree["ms"])
     assert in_ms(self_times_ns(root)) == pytest.approx(tree["self_ms"], abs=1e-3)
     path, critical = critical_path(root), Counter()
     for stretch in path:
         critical[stretch.node.span.service] += stretch.end_ns - stretch.start_ns
     assert in_ms(critical) == pytest.approx(tree["critical_ms"], abs=1e-3)
-    assert [[segment.node.span.service, segment.node.span.operation] for segment in path] == [place for *place, _ms in tree["critical_path"]]
-    assert [(segment.end_ns - segment.start_ns) / 1e6 for segment in path] == pytest.approx([ms for *_place, ms in tree["critical_path"]], abs=1e-3)
+    assert [[segment.node.span.service, segment.node.span.operation] for segment in path] == [place
+                                                                                              for *place, _ms in tree["critical_path"]]
+    assert [(segment.end_ns - segment.start_ns) / 1e6
+            for segment in path] == pytest.approx([ms for *_place, ms in tree["critical_path"]], abs=1e-3)
 
 
 def own_ns(steps, service: str, found: Counter) -> Counter:
     """The work in `steps` and the network of their calls, summed up for each service."""
     for step in steps:
-        if isinstance(step, Together):
+        if isinstance(step, Parallel):
             for branch in step.branches:
                 own_ns(branch, service, found)
         elif isinstance(step, Call):

@@ -8,7 +8,7 @@ import pytest
 from hypothesis import given, settings
 
 from simulator.importers.traces import calibration, call_graph, read_traces, scenario_of_traces
-from simulator.importers.traces.distributions import law
+from simulator.importers.traces.distributions import distribution
 from simulator.importers.traces.sizing import size
 from simulator.scenarios.document import parse, with_config
 from simulator.scenarios.mistake import Mistake
@@ -93,7 +93,8 @@ def test_a_service_that_is_twice_as_slow_changes_the_answer_for_those_who_ask_it
     document = scenario_of_traces(found, "shop")
     drawn = [part | ({"speed": 0.5} if part["name"] == "stock" else {}) for part in document["config"]["parts"]]
     slower = with_config(parse(document), {"parts": drawn}).document()
-    before, after = ({request["name"]: request["latency_ms"]["p50"] for request in numbers(variant, 20)["requests"]} for variant in (document, slower))
+    before, after = ({request["name"]: request["latency_ms"]["p50"] for request in numbers(variant, 20)["requests"]}
+                     for variant in (document, slower))
     assert after["shop.GET /orders"] - before["shop.GET /orders"] == pytest.approx(20, rel=0.15)
     assert after["cart.GET /cart"] == pytest.approx(before["cart.GET /cart"], rel=0.01)
 
@@ -156,7 +157,7 @@ def test_more_parts_than_a_drawing_can_have_are_refused_in_a_sentence():
     ([1, 3], {"law": "erlang", "mean_ms": 2, "stages": 4}), ([0, 2], {"law": "exponential", "mean_ms": 1}),
     ([0, 0, 0, 4], {"law": "hyperexponential", "mean_ms": 1, "scv": 3})])
 def test_a_law_has_the_mean_and_the_variance_of_what_was_measured(times, wanted):
-    assert law((np.array(times) * 1e6).astype(np.int64)) == wanted
+    assert distribution((np.array(times) * 1e6).astype(np.int64)) == wanted
 
 
 def test_parts_are_about_half_busy():

@@ -7,7 +7,7 @@ from datetime import UTC, datetime
 from io import BytesIO
 
 from simulator.importers.traces import call_graph, read_traces
-from simulator.importers.traces.steps import Call, Together, Work
+from simulator.importers.traces.steps import Call, Parallel, Work
 
 EPOCH_US = 1_760_000_000_123_457
 KINDS = {"internal": 1, "server": 2, "client": 3, "producer": 4, "consumer": 5}
@@ -151,16 +151,17 @@ def plain(step) -> tuple:
     """A step, or a tuple of steps, that can be compared."""
     if isinstance(step, tuple):
         return tuple(map(plain, step))
-    if isinstance(step, Together):
+    if isinstance(step, Parallel):
         return "together", plain(step.branches)
     if isinstance(step, Call):
-        return "call", step.service, step.endpoint, step.share, step.times, step.at_once, tuple(step.network_ns.tolist())
+        return "call", step.service, step.endpoint, step.share, step.times, step.concurrency, tuple(step.network_ns.tolist())
     return type(step).__name__.lower(), tuple(step.samples_ns.tolist())
 
 
 def told(found) -> dict:
     """All that a graph says, so that it can be compared."""
-    return {place: (endpoint.requests, endpoint.began, endpoint.failed, plain(endpoint.steps), plain(endpoint.later), endpoint.latency_ns.tolist())
+    return {place: (endpoint.requests, endpoint.root_requests, endpoint.failed, plain(endpoint.steps), plain(endpoint.async_calls),
+                    endpoint.latency_ns.tolist())
             for place, endpoint in found.endpoints.items()} | {"kinds": found.kinds}
 
 
@@ -171,8 +172,8 @@ def played_ns(found, place) -> float:
 
 def _played_ns(found, step) -> float:
     if isinstance(step, Work):
-        return step.mean_ns / step.at_once
-    if isinstance(step, Together):
+        return step.mean_ns / step.concurrency
+    if isinstance(step, Parallel):
         return max(sum(_played_ns(found, step) for step in branch) for branch in step.branches)
     network = step.network_ns.mean() if len(step.network_ns) else 0
-    return step.share * step.times / step.at_once * (network + played_ns(found, (step.service, step.endpoint)))
+    return step.share * step.times / step.concurrency * (network + played_ns(found, (step.service, step.endpoint)))

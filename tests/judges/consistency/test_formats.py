@@ -24,7 +24,8 @@ KINDS = [objects.Lock, objects.Set, objects.SetThatLoses, objects.Counter, objec
 
 def rows_of(made):
     """As a run's table has them: its clients go on after an unknown end."""
-    return [operation.row() | {"client": operation.client.rstrip("+"), "outcome": None if operation.outcome == "info" else operation.outcome}
+    return [operation.row() | {"client": operation.client.rstrip("+"), "outcome": None if operation.outcome == "info"
+                               else operation.outcome}
             for operation in made.operations]
 
 
@@ -62,7 +63,8 @@ TYPED = {
 
 def seen(history):
     """What the judges look at, whatever clients are called."""
-    return [(operation.f, operation.key, operation.value, operation.result, operation.outcome, operation.begins, operation.ends) for operation in history.operations]
+    return [(operation.f, operation.key, operation.value, operation.result, operation.outcome, operation.begins, operation.ends)
+            for operation in history.operations]
 
 
 @pytest.mark.quick_rows("jepsen.log", "another console")
@@ -127,7 +129,8 @@ def test_events_may_end_in_info_or_fail_and_tell_a_result_with_their_end():
 def test_other_words_for_the_same_operation_are_understood():
     lines = ["0 :invoke :put 1", "0 :ok :put 1", "1 :invoke :get nil", "1 :ok :get 1", "1 :invoke :incr nil", "1 :fail :incr nil :timeout"]
     made = read("\n".join(lines))[0].history
-    assert [(operation.f, operation.value, operation.result) for operation in made.operations] == [("write", 1, None), ("read", None, 1), ("add", 1, None)]
+    assert [(operation.f, operation.value, operation.result)
+            for operation in made.operations] == [("write", 1, None), ("read", None, 1), ("add", 1, None)]
 
 
 def test_clients_may_have_names_and_the_nemesis_is_no_client():
@@ -158,5 +161,6 @@ def test_the_key_value_stores_of_porcupine_are_judged_right(file):
 def test_a_history_says_by_itself_what_it_is_of():
     for kind in (objects.Lock, objects.Set, objects.Counter, objects.Text, objects.Queue):
         made = [objects.history(seed, kind, count=30, clients=5, lost=0.02) for seed in range(20)]
-        assert [judge(replace(generated, kind=None, by_id={}))[0] for generated in made] == [judge(generated)[0] for generated in made], kind
+        assert [judge(replace(generated, kind=None, by_id={}))[0] for generated in made] == [judge(generated)[0]
+                                                                                             for generated in made], kind
     assert judge(History(()))[0].verdict == "yes"

@@ -61,7 +61,8 @@ def test_a_conflict_is_one_and_a_witness_explains(kind, tried):
 def in_order(made, witness):
     """Whether the witness is legal and keeps real time."""
     order = [made.by_id[id_] for id_ in witness]
-    assert {operation.id for operation in made.operations if operation.outcome == "ok"} <= set(witness) and len(set(witness)) == len(witness)
+    assert {operation.id
+            for operation in made.operations if operation.outcome == "ok"} <= set(witness) and len(set(witness)) == len(witness)
     states = [objects.FIRST[made.kind]]
     for place, operation in enumerate(order):
         assert not any(later.ends is not None and later.ends < operation.begins for later in order[place + 1:])
@@ -88,7 +89,8 @@ def test_of_many_who_wait_for_a_lock_the_two_who_have_it_are_told():
         place += 3
     made[10], made[11] = operation(10, "c10", "acquire", 10, place), operation(11, "c11", "acquire", 11, place + 1)
     found = verdict(History(tuple(made)))
-    assert (found.verdict, found.conflict, found.template.format(**found.values)) == ("no", (10, 11), "c11 acquired the lock while c10 held it.")
+    assert (found.verdict, found.conflict, found.template.format(**found.values)) == ("no", (10, 11),
+                                                                                      "c11 acquired the lock while c10 held it.")
 
 
 def operation(number, client, f, begins, ends):

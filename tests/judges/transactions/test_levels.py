@@ -10,7 +10,7 @@ import pytest
 from simulator.judges.consistency.entries import history as of_entries
 from simulator.judges.consistency.history import History
 from simulator.judges.consistency.reading import read
-from simulator.judges.transactions.anomaly import BROKEN, MODELS
+from simulator.judges.transactions.anomaly import MODELS, VIOLATED_LEVELS
 from simulator.judges.transactions.judging import judge
 from simulator.judges.transactions.transaction import transactions
 from tests.judges.transactions import oracle, stores
@@ -25,7 +25,7 @@ known = pytest.mark.skipif(not KNOWN.exists(), reason="the known histories are n
 def levels(judged):
     """{model: verdict}; every name that was given must break what it is said to break."""
     found = {verdict.model: verdict.verdict for verdict in judged.verdicts}
-    assert all(found[model] == "no" for anomaly in judged.anomalies for model in BROKEN[anomaly.name])
+    assert all(found[model] == "no" for anomaly in judged.anomalies for model in VIOLATED_LEVELS[anomaly.name])
     return found
 
 

@@ -58,7 +58,8 @@ FACTS = {
     "In {key}, {value} (written by {other}) follows {old} (written by {one}).":
         lambda one, other, key, value, old, everybody, **_:
             old in one.wrote(key) and value in other.wrote(key) and shown_before(everybody, key, old, value),
-    "In {key}, {value} (written by {other}) follows {old} (written by {one}). No read shows this, but the opposite order is impossible too.":
+    "In {key}, {value} (written by {other}) follows {old} (written by {one}). "
+    "No read shows this, but the opposite order is impossible too.":
         lambda one, other, key, value, old, everybody, **_: old in one.wrote(key) and value in other.wrote(key) and not any(
             old in read and value in read for raw in everybody for read in raw.reads(key) if raw not in (one, other)),
     "{one} read {key} without seeing {value} (written by {other}) and then wrote {old}, which must come first unless an update was lost.":
@@ -125,7 +126,8 @@ CLAIMS = {
     "committed before it began|^Stale read": stale,
     "read the same version": same_version,
     "At least two of these transactions each missed": lambda links, _: len(missed(links)) > 1,
-    "consecutive transactions in this cycle each missed": lambda links, _: any(a.target == b.source for a in missed(links) for b in missed(links)),
+    "consecutive transactions in this cycle each missed": lambda links,
+          _: any(a.target == b.source for a in missed(links) for b in missed(links)),
     "One of these transactions missed": lambda links, _: len(missed(links)) == 1,
     "The write dependencies of these transactions form a cycle": lambda links, _: {link.kind for link in links} == {"ww"},
     "read or overwrote another's write": lambda links, _: {link.kind for link in links} <= {"ww", "wr"},

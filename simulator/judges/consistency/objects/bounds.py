@@ -10,7 +10,7 @@ from itertools import accumulate
 
 from simulator.engine.words import N_
 from simulator.judges.consistency.history import Operation
-from simulator.judges.consistency.objects.result import Answer
+from simulator.judges.consistency.objects.result import Result
 
 OUTSIDE = N_("A read returned {value}, outside the possible range of {least} to {most}.")
 
@@ -28,7 +28,7 @@ class Sums:
         return self.sums[bisect_left(self.moments, moment)]
 
 
-def outside(operations: Sequence[Operation], initial: int) -> Answer | None:
+def outside(operations: Sequence[Operation], initial: int) -> Result | None:
     """Find a read that is out of bounds, with the fewest adds that prove it."""
     adds = [operation for operation in operations if operation.f == "add"]
     ended = {up: Sums((add.ends, add.value) for add in adds if add.ends is not None and (add.value > 0) == up) for up in (True, False)}
@@ -39,8 +39,10 @@ def outside(operations: Sequence[Operation], initial: int) -> Answer | None:
         least = initial + ended[True].before(operation.begins) + begun[False].before(operation.ends)
         most = initial + begun[True].before(operation.ends) + ended[False].before(operation.begins)
         if not least <= operation.result <= most:
-            shown = _needed(operation, adds, operation.result < least, initial + begun[operation.result > most].before(operation.ends) - operation.result)
-            return Answer(conflict=(*shown, operation.id), template=OUTSIDE, values={"value": operation.result, "least": least, "most": most})
+            shown = _needed(operation, adds, operation.result < least,
+                            initial + begun[operation.result > most].before(operation.ends) - operation.result)
+            return Result(conflict=(*shown, operation.id), template=OUTSIDE,
+                          values={"value": operation.result, "least": least, "most": most})
     return None
 
 

@@ -9,8 +9,8 @@ from simulator.judges.consistency.history import History, Operation, named
 from simulator.judges.consistency.linearizable import search
 from simulator.judges.consistency.objects import bounds, locks, queues, sets
 from simulator.judges.consistency.objects import kind as kinds
-from simulator.judges.consistency.objects.result import NO_ORDER, Answer
-from simulator.judges.consistency.objects.specification import Counter, Lock, Queue, Text, Thing, steps
+from simulator.judges.consistency.objects.result import NO_ORDER, Result
+from simulator.judges.consistency.objects.specification import Counter, Lock, ObjectModel, Queue, Text, steps
 from simulator.judges.consistency.smallest import smallest
 from simulator.judges.consistency.specification import READ, Step
 from simulator.judges.consistency.verdict import NO, UNKNOWN, YES, Budget, Verdict
@@ -30,74 +30,77 @@ EXPLAINED = N_("A single order explains every result and respects real time: eac
 UNDECIDED = N_("Undecided: after {steps:,} steps, the checker had neither found a valid order nor ruled one out.")
 WITH_KEY = N_("{key}: {sentence}")
 UNANSWERED = N_("Undecided: the queue was observed empty, and it is unknown which element a dequeue without a response removed.")
-ALONE = N_("No sequence of the other operations explains the result of this operation.")
+UNEXPLAINED = N_("No sequence of the other operations explains the result of this operation.")
 
 
-def strange(history: History, kind: str) -> list[str]:
+def unsupported(history: History, kind: str) -> list[str]:
     """The names of operations that this object type does not support or whose values are invalid for it, in order of appearance."""
-    told = [operation for operation in history.operations if operation.outcome != "fail" and operation.f != "nop"]
-    found = dict.fromkeys(operation.f for operation in told if operation.f not in kinds.OPERATIONS[kind])
-    right: dict[str, Callable[[object], bool]] = {kinds.COUNTER: kinds.number, kinds.TEXT: lambda value: isinstance(value, str)}
-    if kind in right:
-        values = [(operation.f, operation.result if operation.f == "read" else operation.value) for operation in told
+    relevant = [operation for operation in history.operations if operation.outcome != "fail" and operation.f != "nop"]
+    found = dict.fromkeys(operation.f for operation in relevant if operation.f not in kinds.OPERATIONS[kind])
+    validators: dict[str, Callable[[object], bool]] = {kinds.COUNTER: kinds.number, kinds.TEXT: lambda value: isinstance(value, str)}
+    if kind in validators:
+        values = [(operation.f, operation.result if operation.f == "read" else operation.value) for operation in relevant
                   if operation.f not in found and (operation.f != "read" or operation.result is not None)]
-        found |= dict.fromkeys(f"{f} {named(value)[:60]}" for f, value in values if not right[kind](value))
+        found |= dict.fromkeys(f"{f} {named(value)[:60]}" for f, value in values if not validators[kind](value))
     return list(found)
 
 
 def comparable(history: History, kind: str) -> History:
     """Normalise reads for comparison: sort the elements of a set, and drop null reads of a counter."""
     if kind == kinds.COUNTER:
-        return replace(history, operations=tuple(operation for operation in history.operations if operation.f != "read" or operation.result is not None), by_id={})
+        return replace(history, operations=tuple(operation
+            for operation in history.operations if operation.f != "read" or operation.result is not None), by_id={})
     if kind != kinds.SET:
         return history
     quiet = max((operation.ends for operation in history.operations if operation.f == "add" and operation.ends is not None), default=-1)
-    operations = tuple(replace(operation, result=sorted(operation.result, key=named)) if operation.begins > quiet and isinstance(operation.result, list) else operation
+    operations = tuple(replace(operation, result=sorted(operation.result, key=named)) if operation.begins > quiet
+                       and isinstance(operation.result, list) else operation
                        for operation in history.operations)
     return replace(history, operations=operations, by_id={})
 
 
-def noticed(history: History) -> History:
+def for_anomaly_counts(history: History) -> History:
     """Adapt a history for anomaly counting: a set becomes a list, and other non-register objects become empty."""
     kind = history.kind or kinds.recognised(history.operations)
     if kind == kinds.REGISTER:
         return history
     operations = history.operations if kind == kinds.SET else ()
-    return replace(history, operations=tuple(replace(operation, f="append") if operation.f == "add" else operation for operation in operations), by_id={})
+    return replace(history,
+        operations=tuple(replace(operation, f="append") if operation.f == "add" else operation for operation in operations), by_id={})
 
 
-def judge(history: History, kind: str, steps_at_most: int) -> Verdict:
+def judge(history: History, kind: str, max_steps: int) -> Verdict:
     """Check that every key is linearizable, and report the first that is not."""
-    budget = Budget(min(steps_at_most, SEARCHING_STEPS))
+    budget = Budget(min(max_steps, SEARCHING_STEPS))
     orders: list[tuple[int, int, int, int]] = []
     undecided = None
     for number, (key, operations) in enumerate(keyed(history.operations).items()):
-        told = [operation for operation in operations if operation.outcome != "fail" and operation.f != "nop"]
-        answer = _judged(kind, told, history.initial, budget)
-        if answer.order is not None:
-            orders += [(moment, number, place, id_) for place, (moment, id_) in enumerate(answer.order)]
-        elif answer.known:
-            return _refused(key, answer, budget, history)
+        relevant = [operation for operation in operations if operation.outcome != "fail" and operation.f != "nop"]
+        result = _checked(kind, relevant, history.initial, budget)
+        if result.order is not None:
+            orders += [(moment, number, index, id_) for index, (moment, id_) in enumerate(result.order)]
+        elif result.known:
+            return _violation(key, result, budget, history)
         elif undecided is None:
-            undecided = key, answer
+            undecided = key, result
     if undecided is not None:
-        key, answer = undecided
-        return Verdict(MODEL, UNKNOWN, answer.template, {"steps": budget.taken}, key=key, steps=budget.taken)
-    witness = tuple(dict.fromkeys(id_ for _moment, _number, _place, id_ in sorted(orders)))
+        key, result = undecided
+        return Verdict(MODEL, UNKNOWN, result.template, {"steps": budget.taken}, key=key, steps=budget.taken)
+    witness = tuple(dict.fromkeys(id_ for _moment, _number, _index, id_ in sorted(orders)))
     return Verdict(MODEL, YES, EXPLAINED, witness=witness, steps=budget.taken)
 
 
-def _refused(key: str | None, answer: Answer, budget: Budget, history: History) -> Verdict:
-    conflict = sorted({*answer.conflict, *answer.sources}, key=lambda id_: history.by_id[id_].begins)
-    template, values = answer.template, {"count": len(conflict), **answer.values}
+def _violation(key: str | None, result: Result, budget: Budget, history: History) -> Verdict:
+    conflict = sorted({*result.conflict, *result.sources}, key=lambda id_: history.by_id[id_].begins)
+    template, values = result.template, {"count": len(conflict), **result.values}
     if key is not None:
         template, values = WITH_KEY, {"key": key, "sentence": {"template": template, "values": values}}
-    last = max(answer.conflict, key=lambda id_: history.by_id[id_].ends or 0)
-    return Verdict(MODEL, NO, template, values, key=key, conflict=tuple(conflict), steps=budget.taken, smallest=answer.smallest,
-                   more={"stuck": last, "sources": sorted(set(answer.sources) - set(answer.conflict))})
+    last = max(result.conflict, key=lambda id_: history.by_id[id_].ends or 0)
+    return Verdict(MODEL, NO, template, values, key=key, conflict=tuple(conflict), steps=budget.taken, smallest=result.smallest,
+                   more={"stuck": last, "sources": sorted(set(result.sources) - set(result.conflict))})
 
 
-def _judged(kind: str, operations: Sequence[Operation], initial: object, budget: Budget) -> Answer:
+def _checked(kind: str, operations: Sequence[Operation], initial: object, budget: Budget) -> Result:
     """Run the checker of this object type on one key."""
     if kind == kinds.SET:
         return sets.judge(operations, initial)
@@ -112,72 +115,72 @@ def _judged(kind: str, operations: Sequence[Operation], initial: object, budget:
         return _smaller(counter, operations, outside) if outside else _searched(counter, operations, budget)
     if not initial and kind == kinds.UNORDERED_QUEUE and not queues.seen_empty(operations):
         return queues.unordered(operations)
-    if not initial and queues.different(operations):
+    if not initial and queues.distinct(operations):
         return queues.ordered(operations) if kind == kinds.QUEUE else queues.unordered_with_empty(operations)
     if kind == kinds.UNORDERED_QUEUE and any(operation.outcome == "info" and operation.f != "enqueue" for operation in operations):
-        return Answer(known=False, template=UNANSWERED)
+        return Result(known=False, template=UNANSWERED)
     return _searched(Queue(initial, operations, kind == kinds.QUEUE), operations, budget)
 
 
-def _searched(thing: Thing, operations: Sequence[Operation], budget: Budget) -> Answer:
+def _searched(model: ObjectModel, operations: Sequence[Operation], budget: Budget) -> Result:
     """Check with the same linearizability search as for registers."""
-    made, owners = steps(thing, operations)
-    found = search(thing, made, budget)
-    ends = sorted(step.ends for step in made if step.ends is not None)
+    compiled_steps, owners = steps(model, operations)
+    found = search(model, compiled_steps, budget)
+    ends = sorted(step.ends for step in compiled_steps if step.ends is not None)
     if found.order is not None:
-        return Answer(order=[(ends[turn], owners[number]) for turn, number in found.order])
+        return Result(order=[(ends[turn], owners[number]) for turn, number in found.order])
     if not found.known:
-        return Answer(known=False, template=UNDECIDED)
-    end = ends[found.stuck if found.exact else first_refused(thing, made, budget)]
-    concerned = until(made, end)
+        return Result(known=False, template=UNDECIDED)
+    end = ends[found.stuck if found.exact else first_refused(model, compiled_steps, budget)]
+    concerned = until(compiled_steps, end)
     part = [step for step in concerned if step.needed]
-    if isinstance(thing, Lock):
+    if isinstance(model, Lock):
         last = max(part, key=lambda step: step.ends or 0)
-        part = locks.crowded(concerned, last)
+        part = locks.unbalanced(concerned, last)
         if len(part) > locks.FEW and (both := locks.held_by_two(operations, owners[last.id])):
             return both
-    part, whole = _smallest(thing, concerned, part)
+    part, minimal = _smallest(model, concerned, part)
     conflict = tuple(dict.fromkeys(owners[step.id] for step in part))
-    return Answer(conflict=conflict, template=ALONE if len(part) == 1 else NO_ORDER, smallest=whole)
+    return Result(conflict=conflict, template=UNEXPLAINED if len(part) == 1 else NO_ORDER, smallest=minimal)
 
 
-def _smaller(thing: Thing, operations: Sequence[Operation], answer: Answer) -> Answer:
+def _smaller(model: ObjectModel, operations: Sequence[Operation], result: Result) -> Result:
     """Minimise the conflict of `result`."""
-    if len(answer.conflict) > FEW:
-        return answer._replace(smallest=False)
-    made, owners = steps(thing, operations)
-    end = max(step.ends or 0 for step in made if owners[step.id] in answer.conflict)
-    concerned = until(made, end)
-    part, whole = _smallest(thing, concerned, [step for step in concerned if owners[step.id] in answer.conflict])
-    return answer._replace(conflict=tuple(owners[step.id] for step in part), smallest=whole)
+    if len(result.conflict) > FEW:
+        return result._replace(smallest=False)
+    compiled_steps, owners = steps(model, operations)
+    end = max(step.ends or 0 for step in compiled_steps if owners[step.id] in result.conflict)
+    concerned = until(compiled_steps, end)
+    part, minimal = _smallest(model, concerned, [step for step in concerned if owners[step.id] in result.conflict])
+    return result._replace(conflict=tuple(owners[step.id] for step in part), smallest=minimal)
 
 
-def _smallest(thing: Thing, concerned: list[Step], part: list[Step]) -> tuple[list[Step], bool]:
+def _smallest(model: ObjectModel, concerned: list[Step], part: list[Step]) -> tuple[list[Step], bool]:
     """Shrink `part` to a minimal set that cannot be linearized, whatever the other operations did within their intervals."""
-    room = Budget(SHRINKING_STEPS)
+    budget = Budget(SHRINKING_STEPS)
 
     def conflicts(part: list[Step]) -> bool | None:
-        if room.left <= 0:
+        if budget.left <= 0:
             return None
-        around, starts = _around(thing, part, concerned)
-        answer = search(thing, around, room, starts) if room.take(len(around)) else None
-        return None if answer is None or not answer.known else answer.order is None
+        around, starts = _around(model, part, concerned)
+        result = search(model, around, budget, starts) if budget.take(len(around)) else None
+        return None if result is None or not result.known else result.order is None
 
     return smallest(part, conflicts)
 
 
-def _around(thing: Thing, part: list[Step], steps: list[Step]) -> tuple[list[Step], tuple[int, ...]]:
+def _around(model: ObjectModel, part: list[Step], steps: list[Step]) -> tuple[list[Step], tuple[int, ...]]:
     """Like `relaxed`. For an object with few states, operations that completed earlier are replaced by an arbitrary start state.
 
     If `part` has only one kind of operation, others of that kind are dropped: they need the same missing operation.
     """
-    if not thing.anywhere or not part:
+    if not model.all_states or not part:
         inside = {step.id: True for step in part}
-        concerned = [step for step in steps if step.id in inside or (step.kind != READ and thing.matters(step.kind, step.a))]
-        return relaxed(thing, part, concerned)
+        concerned = [step for step in steps if step.id in inside or (step.kind != READ and model.matters(step.kind, step.a))]
+        return relaxed(model, part, concerned)
     first, last = min(step.begins for step in part), max(step.ends or 0 for step in part)
     inside = {step.id: True for step in part}
-    alone = part[0].kind if len({step.kind for step in part}) == 1 else READ
-    others = [step for step in steps if step.id not in inside and step.kind != alone and step.begins < last]
+    only_kind = part[0].kind if len({step.kind for step in part}) == 1 else READ
+    others = [step for step in steps if step.id not in inside and step.kind != only_kind and step.begins < last]
     around = [step._replace(needed=False) for step in others if step.ends is None or step.ends > first]
-    return [*part, *around], thing.anywhere if len(around) < len(others) else ()
+    return [*part, *around], model.all_states if len(around) < len(others) else ()

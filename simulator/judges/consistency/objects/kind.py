@@ -6,8 +6,14 @@ from simulator.judges.consistency.history import Operation
 from simulator.judges.delivery.micro_ops import OPERATIONS as OF_LOGS
 from simulator.judges.delivery.micro_ops import of_log
 
-REGISTER, LOCK, SET, COUNTER = "register", "lock", "set", "counter"
-QUEUE, UNORDERED_QUEUE, TEXT, LOG = "queue", "unordered-queue", "text", "log"
+REGISTER = "register"
+LOCK = "lock"
+SET = "set"
+COUNTER = "counter"
+QUEUE = "queue"
+UNORDERED_QUEUE = "unordered-queue"
+TEXT = "text"
+LOG = "log"
 KINDS = (REGISTER, TEXT, LOCK, SET, COUNTER, QUEUE, UNORDERED_QUEUE, LOG)
 
 OPERATIONS = {
@@ -20,18 +26,18 @@ OPERATIONS = {
 
 def recognised(operations: Iterable[Operation]) -> str:
     """The object type, one of KINDS; a register by default."""
-    told = [operation for operation in operations if operation.outcome != "fail"]
-    names = {operation.f: True for operation in told}
-    if any(of_log(operation.f, operation.value) for operation in told):
+    relevant = [operation for operation in operations if operation.outcome != "fail"]
+    names = {operation.f: True for operation in relevant}
+    if any(of_log(operation.f, operation.value) for operation in relevant):
         return LOG
     if any(name in names for name in OPERATIONS[QUEUE]):
         return QUEUE
     if any(name in names for name in OPERATIONS[LOCK]):
         return LOCK
-    read = [operation.result for operation in told if operation.f == "read" and operation.result is not None]
+    read = [operation.result for operation in relevant if operation.f == "read" and operation.result is not None]
     if "add" in names:
         return COUNTER if read and all(number(value) for value in read) else SET
-    written = [operation.value for operation in told if operation.f in ("append", "write")]
+    written = [operation.value for operation in relevant if operation.f in ("append", "write")]
     texts = "append" in names and all(isinstance(value, str) for value in (*written, *read))
     return TEXT if texts and (read or "write" in names) else REGISTER
 

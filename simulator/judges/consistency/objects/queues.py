@@ -15,9 +15,9 @@ from typing import NamedTuple
 
 from simulator.engine.words import N_
 from simulator.judges.consistency.history import Operation, named
-from simulator.judges.consistency.objects.result import Answer, Order
+from simulator.judges.consistency.objects.result import Order, Result
 
-NOWHERE = N_("{value} was dequeued but never enqueued.")
+NEVER_ENQUEUED = N_("{value} was dequeued but never enqueued.")
 TWICE = N_("{value} was dequeued more often than it was enqueued.")
 OVERTAKEN = N_("{value} was enqueued first, but {other} was dequeued before it.")
 NEVER = N_("{value} was enqueued first and never dequeued, but {other} was.")
@@ -26,20 +26,20 @@ NEVER_ENDS = float("inf")
 NULL = "null"
 
 
-class Taken(NamedTuple):
+class Dequeued(NamedTuple):
     """A dequeued element and the operation that dequeued it."""
 
     name: str
     by: Operation
 
 
-def taken(operations: Sequence[Operation]) -> list[Taken]:
+def taken(operations: Sequence[Operation]) -> list[Dequeued]:
     """All dequeued elements, with drains expanded."""
-    return [Taken(named(value), operation) for operation in operations if operation.outcome == "ok" and operation.f != "enqueue"
+    return [Dequeued(named(value), operation) for operation in operations if operation.outcome == "ok" and operation.f != "enqueue"
             for value in ((operation.result or ()) if operation.f == "drain" else (operation.result,))]
 
 
-def different(operations: Sequence[Operation]) -> bool:
+def distinct(operations: Sequence[Operation]) -> bool:
     """Whether each element is enqueued once and, if the queue was observed empty, no dequeue is indeterminate."""
     names = [named(operation.value) for operation in operations if operation.f == "enqueue" and operation.outcome != "fail"]
     unanswered = any(operation.f != "enqueue" and operation.outcome == "info" for operation in operations)
@@ -52,7 +52,7 @@ def seen_empty(operations: Sequence[Operation]) -> bool:
         operation.f == "enqueue" and operation.value is None for operation in operations)
 
 
-def unordered(operations: Sequence[Operation]) -> Answer:
+def unordered(operations: Sequence[Operation]) -> Result:
     """Check that no element is dequeued more often than it had been enqueued by then."""
     puts: dict[str, list[Operation]] = {}
     takes: dict[str, list[Operation]] = {}
@@ -65,20 +65,21 @@ def unordered(operations: Sequence[Operation]) -> Answer:
     for name, several in takes.items():
         several.sort(key=_end)
         before = sorted(puts.get(name, ()), key=lambda put: put.begins)
-        for place, take in enumerate(several):
-            if place >= len(before) or before[place].begins > _end(take):
-                return Answer(conflict=tuple(dequeue.id for dequeue in several[:place + 1]), sources=tuple(put.id for put in before[:place + 1]),
-                              template=TWICE if place else NOWHERE, values={"value": name})
-            order.append((max(take.begins, before[place].begins), take.id))
+        for index, take in enumerate(several):
+            if index >= len(before) or before[index].begins > _end(take):
+                return Result(conflict=tuple(dequeue.id for dequeue in several[:index + 1]),
+                              sources=tuple(put.id for put in before[:index + 1]),
+                              template=TWICE if index else NEVER_ENQUEUED, values={"value": name})
+            order.append((max(take.begins, before[index].begins), take.id))
         order += [(put.begins, put.id) for put in before[:len(several)]]
     for name, several in puts.items():
         stayed = sorted(several, key=lambda put: put.begins)[len(takes.get(name, ())):]
         order += [(put.begins, put.id) for put in stayed if put.outcome == "ok"]
     takes_last = {operation.id: operation.f != "enqueue" for operation in operations}
-    return Answer(order=sorted(order, key=lambda placed: (placed[0], takes_last[placed[1]])))
+    return Result(order=sorted(order, key=lambda placed: (placed[0], takes_last[placed[1]])))
 
 
-class Passage(NamedTuple):
+class Element(NamedTuple):
     """An element with its enqueue, its dequeue (None if it stayed) and the bounds on their linearization points.
 
     The bounds are tightened so that the enqueue precedes the dequeue. An observation of the empty queue is modelled as an element that
@@ -94,56 +95,60 @@ class Passage(NamedTuple):
     out_ends: float
 
 
-def _passage(name: str, put: Operation, out: Operation | None) -> Passage:
+def _element_of(name: str, put: Operation, out: Operation | None) -> Element:
     if out is None:
-        return Passage(name, put, None, put.begins, _end(put), NEVER_ENDS, NEVER_ENDS)
-    return Passage(name, put, out, put.begins, min(_end(put), _end(out)), max(put.begins, out.begins), _end(out))
+        return Element(name, put, None, put.begins, _end(put), NEVER_ENDS, NEVER_ENDS)
+    return Element(name, put, out, put.begins, min(_end(put), _end(out)), max(put.begins, out.begins), _end(out))
 
 
-def ordered(operations: Sequence[Operation]) -> Answer:
+def ordered(operations: Sequence[Operation]) -> Result:
     """Check a FIFO queue with `distinct` elements."""
-    found = _passages(operations)
-    return found if isinstance(found, Answer) else _in_order(*found)
+    found = _elements(operations)
+    return found if isinstance(found, Result) else _in_order(*found)
 
 
-def unordered_with_empty(operations: Sequence[Operation]) -> Answer:
+def unordered_with_empty(operations: Sequence[Operation]) -> Result:
     """Check an unordered queue with `distinct` elements that was observed empty."""
-    found = _passages(operations)
-    if isinstance(found, Answer):
+    found = _elements(operations)
+    if isinstance(found, Result):
         return found
     order: Order = []
     for element in found[0]:  # enqueue as late and dequeue as early as possible; adjacent if at the same point
         order.append((int(min(element.put_ends, element.out_begins)), element.put.id))
         if element.out is not None and element.out is not element.put:
             order.append((int(element.out_begins), element.out.id))
-    return Answer(order=sorted(order, key=lambda placed: placed[0]))
+    return Result(order=sorted(order, key=lambda placed: placed[0]))
 
 
-def _passages(operations: Sequence[Operation]) -> tuple[list[Passage], list[Operation]] | Answer:
+def _elements(operations: Sequence[Operation]) -> tuple[list[Element], list[Operation]] | Result:
     """The elements and the indeterminate dequeues, or a violation that does not depend on order."""
     puts = {named(operation.value): operation for operation in operations if operation.f == "enqueue" and operation.outcome != "fail"}
-    empty = [operation for operation in operations if operation.f == "dequeue" and operation.outcome == "ok" and operation.result is None and NULL not in puts]
+    empty = [operation for operation in operations if operation.f == "dequeue" and operation.outcome == "ok" and operation.result is None
+             and NULL not in puts]
     out: dict[str, Operation] = {}
     for name, by in taken(operations):
         if by.f == "dequeue" and name == NULL and NULL not in puts:
             continue
         if name in out:
-            return Answer(conflict=(out[name].id, by.id), sources=(puts[name].id,), template=TWICE, values={"value": name})
+            return Result(conflict=(out[name].id, by.id), sources=(puts[name].id,), template=TWICE, values={"value": name})
         if name not in puts or puts[name].begins > _end(by):
             sources = (puts[name].id,) if name in puts else ()
-            return Answer(conflict=(by.id,), sources=sources, template=NOWHERE, values={"value": name})
+            return Result(conflict=(by.id,), sources=sources, template=NEVER_ENQUEUED, values={"value": name})
         out[name] = by
-    passages = [_passage(name, put, out.get(name)) for name, put in puts.items() if name in out or put.outcome == "ok"]
+    elements = [_element_of(name, put, out.get(name)) for name, put in puts.items() if name in out or put.outcome == "ok"]
     unknown = sorted((operation for operation in operations if operation.f != "enqueue" and operation.outcome == "info"
-                      for _element in (passages if operation.f == "drain" else (None,))), key=lambda dequeue: dequeue.begins)
-    moments = _empty_moments(empty, passages)
-    return moments if isinstance(moments, Answer) else (passages + moments, unknown)
+                      for _element in (elements if operation.f == "drain" else (None,))), key=lambda dequeue: dequeue.begins)
+    moments = _empty_moments(empty, elements)
+    return moments if isinstance(moments, Result) else (elements + moments, unknown)
 
 
-def _empty_moments(empty: list[Operation], passages: list[Passage]) -> list[Passage] | Answer:
+def _empty_moments(empty: list[Operation], elements: list[Element]) -> list[Element] | Result:
     """For each observation of the empty queue, find an instant at which no element had to be present (VWit)."""
-    inside = sorted((element.put_ends, element.out_begins, element) for element in passages if element.put_ends < element.out_begins)
-    found, at, until, since = [], 0, -1.0, 0
+    inside = sorted((element.put_ends, element.out_begins, element) for element in elements if element.put_ends < element.out_begins)
+    found = []
+    at = 0
+    until = -1.0
+    since = 0
     for dequeue in sorted(empty, key=lambda candidate: candidate.begins):
         moment = float(dequeue.begins)
         while at < len(inside) and inside[at][0] < max(moment, until):
@@ -152,26 +157,26 @@ def _empty_moments(empty: list[Operation], passages: list[Passage]) -> list[Pass
             until, at = max(until, inside[at][1]), at + 1
         moment = max(moment, until)
         if moment > _end(dequeue):
-            return _never_empty(dequeue, [passage for _in, _out, passage in inside[since:at]])
-        found.append(Passage("", dequeue, dequeue, moment, moment, moment, moment))
+            return _never_empty(dequeue, [element for _in, _out, element in inside[since:at]])
+        found.append(Element("", dequeue, dequeue, moment, moment, moment, moment))
     return found
 
 
-def _never_empty(operation: Operation, inside: list[Passage]) -> Answer:
+def _never_empty(operation: Operation, inside: list[Element]) -> Result:
     """The fewest elements that together kept the queue non-empty throughout `operation`."""
     shown, moment = [], float(operation.begins)
     while moment < _end(operation):
         longest = max((other for other in inside if other.put_ends < moment), key=lambda other: other.out_begins)
         shown.append(longest)
         moment = longest.out_begins
-    return Answer(conflict=(*(other.put.id for other in shown), operation.id), sources=tuple(other.out.id for other in shown if other.out),
+    return Result(conflict=(*(other.put.id for other in shown), operation.id), sources=tuple(other.out.id for other in shown if other.out),
                   template=NOT_EMPTY, values={"value": shown[0].name})
 
 
-def _in_order(passages: list[Passage], unknown: list[Operation]) -> Answer:
+def _in_order(elements: list[Element], unknown: list[Operation]) -> Result:
     """Linearize the elements one by one, each time choosing one that no remaining element must precede."""
-    by_put = [(candidate.put_ends, place) for place, candidate in enumerate(passages)]
-    by_out = [(candidate.out_ends, place) for place, candidate in enumerate(passages)]
+    by_put = [(candidate.put_ends, index) for index, candidate in enumerate(elements)]
+    by_out = [(candidate.out_ends, index) for index, candidate in enumerate(elements)]
     heapify(by_put)
     heapify(by_out)
     done: dict[int, bool] = {}
@@ -179,22 +184,23 @@ def _in_order(passages: list[Passage], unknown: list[Operation]) -> Answer:
     helped: list[int] = []
     """Operations which prove that indeterminate dequeues removed other elements."""
     moment_in = moment_out = -1.0
-    while len(done) < len(passages):
-        place, soonest = _top(by_put, done), _top(by_out, done)
-        element, other = passages[place], passages[soonest]
+    while len(done) < len(elements):
+        index, soonest = _top(by_put, done), _top(by_out, done)
+        element, other = elements[index], elements[soonest]
         if other.out is not None and other.out_ends < element.out_begins:  # `other` must come first
             if element.put_ends >= other.put_begins:
-                place, element = soonest, other
+                index, element = soonest, other
             elif element.out is None and unknown and unknown[0].begins < other.out_ends:
                 helped += (element.put.id, other.out.id)
-                element = _passage(element.name, element.put, unknown.pop(0))
+                element = _element_of(element.name, element.put, unknown.pop(0))
             else:
                 sources = (other.put.id, *([element.out.id] if element.out else []))
-                surely = helped if element.out is None else [element.out.id] if helped or unknown else []  # rule out indeterminate dequeues
-                return Answer(conflict=tuple(dict.fromkeys((*surely, element.put.id, other.out.id))), sources=sources,
+                evidence = helped if element.out is None else [
+                    element.out.id] if helped or unknown else []  # rule out indeterminate dequeues
+                return Result(conflict=tuple(dict.fromkeys((*evidence, element.put.id, other.out.id))), sources=sources,
                               template=OVERTAKEN if element.out else NEVER, values={"value": element.name, "other": other.name},
                               smallest=not helped)
-        done[place] = True
+        done[index] = True
         if element.out is element.put:
             moment_in = moment_out = max(moment_in, moment_out, element.put_begins)
             order.append((int(moment_in), element.put.id))
@@ -204,7 +210,7 @@ def _in_order(passages: list[Passage], unknown: list[Operation]) -> Answer:
         if element.out is not None:
             moment_out = max(moment_out, moment_in, element.out_begins)
             order.append((int(moment_out), element.out.id))
-    return Answer(order=order)
+    return Result(order=order)
 
 
 def _top(heap: list[tuple[float, int]], done: dict[int, bool]) -> int:

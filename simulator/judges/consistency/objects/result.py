@@ -10,7 +10,7 @@ Order = list[tuple[int, int]]
 NO_ORDER = N_("These {count} operations cannot be linearized, regardless of the other operations.")
 
 
-class Answer(NamedTuple):
+class Result(NamedTuple):
     """The result for one key.
 
     order: a linearization; None if none exists or, if not `known`, the check was inconclusive.

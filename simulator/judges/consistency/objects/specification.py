@@ -12,15 +12,15 @@ from simulator.judges.consistency.specification import APPEND, READ, REFUSED, WR
 ACQUIRE, RELEASE, ADD, ENQUEUE, DEQUEUE, TAKE = range(6, 12)
 """DEQUEUE removes a given element; TAKE removes whichever is first."""
 FREE, HELD = 0, 1
-SEARCHED_AT_MOST = 10_000_000_000
+MAX_SCANNED = 10_000_000_000
 """The number of characters that may be scanned to find unread appends: a few seconds at most."""
 
 
-class Thing:
+class ObjectModel:
     """The base class of non-register specifications. `all_states` lists the states if there are only a few."""
 
     initial = 0
-    anywhere: tuple[int, ...] = ()
+    all_states: tuple[int, ...] = ()
 
     def leads(self, state: int, awaited: int) -> bool:
         """See Specification."""
@@ -43,10 +43,10 @@ class Thing:
         raise NotImplementedError
 
 
-class Lock(Thing):
+class Lock(ObjectModel):
     """A mutex. As in Knossos, the holder is not tracked: the lock only has to be free when it is acquired."""
 
-    anywhere = (FREE, HELD)
+    all_states = (FREE, HELD)
 
     def __init__(self, initial: object):
         self.initial = HELD if initial else FREE
@@ -62,7 +62,7 @@ class Lock(Thing):
         return [(ACQUIRE if operation.f == "acquire" else RELEASE, 0)]
 
 
-class Counter(Thing):
+class Counter(ObjectModel):
     """An integer counter."""
 
     def __init__(self, initial: object):
@@ -89,7 +89,7 @@ class Counter(Thing):
         return [(READ, self._number(value))] if operation.f == "read" else [(ADD, value)]
 
 
-class Text(Thing):
+class Text(ObjectModel):
     """A string with write, append and read, as in Porcupine's key-value store. It starts empty, and null means empty.
 
     Only prefixes of strings that were read can matter. All other strings share one state.
@@ -106,15 +106,15 @@ class Text(Thing):
         self._pieces: list[str] = []
         self._unread: list[bool] = []
         self._all = "\0".join(self._read)
-        self._searching = len(self._all) * len(operations) < SEARCHED_AT_MOST
+        self._searching = len(self._all) * len(operations) < MAX_SCANNED
         self._named: dict[str, int] = {}
         self.initial = self._number(initial if isinstance(initial, str) else "")
 
     def _number(self, text: str) -> int:
-        place = bisect_left(self._read, text)
-        if place == len(self._read) or not self._read[place].startswith(text):
+        index = bisect_left(self._read, text)
+        if index == len(self._read) or not self._read[index].startswith(text):
             return self.OTHER
-        number = self._numbers.setdefault((place, len(text)), len(self._texts))
+        number = self._numbers.setdefault((index, len(text)), len(self._texts))
         if number == len(self._texts):
             self._texts.append(text)
         return number
@@ -160,7 +160,7 @@ class Text(Thing):
         return [(WRITE, self._number(str(operation.value)))] if operation.f == "write" else [(APPEND, self._piece(str(operation.value)))]
 
 
-class Queue(Thing):
+class Queue(ObjectModel):
     """A FIFO or unordered queue. A dequeue that returns null observed it empty, unless null was enqueued."""
 
     def __init__(self, initial: object, operations: Sequence[Operation], ordered: bool):
@@ -203,14 +203,14 @@ class Queue(Thing):
         return [(READ, 0)] if operation.result is None and not self._nulls else [(DEQUEUE, self._element(operation.result))]
 
 
-def steps(thing: Thing, operations: Iterable[Operation]) -> tuple[list[Step], list[int]]:
+def steps(model: ObjectModel, operations: Iterable[Operation]) -> tuple[list[Step], list[int]]:
     """The steps, numbered from 0 in invocation order, and the operation ID of each. Failed operations and indeterminate reads are dropped.
     """
-    made: list[Step] = []
+    compiled_steps: list[Step] = []
     owners = []
     for operation in operations:
         if operation.outcome == "ok" or (operation.outcome == "info" and operation.f != "read"):
-            for kind, a in thing.compiled(operation):
-                made.append(Step(len(made), kind, a, 0, operation.outcome == "ok", operation.begins, operation.ends))
+            for kind, a in model.compiled(operation):
+                compiled_steps.append(Step(len(compiled_steps), kind, a, 0, operation.outcome == "ok", operation.begins, operation.ends))
                 owners.append(operation.id)
-    return made, owners
+    return compiled_steps, owners

@@ -27,7 +27,7 @@ def mailbox(text: str) -> tuple[str, str]:
 
 def rows_of(lines: list[str], notes: list[Phrase]) -> Iterator[Row]:
     """A row for each address. Raises Mistake for a table whose columns could be read in several ways."""
-    first = next((place for place, line in enumerate(lines) if "@" in line), None)
+    first = next((index for index, line in enumerate(lines) if "@" in line), None)
     if first is None:
         raise Mistake("file", NO_COLUMN)
     if any(line.strip() for line in lines[:first]):

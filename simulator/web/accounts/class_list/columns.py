@@ -36,7 +36,7 @@ _QUALIFIER = re.compile(r"\b(?:students?|participants?|learner|user|school|unive
                         r"what|is|please|enter|your|required|optional|s|of|the|des|der|studenten|studierenden|de|del|l|etudiant|alumno|estudiante|"
                         r"institucional|universitaire)\b|^学生|^学校|必填")
 _SECOND_CHOICE = re.compile(r"\b(?:preferred|personal|private|privat)\b")
-_SOMEBODY_ELSE = re.compile("advis[eo]r|supervisor|teacher|instructor|tutor|mentor|parent|guardian|manager|emergency|professor|"
+_ANOTHER_PERSON = re.compile("advis[eo]r|supervisor|teacher|instructor|tutor|mentor|parent|guardian|manager|emergency|professor|"
                             "betreu|dozent|lehrer|eltern|enseignant|tuteur|responsable|profesor|padre|madre|导师|教师|老师|家长|辅导员")
 
 
@@ -47,17 +47,17 @@ def words_of(title: str) -> str:
     return " ".join(re.findall(r"[^\W_]+", letters))
 
 
-def about_somebody_else(title: str) -> bool:
+def about_another_person(title: str) -> bool:
     """Whether the column describes someone other than the student, such as an advisor or a parent."""
-    return bool(_SOMEBODY_ELSE.search(words_of(title)))
+    return bool(_ANOTHER_PERSON.search(words_of(title)))
 
 
 def columns_of(row: list[str]) -> dict[str, int]:
     """The position of each field in a header row. An exact title wins over a qualified one, and then the leftmost."""
-    found = sorted((match[0], place, match[1]) for place, title in enumerate(row[:COLUMNS_SEARCHED]) if (match := _field(title)))
+    found = sorted((match[0], index, match[1]) for index, title in enumerate(row[:COLUMNS_SEARCHED]) if (match := _field(title)))
     columns: dict[str, int] = {}
-    for _rank, place, field in found:
-        columns.setdefault(field, place)
+    for _rank, index, field in found:
+        columns.setdefault(field, index)
     return columns
 
 
@@ -67,7 +67,7 @@ def _field(title: str) -> tuple[int, str] | None:
     words = words_of(title)
     if exact := _FIELDS.get(words.replace(" ", "")):
         return 0, exact
-    if _SOMEBODY_ELSE.search(words):
+    if _ANOTHER_PERSON.search(words):
         return None
     bare = _QUALIFIER.sub("", words)
     for rank, spelling in enumerate((bare, _SECOND_CHOICE.sub("", bare)), 1):

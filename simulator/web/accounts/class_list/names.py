@@ -45,11 +45,11 @@ def _split(name: str, last_first: bool) -> tuple[str, str]:
     if comma and after.lower() not in _SUFFIXES:
         return after, before
     words = name.split()
-    start = next((place for place, word in enumerate(words) if not word.isupper()), 0)
+    start = next((index for index, word in enumerate(words) if not word.isupper()), 0)
     if any(len(word) > 2 and "." not in word for word in words[:start]):  # capitals, but no initials
         return " ".join(words[start:]), " ".join(words[:start])
     if last_first:
         return (words[1], words[0]) if len(words) == 2 else ("", name)
     start = len(words) - (2 if len(words) > 2 and words[-1].lower() in _SUFFIXES else 1)
-    start = next((place for place in range(start) if words[place] in _PARTICLES), start)
+    start = next((index for index in range(start) if words[index] in _PARTICLES), start)
     return " ".join(words[:start]), " ".join(words[start:])

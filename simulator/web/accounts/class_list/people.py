@@ -55,14 +55,14 @@ def parse(content: bytes) -> ClassList:
     """Parse the file without accessing the database. Raises Mistake, and nothing else, for a file that cannot be read."""
     lines, notes = lines_of(content)
     people: list[Person] = []
-    places: dict[tuple[str, str], int] = {}
+    indices: dict[tuple[str, str], int] = {}
     skipped: list[int] = []
     repeated: list[int] = []
     for row in rows_of(lines, notes):
         person = _person(row)
         if person is None:
             skipped.append(row.line)
-        elif not _add(person, people, places):
+        elif not _add(person, people, indices):
             repeated.append(row.line)
         if len(people) > PEOPLE_AT_MOST or len(repeated) + len(skipped) > LINES_AT_MOST:
             raise Mistake("file", Phrase(N_("A list can contain at most {most:,} users."), most=PEOPLE_AT_MOST), status=413)
@@ -81,30 +81,30 @@ def line_numbers(lines: list[int]) -> str:
     return f"{shown}, … (+{len(lines) - _LINES_SHOWN})" if len(lines) > _LINES_SHOWN else shown
 
 
-def _add(person: Person, people: list[Person], places: dict[tuple[str, str], int]) -> bool:
+def _add(person: Person, people: list[Person], indices: dict[tuple[str, str], int]) -> bool:
     """Appends the person, marked if in conflict with an earlier row. False if the row only repeats or completes an earlier one."""
     if person.wrong:
         people.append(person)
         return True
-    by_name, by_address = places.get(("username", person.username)), places.get(("email", person.email.lower()))
+    by_name, by_address = indices.get(("username", person.username)), indices.get(("email", person.email.lower()))
     if by_address not in (None, by_name):
         sentence = N_("Conflict: line {line} has the same e-mail address but a different username.")
         people.append(person._replace(wrong=Phrase(sentence, line=people[by_address or 0].line)))
         return True
     if by_name is None:
-        place = len(people)
+        index = len(people)
         people.append(person)
     else:
-        place, earlier = by_name, people[by_name]
+        index, earlier = by_name, people[by_name]
         if any(old and new and old.casefold() != new.casefold() for old, new in zip(earlier[1:4], person[1:4], strict=True)):
             sentence = N_("Conflict: line {line} has the same username but a different e-mail address or name.")
             people.append(person._replace(wrong=Phrase(sentence, line=earlier.line)))
             return True
-        people[place] = earlier._replace(email=earlier.email or person.email, first_name=earlier.first_name or person.first_name,
+        people[index] = earlier._replace(email=earlier.email or person.email, first_name=earlier.first_name or person.first_name,
                                          last_name=earlier.last_name or person.last_name)
-    places["username", person.username] = place
+    indices["username", person.username] = index
     if person.email:
-        places["email", person.email.lower()] = place
+        indices["email", person.email.lower()] = index
     return by_name is None
 
 

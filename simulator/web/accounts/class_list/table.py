@@ -10,7 +10,7 @@ from django.utils.translation import gettext_noop as N_
 
 from simulator.runs import Mistake, Phrase
 from simulator.web.accounts.class_list import addresses
-from simulator.web.accounts.class_list.columns import COLUMNS_SEARCHED, IDENTIFYING, about_somebody_else, columns_of
+from simulator.web.accounts.class_list.columns import COLUMNS_SEARCHED, IDENTIFYING, about_another_person, columns_of
 from simulator.web.accounts.class_list.records import SEPARATORS, Row, records, unclosed_quote
 
 HEADER_WITHIN = 30
@@ -41,8 +41,8 @@ def rows_of(lines: list[str], notes: list[Phrase]) -> Iterator[Row]:
     if any(line.strip(f" \n{SEPARATORS}") and not line.lower().startswith("sep=") for line in lines[:header.start]):
         notes.append(Phrase(N_("The header is on line {line}. The text above it was skipped."), line=header.start + 1))
     columns = _used(header.columns)
-    notes.append(Phrase(N_("Columns read: {titles}."), titles=_listed([header.titles[place] for place in sorted(columns.values())])))
-    if ignored := [title for place, title in enumerate(header.titles) if title.strip() and place not in columns.values()]:
+    notes.append(Phrase(N_("Columns read: {titles}."), titles=_listed([header.titles[index] for index in sorted(columns.values())])))
+    if ignored := [title for index, title in enumerate(header.titles) if title.strip() and index not in columns.values()]:
         notes.append(Phrase(N_("Columns ignored: {titles}."), titles=_listed(ignored)))
     return _rows(lines, header._replace(columns=columns))
 
@@ -50,14 +50,15 @@ def rows_of(lines: list[str], notes: list[Phrase]) -> Iterator[Row]:
 def _header(lines: list[str]) -> Header | None:
     """The line and separator with which most columns are recognised."""
     found = []
-    for start in islice((place for place, line in enumerate(lines) if line.strip(f" \n{SEPARATORS}")), HEADER_WITHIN):
+    for start in islice((index for index, line in enumerate(lines) if line.strip(f" \n{SEPARATORS}")), HEADER_WITHIN):
         for separator in [candidate for candidate in SEPARATORS if candidate in lines[start]] or [","]:
             with suppress(csv.Error):
                 titles = next(csv.reader(lines[start:start + _HEADER_LINES_AT_MOST], delimiter=separator, skipinitialspace=True))
                 columns = columns_of(titles)
                 if len(columns) > ("@" in lines[start]):  # beside an address, a lone word such as "user" is a value
                     found.append(Header(start, separator, titles, columns))
-    return max(found, key=lambda header: (len(header.columns), bool(header.columns.keys() & IDENTIFYING), len(header.titles) > 1), default=None)
+    return max(found, key=lambda header: (len(header.columns), bool(header.columns.keys() & IDENTIFYING), len(header.titles) > 1),
+               default=None)
 
 
 def _with_address_column(header: Header, lines: list[str]) -> Header:
@@ -65,15 +66,15 @@ def _with_address_column(header: Header, lines: list[str]) -> Header:
     if "email" in header.columns:
         return header
     sample = [cells[:COLUMNS_SEARCHED] for _line, cells in islice(records(lines, header.separator, header.start), 1, _ROWS_SAMPLED)]
-    taken = {place for field, place in header.columns.items() if field in IDENTIFYING}
-    places = [place for place, (title, *values) in enumerate(zip_longest(header.titles[:COLUMNS_SEARCHED], *sample, fillvalue=""))
-              if place < len(header.titles) and place not in taken and not about_somebody_else(title) and _are_addresses(values)]
-    if len(places) > 1:
+    taken = {index for field, index in header.columns.items() if field in IDENTIFYING}
+    indices = [index for index, (title, *values) in enumerate(zip_longest(header.titles[:COLUMNS_SEARCHED], *sample, fillvalue=""))
+               if index < len(header.titles) and index not in taken and not about_another_person(title) and _are_addresses(values)]
+    if len(indices) > 1:
         sentence = N_("Several columns contain e-mail addresses: {titles}. Name the students' column “email”.")
-        raise Mistake("file", Phrase(sentence, titles=_listed([header.titles[place] for place in places])))
-    if not places:
+        raise Mistake("file", Phrase(sentence, titles=_listed([header.titles[index] for index in indices])))
+    if not indices:
         return header
-    return header._replace(columns={field: place for field, place in header.columns.items() if place != places[0]} | {"email": places[0]})
+    return header._replace(columns={field: index for field, index in header.columns.items() if index != indices[0]} | {"email": indices[0]})
 
 
 def _are_addresses(values: list[str]) -> bool:
@@ -83,7 +84,7 @@ def _are_addresses(values: list[str]) -> bool:
 
 def _used(columns: dict[str, int]) -> dict[str, int]:
     """One column gives the user name: a login, else a student number, else the address, else the platform's own id."""
-    used = {field: place for field, place in columns.items() if field not in ("number", "platform_id")}
+    used = {field: index for field, index in columns.items() if field not in ("number", "platform_id")}
     if "number" in columns:
         used.setdefault("username", columns["number"])
     if not used.keys() & IDENTIFYING:
@@ -93,7 +94,7 @@ def _used(columns: dict[str, int]) -> dict[str, int]:
 
 def _rows(lines: list[str], header: Header) -> Iterator[Row]:
     columns, titles = header.columns, _spelling(header.titles)
-    fields = {header.titles[place].strip().casefold(): field for field, place in columns.items()}
+    fields = {header.titles[index].strip().casefold(): field for field, index in columns.items()}
     for line, cells in islice(records(lines, header.separator, header.start), 1, None):
         if _spelling(cells) == titles:  # several exports in one file, perhaps with their columns in another order
             spelled = [cell.strip().casefold() for cell in cells]
@@ -105,7 +106,7 @@ def _rows(lines: list[str], header: Header) -> Iterator[Row]:
         last_is_address = columns.get("email") == max(columns.values()) and "@" in "".join(cells[columns["email"]:][:1])
         overlong = bool(beyond) and ("@" in beyond or not last_is_address)
         label = next(filter(str.strip, cells))
-        yield Row(line, {field: cells[place] if place < len(cells) else "" for field, place in columns.items()}, overlong, label)
+        yield Row(line, {field: cells[index] if index < len(cells) else "" for field, index in columns.items()}, overlong, label)
 
 
 def _spelling(cells: list[str]) -> set[str]:
