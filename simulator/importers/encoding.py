@@ -34,9 +34,10 @@ def unicode_encoding(head: bytes) -> str:
         if head.startswith(mark):
             return encoding
     for size, threshold in _UTF16_SAMPLES:
-        sample = head[:size].rstrip(b"\0")
+        length = len(head[:size].rstrip(b"\0"))  # without padding
+        sample = head[:length + length % 2]
         even, odd = sample[0::2].count(0), sample[1::2].count(0)
-        if abs(even - odd) > threshold * len(sample):
+        if abs(even - odd) > max(1, threshold * len(sample)):
             return "utf-16-le" if odd > even else "utf-16-be"
     return ""
 

@@ -17,11 +17,12 @@ def test_unicode_is_recognised_with_or_without_a_byte_order_mark(text, mark, enc
     assert content.decode(unicode_encoding(content) or "utf-8") == content.decode(stream_encoding(content)) == decode_text(content) == text
 
 
-def test_utf16_is_recognised_from_an_ascii_header_alone():
+def test_utf16_is_recognised_from_few_ascii_characters():
+    assert unicode_encoding("学号\n1".encode("utf-16-le")) == "utf-16-le"
     assert unicode_encoding(("time,path\n" * 10 + "路径" * 2000).encode("utf-16-le")) == "utf-16-le"
 
 
-@pytest.mark.parametrize("content", [b"", b"a,b\n" + b"\0" * 500, b"\0" * 151 + b"a,b\n" * 20], ids=["empty", "trailing", "leading"])
+@pytest.mark.parametrize("content", [b"", b"a@b.cd\n" + b"\0" * 500, b"\0" * 151 + b"a,b\n" * 20], ids=["empty", "trailing", "leading"])
 def test_padding_is_not_utf16(content):
     assert unicode_encoding(content) == ""
 

@@ -35,8 +35,8 @@ def coarse_tick(times_ns: Column) -> int:
     if not tick or count - ticks < max(EQUAL_SHARE * count, _MIN_REPEATS):
         return 0
     possible = int(times_ns[-1] - times_ns[0]) // tick + 1
-    intentional = times_ns[0] < _YEAR_NS and ticks < possible * -np.expm1(
-        -count / possible) / 2  # half of the ticks that steady traffic would fill
+    steady = possible * -np.expm1(-count / possible)  # the ticks that steady traffic would fill
+    intentional = times_ns[0] < _YEAR_NS and ticks < steady / 2
     return 0 if intentional else tick
 
 

@@ -6,20 +6,5 @@ from simulator.importers.traces.scenario import LatencyComparison, calibration, 
 from simulator.importers.traces.span import Span
 from simulator.importers.traces.steps import Call, Parallel, Step, Wait, Work, calls_in
 
-__all__ = [
-           "Call",
-           "CallGraph",
-           "Endpoint",
-           "LatencyComparison",
-           "Parallel",
-           "Span",
-           "Step",
-           "Traces",
-           "Wait",
-           "Work",
-           "calibration",
-           "call_graph",
-           "calls_in",
-           "read_traces",
-           "scenario_of_traces",
-]
+__all__ = ["Call", "CallGraph", "Endpoint", "LatencyComparison", "Parallel", "Span", "Step", "Traces", "Wait", "Work", "calibration",
+           "call_graph", "calls_in", "read_traces", "scenario_of_traces"]

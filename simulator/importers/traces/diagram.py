@@ -106,8 +106,8 @@ class Diagram:
     def _cache(self, name: str, origin: str, work: Json | None, cores: Json) -> None:
         """Add a cache that always hits: the traces already contain the callers' own database calls after a miss."""
         self._cache_links.append((name, origin))
-        self.components.append({"kind": "cache", "name": name, "target": origin, "hit_share": 1.0, **cores} | ({"work": work} if work
-                                                                                                               else {}))
+        cache: Json = {"kind": "cache", "name": name, "target": origin, "hit_share": 1.0, **cores}
+        self.components.append(cache | ({"work": work} if work else {}))
 
     # Services
 

@@ -27,8 +27,8 @@ class _Replay:
 
     def __init__(self, observed: Observed, initial: object, timed: bool, budget: Budget):
         listed = observed.transactions
-        self.indices = sorted((index for index, transaction in enumerate(listed) if transaction.outcome == "ok"
-                               or (transaction.outcome == "info" and transaction.steps)),
+        self.indices = sorted((index for index, transaction in enumerate(listed)
+                               if transaction.outcome == "ok" or (transaction.outcome == "info" and transaction.steps)),
                               key=lambda index: listed[index].begins)
         self.replayed: Sequence[Transaction] = [listed[index] for index in self.indices]
         self.keys = {key: number for number, key in enumerate(observed.versions)}

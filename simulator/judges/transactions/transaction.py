@@ -63,8 +63,8 @@ def _transaction(operation: Operation, unsupported: dict[str, bool]) -> Transact
         elements = operation.result if known else operation.value
         steps = _steps(elements if isinstance(elements, list) else [], unsupported)
     elif operation.f in KINDS:
-        steps, known = [Step(KINDS[operation.f], operation.key or "", operation.result if KINDS[operation.f] == READ
-                             else operation.value)], ok
+        value = operation.result if KINDS[operation.f] == READ else operation.value
+        steps, known = [Step(KINDS[operation.f], operation.key or "", value)], ok
     else:
         steps = []
         unsupported[operation.f] = True

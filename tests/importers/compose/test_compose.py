@@ -61,29 +61,29 @@ def said(found) -> dict:
 def test_samples_have_the_parts_and_links_that_they_name(name):
     wanted = json.loads(shared("samples/readings.json"))[f"compose/{name}"]
     found = read(shared(f"samples/compose/{name}"))
-    assert [part.name for part in found.parts] == wanted["parts"]
+    assert [part.name for part in found.components] == wanted["parts"]
     named = [[link.source, link.target] for link in found.links if {"depends_on", "links"} & set(link.evidence)]
     assert sorted(named) == sorted(wanted["links"])
 
 
 def test_a_sample_tells_kinds_sizes_and_profiles():
-    parts = {part.name: part for part in read(shared("samples/compose/voting-app.yml")).parts}
+    parts = {part.name: part for part in read(shared("samples/compose/voting-app.yml")).components}
     assert [parts[name].kind for name in ("vote", "redis", "db")] == ["service", "cache", "store"]
     assert parts["seed"].profiles == ("seed",) and parts["vote"].profiles == ()
-    demo = {part.name: part for part in read(shared("samples/compose/opentelemetry-demo-shop.yaml")).parts}
+    demo = {part.name: part for part in read(shared("samples/compose/opentelemetry-demo-shop.yaml")).components}
     assert (demo["valkey-cart"].kind, demo["astronomy-db"].kind, demo["frontend-proxy"].kind) == ("cache", "store", "proxy")
     assert demo["ad"].memory_bytes == 300 << 20 and demo["otel-collector"].monitoring and not demo["cart"].monitoring
 
 
 def test_parts_have_their_kind_and_size():
     found = read(SHOP)
-    assert {part.name: part.kind for part in found.parts} == {
+    assert {part.name: part.kind for part in found.components} == {
         "web": "service", "worker": "service", "stock": "service", "gateway": "proxy", "db": "store", "cache": "cache", "queue": "queue",
         "kafka-ui": "service"}
-    sizes = {part.name: (part.instances, part.cpus, part.memory_bytes) for part in found.parts}
+    sizes = {part.name: (part.instances, part.cpus, part.memory_bytes) for part in found.components}
     assert sizes["web"] == sizes["worker"] == (3, 0.5, 512 << 20)
     assert sizes["stock"] == (1, 1.5, 3 << 29) and sizes["db"] == (1, None, None)
-    assert [part.name for part in found.parts if part.monitoring] == ["kafka-ui"] and found.remarks == ()
+    assert [part.name for part in found.components if part.monitoring] == ["kafka-ui"] and found.remarks == ()
 
 
 def test_addresses_are_links_and_other_words_are_none():
@@ -94,7 +94,7 @@ def test_addresses_are_links_and_other_words_are_none():
 
 
 def test_an_image_of_ones_own_is_known_by_its_first_word():
-    parts = read("services: {a: {build: ., image: etl-kafka}, b: {build: ., image: shop/postgres-etl}, orders-db: {build: .}}").parts
+    parts = read("services: {a: {build: ., image: etl-kafka}, b: {build: ., image: shop/postgres-etl}, orders-db: {build: .}}").components
     assert [part.kind for part in parts] == ["service", "store", "store"]
 
 
@@ -102,7 +102,7 @@ def test_an_image_of_ones_own_is_known_by_its_first_word():
     ("jaegertracing/all-in-one:1.60", True), ("jaegertracing/example-hotrod", False), ("otel/opentelemetry-collector-contrib", True),
     ("oliver006/redis_exporter", True), ("dpage/pgadmin4", True), ("grafana/grafana", True), ("redis", False), ("shop/hotel", False)])
 def test_a_part_that_only_watches_is_told_apart(image, watching):
-    assert read(f"services: {{a: {{image: '{image}'}}}}").parts[0].monitoring is watching
+    assert read(f"services: {{a: {{image: '{image}'}}}}").components[0].monitoring is watching
 
 
 def test_a_link_is_a_call_where_an_address_is_known():
@@ -133,13 +133,13 @@ services:
     ("${NONE}", "${NONE}"), ("a$", "a$"), ("${A", "1")])
 def test_variables_have_their_values_or_defaults(written, value):
     found = read(json.dumps({"services": {"web": {"image": written}}}), A="1", EMPTY="")
-    assert found.parts[0].image == value
+    assert found.components[0].image == value
     assert found.remarks == (("Undefined variables: NONE.",) if value == "${NONE}" else ())
 
 
 def test_later_documents_add_to_the_first():
     found = read("services: {a: {image: a, environment: {X: 1}}}\n---\nservices: {a: {scale: 4, profiles: !reset null}, b: {image: b}}")
-    assert [(part.name, part.image, part.instances) for part in found.parts] == [("a", "a", 4), ("b", "b", 1)]
+    assert [(part.name, part.image, part.instances) for part in found.components] == [("a", "a", 4), ("b", "b", 1)]
 
 
 def test_what_is_in_other_files_is_told():
@@ -199,7 +199,7 @@ def test_a_value_that_should_not_be_there_is_passed_over_or_refused():
     read_at_all = 0
     for document in mutated(yaml.safe_load(SHOP)["services"], odd=(None, True, "x", [[1]], {"a": {}}, "1e999")):
         try:
-            read_at_all += bool(read(json.dumps({"services": document})).parts)
+            read_at_all += bool(read(json.dumps({"services": document})).components)
         except Mistake as refused:
             assert "extends" in refused.field
     assert read_at_all > 100

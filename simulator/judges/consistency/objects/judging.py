@@ -53,8 +53,8 @@ def comparable(history: History, kind: str) -> History:
     if kind != kinds.SET:
         return history
     quiet = max((operation.ends for operation in history.operations if operation.f == "add" and operation.ends is not None), default=-1)
-    operations = tuple(replace(operation, result=sorted(operation.result, key=named)) if operation.begins > quiet
-                       and isinstance(operation.result, list) else operation
+    operations = tuple(replace(operation, result=sorted(operation.result, key=named))
+                       if operation.begins > quiet and isinstance(operation.result, list) else operation
                        for operation in history.operations)
     return replace(history, operations=operations, by_id={})
 

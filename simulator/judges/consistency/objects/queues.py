@@ -195,8 +195,8 @@ def _in_order(elements: list[Element], unknown: list[Operation]) -> Result:
                 element = _element_of(element.name, element.put, unknown.pop(0))
             else:
                 sources = (other.put.id, *([element.out.id] if element.out else []))
-                evidence = helped if element.out is None else [
-                    element.out.id] if helped or unknown else []  # rule out indeterminate dequeues
+                # Rule out that an indeterminate dequeue removed the element.
+                evidence = helped if element.out is None else [element.out.id] if helped or unknown else []
                 return Result(conflict=tuple(dict.fromkeys((*evidence, element.put.id, other.out.id))), sources=sources,
                               template=OVERTAKEN if element.out else NEVER, values={"value": element.name, "other": other.name},
                               smallest=not helped)
