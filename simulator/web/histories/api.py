@@ -20,7 +20,7 @@ from simulator.web.histories import shapes as history_shapes
 
 
 class Judge(Api):
-    """A history that somebody brings."""
+    """An uploaded history."""
 
     parser_classes = (SpooledJSON, MultiPartParser)
 
@@ -59,7 +59,7 @@ def _judge_fields(wanted: dict) -> list[dict]:
 
 
 class Verdicts(Api):
-    """What every model says to a run."""
+    """The verdicts for the history of a run."""
 
     def get_throttles(self):
         """The run is computed again."""

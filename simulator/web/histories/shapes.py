@@ -24,7 +24,7 @@ class NewJudgement(s.Serializer):
 
 
 class JudgedFile(s.Serializer):
-    """The same as a file."""
+    """A history as a file upload."""
 
     file = s.FileField(help_text=N_("A history file or an archive of a Jepsen store directory; at most 16 MB, or 32 MB unpacked."))
     initial = s.CharField(required=False, allow_blank=True, max_length=10_000, trim_whitespace=False, help_text=INITIAL)
@@ -32,7 +32,7 @@ class JudgedFile(s.Serializer):
 
 
 class VariantsShape(s.Serializer):
-    """What is meant by causal: weak, convergent (one order of writes for all), memory (one a client)."""
+    """Variants of causal consistency: weak (CC), convergent (CCv: one write order for all) and causal memory (CM: one per client)."""
 
     cc = s.ChoiceField(choices=ANSWERS)
     ccv = s.ChoiceField(choices=ANSWERS)
@@ -40,7 +40,7 @@ class VariantsShape(s.Serializer):
 
 
 class VerdictShape(s.Serializer):
-    """What one model says."""
+    """The verdict for one model."""
 
     model = s.ChoiceField(choices=(*MODELS, *LEVELS, *PROMISES))
     title = s.CharField()
@@ -62,7 +62,7 @@ class VerdictShape(s.Serializer):
 
 
 class AnomaliesShape(s.Serializer):
-    """Ids of operations, by what went wrong."""
+    """Operation IDs by type of anomaly."""
 
     stale = s.ListField(child=s.IntegerField(), help_text=N_("Reads that returned a value overwritten before they began."))
     lost = s.ListField(child=s.IntegerField(), help_text=N_("Writes that were acknowledged but permanently lost."))
@@ -72,7 +72,7 @@ class AnomaliesShape(s.Serializer):
 
 
 class IsolationStep(s.Serializer):
-    """Why one transaction comes before another."""
+    """A dependency between two transactions."""
 
     source = s.IntegerField()
     target = s.IntegerField()
@@ -85,7 +85,7 @@ class IsolationStep(s.Serializer):
 
 
 class IsolationAnomaly(s.Serializer):
-    """What went wrong between transactions; where its steps make a circle, they end where they begin."""
+    """A transaction anomaly. If its steps form a cycle, the last one leads back to the first transaction."""
 
     name = s.CharField(help_text=N_("The anomaly's name in Elle, such as G2-item."))
     title = s.CharField()
@@ -97,7 +97,7 @@ class IsolationAnomaly(s.Serializer):
 
 
 class VerdictsShape(s.Serializer):
-    """What every model says to a history, strongest first."""
+    """The verdicts for a history, strongest model first."""
 
     verdict = s.ChoiceField(choices=ANSWERS, help_text=N_("The overall verdict: no if any checked model is violated."))
     verdicts = VerdictShape(many=True)
@@ -121,7 +121,7 @@ class ClientOperation(s.Serializer):
 
 
 class FaultBand(s.Serializer):
-    """What was wrong with the system, and from when to when."""
+    """An injected fault and its time interval."""
 
     from_ns = s.IntegerField()
     until_ns = s.IntegerField(allow_null=True)

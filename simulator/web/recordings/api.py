@@ -31,7 +31,7 @@ class Upload(Api):
 
 
 class Recordings(Upload):
-    """Recorded traffic that may be listed to the asker."""
+    """The recordings that the caller may list."""
 
     @operation(
         N_("List your recordings and the public recordings, newest first."),
@@ -54,7 +54,7 @@ class Recordings(Upload):
 
 
 class Preview(Upload):
-    """A look at a file."""
+    """A preview of an uploaded file."""
 
     @operation(
         N_("Preview the file as a recording, using this mapping or the best-fitting one."),
@@ -66,7 +66,7 @@ class Preview(Upload):
 
 
 class Architecture(Upload):
-    """What a file shows of a system, as a scenario."""
+    """A scenario built from traces or a Compose file."""
 
     @operation(
         N_("Create a custom scenario from traces or a Compose file."),
