@@ -201,7 +201,7 @@ def test_a_very_deep_tree_is_read_like_any_other(kind):
 
 @pytest.mark.proof
 def test_one_request_with_many_calls_is_read_in_time_that_grows_with_them():
-    wide = shop(*[asked(f"part {at % 300}", f"x{at % 7}", 1 + at % 900, 950) for at in range(2000)])
+    wide = shop(*[asked(f"part {at % 90}", f"x{at % 23}", 1 + at % 900, 950) for at in range(2000)])
     found = graph(wide)
     calls = [step for step in found.endpoints["shop", "GET /orders"].steps if isinstance(step, (Call, Parallel))]
     assert len(calls) > 1 and np.all(found.endpoints["shop", "GET /orders"].latency_ns == 1000 * US)
