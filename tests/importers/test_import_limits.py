@@ -9,7 +9,7 @@ from contextlib import suppress
 import pytest
 
 from simulator.importers.compose.expansion import Budget
-from simulator.importers.compose.variables import filled
+from simulator.importers.compose.variables import interpolated
 from simulator.importers.traces import limits, sizing
 from simulator.scenarios.mistake import Mistake
 from tests.importers.importing import imported, outcome
@@ -73,7 +73,7 @@ COMPOSE_REFUSALS = {
     "replicas of many digits": (f"services: {{a: {{image: a, scale: '{'9' * 5000}'}}}}", "1,000 instances"),
     "queues times consumers": (services(11, lambda at: "image: kafka") + "".join(
         f"  worker{at}: {{image: a, links: [{', '.join(f's{n}' for n in range(11))}]}}\n" for at in range(11)), "100 components"),
-    "only consumers": ("services: {worker: {image: a, links: [mq]}, mq: {image: kafka}}", "no service that could answer"),
+    "only consumers": ("services: {worker: {image: a, links: [mq]}, mq: {image: kafka}}", "no service that can handle"),
 }
 
 
@@ -86,7 +86,7 @@ def test_a_compose_file_past_a_limit_is_refused_with_that_limit(case):
 
 @pytest.mark.parametrize("key", ["!reset []", "!reset {}", "[b]"])
 def test_a_key_that_is_no_scalar_is_refused_with_its_line(key):
-    assert outcome(f"services:\n  a: {{image: a, {key}}}", "compose.yaml") == "The YAML in the file is damaged at line 2."
+    assert outcome(f"services:\n  a: {{image: a, {key}}}", "compose.yaml") == "Invalid YAML at line 2."
 
 
 def test_aliases_are_refused_before_they_are_expanded():
@@ -95,7 +95,7 @@ def test_aliases_are_refused_before_they_are_expanded():
 
 def test_the_values_of_variables_count_as_characters():
     with pytest.raises(Mistake, match="4,000,000 characters"):
-        filled("$A" * 100, {"A": WORDS}, str, Budget())
+        interpolated("$A" * 100, {"A": WORDS}, str, Budget())
 
 
 @pytest.mark.parametrize("service", [
@@ -168,7 +168,8 @@ def test_millions_of_empty_objects_are_refused_before_they_are_parsed():
 @pytest.mark.parametrize(("limit", "text", "message"), [
     ("MAX_CONTAINERS", "[" + "[]," * 20 + "0]", "10 JSON objects"), ("MAX_VALUES", "[" + "0," * 20 + "0]", "10 JSON values"),
     ("MAX_DOCUMENTS", "0 " * 20, "10 JSON documents"),
-    ("MAX_SAMPLES", json.dumps([one for at in range(1, 5) for one in (span(1, trace=at), span(2, 1, f"s{at}", trace=at))]), "exceed 10"),
+    ("MAX_SAMPLES", json.dumps([record for at in range(1, 5) for record in (span(1, trace=at), span(2, 1, f"s{at}", trace=at))]),
+     "exceed 10"),
 ], ids=lambda value: value[:14])
 def test_the_structure_of_an_export_is_limited(monkeypatch, limit, text, message):
     monkeypatch.setattr(limits, limit, 10)
@@ -178,8 +179,8 @@ def test_the_structure_of_an_export_is_limited(monkeypatch, limit, text, message
 
 
 TRACE_REFUSALS = {
-    "long step": (lambda: [span(1, duration=4 * 10**9)], "more than one hour"),
-    "rate": (lambda: [span(1, trace=at, start=at % 2) for at in range(1, 30)], "10,000,000 requests a second"),
+    "long step": (lambda: [span(1, duration=4 * 10**9)], "more than the limit of one hour"),
+    "rate": (lambda: [span(1, trace=at, start=at % 2) for at in range(1, 30)], "10,000,000 requests per second"),
     "instances": (lambda: [span(1, trace=at, start=at, duration=10**9) for at in range(1, 30)], "1,000 instances"),
     "queues": (lambda: [span(1)] + [span(at + 2, 1, f"s{at % 2}", name=word(at), kind="CONSUMER") for at in range(120)], "100 components"),
     "spans without a time": (lambda: {"scopeSpans": [{"spans": [{"name": "a"}] * 100_001}]}, "100,000 spans"),
@@ -202,7 +203,7 @@ def test_traces_past_a_limit_are_refused_with_that_limit(case):
 
 def test_equal_network_times_give_a_constant_delay():
     for network in range(1, 20):
-        spans = [one for at in range(1, 8) for one in (
+        spans = [record for at in range(1, 8) for record in (
             span(1, trace=at, duration=100 + network, kind="CLIENT"), span(2, 1, "cart", 0, 100, trace=at, kind="SERVER"))]
         delay = imported(json.dumps(spans), "t.json")[0]["config"]["links"][1]["delay"]
         assert delay["minimum_ms"] == pytest.approx(network / 2000) and 0 <= delay["mean_ms"] < 1e-12

@@ -1,51 +1,52 @@
-"""What a compose file describes: parts with their size, and who depends on whom or calls whom."""
+"""The model of a Compose file: sized components, and the dependencies and calls between them."""
 
 from dataclasses import dataclass
 from typing import Literal
 
-from simulator.importers.diagram.kinds import PartKind
+from simulator.importers.diagram.kinds import ComponentKind
 from simulator.scenarios.mistake import Phrase
 
 Evidence = Literal["depends_on", "links", "environment", "command", "networks"]
 
 
 @dataclass(frozen=True)
-class Part:
-    """A service of the file. cpus and memory_bytes: the limits of one instance, None without.
+class Component:
+    """A Compose service.
 
-    profiles: if there are any, it starts only with one of them.
-    watches: it only looks at the others, such as a collector of traces or a page that shows tables.
+    cpus, memory_bytes: the limits of one instance, or None.
+    profiles: if not empty, the service starts only under one of them.
+    monitoring: the service only observes others, like a trace collector or a database admin UI.
     """
 
     name: str
     image: str
-    kind: PartKind
+    kind: ComponentKind
     instances: int
     cpus: float | None
     memory_bytes: int | None
     profiles: tuple[str, ...]
     networks: tuple[str, ...]
-    watches: bool
+    monitoring: bool
 
 
 @dataclass(frozen=True)
 class Link:
-    """`source` needs `target`. said: where the file says so."""
+    """A dependency of `source` on `target`. `evidence` lists the settings that imply it."""
 
     source: str
     target: str
-    said: tuple[Evidence, ...]
+    evidence: tuple[Evidence, ...]
 
     @property
     def is_call(self) -> bool:
-        """Whether `source` knows the address of `target`; else one only starts after the other, or shares a network with it alone."""
-        return not {"links", "environment", "command"}.isdisjoint(self.said)
+        """Whether `source` has the address of `target`, as opposed to only starting after it or sharing a private network with it."""
+        return not {"links", "environment", "command"}.isdisjoint(self.evidence)
 
 
 @dataclass(frozen=True)
 class Composition:
-    """parts: in the order of the file. links: by the order of their parts. remarks: what the file leaves open."""
+    """A parsed Compose file. Components are in file order and links in component order. `remarks` report what the file leaves undefined."""
 
-    parts: tuple[Part, ...]
+    components: tuple[Component, ...]
     links: tuple[Link, ...]
     remarks: tuple[Phrase, ...]

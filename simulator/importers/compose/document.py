@@ -1,7 +1,7 @@
-"""Loads a compose file: YAML with anchors and merge keys, and nothing that could run or grow without end."""
+"""Loads a Compose file safely: YAML with anchors and merge keys, without code execution or unbounded expansion."""
 
 import re
-from typing import Any, BinaryIO
+from typing import BinaryIO
 
 import yaml
 
@@ -12,18 +12,18 @@ from simulator.scenarios.mistake import Mistake, Phrase
 
 LIMITS = Limits(max_bytes=256 << 10, max_text_bytes=256 << 10, max_ratio=2000)
 _PASTED = re.compile(r"^```.*$", re.M)
-"""The fences around a file that was copied from a page."""
+"""Markdown code fences around a pasted file."""
 
 
-def documents(file: BinaryIO, limits: Limits = LIMITS) -> list[dict[str, Any]]:
-    """The mappings in `file`, one for each document of the YAML."""
+def documents(file: BinaryIO, limits: Limits = LIMITS) -> list[dict[str, object]]:
+    """The top-level mapping of each YAML document in `file`."""
     text = "".join(decoded(file, limits, N_("This is not a text file. Upload a Compose file, as plain text or .gz.")))
     text = _PASTED.sub("", text).replace("\xa0", " ")
     try:
         found = list(yaml.load_all(text, Loader))
-    except yaml.MarkedYAMLError as wrong:
-        line = wrong.problem_mark.line + 1 if wrong.problem_mark else 1
-        if "'\\t'" in str(wrong.problem):
+    except yaml.MarkedYAMLError as error:
+        line = error.problem_mark.line + 1 if error.problem_mark else 1
+        if "'\\t'" in str(error.problem):
             raise Mistake("file",
                           Phrase(N_("Line {line:,} is indented with a tab. YAML allows only spaces for indentation."), line=line)) from None
         raise Mistake("file", Phrase(N_("Invalid YAML at line {line:,}."), line=line)) from None
@@ -31,4 +31,4 @@ def documents(file: BinaryIO, limits: Limits = LIMITS) -> list[dict[str, Any]]:
         raise
     except (yaml.YAMLError, ValueError, OverflowError):
         raise Mistake("file", N_("The file contains a character or value that is not valid in YAML.")) from None
-    return [one for one in found if isinstance(one, dict)]
+    return [document for document in found if isinstance(document, dict)]

@@ -1,155 +1,155 @@
-"""The services of a compose file as they are in the end: extended, merged, and with their variables filled in."""
+"""Resolves the services of a Compose file: merging, `extends` and variable interpolation."""
 
 import re
 from collections.abc import Mapping
-from typing import Any
 
 from simulator.engine.words import N_
 from simulator.importers.compose.expansion import Budget
-from simulator.importers.compose.variables import filled
+from simulator.importers.compose.variables import interpolated
 from simulator.importers.diagram.common import shortened
 from simulator.scenarios.mistake import Mistake, Phrase
 
-Service = dict[str, Any]
+Service = dict[str, object]
 
-SERVICES_AT_MOST = 99
+MAX_SERVICES = 99
 _READ = ("image", "build", "deploy", "scale", "cpus", "cpu_count", "cpu_quota", "cpu_period", "mem_limit", "profiles", "depends_on",
          "links", "networks", "hostname", "container_name")
-"""What is read of a service, beside its environment and commands."""
+"""The service keys that are read, besides the environment and the commands."""
 
 _REPLACED = ("command", "entrypoint")
 _MAPPED = ("environment", "depends_on", "networks", "labels")
 _ADDRESS = re.compile(r"(\w+?)_(?:SERVICE_)?(?:ADDR|ADDRESS|HOST|HOSTNAME|URL|URI|ENDPOINT)")
 
 
-def services(documents: list[dict[str, Any]], variables: Mapping[str, str], remarks: list[Phrase]) -> dict[str, Service]:
-    """{name: service}. `remarks` tell what the file leaves to others."""
-    written: dict[str, Service] = {}
+def services(documents: list[dict[str, object]], variables: Mapping[str, str], remarks: list[Phrase]) -> dict[str, Service]:
+    """The resolved services by name. Appends a remark for each reference that the file does not resolve."""
+    declared: dict[str, Service] = {}
     values = Budget()
     for document in documents:
-        for name, service in _written(document).items():
-            written[str(name)] = merged(written.get(str(name), {}), _mapping(service), values)
+        for name, service in _declared(document).items():
+            declared[str(name)] = merged(declared.get(str(name), {}), _mapping(service), values)
         if isinstance(others := document.get("include"), list):
-            names = ", ".join(one if isinstance(one, str) else str(_mapping(one).get("path")) for one in others)
+            names = ", ".join(entry if isinstance(entry, str) else str(_mapping(entry).get("path")) for entry in others)
             remarks.append(Phrase(N_("The file includes other files that were not uploaded: {names}."), names=shortened(names)))
-    if not written:
+    if not declared:
         raise _no_compose_file(documents)
-    if len(written) > SERVICES_AT_MOST:
+    if len(declared) > MAX_SERVICES:
         sentence = N_("The file defines {count:,} services, but a diagram is limited to {most:,} components.")
-        raise Mistake("file", Phrase(sentence, count=len(written), most=SERVICES_AT_MOST), status=413)
-    extending = _Extending(written, remarks, values)
-    found = {name: extending.service(name) for name in written}
-    filling = _Filling(variables, found, values)
-    found = {name: filling.service(service) for name, service in found.items()}
-    if filling.unset:
-        names = ", ".join(map(shortened, sorted(filling.unset)[:10])) + (", …" if len(filling.unset) > 10 else "")
+        raise Mistake("file", Phrase(sentence, count=len(declared), most=MAX_SERVICES), status=413)
+    resolver = _ExtendsResolver(declared, remarks, values)
+    found = {name: resolver.service(name) for name in declared}
+    interpolator = _Interpolator(variables, found, values)
+    found = {name: interpolator.service(service) for name, service in found.items()}
+    if interpolator.unset:
+        names = ", ".join(map(shortened, sorted(interpolator.unset)[:10])) + (", …" if len(interpolator.unset) > 10 else "")
         remarks.append(Phrase(N_("Undefined variables: {names}."), names=names))
     return found
 
 
-def merged(base: Any, over: Any, values: Budget) -> Any:
-    """`base` with what `over` adds and replaces, as compose merges files and services that extend one another."""
+def merged(base: Service, over: Service, values: Budget) -> Service:
+    """Merge `over` into `base` by Compose's rules for multiple files and `extends`."""
+    values.take(len(base) + len(over))
+    result = dict(base)
+    for name, value in over.items():
+        if name in _MAPPED:
+            result[name] = merged(as_mapping(base.get(name)), as_mapping(value), values)
+        else:
+            result[name] = value if name in _REPLACED or name not in base else _merged_value(base[name], value, values)
+    return result
+
+
+def _merged_value(base: object, over: object, values: Budget) -> object:
     if isinstance(base, list) and isinstance(over, list):
         values.take(len(base) + len(over))
         return base + over
-    if not (isinstance(base, dict) and isinstance(over, dict)):
-        return over
-    values.take(len(base) + len(over))
-    both = dict(base)
-    for name, value in over.items():
-        if name in _MAPPED:
-            both[name] = merged(as_mapping(base.get(name)), as_mapping(value), values)
-        else:
-            both[name] = value if name in _REPLACED or name not in base else merged(base[name], value, values)
-    return both
+    return merged(base, over, values) if isinstance(base, dict) and isinstance(over, dict) else over
 
 
-def as_mapping(value: Any) -> dict[str, Any]:
-    """Of a list of names, or of texts like NAME=value, what a mapping would say."""
+def as_mapping(value: object) -> dict[str, object]:
+    """Convert a list of names or NAME=value strings to the equivalent mapping."""
     if isinstance(value, list):
-        parts = (str(one).partition("=") for one in value if not isinstance(one, (dict, list)))
-        return {name.strip(): text if equals else None for name, equals, text in parts}
+        pairs = (str(item).partition("=") for item in value if not isinstance(item, (dict, list)))
+        return {name.strip(): text if equals else None for name, equals, text in pairs}
     return _mapping(value)
 
 
-def _mapping(value: Any) -> dict[str, Any]:
+def _mapping(value: object) -> dict[str, object]:
     return value if isinstance(value, dict) else {}
 
 
-def _written(document: dict[str, Any]) -> dict[str, Any]:
-    """The services in `document`; the first compose files had nothing around them."""
+def _declared(document: dict[str, object]) -> dict[str, object]:
+    """The services in `document`. Version 1 files have them at the top level."""
     if "services" in document:
         return _mapping(document["services"])
-    bare = all(isinstance(one, dict) and ("image" in one or "build" in one) for one in document.values())
+    bare = all(isinstance(service, dict) and ("image" in service or "build" in service) for service in document.values())
     return document if bare else {}
 
 
-def _no_compose_file(documents: list[dict[str, Any]]) -> Mistake:
+def _no_compose_file(documents: list[dict[str, object]]) -> Mistake:
     if any("apiVersion" in document and "kind" in document for document in documents):
         return Mistake("file", N_("This is a Kubernetes manifest. Upload a Compose file instead."))
     return Mistake("file", N_("This is not a Compose file: it defines no services."))
 
 
-class _Extending:
+class _ExtendsResolver:
     """Resolves `extends`, each service once, and counts every service with all that it inherits."""
 
-    def __init__(self, written: dict[str, Service], remarks: list[Phrase], values: Budget):
-        self.written, self.remarks, self.values = written, remarks, values
+    def __init__(self, declared: dict[str, Service], remarks: list[Phrase], values: Budget):
+        self.declared, self.remarks, self.values = declared, remarks, values
         self.resolved: dict[str, Service] = {}
 
     def service(self, name: str, heirs: tuple[str, ...] = ()) -> Service:
-        """The service with what it inherits; heirs: the services that are being resolved through it."""
+        """The service with its inherited settings. `heirs` is the chain of services that are being resolved through it."""
         if name not in self.resolved:
             self.resolved[name] = self._extended(name, heirs)
             self.values.take_all(self.resolved[name])
         return self.resolved[name]
 
     def _extended(self, name: str, heirs: tuple[str, ...]) -> Service:
-        service, shown = self.written[name], shortened(name)
+        service, shown = self.declared[name], shortened(name)
         field = f"services.{shown}.extends"
         if name in heirs:
             raise Mistake(field, Phrase(N_("{name} extends itself: {names}."), name=shown, names=shortened(" → ".join((*heirs, name)))))
-        base = service.get("extends")
-        if not base:
+        extends = service.get("extends")
+        if not extends:
             return service
-        file, base = (base.get("file"), str(base.get("service", ""))) if isinstance(base, dict) else (None, str(base))
+        file, base = (extends.get("file"), str(extends.get("service", ""))) if isinstance(extends, dict) else (None, str(extends))
         if file:
             sentence = N_("{name} extends a service in {file}, which was not uploaded.")
             self.remarks.append(Phrase(sentence, name=shown, file=shortened(str(file))))
             return service
-        if base not in self.written:
+        if base not in self.declared:
             raise Mistake(field, Phrase(N_("{name} extends {base}, which is not defined in the file."), name=shown, base=shortened(base)))
         own = {key: value for key, value in service.items() if key != "extends"}
-        inherited: Service = merged(self.service(base, (*heirs, name)), own, self.values)
-        return inherited
+        return merged(self.service(base, (*heirs, name)), own, self.values)
 
 
-class _Filling:
-    """Fills variables into whatever a service says. unset: the names of those that have no value."""
+class _Interpolator:
+    """Interpolates variables into service settings. `unset` collects the names of undefined variables."""
 
     def __init__(self, variables: Mapping[str, str], names: Mapping[str, Service], values: Budget):
         self.variables, self.names, self.values = variables, names, values
         self.unset: set[str] = set()
 
     def service(self, service: Service) -> Service:
-        """What is read of a service."""
+        """The relevant settings of a service, interpolated."""
         known = set(self.unset)
-        found: Service = {name: self.all(service[name]) for name in _REPLACED if name in service}
-        environment = as_mapping(service.get("environment"))  # a name without a value has that of the same variable outside
-        found["environment"] = self.all({name: f"${{{name}}}" if value is None else value for name, value in environment.items()})
-        self.unset = known  # nobody minds if a variable has no value there
-        return found | {name: self.all(service[name]) for name in _READ if name in service}
+        found: Service = {name: self.interpolate(service[name]) for name in _REPLACED if name in service}
+        environment = as_mapping(service.get("environment"))  # a name without a value inherits the host's variable
+        found["environment"] = self.interpolate({name: f"${{{name}}}" if value is None else value for name, value in environment.items()})
+        self.unset = known  # undefined variables in the environment and commands are not reported
+        return found | {name: self.interpolate(service[name]) for name in _READ if name in service}
 
-    def all(self, value: Any) -> Any:
-        """`value` with its variables filled in."""
+    def interpolate(self, value: object) -> object:
+        """`value` with its variables interpolated, recursively."""
         if isinstance(value, dict):
-            return {name: self.all(inner) for name, inner in value.items()}
+            return {name: self.interpolate(inner) for name, inner in value.items()}
         if isinstance(value, list):
-            return [self.all(one) for one in value]
-        return filled(value, self.variables, self.missing, self.values) if isinstance(value, str) else value
+            return [self.interpolate(item) for item in value]
+        return interpolated(value, self.variables, self.missing, self.values) if isinstance(value, str) else value
 
     def missing(self, name: str) -> str:
-        """CART_ADDR is the address of cart, if there is such a service; any other stays as it is written."""
+        """The substitute for an undefined variable: CART_ADDR becomes `cart` if that service exists; any other is left as written."""
         address = _ADDRESS.fullmatch(name)
         host = address[1].lower().replace("_", "-") if address else ""
         if host in self.names:

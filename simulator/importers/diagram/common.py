@@ -1,75 +1,107 @@
-"""What drawings that are made from files have in common: names, clients that want many things, and texts in both languages."""
+"""Helpers for imported diagrams: unique names, client components and bilingual descriptions."""
 
 import json
 import re
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from functools import cache
 from pathlib import Path
-from typing import Any
+from typing import TypedDict
 
 from simulator.engine.clock import MS, S
 
-Json = dict[str, Any]
-Said = tuple[str, Json]
-"""A sentence by its key, and the values in it."""
+Json = dict[str, object]
+Sentence = tuple[str, Mapping[str, object]]
+"""The key of a sentence template, and the values of its placeholders."""
 
 LANGUAGES = {"en": " ", "zh-hans": ""}
-"""What stands between two sentences."""
+"""The separator between sentences in each language."""
 
-NAME_LENGTH, ASKS_AT_MOST = 31, 20
-_NAMED_AT_MOST = 5
+NAME_LENGTH, MAX_REQUEST_TYPES = 31, 20
+_MAX_LISTED = 5
 _QUOTED_LENGTH = 200
 
 
-class Names:
-    """Gives out names, each once."""
+class RequestType(TypedDict):
+    """An endpoint that a client component calls, and its fraction of the requests."""
 
-    def __init__(self, *taken: str, at_most: int = NAME_LENGTH):
-        self._taken, self._at_most = set(taken), at_most
+    part: str
+    endpoint: str
+    share: float
+
+
+class Clients(TypedDict):
+    """The options of a client component."""
+
+    kind: str
+    name: str
+    arrivals: Json
+    asks: list[RequestType]
+
+
+class ImportedScenario(TypedDict):
+    """A scenario document that was built from a file. Its texts are keyed by language."""
+
+    format: str
+    system: str
+    title: dict[str, str]
+    text: dict[str, str]
+    watch_for: Mapping[str, str | list[str]]
+    duration_s: float
+    config: Json
+
+
+class Names:
+    """Allocates unique names."""
+
+    def __init__(self, *taken: str, limit: int = NAME_LENGTH):
+        self._taken, self._limit = set(taken), limit
         self._numbers: dict[str, int] = {}
 
-    def part(self, name: str) -> str:
-        """`name` as a part of a drawing can have it: small letters, digits and _."""
+    def component(self, name: str) -> str:
+        """A unique, valid component name derived from `name`: lower-case letters, digits and underscores."""
         plain = re.sub(r"[^a-z0-9]+", "_", name.lower()).strip("_")
         return self.new(plain if plain[:1].isalpha() else f"part_{plain}".rstrip("_"))
 
     def new(self, name: str) -> str:
-        """`name`, cut where it is too long, with a number behind it where it is taken."""
-        found = stem = name[:self._at_most]
+        """`name`, truncated if too long and with a numeric suffix if already taken."""
+        found = stem = name[:self._limit]
         number = self._numbers.get(stem, 1)
         while found in self._taken:
             number += 1
-            found = f"{name[:self._at_most - len(str(number)) - 1]}_{number}"
+            found = f"{name[:self._limit - len(str(number)) - 1]}_{number}"
         self._taken.add(found)
         self._numbers[stem] = number
         return found
 
 
-def clients(asks: Sequence[tuple[str, str, float]], rate_per_s: float) -> list[Json]:
-    """Parts that send so many requests in all; asks: part, endpoint and share. One part can want only so many different things."""
-    whole = sum(share for _part, _endpoint, share in asks)
-    found: list[Json] = []
-    for first in range(0, len(asks), ASKS_AT_MOST):
-        mine = asks[first:first + ASKS_AT_MOST]
-        rate = max(0.001, rate_per_s * sum(share for _part, _endpoint, share in mine) / whole)
+def clients(requests: Sequence[tuple[str, str, float]], rate_per_s: float) -> list[Clients]:
+    """Client components that send `rate_per_s` requests in total.
+
+    `requests` holds (component, endpoint, weight). One client component has at most MAX_REQUEST_TYPES request types.
+    """
+    total = sum(share for _part, _endpoint, share in requests)
+    found: list[Clients] = []
+    for first in range(0, len(requests), MAX_REQUEST_TYPES):
+        batch = requests[first:first + MAX_REQUEST_TYPES]
+        rate = max(0.001, rate_per_s * sum(share for _part, _endpoint, share in batch) / total)
         found.append({"kind": "clients", "name": f"clients_{len(found) + 1}" if found else "clients",
                       "arrivals": {"law": "poisson", "rate_per_s": rounded(rate)},
-                      "asks": [{"part": part, "endpoint": endpoint, "share": rounded(share / whole)} for part, endpoint, share in mine]})
+                      "asks": [{"part": part, "endpoint": endpoint, "share": rounded(share / total)} for part, endpoint, share in batch]})
     return found
 
 
 def duration_s(rate_per_s: float) -> float:
-    """How long to run: for some hundred requests at least, and not for a million."""
+    """A run duration that yields at least a few hundred requests and well under a million."""
     return min(max(10.0, rounded(300 / rate_per_s, 2)), 86_400.0) if rate_per_s <= 1000 else rounded(max(1.0, 10_000 / rate_per_s), 2)
 
 
 def rounded(number: float, digits: int = 6) -> float:
-    """`number` to so many digits."""
+    """`number` rounded to `digits` significant digits."""
     return float(f"{number:.{digits}g}")
 
 
-def spoken(time_ns: float) -> str:
-    """A time as people write it: 12.3 ms, 44 s."""
+def format_duration(time_ns: float) -> str:
+    """A human-readable duration: 12.3 ms, 44 s."""
     return f"{rounded(time_ns / S, 3):,.10g} s" if time_ns >= S else f"{rounded(time_ns / MS, 3):.10g} ms"
 
 
@@ -84,17 +116,17 @@ def shortened(text: str) -> str:
     return text if len(text) <= _QUOTED_LENGTH else f"{text[:_QUOTED_LENGTH]}…"
 
 
-def listed(names: Iterable[str]) -> str:
-    """The first few names, and a sign that there are more."""
+def name_list(names: Iterable[str]) -> str:
+    """The first few names, followed by an ellipsis if there are more."""
     found = list(names)
-    return ", ".join(map(shortened, found[:_NAMED_AT_MOST])) + (", …" if len(found) > _NAMED_AT_MOST else "")
+    return ", ".join(map(shortened, found[:_MAX_LISTED])) + (", …" if len(found) > _MAX_LISTED else "")
 
 
-def told(file: Path, said: Iterable[Said]) -> dict[str, str]:
-    """The sentences one after another, in each language. `file` holds them by their keys."""
-    chosen = list(said)
-    return {language: between.join(_sentences(file)[key][language].format(**values) for key, values in chosen)
-            for language, between in LANGUAGES.items()}
+def localized(file: Path, sentences: Iterable[Sentence]) -> dict[str, str]:
+    """Render and join the sentences in each language. `file` holds the templates by key."""
+    chosen = list(sentences)
+    return {language: separator.join(_sentences(file)[key][language].format(**values) for key, values in chosen)
+            for language, separator in LANGUAGES.items()}
 
 
 @cache

@@ -1,25 +1,24 @@
-"""Takes requests out of what they are wrapped in, one a line: a JSON list, JMeter's XML, the JSON around the lines of a log."""
+"""Unwraps container formats into one request per line: JSON arrays, JMeter XML and JSON-wrapped log lines."""
 
 import json
 import re
 from collections.abc import Callable, Iterator
 from functools import partial
 from itertools import chain
-from typing import Any
 from xml.parsers import expat
 
 from simulator.engine.words import N_
+from simulator.importers.logs.json_arrays import array_lines, line_of, wraps_array
 from simulator.importers.logs.json_lines import DECODER, object_in
-from simulator.importers.logs.listed import holds_list, line_of, listed
 from simulator.scenarios.mistake import Mistake, Phrase
 
 _LONGEST = 1 << 20  # characters of one JSON value
-_FIRST = 5  # lines among which an object is looked for
+_FIRST = 5  # lines that are searched for a JSON object
 _SAMPLES = ("httpSample", "sample")
 
 
 def opened(pieces: Iterator[str]) -> Iterator[str]:
-    """The same text, or the lines inside where it is an envelope."""
+    """The lines inside the envelope, or the unchanged text if there is none."""
     first = next(pieces, "")
     while not first.strip() and (more := next(pieces, "")):
         first += more
@@ -31,8 +30,8 @@ def opened(pieces: Iterator[str]) -> Iterator[str]:
 def _envelope(text: str) -> Callable[[Iterator[str]], Iterator[str]] | None:
     if re.match(r"<\?xml|<testResults", text):
         return _jmeter
-    if holds_list(re.sub(r"^(?://|#|```)[^\n]*\n\s*", "", text)):
-        return listed
+    if wraps_array(re.sub(r"^(?://|#|```)[^\n]*\n\s*", "", text)):
+        return array_lines
     line = next((line for line in text.split("\n", _FIRST)[:_FIRST] if line.startswith("{")), "")
     value = object_in(line) or {}
     if isinstance(value.get("log"), str) and "stream" in value:
@@ -40,17 +39,17 @@ def _envelope(text: str) -> Callable[[Iterator[str]], Iterator[str]] | None:
     if isinstance(value.get("_source"), dict):
         return partial(_each, lambda value: line_of(value) + "\n")
     if re.match(r"\[\s*\{", text) and re.match(r'[^{}]*"_source"', text[text.index("{") + 1:]):
-        return listed
+        return array_lines
     return _json_values if re.match(r"\[\s*(\{|$)", text) or _begins_json(text) else None
 
 
 def _begins_json(text: str) -> bool:
-    """Whether a JSON object stands over several lines, and not one a line of which the first is damaged."""
+    """Whether the text starts with a multi-line JSON object, as opposed to JSON Lines with a damaged first line."""
     return re.match(r'\{\s*\n\s*"', text) is not None
 
 
 def _json_values(pieces: Iterator[str]) -> Iterator[str]:
-    """Each value of a list, or of several lists and objects one after another, as it is written but on one line."""
+    """Each value of an array, or of concatenated arrays and objects, verbatim but on one line."""
     rest = ""
     for piece in pieces:
         text, at, lines = rest + piece, 0, []
@@ -67,11 +66,11 @@ def _json_values(pieces: Iterator[str]) -> Iterator[str]:
         if lines:
             yield "\n".join(lines) + "\n"
     if rest.strip(" \n,[]"):
-        yield re.sub(r"\s*\n\s*", " ", rest.strip(" \n,[]")) + "\n"  # what is cut off is refused as a line, with its number
+        yield re.sub(r"\s*\n\s*", " ", rest.strip(" \n,[]")) + "\n"  # a truncated value is rejected later, with its line number
 
 
-def _each(inside: Callable[[dict[str, Any]], str], pieces: Iterator[str]) -> Iterator[str]:
-    """What is inside the object of each line: Docker's {"log": "...\\n", "stream": "stdout"}, or {"_source": {...}} of a log store."""
+def _each(inside: Callable[[dict[str, object]], str], pieces: Iterator[str]) -> Iterator[str]:
+    """Unwrap the object on each line: Docker's {"log": ..., "stream": "stdout"} or a log store's {"_source": {...}}."""
     rest = ""
     for piece in pieces:
         *lines, rest = (rest + piece).split("\n")
@@ -83,34 +82,34 @@ def _each(inside: Callable[[dict[str, Any]], str], pieces: Iterator[str]) -> Ite
 
 
 def _jmeter(pieces: Iterator[str]) -> Iterator[str]:
-    """The attributes of each sample as JSON; of samples within samples (redirects, transactions) only the innermost are requests."""
-    stack: list[dict[str, Any]] = []
+    """The attributes of each sample as JSON. With nested samples (redirects, transactions), only the innermost are requests."""
+    stack: list[dict[str, str] | None] = []  # None for a sample that contains others
     lines: list[str] = []
 
     def start(name: str, attributes: dict[str, str]) -> None:
         if name in _SAMPLES:
-            stack.append({"attributes": attributes, "inner": False})
+            stack.append(attributes)
 
     def end(name: str) -> None:
         if name in _SAMPLES:
             sample = stack.pop()
-            if not sample["inner"]:
-                lines.append(json.dumps(sample["attributes"], ensure_ascii=False))
+            if sample is not None:
+                lines.append(json.dumps(sample, ensure_ascii=False))
             if stack:
-                stack[-1]["inner"] = True
+                stack[-1] = None
 
     parser = expat.ParserCreate()
     parser.StartElementHandler, parser.EndElementHandler = start, end
     parser.EntityDeclHandler = _no_entities
     for piece in pieces:
         try:
-            parser.Parse(piece, False)  # never closed: a test that was stopped leaves no end
-        except expat.ExpatError as wrong:
-            raise Mistake("file", Phrase(N_("Invalid XML at line {line}."), line=wrong.lineno)) from None
+            parser.Parse(piece, False)  # never finalised: an aborted test leaves no closing tag
+        except expat.ExpatError as error:
+            raise Mistake("file", Phrase(N_("Invalid XML at line {line}."), line=error.lineno)) from None
         if lines:
             yield "\n".join(lines) + "\n"
             lines.clear()
 
 
-def _no_entities(*_told: Any) -> None:
+def _no_entities(*_declaration: object) -> None:
     raise Mistake("file", N_("The XML declares entities, which JMeter result files never do."))

@@ -1,4 +1,4 @@
-"""The Scenario in which recorded calls of many functions start environments, and how long these are kept."""
+"""Builds the serverless scenario that replays recorded function invocations under several keep-alive policies."""
 
 import json
 import re
@@ -11,45 +11,45 @@ from simulator.engine.words import N_
 from simulator.importers.logs.vocabulary import FUNCTION, plain
 from simulator.scenarios.recordings.recording import Recording
 
-AFTERWARDS_S = 1200
-"""So long the run goes on after the last call has ended: then no environment is left that was kept for a fixed time."""
+DRAIN_S = 1200
+"""The run continues this long after the last invocation ends, so that every fixed keep-alive has expired."""
 
-POLICIES: dict[str, tuple[str, dict[str, Any]]] = {
+POLICIES: dict[str, tuple[str, dict[str, float | bool]]] = {
     "none": (N_("No keep-alive"), {"keep_alive_s": 0.0}),
     "fixed_1": (N_("1-minute keep-alive"), {"keep_alive_s": 60.0}),
     "fixed_10": (N_("10-minute keep-alive"), {"keep_alive_s": 600.0}),
     "fixed_20": (N_("20-minute keep-alive"), {"keep_alive_s": 1200.0}),
     "histogram": (N_("Adaptive keep-alive"), {"learns": True}),
 }
-"""How long an idle environment is kept: by key, what people read and the options of the part."""
+"""Keep-alive policies by key: the title and the options of the function component."""
 
 
-def tells_functions(recording: Recording) -> bool:
-    """Whether the log is one of functions."""
+def is_function_log(recording: Recording) -> bool:
+    """Whether the log records function invocations."""
     mapping = recording.reading.mapping if recording.reading else {}
-    return bool(re.search(FUNCTION, plain(mapping.get("key") or "")))
+    return bool(re.search(FUNCTION, plain(str(mapping.get("key") or ""))))
 
 
 def functions_scenario(recording: Recording) -> dict[str, Any]:
-    """A Scenario document (for `parse`) with a function for each thing that `recording` asks for; its lanes are policies."""
+    """A scenario document (for `parse`) with one function per key of `recording` and one lane per policy."""
     document: dict[str, Any] = json.loads(_template())
     count = 1 if recording.asked is None else len(set(recording.asked.tolist()))
     values = {"name": recording.name[:100], "rows": f"{recording.rows:,}", "functions": f"{count:,}"}
     for part in ("title", "text"):
         document[part] = {language: text.format(**values) for language, text in document[part].items()}
     last_ns = recording.span_ns if recording.demand_ns is None else int((recording.arrival_ns + recording.demand_ns).max())
-    document["duration_s"] = min(last_ns // S + 1 + AFTERWARDS_S, MAX_NS // S)
+    document["duration_s"] = min(last_ns // S + 1 + DRAIN_S, MAX_NS // S)
     clients, function = document["config"]["parts"]
     clients["arrivals"]["recording"] = recording.key
     if recording.demand_ns is None:
         function["steps"][0]["time"] = {"law": "exponential", "mean_ms": 1000.0}
     for lane in document["compare"]:
-        lane["config"] = under(document, lane.pop("policy"))
+        lane["config"] = policy_config(document, lane.pop("policy"))
     return document
 
 
-def under(document: dict[str, Any], policy: str) -> dict[str, Any]:
-    """What of the Config differs under one of POLICIES."""
+def policy_config(document: dict[str, Any], policy: str) -> dict[str, object]:
+    """The config override for one of POLICIES."""
     clients, function = document["config"]["parts"]
     return {"parts": [clients, function | POLICIES[policy][1]]}
 

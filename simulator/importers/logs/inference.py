@@ -1,13 +1,12 @@
-"""Writes the pattern of access log lines that nobody named: each value is told by how it looks, not by its place alone.
+"""Infers the format of an unknown access log from the shape of each value, not only from its position.
 
-The result is a pattern as log_format of NGINX has it, so a person can read it, correct it and use it again.
+The result is an NGINX log_format string, which the user can read, correct and reuse.
 """
 
 import re
 from collections import Counter
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
-from typing import Any
 
 from simulator.importers.logs.times import DateReader, NotATime
 from simulator.importers.logs.vocabulary import UNIT_SECONDS, unit_of
@@ -20,8 +19,9 @@ _METHOD = re.compile(r"GET|HEAD|POST|PUT|DELETE|PATCH|OPTIONS|CONNECT|TRACE")
 _NUMBER = re.compile(r"\d+(\.\d+)?(, \d+(\.\d+)?)*(ns|us|µs|ms|s)?")
 _EXACT = re.compile(r"\d+\.\d+(, .*)?|.*s")
 _SECONDS = re.compile(r"\d{1,2}\.\d+(, .*)?|\d+\.\d{3}(, .*)?|.*s")
-_WHOLE = re.compile(r"rt|t|(req|request|resp|response|total)_time(_\w+)?|duration(_\w+)?|elapsed(_\w+)?|took(_\w+)?|latency(_\w+)?", re.I)
-_BEHIND = re.compile(r"urt|(upstream|ups|backend)(_response)?_?(rt|time)(_\w+)?", re.I)
+_TOTAL_TIME = re.compile(r"rt|t|(req|request|resp|response|total)_time(_\w+)?|duration(_\w+)?|elapsed(_\w+)?|took(_\w+)?|latency(_\w+)?",
+                         re.I)
+_UPSTREAM_TIME = re.compile(r"urt|(upstream|ups|backend)(_response)?_?(rt|time)(_\w+)?", re.I)
 _AGENT = re.compile(r"[\w.-]+/\d|\w+ \w")
 _PORTS = {"80", "443", "8080", "8443"}
 _CLOSING = {"[": "]", '"': '"', "": ""}
@@ -29,30 +29,30 @@ _CLOSING = {"[": "]", '"': '"', "": ""}
 
 @dataclass
 class Token:
-    """What stands at one place of the lines: the key before "=", "[" or '"' around it, its values, and a name once it has one."""
+    """One field of the lines: its key (before "="), opening bracket or quote, sample values and variable name."""
 
     key: str
     opening: str
     values: list[str]
     name: str
 
-    def all(self, test: Callable[[str], Any]) -> bool:
-        """Whether the test holds for nearly all values that are there."""
-        there = [value for value in self.values if value not in ("-", "")]
-        return bool(there) and sum(bool(test(value)) for value in there) >= 0.9 * len(there)
+    def all(self, test: Callable[[str], object]) -> bool:
+        """Whether at least 90 % of the non-empty values pass `test`."""
+        present = [value for value in self.values if value not in ("-", "")]
+        return bool(present) and sum(bool(test(value)) for value in present) >= 0.9 * len(present)
 
     def numbers(self) -> list[float]:
-        """The values as numbers, 0 for those that are none."""
+        """The values as numbers; 0 for non-numeric ones."""
         found = (re.match(r"\d+(\.\d+)?", value) for value in self.values)
         return [float(number[0]) if number else 0.0 for number in found]
 
     def written(self) -> str:
-        """As it stands in a pattern."""
+        """The token in log_format syntax."""
         return (f"{self.key}=" if self.key else "") + f"{self.opening}${self.name}{_CLOSING[self.opening]}"
 
 
-def inferred(head: Sequence[str]) -> dict[str, Any] | None:
-    """Fields of a Mapping for lines that hold a time and a request; None where these are no such lines."""
+def inferred(head: Sequence[str]) -> dict[str, object] | None:
+    """Mapping fields for lines that contain a timestamp and a request; None for other lines."""
     tokens = _tokens(head)
     time = _first(tokens, lambda token: token.all(_is_date))
     request = _first(tokens, lambda token: token.opening == '"' and token.all(_REQUEST.fullmatch))
@@ -81,15 +81,15 @@ def inferred(head: Sequence[str]) -> dict[str, Any] | None:
 
 
 def _tokens(head: Sequence[str]) -> list[Token]:
-    """The places of the most common kind of line."""
-    cut = [[(found[1] or "", found[2]) for found in _TOKEN.finditer(line)] for line in head if line.strip()]
-    shapes = [tuple((key, text[0] if text[0] in '["' else "") for key, text in line) for line in cut]
+    """The fields of the most common line shape."""
+    fields = [[(found[1] or "", found[2]) for found in _TOKEN.finditer(line)] for line in head if line.strip()]
+    shapes = [tuple((key, text[0] if text[0] in '["' else "") for key, text in line) for line in fields]
     if not shapes:
         return []
-    usual = Counter(shapes).most_common(1)[0][0]
-    own = [line for line, shape in zip(cut, shapes, strict=True) if shape == usual]
-    return [Token(key, opening, [line[at][1][1:-1] if opening else line[at][1] for line in own],
-                  re.sub(r"\W", "_", key) or f"value_{at + 1}") for at, (key, opening) in enumerate(usual)]
+    common = Counter(shapes).most_common(1)[0][0]
+    matching = [line for line, shape in zip(fields, shapes, strict=True) if shape == common]
+    return [Token(key, opening, [line[at][1][1:-1] if opening else line[at][1] for line in matching],
+                  re.sub(r"\W", "_", key) or f"value_{at + 1}") for at, (key, opening) in enumerate(common)]
 
 
 def _first(tokens: list[Token], test: Callable[[Token], bool]) -> int | None:
@@ -102,37 +102,37 @@ def _name_time(token: Token) -> None:
 
 
 def _name_client(before: list[Token]) -> None:
-    """Address, identity and user, as every common format has them; a virtual host can come first."""
+    """Name the address, identity and user fields of the common formats. A virtual host may precede them."""
     for token, name in zip(reversed(before[-3:]), ("remote_user", "identity", "remote_addr"), strict=False):
         if len(before) in (3, 4) and not token.opening:
             token.name = name
 
 
 def _name_texts(rest: list[Token]) -> None:
-    """Referer, agent and forwarded-for, as every common format has them."""
+    """Name the referer, user agent and X-Forwarded-For fields of the common formats."""
     agent = _first(rest, lambda token: token.opening == '"' and not token.key and token.all(_AGENT.match))
     for at, name in ((0, "http_user_agent"), (-1, "http_referer"), (1, "http_x_forwarded_for")):
         if agent is not None and 0 <= agent + at < len(rest) and rest[agent + at].opening == '"' and not rest[agent + at].key:
             rest[agent + at].name = name
 
 
-def _durations(rest: list[Token]) -> dict[str, Any]:
-    """By key where there is one; else seconds written with their milliseconds, or with a unit; else whole numbers."""
+def _durations(rest: list[Token]) -> dict[str, object]:
+    """Find the durations: by key; else as fractional seconds or values with a unit; else as integers."""
     numbers = [token for token in rest if token.all(_NUMBER.fullmatch)]
-    whole = [token for token in numbers if _WHOLE.fullmatch(token.key)]
-    behind = [token for token in numbers if _BEHIND.fullmatch(token.key)]
-    if not whole and not behind:
+    total = [token for token in numbers if _TOTAL_TIME.fullmatch(token.key)]
+    upstream = [token for token in numbers if _UPSTREAM_TIME.fullmatch(token.key)]
+    if not total and not upstream:
         exact = [token for token in numbers if not token.key and token.all(_EXACT.fullmatch)]
-        complete = [token for token in exact if "-" not in token.values]  # the time of the whole request is always there
-        whole = sorted(complete, key=lambda token: -sum(token.numbers()))[:1]
-        behind = [token for token in exact if token not in whole][:1]
-    if not whole and not behind:
-        return _whole_numbers([token for token in numbers if not token.key and not token.opening])
-    found: dict[str, Any] = {}
-    for token, name, role in [*((token, "upstream_response_time", "upstream") for token in behind[:1]),
-                              *((token, "request_time", "duration") for token in whole[:1])]:
+        complete = [token for token in exact if "-" not in token.values]  # the total request time is never missing
+        total = sorted(complete, key=lambda token: -sum(token.numbers()))[:1]
+        upstream = [token for token in exact if token not in total][:1]
+    if not total and not upstream:
+        return _integer_durations([token for token in numbers if not token.key and not token.opening])
+    found: dict[str, object] = {}
+    for token, name, role in [*((token, "upstream_response_time", "upstream") for token in upstream[:1]),
+                              *((token, "request_time", "duration") for token in total[:1])]:
         token.name, found[role] = name, f"${name}"
-    first = (whole or behind)[0]
+    first = (total or upstream)[0]
     following = rest[rest.index(first) + 1:][:1]
     unit = next((unit for unit in UNIT_SECONDS if following and following[0].all(unit.__eq__)), unit_of(f"x_{first.key}"))
     if not unit and first.all(_SECONDS.fullmatch):
@@ -140,8 +140,8 @@ def _durations(rest: list[Token]) -> dict[str, Any]:
     return {"duration": found.get("upstream")} | found | ({"duration_factor": UNIT_SECONDS[unit]} if unit else {})
 
 
-def _whole_numbers(numbers: list[Token]) -> dict[str, Any]:
-    """Apache's %D (us) and %T (s), behind the number of bytes. Its %I and %O are bytes too: those sent are more than the body."""
+def _integer_durations(numbers: list[Token]) -> dict[str, object]:
+    """Find Apache's %D (µs) and %T (s) after the body size. More or other integers may be the byte counts %I and %O."""
     body, rest = numbers[:1], [token for token in numbers[1:] if not set(token.values) <= _PORTS]
     if not body or not 1 <= len(rest) <= 2:
         return {}

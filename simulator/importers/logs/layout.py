@@ -1,4 +1,4 @@
-"""Finds the rows and columns of a file by its first lines: the delimiter, the header below a title, the cutter that fits."""
+"""Detects the layout of a file from its first lines: delimiter, header row and line parser."""
 
 import csv
 import re
@@ -11,22 +11,22 @@ from simulator.importers.logs.known import KNOWN
 from simulator.importers.logs.mapping import Mapping
 from simulator.importers.logs.patterns import Manner, json_names, parsed
 from simulator.importers.logs.times import usual_unit
-from simulator.importers.logs.vocabulary import alike
+from simulator.importers.logs.vocabulary import normalized
 from simulator.scenarios.mistake import Mistake
 
 SEEN = 4000
-"""Characters of a line that guessing looks at: 30 of them stay below the csv module's limit for one value."""
+"""Characters per line that detection reads. Thirty such lines stay below the csv module's field size limit."""
 
 _STAMP = r"\d{4}-\d\d-\d\dT[\d:.]+(?:Z|[+-]\d\d:?\d\d)"
 DELIMITERS = (",", "\t", ";", "|", " ")
-BEFORE = (
+PREFIXES = (
     "",
     rf"{_STAMP} (?:std(?:out|err) [FP] )?",  # kubectl logs --timestamps, containerd
     r"[\w.-]+ +\| |\[[\w./ -]+\] ",  # docker compose, kubectl logs --prefix
     rf"(?:<\d+>)?(?:[A-Z][a-z][a-z] [ \d]\d [\d:]+|{_STAMP}) [^ \n]++ [^ \n]++ ",  # syslog
-    rf"<\d+>\d {_STAMP} (?:[^ \n]++ ){{4}}(?:-|\[[^\]\n]*+\]) ",  # syslog since RFC 5424
+    rf"<\d+>\d {_STAMP} (?:[^ \n]++ ){{4}}(?:-|\[[^\]\n]*+\]) ",  # RFC 5424 syslog
 )
-"""Expressions for what may stand before each line."""
+"""Regular expressions for prefixes that a log collector may add to each line."""
 
 _VALUE = re.compile(
     r"""[\["' ]*([-+]?(\d[\d.,]*|\.\d+)([eE][-+]?\d+)? ?(ns|us|µs|ms|s)?["'\] ]*$|\d{1,4}[-/.](\d\d?|[A-Z][a-z][a-z])[-/.]\d\d|\d{8}T\d)""")
@@ -35,12 +35,11 @@ _SEPARATOR = re.compile(r'"?sep=(.)"?,*$', re.I)
 
 
 def cutter(mapping: Mapping, head: list[str]) -> Cutter:
-    """What cuts a file that begins with the lines `head` into the columns that `mapping` speaks of."""
+    """The parser that splits a file starting with `head` into the columns that `mapping` refers to."""
     known = KNOWN.get(mapping.format)
     if mapping.pattern and json_names(mapping.pattern):
         return Objects(head)
-    if mapping.pattern or (known and known.patterns):
-        pattern = mapping.pattern or known.patterns[0]  # type: ignore[union-attr]
+    if pattern := mapping.pattern or (known.patterns[0] if known and known.patterns else ""):
         return fitted(pattern, tuple(line[:SEEN] for line in head), known.others if known else "")[0]
     if mapping.format == "combined":
         return Combined(head)
@@ -54,39 +53,39 @@ def cutter(mapping: Mapping, head: list[str]) -> Cutter:
 
 
 def delimiter_of(lines: list[str]) -> str:
-    """The delimiter that cuts most lines into equally many columns; the comma where none does."""
-    told = _SEPARATOR.match(lines[0])
-    if told:
-        return told[1] if told[1] in DELIMITERS else ","
+    """The delimiter that gives the most lines the same number of columns; a comma by default."""
+    declared = _SEPARATOR.match(lines[0])
+    if declared:
+        return declared[1] if declared[1] in DELIMITERS else ","
     lines = lines[:30]
     best, best_score = ",", 0.0
     one_column = usual_unit(lines[1:] or lines) is not None
     decimal = all(re.search(r"[\t;|]", line) and not re.search(r"(?<!\d),|,(?!\d)", line) for line in lines[1:] or lines)
     for delimiter in () if one_column else DELIMITERS:
         lengths = [len(cells) for cells, _line in _rows(lines, delimiter)]
-        usual = _usual(lengths)
-        score = lengths.count(usual) / len(lengths) if usual > 1 and not (decimal and delimiter == ",") else 0.0
+        width = _mode(lengths)
+        score = lengths.count(width) / len(lengths) if width > 1 and not (decimal and delimiter == ",") else 0.0
         if score > best_score + 0.05 and score >= (0.8 if delimiter == " " else 0.5):
             best, best_score = delimiter, score
     return best
 
 
 def has_header(head: list[str], delimiter: str) -> bool:
-    """Whether the first row that is as long as most names the columns."""
+    """Whether the first full-width row holds column names."""
     rows = [_trimmed(cells) for cells, _line in _rows(head, delimiter)]
-    width = _usual([len(cells) for cells in rows if cells] or [0])
+    width = _mode([len(cells) for cells in rows if cells] or [0])
     return not any(_VALUE.match(cell) for cell in next((cells for cells in rows if len(cells) >= width), []))
 
 
 def table(head: list[str], delimiter: str, header: bool) -> Table:
-    """Values between delimiters: the header can stand below a title, and a row of units below the header."""
+    """A parser for delimited values. A title may precede the header, and a row of units may follow it."""
     rows = [(cells, line) for cells, line in _rows(head, delimiter) if any(cell.strip() for cell in cells)]
     if not rows:
         return Table(delimiter, [])
     if not header:
-        return Table(delimiter, [f"column {n + 1}" for n in range(_usual([len(cells) for cells, _line in rows]))],
+        return Table(delimiter, [f"column {n + 1}" for n in range(_mode([len(cells) for cells, _line in rows]))],
                      1 if _SEPARATOR.match(head[0]) else 0)
-    width = _usual([len(_trimmed(cells)) for cells, _line in rows])
+    width = _mode([len(_trimmed(cells)) for cells, _line in rows])
     full = [at for at, (cells, _line) in enumerate(rows) if len(_trimmed(cells)) >= width]
     data = next((at for at in range(full[0] + 1, len(rows)) if any(map(_VALUE.match, rows[at][0]))), full[0] + 1)
     names = max((rows[at][0] for at in reversed(full) if at < data), key=lambda cells: sum(not _UNIT.fullmatch(cell) for cell in cells))
@@ -95,10 +94,10 @@ def table(head: list[str], delimiter: str, header: bool) -> Table:
 
 @lru_cache(maxsize=256)
 def fitted(text: str, head: tuple[str, ...], others: str = "") -> tuple[Lines, float]:
-    """The cutter of a pattern that fits most of the lines, as it is, or more loosely; and the share of those it fits."""
+    """The parser for a pattern, strict or loose, that matches the most lines, and the fraction that it matches."""
     pattern, best, most = parsed(text), None, -1.0
     lines = [line for line in head if line.strip() and not (others and re.match(others, line))]
-    for before in BEFORE:
+    for before in PREFIXES:
         for loose in (False, True):
             found = Lines(pattern, Manner(loose, before), N_("does not match this format"), others)
             share = len(first_rows(found, lines)) / max(len(lines), 1)
@@ -110,24 +109,25 @@ def fitted(text: str, head: tuple[str, ...], others: str = "") -> tuple[Lines, f
     return best, most
 
 
-def places_of(name: str, columns: list[str]) -> list[int]:
-    """The place of a column, however it is written, or of each in "date + time" and "end - start"; none where one lacks."""
-    same = [alike(column) for column in columns]
+def column_indices(name: str, columns: list[str]) -> list[int]:
+    """The index of a column, ignoring case and punctuation, or of each term in "date + time" or "end - start". Empty if any is missing."""
+    same = [normalized(column) for column in columns]
     parts = [name] if name in columns else name.split(" - ") if " - " in name else name.split(" + ")
-    places = [columns.index(part) if part in columns else same.index(alike(part)) if alike(part) in same else -1 for part in parts]
-    return [] if -1 in places or len(places) > 8 else places
+    indices = [columns.index(part) if part in columns else same.index(normalized(part)) if normalized(part) in same else -1
+               for part in parts]
+    return [] if -1 in indices or len(indices) > 8 else indices
 
 
 def first_rows(found: Cutter, head: list[str]) -> list[list[str]]:
-    """The cells of the lines `head` that are rows."""
+    """The cells of those lines in `head` that parse as rows."""
     if not head:
         return []
     rows: Iterator[Rows] = found.cut(["\n".join(head) + "\n"], range(len(found.columns)))
-    return [list(cells) for some in rows for cells in zip(*some.columns, strict=True)]
+    return [list(cells) for chunk in rows for cells in zip(*chunk.columns, strict=True)]
 
 
 def _rows(head: list[str], delimiter: str) -> Iterator[tuple[list[str], int]]:
-    """Cells of the first lines and the number of the line that each row ends on."""
+    """The cells of each row in `head`, with the number of the line on which the row ends."""
     reader = reading([line[:SEEN] for line in head], delimiter)
     while True:
         try:
@@ -141,12 +141,12 @@ def _rows(head: list[str], delimiter: str) -> Iterator[tuple[list[str], int]]:
 
 
 def _trimmed(cells: list[str]) -> list[str]:
-    """Without the empty cells at the end."""
+    """The row without trailing empty cells."""
     while cells and not cells[-1].strip():
         cells = cells[:-1]
     return cells
 
 
-def _usual(lengths: list[int]) -> int:
-    """The length that comes most often, of several the largest."""
+def _mode(lengths: list[int]) -> int:
+    """The most common length; the largest in a tie."""
     return max(set(lengths), key=lambda length: (lengths.count(length), length))

@@ -1,10 +1,9 @@
-"""Takes the JSON documents out of a text: one, one a line, or one after another, as collectors write them."""
+"""Splits text into JSON documents: a single one, JSON Lines, or concatenated documents as collectors write them."""
 
 import json
 import re
 from collections.abc import Iterator
 from itertools import chain
-from typing import Any
 
 from simulator.engine.words import N_
 from simulator.importers.traces.attributes import READ
@@ -12,30 +11,33 @@ from simulator.importers.traces.limits import bounded_json, check_documents
 from simulator.scenarios.mistake import Mistake, Phrase
 
 _BETWEEN = re.compile(r"(?:[\s,;]++|(?:```|//|#)[^\n]*+)*+")
-"""What may stand between documents: blanks, commas, and the fences and comments of whoever pasted them."""
+"""Separators between documents: white space, commas, and pasted code fences and comments."""
 
 _TYPED = ("vStr", "vBool", "vInt64", "vFloat64")
-"""How Jaeger's own messages call the value of an attribute."""
+"""The attribute value fields of Jaeger's protobuf JSON."""
 
 
-def documents(pieces: Iterator[str], remarks: list[Phrase]) -> Iterator[Any]:
-    """Each document, without what nobody reads. Where only the last one is cut off, `remarks` tell it."""
-    held: list[str] = []
-    size = enough = line = found = 0
+def documents(pieces: Iterator[str], remarks: list[Phrase]) -> Iterator[object]:
+    """Yield each document without its unused fields. A truncated last document is reported in `remarks`."""
+    buffer: list[str] = []
+    size = 0
+    retry_size = 0
+    line = 0
+    found = 0
     for piece in chain(bounded_json(pieces), [None]):
         if piece is not None:
-            held.append(piece)
+            buffer.append(piece)
             size += len(piece)
-            if size < enough:
-                continue  # a document that has not ended is read again when far more of it is there, not with each piece
-        text, at = "".join(held), 0
-        held.clear()
+            if size < retry_size:
+                continue  # reparse an incomplete document only when the buffer has grown a lot
+        text, at = "".join(buffer), 0
+        buffer.clear()
         while (at := _end(text, at)) < len(text):
             try:
                 value, at = _DECODER.raw_decode(text, at)
-            except json.JSONDecodeError as wrong:
+            except json.JSONDecodeError as error:
                 if piece is None:
-                    _refuse(wrong, line, found, remarks)
+                    _refuse(error, line, found, remarks)
                 break
             except (RecursionError, ValueError):
                 raise too_deep() from None
@@ -43,9 +45,9 @@ def documents(pieces: Iterator[str], remarks: list[Phrase]) -> Iterator[Any]:
             check_documents(found)
             yield value
         line += text.count("\n", 0, at)
-        held = [text[at:]]
-        size = len(held[0])
-        enough = 32 * size
+        buffer = [text[at:]]
+        size = len(buffer[0])
+        retry_size = 32 * size
 
 
 def too_deep() -> Mistake:
@@ -54,26 +56,26 @@ def too_deep() -> Mistake:
 
 
 def _end(text: str, at: int) -> int:
-    """Where the next document begins."""
+    """The position at which the next document starts."""
     between = _BETWEEN.match(text, at)
     return between.end() if between else at
 
 
-def _refuse(wrong: json.JSONDecodeError, line: int, found: int, remarks: list[Phrase]) -> None:
-    """Tell where the text is damaged; a last line that was still being written is only remarked upon."""
-    if not found and wrong.doc[_end(wrong.doc, 0)] not in "{[":
+def _refuse(error: json.JSONDecodeError, line: int, found: int, remarks: list[Phrase]) -> None:
+    """Raise an error that locates the damage. A partly written last line only adds a remark."""
+    if not found and error.doc[_end(error.doc, 0)] not in "{[":
         raise Mistake("file", N_("The file is not JSON. Upload traces exported from Jaeger, Zipkin or OpenTelemetry.")) from None
-    if not (wrong.pos >= len(wrong.doc.rstrip()) or wrong.msg.startswith("Unterminated string")):
-        near = wrong.doc[max(0, wrong.pos - 15):wrong.pos + 15].replace("\n", " ").strip()
+    if not (error.pos >= len(error.doc.rstrip()) or error.msg.startswith("Unterminated string")):
+        near = error.doc[max(0, error.pos - 15):error.pos + 15].replace("\n", " ").strip()
         sentence = N_("Invalid JSON at line {line:,}, near: {near}")
-        raise Mistake("file", Phrase(sentence, line=line + wrong.lineno, near=near)) from None
+        raise Mistake("file", Phrase(sentence, line=line + error.lineno, near=near)) from None
     if not found:
         raise Mistake("file", N_("Unexpected end of JSON: the file is truncated.")) from None
     remarks.append(Phrase(N_("The last line is truncated and was skipped.")))
 
 
-def _lean(found: dict[str, Any]) -> dict[str, Any] | None:
-    """`found` without what no reader asks for: attributes, logs and events are most of an export. Attributes become {name: value}."""
+def _pruned(found: dict[str, object]) -> dict[str, object] | None:
+    """Drop unused attributes, logs and events, which make up most of an export. Attributes become {name: value}."""
     if not found:
         return None
     if "key" in found and "value" not in found and (typed := next(filter(found.__contains__, _TYPED), None)):
@@ -81,21 +83,22 @@ def _lean(found: dict[str, Any]) -> dict[str, Any] | None:
     if "key" in found and "value" in found:
         return found if isinstance(found["key"], str) and found["key"] in READ else None
     for name in ("tags", "attributes"):
-        listed = found.get(name)
-        if isinstance(listed, list):
-            found[name] = {one["key"]: _bare(one["value"]) for one in listed if isinstance(one, dict) and "key" in one and "value" in one}
-        elif isinstance(listed, dict):
-            found[name] = {key: value for key, value in listed.items() if key in READ}
+        tags = found.get(name)
+        if isinstance(tags, list):
+            found[name] = {tag["key"]: _unwrapped(tag["value"])
+                           for tag in tags if isinstance(tag, dict) and "key" in tag and "value" in tag}
+        elif isinstance(tags, dict):
+            found[name] = {key: value for key, value in tags.items() if key in READ}
     if "startTime" in found or "startTimeUnixNano" in found:
         found.pop("logs", None)
         found.pop("events", None)
     return found
 
 
-def _bare(value: Any) -> Any:
-    """OpenTelemetry wraps a value in the name of its type."""
+def _unwrapped(value: object) -> object:
+    """Unwrap an OpenTelemetry value from its type name."""
     return next(iter(value.values()), None) if isinstance(value, dict) else value
 
 
-_DECODER = json.JSONDecoder(object_hook=_lean, parse_float=str, parse_constant=str)
-"""Fractions stay as they are written, so that no digit is lost."""
+_DECODER = json.JSONDecoder(object_hook=_pruned, parse_float=str, parse_constant=str)
+"""Fractions stay strings, so that no digit is lost."""

@@ -4,7 +4,7 @@ from collections.abc import Iterator, Mapping, Sequence
 
 from simulator.engine.words import N_
 from simulator.importers.diagram.bounds import check_calls
-from simulator.importers.traces.names import Place
+from simulator.importers.traces.names import EndpointKey
 from simulator.importers.traces.visits import Visit
 from simulator.scenarios.mistake import Mistake, Phrase
 
@@ -14,11 +14,11 @@ MAX_CONTAINERS, MAX_VALUES = 8_000_000, 16_000_000
 MAX_DOCUMENTS = 1_000_000
 MAX_SERVICES = 99
 MAX_SAMPLES = 20_000_000
-"""An endpoint keeps one time for each of its requests and each endpoint that it ever calls."""
+"""An endpoint stores one sample per request for each endpoint that it ever calls."""
 
 
 def bounded_json(pieces: Iterator[str]) -> Iterator[str]:
-    """The same text, refused before it is parsed if it has too much structure. Brackets and commas in strings count too."""
+    """Pass the text through, rejecting it before parsing if it has too much structure. Brackets and commas in strings count too."""
     containers = values = 0
     for piece in pieces:
         containers += piece.count("{") + piece.count("[")
@@ -29,25 +29,25 @@ def bounded_json(pieces: Iterator[str]) -> Iterator[str]:
 
 
 def check_documents(count: int) -> None:
-    """Mistake (413) if the file has too many top-level JSON values."""
+    """Raise Mistake (413) if the file has too many top-level JSON values."""
     _check(count, MAX_DOCUMENTS, N_("The file has more than {most:,} JSON documents. Export fewer traces."))
 
 
 def check_spans(count: int, most: int) -> None:
-    """Mistake (413) if `count` spans are more than `most`."""
+    """Raise Mistake (413) if `count` spans exceed `most`."""
     _check(count, most, N_("The file has more than {most:,} spans. Export a shorter time range or fewer traces."))
 
 
-def check_graph(visits: Mapping[Place, Sequence[Visit]]) -> None:
-    """Mistake (413) if the call graph of these visits, by endpoint, would be too large."""
+def check_graph(visits: Mapping[EndpointKey, Sequence[Visit]]) -> None:
+    """Raise Mistake (413) if the call graph of these visits, by endpoint, would be too large."""
     services = len({service for service, _name in visits})
     if services > MAX_SERVICES:
         sentence = N_("The traces contain {count:,} components, but a diagram is limited to {most:,}. Export fewer services.")
         raise Mistake("file", Phrase(sentence, count=services, most=MAX_SERVICES), status=413)
     calls = samples = 0
     for requests in visits.values():
-        called = len({call.place for visit in requests for call in visit.calls})
-        calls += called + len({place for visit in requests for place in visit.later})
+        called = len({call.key for visit in requests for call in visit.calls})
+        calls += called + len({key for visit in requests for key in visit.async_calls})
         samples += called * len(requests)
     check_calls(calls)
     _check(samples, MAX_SAMPLES, N_("The call graph is too large: requests multiplied by distinct calls per endpoint exceed {most:,}. "

@@ -1,22 +1,25 @@
-"""Puts the spans of each trace into their tree: who caused whom, on one clock."""
+"""Assembles the spans of each trace into a tree and corrects clock skew."""
 
 from collections.abc import Iterable, Iterator
 
 from simulator.importers.traces.span import Span
 
 _MS = 1_000_000
-_BY_CHANCE = 20
-"""A child that outlives its parent by less than this part of itself was waited for: clocks are coarse, and answers are written late."""
+_OVERRUN_DIVISOR = 20
+"""A child that outlives its parent by less than 1/20 of its duration is still synchronous: clocks are coarse and spans close late."""
 
 
 class Node:
-    """A span with its place in the tree. Its times are on the clock of the root.
+    """A span in its tree, with times on the root's clock.
 
-    remote: begins the work of a service for a caller. detached: nobody waits for it. followers: roots that only link to this span.
-    linked: is such a root. reaches: another service was called here or further down in the same service, and waited for.
+    remote: the span starts a service's work for a caller.
+    detached: the span is asynchronous.
+    followers: roots that only link to this span.
+    linked: the span is such a root.
+    calls_remote: the span or a descendant in the same service calls another service synchronously.
     """
 
-    __slots__ = ("children", "detached", "end_ns", "followers", "linked", "parent", "reaches", "remote", "span", "start_ns")
+    __slots__ = ("calls_remote", "children", "detached", "end_ns", "followers", "linked", "parent", "remote", "span", "start_ns")
 
     def __init__(self, span: Span):
         self.span = span
@@ -24,15 +27,18 @@ class Node:
         self.parent: Node | None = None
         self.children: list[Node] = []
         self.followers: list[Node] = []
-        self.remote = self.detached = self.linked = self.reaches = False
+        self.remote = False
+        self.detached = False
+        self.linked = False
+        self.calls_remote = False
 
 
 Roles = dict[tuple[str | None, str | None], Node]
-"""Of the spans that share an id, the first for each (service, kind); None stands for any."""
+"""Among the spans that share an ID, the first for each (service, kind). None is a wildcard."""
 
 
 def trees(spans: Iterable[Span]) -> list[Node]:
-    """The roots, in order of time. A span whose parent is not among the spans is one."""
+    """The root nodes in time order. A span whose parent is missing becomes a root."""
     nodes = [Node(span) for span in spans]
     known: dict[tuple[str, str], list[Node]] = {}
     for node in nodes:
@@ -44,17 +50,17 @@ def trees(spans: Iterable[Span]) -> list[Node]:
             node.parent.children.append(node)
     nodes.sort(key=_order)
     roots = [node for node in nodes if node.parent is None]
-    _open_circles(nodes, roots)
+    _break_cycles(nodes, roots)
     roots.sort(key=_order)
     for root in roots:
-        _settle(root)
+        _align(root)
     for root in roots:
         _follow(root, known)
     return roots
 
 
-def below(root: Node) -> Iterator[Node]:
-    """`root` and all below it, each before its children."""
+def subtree(root: Node) -> Iterator[Node]:
+    """`root` and its descendants in pre-order."""
     nodes = [root]
     while nodes:
         node = nodes.pop()
@@ -67,11 +73,11 @@ def _order(node: Node) -> tuple[int, int, str, str, str]:
 
 
 def _by_role(sides: list[Node]) -> Roles:
-    return {(service, kind): one for one in reversed(sides) for service in (one.span.service, None) for kind in (one.span.kind, None)}
+    return {(service, kind): side for side in reversed(sides) for service in (side.span.service, None) for kind in (side.span.kind, None)}
 
 
 def _parent(node: Node, known: dict[tuple[str, str], list[Node]], shared: dict[tuple[str, str], Roles]) -> Node | None:
-    """The client with the same id, if both sides of a call share one; else the side of the parent's id that is of the same service."""
+    """The client span with the same ID, if both sides of a call share one; otherwise the parent span, preferably in the same service."""
     span = node.span
     if span.kind == "server" and (client := shared.get((span.trace, span.id), {}).get((None, "client"))):
         return client
@@ -82,9 +88,9 @@ def _parent(node: Node, known: dict[tuple[str, str], list[Node]], shared: dict[t
     return roles.get((span.service, "server")) or roles.get((span.service, None)) or roles.get((None, "server")) or known[key][0]
 
 
-def _open_circles(nodes: list[Node], roots: list[Node]) -> None:
-    """Make a root of the first span of each circle of parents, which only a damaged file can hold."""
-    reached = {node for root in roots for node in below(root)}
+def _break_cycles(nodes: list[Node], roots: list[Node]) -> None:
+    """Break parent cycles, which only a corrupt file has, by making the first span of each a root."""
+    reached = {node for root in roots for node in subtree(root)}
     unreached = [node for node in nodes if node not in reached]
     for node in unreached:
         if node not in reached:
@@ -92,28 +98,28 @@ def _open_circles(nodes: list[Node], roots: list[Node]) -> None:
             roots.append(node)
             pending = [node]
             while pending:
-                one = pending.pop()
-                reached.add(one)
-                one.children = [child for child in one.children if child.parent is one]
-                pending += one.children
+                current = pending.pop()
+                reached.add(current)
+                current.children = [child for child in current.children if child.parent is current]
+                pending += current.children
 
 
-def _settle(root: Node) -> None:
-    """Set the clocks right, from the root down, and what each span is to its parent."""
-    for node in below(root):
+def _align(root: Node) -> None:
+    """Correct clock skew from the root down, and classify each span's relation to its parent."""
+    for node in subtree(root):
         if parent := node.parent:
             called = parent.span.kind == "client" and node.span.kind == "server"
             node.remote = called or node.span.service != parent.span.service
-            move = _ahead_ns(node, parent) if called else 0 if node.remote else parent.start_ns - parent.span.start_ns
+            move = _skew_ns(node, parent) if called else 0 if node.remote else parent.start_ns - parent.span.start_ns
             node.start_ns, node.end_ns = node.span.start_ns + move, node.span.end_ns + move
             node.detached = _detached(node, parent, called)
-    for node in reversed(list(below(root))):
+    for node in reversed(list(subtree(root))):
         node.children.sort(key=_order)
-        node.reaches = any(not child.detached and (child.remote or child.reaches) for child in node.children)
+        node.calls_remote = any(not child.detached and (child.remote or child.calls_remote) for child in node.children)
 
 
-def _ahead_ns(server: Node, client: Node) -> int:
-    """How far to move a server that seems to have begun before it was called: into the middle of the call, as Zipkin does."""
+def _skew_ns(server: Node, client: Node) -> int:
+    """The shift for a server span that appears to start before its client: it is centred in the call, as in Zipkin."""
     early = client.start_ns - server.span.start_ns
     if early <= 0:
         return 0
@@ -122,24 +128,24 @@ def _ahead_ns(server: Node, client: Node) -> int:
 
 
 def _detached(node: Node, parent: Node, called: bool) -> bool:
-    """Whether `parent` had its answer without `node`."""
+    """Whether `parent` completed without waiting for `node`."""
     span = node.span
     if span.kind == "consumer" or (span.trace, span.parent) in span.links or (parent.span.kind == "producer" and node.remote):
         return True
-    lasted, late = node.end_ns - node.start_ns, node.end_ns - parent.end_ns
-    fits = lasted <= parent.end_ns - parent.start_ns  # then it may only seem to be late, by the clock of another machine
+    duration, late = node.end_ns - node.start_ns, node.end_ns - parent.end_ns
+    fits = duration <= parent.end_ns - parent.start_ns  # if so, clock skew may explain a late end
     if called:
-        return node.start_ns > parent.end_ns and not fits  # a server may go on after its client has given up
+        return node.start_ns > parent.end_ns and not fits  # a server may continue after its client has timed out
     if node.remote and fits:
-        return 2 * late > lasted
+        return 2 * late > duration
     coarse = all(start and start % _MS == 0 for start in (span.start_ns, parent.span.start_ns))
-    return late > lasted // _BY_CHANCE + (_MS if coarse else 0)
+    return late > duration // _OVERRUN_DIVISOR + (_MS if coarse else 0)
 
 
 def _follow(root: Node, known: dict[tuple[str, str], list[Node]]) -> None:
-    """Tell spans that were linked to by a root that it followed them."""
+    """Register `root` as a follower of the spans that it links to."""
     for trace, id_ in root.span.links:
-        for one in known.get((trace, id_), [])[:1]:
-            if one is not root:
-                one.followers.append(root)
+        for target in known.get((trace, id_), [])[:1]:
+            if target is not root:
+                target.followers.append(root)
                 root.linked = True

@@ -1,14 +1,12 @@
-"""Holds what clients saw of a log against five promises of delivery. What breaks one is called as in Jepsen's tests of Kafka.
+"""Checks a log's history against five delivery guarantees. Anomalies are named as in Jepsen's Kafka tests.
 
-| promise | is broken by |
-|---|---|
-| one_log | inconsistent-offsets: two records at one offset; aborted-read: a refused record was read; those of origins.py |
-| at_least_once | lost-write: a committed record was overwritten, shares its offset with another, or was passed over by all readers |
-| at_most_once | duplicate: one record at two offsets; read-twice: one group read it twice |
-| exactly_once | whatever breaks the last two |
-| in_order | nonmonotonic-poll, poll-skip: a reader went back, or left one out; nonmonotonic-send: a later record stands first |
+one_log: inconsistent-offsets (two records at one offset), aborted-read (a rejected record was read), and those of origins.py.
+at_least_once: lost-write (a committed record was overwritten, shares its offset with another, or was skipped by all consumers).
+at_most_once: duplicate (one record at two offsets), read-twice (by one consumer group).
+exactly_once: any violation of the previous two.
+in_order: nonmonotonic-poll, poll-skip (a consumer moved backwards or skipped a record), nonmonotonic-send (records were reordered).
 
-A record behind the last one that anybody read is unseen, not lost: it may still be read. So is one before the place at which reading began.
+A record after the last one read is unseen, not lost, because it may still be read. So is one before the offset at which reading began.
 """
 
 from bisect import bisect_right
@@ -22,14 +20,14 @@ from simulator.judges.consistency.history import History, Operation
 from simulator.judges.consistency.verdict import NO, UNKNOWN, YES, Verdict
 from simulator.judges.delivery.delivery import Unread, unread
 from simulator.judges.delivery.origins import premature, read_cycle
-from simulator.judges.delivery.partition import Partition, Reading, Sending, partitions
+from simulator.judges.delivery.partition import Partition, Read, Send, partitions
 
 TITLES = {
     "exactly_once": N_("Exactly once"), "at_least_once": N_("At least once"), "at_most_once": N_("At most once"),
     "in_order": N_("In order"), "one_log": N_("Consistent log"),
 }
 PROMISES = tuple(TITLES)
-KEPT = {
+SATISFIED = {
     "exactly_once": N_("No acknowledged record was lost, and no record was read twice."),
     "at_least_once": N_("No acknowledged record was skipped."),
     "at_most_once": N_("No record was read twice."),
@@ -40,7 +38,7 @@ UNSEEN = {
     "exactly_once": N_("No record was skipped or read twice. Unseen records (committed, but never read): {unseen:,}."),
     "at_least_once": N_("No record was skipped. Unseen records (committed, but never read): {unseen:,}."),
 }
-BROKEN = {
+VIOLATIONS = {
     "lost-write": N_("{partition}: record {record} was acknowledged at offset {offset} and never read, but {client} read offset {last}."),
     "duplicate": N_("{partition}: record {record} appears at offset {first} and again at {second}."),
     "read-twice": N_("{partition}: record {record} was read by {first} and again by {second}."),
@@ -63,10 +61,12 @@ COLLIDED = N_("{partition}: records {record} and {other} were both acknowledged 
 UNREAD = N_("Undecided: no completed poll returned a record.")
 
 
-class Breach(NamedTuple):
-    """One thing that breaks a promise. name: of BROKEN. conflict: the operations that show it, the one at fault first.
+class Violation(NamedTuple):
+    """A violation of a guarantee.
 
-    template: its sentence, where that is not the one in BROKEN.
+    name: a key of VIOLATIONS.
+    conflict: the operations that prove it, the faulty one first.
+    template: its description, if that differs from the one in VIOLATIONS.
     """
 
     name: str
@@ -75,29 +75,30 @@ class Breach(NamedTuple):
     template: str = ""
 
 
-def judge(history: History, promises: Sequence[str] = PROMISES) -> list[Verdict]:
-    """A Verdict of each of `promises`; each has the number of unseen records in `more`."""
+def judge(history: History, guarantees: Sequence[str] = PROMISES) -> list[Verdict]:
+    """A Verdict for each of `guarantees`, with the number of unseen records in `more`."""
     found = partitions(history)
     missing = unread(found)
-    breaches = {promise: [(partition.name, breach) for partition in found for breach in search(partition)]
-                for promise, search in SEARCHES.items()}
-    breaches["one_log"] += _circular(found)
-    breaches["at_least_once"] = [(record.partition, _lost(record, record.passed)) for record in missing if record.passed is not None]
-    breaches["at_least_once"] += _collided(missing)
-    breaches["exactly_once"] = breaches["at_least_once"] + breaches["at_most_once"]
-    read, unseen = any(partition.readings for partition in found), sum(record.passed is None for record in missing)
-    return [_verdict(promise, breaches[promise], len(history.operations), read, unseen) for promise in PROMISES if promise in promises]
+    violations = {guarantee: [(partition.name, violation) for partition in found for violation in search(partition)]
+                  for guarantee, search in SEARCHES.items()}
+    violations["one_log"] += _circular(found)
+    violations["at_least_once"] = [(record.partition, _lost(record, record.passed)) for record in missing if record.passed is not None]
+    violations["at_least_once"] += _collided(missing)
+    violations["exactly_once"] = violations["at_least_once"] + violations["at_most_once"]
+    read, unseen = any(partition.reads for partition in found), sum(record.passed is None for record in missing)
+    return [_verdict(guarantee, violations[guarantee], len(history.operations), read, unseen)
+            for guarantee in PROMISES if guarantee in guarantees]
 
 
 def as_queue(history: History) -> Verdict:
-    """Whether the log was a queue to its clients: all promises were kept, so each record was read once and in order."""
+    """Check whether the log behaved as a queue: all guarantees hold, so each record was read once and in order."""
     found = judge(history)
-    return replace(next((one for one in found if one.verdict == NO), found[0]), model="linearizable")
+    return replace(next((verdict for verdict in found if verdict.verdict == NO), found[0]), model="linearizable")
 
 
 def lost(history: History) -> dict[int, list[int]]:
-    """Committed records that all readers passed over, by the ids of their sends; each with the operations that show it."""
-    return {record.sending.operation.id: [one.id for one in _lost(record, record.passed).conflict]
+    """The committed records that all consumers skipped: {ID of the send: IDs of the operations that prove the loss}."""
+    return {record.sending.operation.id: [operation.id for operation in _lost(record, record.passed).conflict]
             for record in unread(partitions(history)) if record.passed is not None}
 
 
@@ -105,163 +106,164 @@ def affected_sends(history: History) -> dict[str, list[int]]:
     """The ids of the operations that sent a record which is "lost", "duplicated" (at two offsets) or "unseen"."""
     found = partitions(history)
     missing = unread(found)
-    sendings = {
+    sends = {
         "lost": [record.sending for record in missing if record.passed is not None],
-        "duplicated": [sending for partition in found for breach in _repeated(partition) if breach.name == "duplicate"
-                       for sending in partition.senders.get(str(breach.values["record"]), ())],
+        "duplicated": [sending for partition in found for violation in _repeated(partition) if violation.name == "duplicate"
+                       for sending in partition.senders.get(str(violation.values["record"]), ())],
         "unseen": [record.sending for record in missing if record.passed is None]}
-    return {kind: sorted({sending.operation.id: True for sending in some}) for kind, some in sendings.items()}
+    return {kind: sorted({sending.operation.id: True for sending in group}) for kind, group in sends.items()}
 
 
-def _verdict(promise: str, breaches: list[tuple[str, Breach]], steps: int, read: bool, unseen: int) -> Verdict:
-    if not breaches and not read:
-        return Verdict(promise, UNKNOWN, UNREAD, more={"unseen": unseen})
-    if not breaches and unseen and promise in UNSEEN:
-        return Verdict(promise, YES, UNSEEN[promise], {"unseen": unseen}, steps=steps, more={"unseen": unseen})
-    if not breaches:
-        return Verdict(promise, YES, KEPT[promise], steps=steps, more={"unseen": unseen})
-    partition, first = breaches[0]
-    conflict = tuple(sorted(dict.fromkeys(one.id for one in first.conflict)))
-    same = sum(one.name == first.name for _partition, one in breaches)
-    return Verdict(promise, NO, first.template or BROKEN[first.name], {"partition": partition, **first.values}, key=partition,
+def _verdict(guarantee: str, violations: list[tuple[str, Violation]], steps: int, read: bool, unseen: int) -> Verdict:
+    if not violations and not read:
+        return Verdict(guarantee, UNKNOWN, UNREAD, more={"unseen": unseen})
+    if not violations and unseen and guarantee in UNSEEN:
+        return Verdict(guarantee, YES, UNSEEN[guarantee], {"unseen": unseen}, steps=steps, more={"unseen": unseen})
+    if not violations:
+        return Verdict(guarantee, YES, SATISFIED[guarantee], steps=steps, more={"unseen": unseen})
+    partition, first = violations[0]
+    conflict = tuple(sorted(dict.fromkeys(operation.id for operation in first.conflict)))
+    same = sum(violation.name == first.name for _partition, violation in violations)
+    return Verdict(guarantee, NO, first.template or VIOLATIONS[first.name], {"partition": partition, **first.values}, key=partition,
                    conflict=conflict, steps=steps, more={"anomaly": first.name, "count": same, "unseen": unseen})
 
 
-def _lost(record: Unread, passed: Reading) -> Breach:
-    """A committed record that nobody read, although somebody read its offset or a later one."""
+def _lost(record: Unread, passed: Read) -> Violation:
+    """The violation for a committed record that was never read although its offset or a later one was."""
     sending, sibling = record.sending, record.sibling
     values = {"record": sending.record, "client": passed.operation.client, "last": passed.offset}
     if sibling is not None:
-        return Breach("lost-write", (sending.operation, sibling.operation, passed.operation), values | {"other": sibling.record}, TORN)
+        return Violation("lost-write", (sending.operation, sibling.operation, passed.operation), values | {"other": sibling.record}, TORN)
     if sending.offset is None:
-        return Breach("lost-write", (sending.operation, passed.operation), values | {"other": passed.record}, OVERTAKEN)
+        return Violation("lost-write", (sending.operation, passed.operation), values | {"other": passed.record}, OVERTAKEN)
     values["offset"] = sending.offset
     if passed.offset == sending.offset:
-        return Breach("lost-write", (sending.operation, passed.operation), values | {"other": passed.record}, OVERWRITTEN)
-    return Breach("lost-write", (sending.operation, passed.operation), values)
+        return Violation("lost-write", (sending.operation, passed.operation), values | {"other": passed.record}, OVERWRITTEN)
+    return Violation("lost-write", (sending.operation, passed.operation), values)
 
 
-def _collided(missing: Sequence[Unread]) -> Iterator[tuple[str, Breach]]:
+def _collided(missing: Sequence[Unread]) -> Iterator[tuple[str, Violation]]:
     """Unseen records that were acknowledged at the offset of another: the log holds at most one of them there."""
-    first: dict[tuple[str, int], Sending] = {}
+    first: dict[tuple[str, int], Send] = {}
     for record in missing:
         sending = record.sending
         if record.passed is None and sending.offset is not None:
             earlier = first.setdefault((record.partition, sending.offset), sending)
             if earlier is not sending:
                 values = {"record": earlier.record, "other": sending.record, "offset": sending.offset}
-                yield record.partition, Breach("lost-write", (earlier.operation, sending.operation), values, COLLIDED)
+                yield record.partition, Violation("lost-write", (earlier.operation, sending.operation), values, COLLIDED)
 
 
-def _circular(found: Sequence[Partition]) -> list[tuple[str, Breach]]:
+def _circular(found: Sequence[Partition]) -> list[tuple[str, Violation]]:
     cycle = read_cycle(found)
     if not cycle:
         return []
     partition, first = cycle[0]
     values = {"client": first.operation.client, "record": first.record, "count": len(cycle)}
-    return [(partition, Breach("G1c", [reading.operation for _partition, reading in cycle], values))]
+    return [(partition, Violation("G1c", [reading.operation for _partition, reading in cycle], values))]
 
 
-def _repeated(partition: Partition) -> Iterator[Breach]:
-    """A record that stands at two offsets, or that one group read twice."""
-    places: dict[str, tuple[int, Operation]] = {}
+def _repeated(partition: Partition) -> Iterator[Violation]:
+    """Find records that appear at two offsets or that one group read twice."""
+    offsets: dict[str, tuple[int, Operation]] = {}
     for offset, records in partition.records.items():
         for record, operation in records.items():
-            first, shown = places.setdefault(record, (offset, operation))
+            first, shown = offsets.setdefault(record, (offset, operation))
             if first != offset:
-                yield Breach("duplicate", (shown, operation), {"record": record, "first": first, "second": offset})
-    before: dict[tuple[str, int, str], Reading] = {}
-    for one in partition.readings:
-        earlier = before.setdefault((one.group, one.offset, one.record), one)
-        if earlier is not one:
-            values = {"record": one.record, "first": earlier.operation.client, "second": one.operation.client}
-            yield Breach("read-twice", (earlier.operation, one.operation), values)
+                yield Violation("duplicate", (shown, operation), {"record": record, "first": first, "second": offset})
+    before: dict[tuple[str, int, str], Read] = {}
+    for reading in partition.reads:
+        earlier = before.setdefault((reading.group, reading.offset, reading.record), reading)
+        if earlier is not reading:
+            values = {"record": reading.record, "first": earlier.operation.client, "second": reading.operation.client}
+            yield Violation("read-twice", (earlier.operation, reading.operation), values)
 
 
-def _disagreed(partition: Partition) -> Iterator[Breach]:
-    """Two records at one offset, or a read of one that was refused or not sent yet."""
+def _inconsistent(partition: Partition) -> Iterator[Violation]:
+    """Find two records at one offset, and reads of records that were rejected or not yet sent."""
     for offset, records in partition.records.items():
         if len(records) > 1:
-            (one, shown), (other, as_well) = list(records.items())[:2]
-            values = {"offset": offset, "first": shown.client, "one": one, "second": as_well.client, "other": other}
-            yield Breach("inconsistent-offsets", (shown, as_well), values)
-    refused = _refused(partition)
-    for read in partition.readings:
-        if read.record in refused:
+            (record, shown), (other, other_shown) = list(records.items())[:2]
+            values = {"offset": offset, "first": shown.client, "one": record, "second": other_shown.client, "other": other}
+            yield Violation("inconsistent-offsets", (shown, other_shown), values)
+    rejected = _rejected(partition)
+    for read in partition.reads:
+        if read.record in rejected:
             values = {"record": read.record, "client": read.operation.client, "offset": read.offset}
-            yield Breach("aborted-read", (refused[read.record], read.operation), values)
+            yield Violation("aborted-read", (rejected[read.record], read.operation), values)
     for name, read, sender in premature(partition):
         values = {"record": read.record, "client": read.operation.client, "offset": read.offset}
-        yield Breach(name, (read.operation, sender or read.operation), values)
+        yield Violation(name, (read.operation, sender or read.operation), values)
 
 
-def _refused(partition: Partition) -> dict[str, Operation]:
-    """Records of which every sending was refused."""
-    taken = {one.record: True for one in partition.sendings if one.operation.outcome != "fail"}
-    return {one.record: one.operation for one in partition.sendings if one.record not in taken}
+def _rejected(partition: Partition) -> dict[str, Operation]:
+    """The records whose every send failed."""
+    taken = {sending.record: True for sending in partition.sends if sending.operation.outcome != "fail"}
+    return {sending.record: sending.operation for sending in partition.sends if sending.record not in taken}
 
 
-def _disordered(partition: Partition) -> Iterator[Breach]:
-    """A reader that went back or left something out, or records that stand in another order than they were sent in."""
+def _disordered(partition: Partition) -> Iterator[Violation]:
+    """Find consumers that moved backwards or skipped a record, and records that are not in send order."""
     yield from _read_in_disorder(partition)
     yield from _sent_in_disorder(partition)
 
 
-def _read_in_disorder(partition: Partition) -> Iterator[Breach]:
-    refused = _refused(partition)
-    there = [(offset, next(iter(records.values()))) for offset, records in partition.records.items()
-             if any(record not in refused for record in records)]
-    offsets = [offset for offset, _operation in there]
-    for stretch in partition.stretches:
-        for before, after in pairwise(stretch):
+def _read_in_disorder(partition: Partition) -> Iterator[Violation]:
+    rejected = _rejected(partition)
+    present = [(offset, next(iter(records.values()))) for offset, records in partition.records.items()
+               if any(record not in rejected for record in records)]
+    offsets = [offset for offset, _operation in present]
+    for session in partition.sessions:
+        for before, after in pairwise(session):
             values = {"client": after.operation.client, "first": before.offset, "second": after.offset}
             if after.offset <= before.offset:
-                yield Breach("nonmonotonic-poll", (before.operation, after.operation), values)
+                yield Violation("nonmonotonic-poll", (before.operation, after.operation), values)
                 continue
-            place = bisect_right(offsets, before.offset)
-            if place < len(there) and there[place][0] < after.offset:
-                between, shown = there[place]
-                yield Breach("poll-skip", (before.operation, shown, after.operation), values | {"between": between})
+            index = bisect_right(offsets, before.offset)
+            if index < len(present) and present[index][0] < after.offset:
+                between, shown = present[index]
+                yield Violation("poll-skip", (before.operation, shown, after.operation), values | {"between": between})
 
 
-def _sent_in_disorder(partition: Partition) -> Iterator[Breach]:
-    """Of one client, in the order of its sends; of several, where one had been acknowledged before the other began.
+def _sent_in_disorder(partition: Partition) -> Iterator[Violation]:
+    """Check send order: for one producer, program order; across producers, real-time order.
 
     An indeterminate send may take effect at any later time, so only later records of its own transaction must come after it.
     """
-    of_operation: dict[int, Sending] = {}
-    latest: Sending | None = None
-    of_client: dict[str, Sending] = {}
-    for one in sorted(_placed(partition), key=lambda one: (one.offset or 0, one.operation.begins, one.step)):
-        mine, ends = of_client.get(one.operation.client), one.operation.ends
-        sibling = of_operation.setdefault(one.operation.id, one)
-        if sibling.step > one.step:
-            yield _overtaken(one, sibling)
-        elif mine is not None and ends is not None and mine.operation.begins > one.operation.begins:
-            yield _overtaken(one, mine)
+    of_operation: dict[int, Send] = {}
+    latest: Send | None = None
+    of_client: dict[str, Send] = {}
+    for send in sorted(_placed(partition), key=lambda placed: (placed.offset or 0, placed.operation.begins, placed.step)):
+        previous, ends = of_client.get(send.operation.client), send.operation.ends
+        sibling = of_operation.setdefault(send.operation.id, send)
+        if sibling.step > send.step:
+            yield _overtaken(send, sibling)
+        elif previous is not None and ends is not None and previous.operation.begins > send.operation.begins:
+            yield _overtaken(send, previous)
         elif latest is not None and ends is not None and ends < latest.operation.begins:
-            yield _overtaken(one, latest)
-        if one.step > sibling.step:
-            of_operation[one.operation.id] = one
-        if mine is None or one.operation.begins > mine.operation.begins:
-            of_client[one.operation.client] = one
-        if latest is None or one.operation.begins > latest.operation.begins:
-            latest = one
+            yield _overtaken(send, latest)
+        if send.step > sibling.step:
+            of_operation[send.operation.id] = send
+        if previous is None or send.operation.begins > previous.operation.begins:
+            of_client[send.operation.client] = send
+        if latest is None or send.operation.begins > latest.operation.begins:
+            latest = send
 
 
-def _overtaken(one: Sending, other: Sending) -> Breach:
-    values = {"one": one.record, "other": other.record, "first": other.offset, "second": one.offset}
-    return Breach("nonmonotonic-send", (one.operation, other.operation), values)
+def _overtaken(sending: Send, other: Send) -> Violation:
+    values = {"one": sending.record, "other": other.record, "first": other.offset, "second": sending.offset}
+    return Violation("nonmonotonic-send", (sending.operation, other.operation), values)
 
 
-def _placed(partition: Partition) -> list[Sending]:
-    """What was sent, once a record, where it was read first; where nobody read it, as its sender was told."""
-    places = {one.record: one.offset for one in reversed(partition.sendings) if one.offset is not None and one.operation.outcome == "ok"}
-    places |= {one.record: one.offset for one in reversed(partition.readings)}
-    first = {one.record: one for one in reversed(partition.sendings) if one.operation.outcome != "fail"}
-    return [one._replace(offset=places[record]) for record, one in first.items() if record in places]
+def _placed(partition: Partition) -> list[Send]:
+    """One send per record, with the offset at which it was first read or, if it never was, the acknowledged offset."""
+    offsets = {sending.record: sending.offset
+               for sending in reversed(partition.sends) if sending.offset is not None and sending.operation.outcome == "ok"}
+    offsets |= {reading.record: reading.offset for reading in reversed(partition.reads)}
+    first = {sending.record: sending for sending in reversed(partition.sends) if sending.operation.outcome != "fail"}
+    return [send._replace(offset=offsets[record]) for record, send in first.items() if record in offsets]
 
 
-SEARCHES: dict[str, Callable[[Partition], Iterator[Breach]]] = {
-    "at_most_once": _repeated, "in_order": _disordered, "one_log": _disagreed,
+SEARCHES: dict[str, Callable[[Partition], Iterator[Violation]]] = {
+    "at_most_once": _repeated, "in_order": _disordered, "one_log": _inconsistent,
 }

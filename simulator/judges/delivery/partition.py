@@ -6,11 +6,11 @@ from itertools import chain
 from typing import NamedTuple
 
 from simulator.judges.consistency.history import History, Operation
-from simulator.judges.delivery.deeds import MOVES, is_offset, polled, polls, sent
+from simulator.judges.delivery.micro_ops import MOVES, is_offset, polled, polls, sent
 
 
-class Sending(NamedTuple):
-    """A record that somebody sent; offset None where nobody was told. step: its place among the sends of its operation."""
+class Send(NamedTuple):
+    """A send of a record. `offset` is None if the producer did not learn it. `step` is its index among the operation's sends."""
 
     operation: Operation
     record: str
@@ -18,8 +18,8 @@ class Sending(NamedTuple):
     step: int = 0
 
 
-class Reading(NamedTuple):
-    """A record that somebody read. group: those who read together, each record once."""
+class Read(NamedTuple):
+    """A read of a record. `group` is the consumer group, which should read each record once."""
 
     operation: Operation
     group: str
@@ -28,83 +28,87 @@ class Reading(NamedTuple):
 
 
 class Partition:
-    """sendings and readings in the order in which their operations began; stretches: the readings of each client, from move to move.
+    """The sends and reads of one partition.
 
-    began: the offset at which the first reader was told to begin; None where nobody was told. What stands before it was never to be read.
-    senders: the sendings of each record. perhaps_read: records returned to an indeterminate operation, which may have consumed them.
+    sends, reads: in invocation order.
+    sessions: each client's reads, split wherever its position may have changed.
+    start_offset: the offset of the first seek before any read, or None. Earlier records were never meant to be read.
+    senders: the sends of each record.
+    perhaps_read: records returned to an indeterminate operation, which may have consumed them.
     """
 
     def __init__(self, name: str):
         self.name = name
-        self.sendings: list[Sending] = []
-        self.senders: dict[str, list[Sending]] = {}
+        self.sends: list[Send] = []
+        self.senders: dict[str, list[Send]] = {}
         self.perhaps_read: dict[str, bool] = {}
-        self.readings: list[Reading] = []
-        self.stretches: list[list[Reading]] = []
-        self.began: int | None = None
-        self._reading: dict[str, list[Reading]] = {}
+        self.reads: list[Read] = []
+        self.sessions: list[list[Read]] = []
+        self.start_offset: int | None = None
+        self._sessions: dict[str, list[Read]] = {}
 
-    def send(self, sending: Sending) -> None:
-        """A client sent this record."""
-        self.sendings.append(sending)
-        self.senders.setdefault(sending.record, []).append(sending)
+    def add_send(self, send: Send) -> None:
+        """Record a send."""
+        self.sends.append(send)
+        self.senders.setdefault(send.record, []).append(send)
 
-    def read(self, one: Operation, records: Iterable[tuple[int, str]], group: str) -> None:
-        """A client got these records."""
-        if one.client not in self._reading:
-            self._reading[one.client] = []
-            self.stretches.append(self._reading[one.client])
-        found = [Reading(one, group, record, offset) for offset, record in records]
-        self.readings += found
-        self._reading[one.client].extend(found)
+    def add_reads(self, operation: Operation, records: Iterable[tuple[int, str]], group: str) -> None:
+        """Record the reads of a poll."""
+        if operation.client not in self._sessions:
+            self._sessions[operation.client] = []
+            self.sessions.append(self._sessions[operation.client])
+        found = [Read(operation, group, record, offset) for offset, record in records]
+        self.reads += found
+        self._sessions[operation.client].extend(found)
 
-    def moved(self, client: str) -> None:
-        """A client goes on elsewhere."""
-        self._reading.pop(client, None)
+    def end_session(self, client: str) -> None:
+        """End a client's session, because its position may have changed."""
+        self._sessions.pop(client, None)
 
-    def begins(self, offset: int) -> None:
-        """A client is to read from there; what others have read before says more."""
-        if self.began is None and not self.readings:
-            self.began = offset
+    def seek(self, offset: int) -> None:
+        """Record a seek as the start offset, unless there have already been reads."""
+        if self.start_offset is None and not self.reads:
+            self.start_offset = offset
 
     @cached_property
     def records(self) -> dict[int, dict[str, Operation]]:
-        """Of each offset, the records that were seen there, each with the operation that showed it first; in order of offsets.
+        """The records seen at each offset, in offset order, each with the first operation that showed it.
 
-        Asked for once everything is gathered.
+        Cached: use it only after all operations have been added.
         """
         found: dict[int, dict[str, Operation]] = {}
-        sent = ((one.offset, one.record, one.operation) for one in self.sendings)
-        read = ((one.offset, one.record, one.operation) for one in self.readings)
-        for offset, record, operation in chain(sent, read):
+        sends = ((send.offset, send.record, send.operation) for send in self.sends)
+        reads = ((read.offset, read.record, read.operation) for read in self.reads)
+        for offset, record, operation in chain(sends, reads):
             if offset is not None and operation.outcome == "ok":
                 found.setdefault(offset, {}).setdefault(record, operation)
         return dict(sorted(found.items()))
 
 
 def partitions(history: History) -> list[Partition]:
-    """All that clients sent to or read from, by name."""
+    """All partitions that were sent to or read from, sorted by name."""
     found: dict[str, Partition] = {}
     moves: dict[str, str] = {}  # how each client last got its partitions: assign or subscribe
-    for one in history.operations:
-        if one.f in ("assign", "subscribe"):
-            moves[one.client] = one.f
-        if one.f == "seek" and one.key is not None and is_offset(one.value) and one.value >= 0:
-            found.setdefault(one.key, Partition(one.key)).begins(one.value)
-        if one.f in MOVES or (one.outcome == "info" and polls(one)):  # an indeterminate poll may have advanced the position
+    for operation in history.operations:
+        if operation.f in ("assign", "subscribe"):
+            moves[operation.client] = operation.f
+        if operation.f == "seek" and operation.key is not None and is_offset(operation.value) and operation.value >= 0:
+            found.setdefault(operation.key, Partition(operation.key)).seek(operation.value)
+        # An indeterminate poll may have advanced the position.
+        if operation.f in MOVES or (operation.outcome == "info" and polls(operation)):
             for partition in found.values():
-                if one.key is None or one.key == partition.name:
-                    partition.moved(one.client)
-        for step, record in enumerate(sent(one)):
-            found.setdefault(record.partition, Partition(record.partition)).send(Sending(one, record.record, record.offset, step))
-        for answer in polled(one) if one.outcome == "info" else ():
-            partition = found.setdefault(answer.partition, Partition(answer.partition))
-            partition.perhaps_read |= {name: True for _offset, name in answer.records}
-        for answer in polled(one) if one.outcome == "ok" else ():
-            alone = moves.get(one.client) == "assign"  # it chose its partitions itself: nobody shares the work with it
-            group = one.value if isinstance(one.value, str) else one.client if alone else ""
-            partition = found.setdefault(answer.partition, Partition(answer.partition))
-            if moves.get(one.client) == "subscribe":  # a group may have given the partition to others in between, without a word
-                partition.moved(one.client)
-            partition.read(one, answer.records, group)
+                if operation.key is None or operation.key == partition.name:
+                    partition.end_session(operation.client)
+        for step, record in enumerate(sent(operation)):
+            found.setdefault(record.partition, Partition(record.partition)).add_send(Send(operation, record.record, record.offset, step))
+        for response in polled(operation) if operation.outcome == "info" else ():
+            partition = found.setdefault(response.partition, Partition(response.partition))
+            partition.perhaps_read |= {name: True for _offset, name in response.records}
+        for response in polled(operation) if operation.outcome == "ok" else ():
+            standalone = moves.get(operation.client) == "assign"  # manual assignment: the client is not in a group
+            group = operation.value if isinstance(operation.value, str) else operation.client if standalone else ""
+            partition = found.setdefault(response.partition, Partition(response.partition))
+            if moves.get(operation.client) == "subscribe":  # a rebalance may have moved the partition in between, without notice
+                partition.end_session(operation.client)
+            partition.add_reads(operation, response.records, group)
     return [found[name] for name in sorted(found)]

@@ -1,4 +1,4 @@
-"""Entries of transactions as Jepsen and Elle write them, made whole where something that goes without saying was left out."""
+"""Normalises Jepsen and Elle transaction entries by filling in implied fields."""
 
 from collections.abc import Sequence
 
@@ -8,19 +8,20 @@ Entry = tuple[int, object]
 
 
 def transactional(found: Sequence[Entry]) -> list[Entry] | None:
-    """The entries, (line, entry), each with f and process; None where they are no transactions.
+    """The (line, entry) pairs, each with f and process; None if they are not transactions.
 
-    Without processes, one transaction follows the other. Without beginnings, all of them run at the same time.
+    Without processes, the transactions are sequential. Without invocations, they are all concurrent.
     """
     maps = [entry for _line, entry in found if isinstance(entry, dict)]
     if not any(entry.get("f") == "txn" or ("f" not in entry and _steps(entry.get("value"))) for entry in maps):
         return None
     blank = {"f": "txn"} | ({} if any("process" in entry for entry in maps) else {"process": 0})
-    whole: list[Entry] = [(line, blank | entry if isinstance(entry, dict) else entry) for line, entry in found]
+    complete: list[Entry] = [(line, blank | entry if isinstance(entry, dict) else entry) for line, entry in found]
     if any(entry.get("type") == "invoke" for entry in maps):
-        return whole
-    alone = [(line, entry | {"process": number} if isinstance(entry, dict) else entry) for number, (line, entry) in enumerate(whole)]
-    return [(line, entry | {"type": "invoke"} if isinstance(entry, dict) else entry) for line, entry in alone] + alone
+        return complete
+    concurrent = [(line, entry | {"process": number} if isinstance(entry, dict) else entry)
+                  for number, (line, entry) in enumerate(complete)]
+    return [(line, entry | {"type": "invoke"} if isinstance(entry, dict) else entry) for line, entry in concurrent] + concurrent
 
 
 def _steps(value: object) -> bool:

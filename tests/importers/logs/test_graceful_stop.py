@@ -2,6 +2,7 @@
 
 import io
 import json
+import re
 from math import ceil
 from random import Random
 
@@ -65,7 +66,8 @@ def test_a_stored_scenario_stops_at_its_duration_and_reports_the_unfinished_requ
     summary, unfinished = play.simulate(document, inputs=INPUTS), (ends_ns(6) > 20 * S).sum()
     assert "graceful_stop_s" not in document.config and "graceful_stop" not in summary
     assert summary["in_system"] == unfinished >= 10 and summary["latency_ms"]["p99"] < p99_ms(6) / 1.2
-    assert summary["service"].endswith(f"Still in flight at the end: {unfinished}.") and "all " not in summary["service"]
+    assert summary["service"].endswith(f"Still in flight at the end: {unfinished}.") and not re.search(r"all [\d,]+ requests",
+                                                                                                       summary["service"])
 
 
 @pytest.mark.parametrize("servers", [1, 6])
@@ -115,7 +117,7 @@ def test_a_replication_of_an_experiment_counts_every_request_and_keeps_its_rates
 @pytest.mark.parametrize("limit_s", [None, 3600])
 def test_a_cell_of_resampled_days_says_whether_requests_are_unfinished(limit_s):
     made = [record(resampled(replay(8, graceful_stop_s=limit_s)), seed, S, INPUTS) for seed in (1, 2)]
-    facts = cell.facts([one for one, _tail in made], made[0][1])
+    facts = cell.facts([result for result, _tail in made], made[0][1])
     unfinished = facts["requests"] - facts["answered"]
     assert (unfinished == 0) == bool(limit_s)
     assert verdicts.served(facts, None).params.get("unfinished") == (None if limit_s else str(unfinished))
