@@ -7,16 +7,14 @@ from pathlib import Path
 
 from playwright.sync_api import Page, sync_playwright
 
-from tests.browser.conftest import wait_until_done
-from tests.browser.page_api import post
-from tests.stack import ROOT, Stack
+from tests.stack import COMPILE_S, ROOT, Stack, Visitor, wait_until
 from tests.tools import chromium
 
 FOLDER = ROOT / "docs/images"
 MOMENTS = {
     "load-balancer": ("one-slow-server", 21),
     "raft": ("raft-log-repair", 2.02),
-    "paxos": ("paxos-duel", 0.45),
+    "paxos": ("paxos-duel", 5.07),
     "multi-paxos": ("multi-paxos-gap", 3.2),
     "two-phase-commit": ("commit-crash-all-voted-yes", 4.5),
     "replicated-store": ("store-cut-available", 40),
@@ -28,21 +26,21 @@ MOMENTS = {
     "federated-learning": ("federated-two-liars", 10.75),
 }
 """The scenario and the simulated second shown on each page of docs/systems."""
-SETTLE_MS = 3000
-"""For the segment to load and the transitions to end."""
+BELOW_NAVIGATION = {"x": 0, "y": 54, "width": 1440, "height": 846, "scale": 1}
 
 
-def open_stage(page: Page, scenario: str, at_s: float) -> None:
-    run = post(page, "/api/runs/", {"scenario": scenario}, home="/accounts/login/")["id"]
-    wait_until_done(page, f"/api/runs/{run}/")
-    page.goto(f"/runs/{run}/?t={at_s}")
-    page.get_by_role("application").first.wait_for()
-    page.wait_for_timeout(SETTLE_MS)
+def open_stage(page: Page, visitor: Visitor, scenario: str, at_s: float) -> None:
+    run = visitor.post("/api/runs/", {"scenario": scenario})["id"]
+    wait_until(lambda: visitor.json(f"/api/runs/{run}/")["state"] == "done", COMPILE_S, f"the run of {scenario}", every_s=1)
+    page.goto(f"{visitor.stack.url}/runs/{run}/?t={at_s}")
+    page.wait_for_function("() => performance.getEntriesByName('whole run').length", polling=500, timeout=COMPILE_S * 1000)
+    page.wait_for_timeout(1500)  # transitions
 
 
 def webp(page: Page) -> bytes:
     """Playwright's own screenshots are PNG or JPEG, which are larger."""
-    return base64.b64decode(page.context.new_cdp_session(page).send("Page.captureScreenshot", {"format": "webp", "quality": 75})["data"])
+    options = {"format": "webp", "quality": 60, "clip": BELOW_NAVIGATION}
+    return base64.b64decode(page.context.new_cdp_session(page).send("Page.captureScreenshot", options)["data"])
 
 
 def main(names: list[str]) -> None:
@@ -50,9 +48,10 @@ def main(names: list[str]) -> None:
         stack = Stack(Path(folder), DISTVIZ_SINGLE_USER="1").start()
         try:
             browser = playwright.chromium.launch(executable_path=chromium.find(), args=["--no-sandbox", "--disable-gpu"])
-            page = browser.new_page(base_url=stack.url, viewport={"width": 1440, "height": 900}, color_scheme="light")
+            page = browser.new_page(viewport={"width": 1440, "height": 900}, color_scheme="light", bypass_csp=True)
+            visitor = Visitor(stack)
             for name in names:
-                open_stage(page, *MOMENTS[name])
+                open_stage(page, visitor, *MOMENTS[name])
                 (FOLDER / f"{name}.webp").write_bytes(webp(page))
         finally:
             stack.stop()

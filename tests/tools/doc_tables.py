@@ -102,14 +102,15 @@ def _values(option: dict, root: dict) -> Iterator[str]:
     for variant in (*variants, *(variant["items"] for variant in variants if isinstance(variant.get("items"), dict))):
         if tag := variant.get("discriminator"):
             yield f"`{tag['propertyName']}`: {code(*tag['mapping'])}"
-        yield ", ".join(code(value) + _label(str(value), labels.get(str(value), "")) for value in variant.get("enum", ()))
+        choices = [code(value) + _label(str(value), labels.get(str(value), "")) for value in variant.get("enum", ())]
+        yield ("<br>" if labels else ", ").join(choices)
         bounds = re.sub(r"^at least (\S+), at most ", r"\1 to ", sheet.bounds(variant))
         yield bounds + (" items" if {"minItems", "maxItems"} & set(variant) else "")
 
 
 def _label(value: str, label: str) -> str:
     """The form's text for a choice, unless it only spells out the value."""
-    return "" if re.sub(r"\W", "_", label.lower()) in ("", value) else f" ({label})"
+    return "" if re.sub(r"\W", "_", label.lower()) in ("", value) else f": {label}"
 
 
 def _default(option: dict) -> str:
@@ -144,9 +145,9 @@ def planted_bugs(key: str) -> str:
 def actions(key: str) -> str:
     """A system's own actions. `actions shared` gives the faults that all message-passing systems have."""
     shared = {spec.kind for spec in faults.specs({}, {}, ())}
-    system = registered()["raft" if key == "shared" else key]
+    system = registered()["paxos" if key == "shared" else key]
     specs = [spec for spec in system.actions if system.kernel != "actors" or (spec.kind in shared) == (key == "shared")]
-    roles = {"": "the whole system", "node": "any node", **system.roles}
+    roles = {"": "Whole system", "node": "Any node", "link": "Link", "message": "Message", **system.roles}
     return table("kind, action, target, parameters", [
         [code(spec.kind), spec.title, " or ".join(roles.get(role, role) for role in spec.role.split("|")),
          code(*(param.name for param in spec.params))]
