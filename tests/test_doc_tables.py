@@ -1,5 +1,7 @@
 """The manual has a page for each system, and its generated tables are those of the code."""
 
+import re
+
 import pytest
 
 from simulator.engine.system import registered
@@ -21,6 +23,25 @@ def test_a_system_has_a_page_with_its_tables(key):
     names = [*(set(system.config.model_fields) - {"network", "disk", "clocks", "stagger_ms", "nemesis", "faulty"}), *system.planted_bugs,
              *(prop.key for prop in system.properties), *(name for name, document in builtin.builtin().items() if document.system == key)]
     assert [name for name in names if f"| `{name}` |" not in page] == []
+
+
+@pytest.mark.parametrize("key", builtin.systems())
+def test_a_page_suggests_only_options_and_actions_that_exist(key):
+    """An option may be named by the end of its path, and without its variant."""
+    paths = [f"systems/{key.replace('_', '-')}.md", "reference/diagram-format.md" if key == "architecture" else "systems/README.md"]
+    page, shared = ((doc_tables.ROOT / "docs" / path).read_text(encoding="utf-8") for path in paths)
+    tables = re.sub(r"\(\w+=\w+\)", "", "".join(block[4] for block in doc_tables.BLOCK.finditer(page + shared)))
+    known = {*re.findall(r"`([^`]+)`", tables), *(spec.kind for spec in registered()[key].actions), "faulty"}
+    known |= {f"{path}.name" for path in re.findall(r"^\| `([^`]+)` .*\| `name`: ", tables, re.MULTILINE)}
+    suggested = re.findall(r"`([^`]+)`", page.partition("| Question | Options | Actions |")[2].partition("\n\n")[0])
+    assert suggested and [name for name in suggested if not any(f".{path}".endswith(f".{name}") for path in known)] == []
+
+
+def test_an_option_row_has_the_default_variant_and_the_labels_of_its_choices():
+    rows = {row.split(" | ")[0]: row for row in doc_tables.options("two_phase_commit").splitlines()}
+    assert "| `two_phase` | `name`: `paxos_commit`, `three_phase`, `two_phase` |" in rows["| `protocol`"]
+    assert rows["| `participants`"] == "| `participants` | **Participants** | 4 | 1 to 50 |"
+    assert re.search(r"`ordered`: .*<br>`timeout`: ", rows["| `locking`"])
 
 
 def test_an_outdated_table_is_replaced():

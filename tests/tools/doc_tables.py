@@ -74,10 +74,11 @@ def _option_rows(properties: dict, root: dict, prefix: str, listed: dict[str, st
         for reference, suffix in new.items():
             group = sheet.resolved({"$ref": reference}, root)
             tags = [f"{tag}={field['const']}" for tag, field in group["properties"].items() if "const" in field]
+            variant = path + (suffix if not tags else f"[{tags[0]}]" if suffix else f"({tags[0]})")
             if tags and group.get("description"):
-                yield [code(f"{path}{suffix}({tags[0]})"), _meaning(group), "", ""]
+                yield [code(variant), _meaning(group), "", ""]
             inner = {} if tags or suffix else defaults.get(name) or {}
-            yield from _option_rows(group["properties"], root, f"{path}{suffix}{f'({tags[0]})' if tags else ''}.", listed, inner)
+            yield from _option_rows(group["properties"], root, f"{variant}.", listed, inner)
 
 
 def _groups(node: dict, root: dict, suffix: str) -> Iterator[tuple[str, str]]:
