@@ -1,4 +1,4 @@
-"""What the estimates of several systems have in common."""
+"""Helpers shared by the cost estimates of several systems."""
 
 from pydantic import BaseModel
 
@@ -29,7 +29,7 @@ def hop_ms(config: ActorConfig) -> float:
 
 
 def running_ms(config: ActorConfig, duration_ns: int) -> float:
-    """For how long all nodes have been started."""
+    """The part of the duration during which all nodes are running."""
     return max(0.0, duration_ns / S * 1000 - config.stagger_ms)
 
 
@@ -42,7 +42,7 @@ def client_events(config: ActorConfig, duration_ns: int, clients: int, think_ms:
 
 
 def heartbeat_events(config: ActorConfig, duration_ns: int, servers: int, heartbeat_ms: float, election_ms: float) -> float:
-    """One event for each server and heartbeat; for each election timeout instead where hardly ever a leader is elected."""
+    """One event per server and heartbeat interval, or per election timeout if elections rarely succeed."""
     elects = config.network.loss < 0.5 and 2 * hop_ms(config) < election_ms
     return servers * running_ms(config, duration_ns) / (heartbeat_ms if elects else max(heartbeat_ms, election_ms))
 
@@ -53,7 +53,7 @@ def unknown(_config: BaseModel, _duration_ns: int, _inputs: object) -> float:
 
 
 def lookup_table(strategy: BaseModel, total_weight: float) -> tuple[str, float, float]:
-    """(the option that sizes it, its entries of 8 bytes, CPU seconds to build it) of a hashing strategy's table; 0 entries without one."""
+    """The cost of a hashing strategy's table: (option that sizes it, 8-byte entries, CPU seconds to build). 0 entries if it has none."""
     options = dict(strategy)
     if "table_size" in options:
         return "table_size", options["table_size"], options["table_size"] * 4e-6

@@ -1,7 +1,7 @@
-"""Strict two-phase locking: many may read a key, or one may write it; who comes later waits its turn.
+"""Strict two-phase locking with shared and exclusive locks and a FIFO wait queue.
 
-Gray, "Notes on data base operating systems", 1978. Pure functions over two dicts, key -> Lock and transaction -> Waiting;
-the latter's order is that of the queue. A transaction that reads a key alone may go on to write it.
+Gray, "Notes on data base operating systems", 1978. Pure functions over two dicts: key -> Lock, and transaction -> Waiting in queue order.
+The only reader of a key may upgrade its lock.
 """
 
 from collections.abc import Hashable, Mapping
@@ -11,14 +11,14 @@ Transaction = TypeVar("Transaction", bound=Hashable)
 
 
 class Lock(NamedTuple):
-    """Who holds a key, and whether to write it."""
+    """The mode of a key's lock (exclusive if `write`) and its holders."""
 
     write: bool
     holders: tuple[Hashable, ...]
 
 
 class Waiting(NamedTuple):
-    """Which key a transaction waits for, to write it or only to read, and since when."""
+    """A queued lock request: its key, its mode and when it was queued."""
 
     key: str
     write: bool
@@ -26,32 +26,32 @@ class Waiting(NamedTuple):
 
 
 def free(locks: Mapping[str, Lock], waiting: Mapping[Transaction, Waiting], key: str, write: bool) -> bool:
-    """Whether a lock can be had at once: it suits those who hold it, and nobody is in the queue before."""
-    return suits(locks.get(key), write) and all(one.key != key for one in waiting.values())
+    """Whether a lock can be granted immediately: it is compatible with the current holders, and no request for the key is queued."""
+    return suits(locks.get(key), write) and all(request.key != key for request in waiting.values())
 
 
 def suits(lock: Lock | None, write: bool, txn: Hashable = None) -> bool:
-    """Whether one more may hold the key, or `txn` may go on to write it: readers go with readers."""
+    """Whether a request is compatible with `lock`: the key is unlocked, both are shared, or `txn` is the only holder."""
     return lock is None or lock.holders == (txn,) or not (write or lock.write)
 
 
 def granted(locks: Mapping[str, Lock], txn: Hashable, key: str, write: bool) -> dict[str, Lock]:
-    """`locks` with one holder more."""
+    """A copy of `locks` in which `txn` holds `key`."""
     holders = locks[key].holders if key in locks else ()
     return {**locks, key: Lock(write, holders if txn in holders else (*holders, txn))}
 
 
 def released(locks: Mapping[str, Lock], txn: Hashable) -> dict[str, Lock]:
-    """`locks` without those of a transaction."""
-    left = {key: Lock(lock.write, tuple(one for one in lock.holders if one != txn)) for key, lock in locks.items()}
+    """A copy of `locks` with all locks of `txn` released."""
+    left = {key: Lock(lock.write, tuple(holder for holder in lock.holders if holder != txn)) for key, lock in locks.items()}
     return {key: lock for key, lock in left.items() if lock.holders}
 
 
 def next_in_turn(locks: Mapping[str, Lock], waiting: Mapping[Transaction, Waiting]) -> Transaction | None:
-    """The first of the queue that can have its lock now, with nobody before it waiting for the same key."""
+    """The first queued transaction whose lock can be granted now and that is first in line for its key."""
     seen: dict[str, bool] = {}
-    for txn, one in waiting.items():
-        if one.key not in seen and suits(locks.get(one.key), one.write, txn):
+    for txn, request in waiting.items():
+        if request.key not in seen and suits(locks.get(request.key), request.write, txn):
             return txn
-        seen[one.key] = True
+        seen[request.key] = True
     return None

@@ -13,13 +13,13 @@ NATIVE = "exclude_if" in signature(Field).parameters
 
 @dataclass(frozen=True)
 class ExcludeIf:
-    """Metadata of a field: it is not serialised if `condition(value)` is true."""
+    """Field metadata: the field is not serialised if `condition(value)` is true."""
 
     condition: Callable[[object], bool]
 
 
 class OmittingModel(BaseModel):
-    """Leaves out fields whose ExcludeIf holds, and empty fields whose JSON Schema says `only_set`."""
+    """Omits fields whose ExcludeIf condition holds, and empty fields marked `only_set` in their JSON Schema."""
 
     @model_serializer(mode="wrap")
     def _without_omitted(self, handler: SerializerFunctionWrapHandler) -> dict[str, object]:
@@ -33,7 +33,7 @@ class OmittingModel(BaseModel):
 def _omitted(field: FieldInfo, value: object) -> bool:
     if isinstance(field.json_schema_extra, dict) and field.json_schema_extra.get("only_set"):
         return not value
-    return any(one.condition(value) for one in field.metadata if isinstance(one, ExcludeIf))
+    return any(marker.condition(value) for marker in field.metadata if isinstance(marker, ExcludeIf))
 
 
 if TYPE_CHECKING or NATIVE:  # noqa: SIM108  (mypy needs a plain alias for a base class)

@@ -1,4 +1,4 @@
-"""Systems and strategies that come in packages of their own: whatever is installed and names itself by an entry point."""
+"""Discovers the systems and strategies that installed packages provide through entry points."""
 
 from functools import cache
 from importlib.metadata import EntryPoint, entry_points
@@ -10,19 +10,19 @@ SYSTEMS, STRATEGIES = "distviz.systems", "distviz.strategies"
 
 @cache
 def plugins(group: str) -> tuple[ModuleType, ...]:
-    """The modules that entry points of `group` name, imported; ImportError names the package of one that cannot be."""
-    return tuple(_loaded(one) for one in sorted(entry_points(group=group)))
+    """Import the modules of an entry point group. If one fails, the ImportError names its package."""
+    return tuple(_loaded(entry_point) for entry_point in sorted(entry_points(group=group)))
 
 
 def folders() -> list[Path]:
-    """Where the code of all of them lies: the folder of a package, or the file of a module."""
+    """The source location of each plugin: a package's folder or a module's file."""
     files = [Path(str(module.__file__)) for group in (SYSTEMS, STRATEGIES) for module in plugins(group)]
     return [file.parent if file.name == "__init__.py" else file for file in files]
 
 
-def _loaded(one: EntryPoint) -> ModuleType:
+def _loaded(entry_point: EntryPoint) -> ModuleType:
     try:
-        return one.load()
+        return entry_point.load()
     except Exception as error:
-        package = one.dist.name if one.dist else one.value
-        raise ImportError(f"{package} cannot be used by distviz: {type(error).__name__} in {one.value}: {error}") from error
+        package = entry_point.dist.name if entry_point.dist else entry_point.value
+        raise ImportError(f"{package} cannot be used by distviz: {type(error).__name__} in {entry_point.value}: {error}") from error

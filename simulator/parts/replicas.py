@@ -1,22 +1,21 @@
-"""Where a distributed file system puts the replicas of a block: the writer's node, a node on another rack, another node on that same
-rack; more of them anywhere.
+"""Rack-aware replica placement: the writer's node, a node on another rack, a second node on that rack, then any node.
 
-Shvachko et al., The Hadoop Distributed File System, IEEE MSST 2010, section III.D; BlockPlacementPolicyDefault. What cannot be had that
-way is taken wherever it fits.
+Shvachko et al., The Hadoop Distributed File System, IEEE MSST 2010, section III.D; BlockPlacementPolicyDefault. If no node satisfies the
+rule, any eligible node is used.
 """
 
 from collections.abc import Callable, Sequence
 
 Draw = Callable[[int], int]
-"""A number below n, each as likely as another."""
+"""Returns a uniform random integer below its argument."""
 Fits = Callable[[int], bool]
 
 TRIES = 12
-"""Draws before all nodes are looked at one after the other."""
+"""Random draws before falling back to a scan of all nodes."""
 
 
 class Topology:
-    """Which nodes there are, by number, and in which rack each is. members: rack -> its nodes."""
+    """The nodes, by number, and their racks. `members` maps each rack to its nodes."""
 
     def __init__(self) -> None:
         self.rack: dict[int, int] = {}
@@ -24,23 +23,23 @@ class Topology:
         self.all: list[int] = []
 
     def add(self, node: int, rack: int) -> None:
-        """One more node; one that is known stays where it is."""
+        """Add a node. A known node keeps its rack."""
         if node not in self.rack:
             self.rack[node] = rack
             self.members.setdefault(rack, []).append(node)
             self.all.append(node)
 
     def racks(self, nodes: Sequence[int]) -> int:
-        """In how many racks these nodes are."""
+        """The number of distinct racks that `nodes` are in."""
         return len({self.rack[node] for node in nodes})
 
 
 def choose(topology: Topology, draw: Draw, fits: Fits, writer: int | None, there: Sequence[int], wanted: int,
            racks: bool = True) -> list[int]:
-    """Up to `wanted` nodes for more replicas of a block.
+    """Choose up to `count` nodes for additional replicas of a block.
 
-    draw(n): a number below n. fits(node): whether it may be chosen. writer: who writes the block, or where it is copied
-    from; None where that is no data node. there: who has it already. racks: whether racks are looked at.
+    fits(node): whether the node is eligible. writer: the node that writes the block or is the source of the copy; None if that is not a
+    DataNode. existing: the nodes that already hold a replica. racks: whether placement is rack-aware.
     """
     chosen: list[int] = []
     while len(chosen) < wanted:
@@ -74,7 +73,7 @@ def _by_rule(topology: Topology, draw: Draw, fits: Fits, writer: int | None, hav
 
 
 def _any(among: list[int], draw: Draw, fits: Fits) -> int | None:
-    """One of them that fits, each as likely as another; None where none does."""
+    """A uniformly chosen eligible node, or None if there is none."""
     if not among:
         return None
     for _ in range(TRIES):
@@ -86,7 +85,7 @@ def _any(among: list[int], draw: Draw, fits: Fits) -> int | None:
 
 
 def surplus(topology: Topology, have: Sequence[int], free_mb: Callable[[int], float], wanted: int) -> list[int]:
-    """Which of `have` can go so that `wanted` are left and as many racks as before: the fullest of a rack that has several."""
+    """The replicas to delete so that `count` remain on as many racks as before: the fullest nodes of racks with several replicas."""
     left, gone = list(have), list[int]()
     while len(left) > wanted:
         counts: dict[int, int] = {}

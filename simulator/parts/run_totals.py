@@ -1,4 +1,4 @@
-"""Counters of a whole run of actors. A counter in a node's field would start again at 0 after each crash."""
+"""Counters that cover a whole run. A counter in a node's field would be reset by each crash."""
 
 from collections import Counter
 

@@ -1,4 +1,4 @@
-"""What one Action changed: the Scenario is played with it and without it, and both are measured from its moment on."""
+"""Measures the effect of an action by running the scenario with and without it and comparing the time after the action."""
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from typing import Any, NamedTuple
@@ -11,14 +11,17 @@ from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.play import prepare
 
 LOOKS = 400
-"""How often both are looked at after the Action, to see when all is as it was."""
+"""Samples taken of each run after the action, to find the recovery time."""
 
 DISTURBED = 2.0
-"""From so many times as many requests on, that wait at once, the Action is said to have held them up."""
+"""The action counts as a disturbance if it multiplies the peak backlog by more than this."""
 
 
 class Future(NamedTuple):
-    """What came after a time. facts: numbers, named as in a summary. waiting, failing: at each look, and since the one before."""
+    """Measurements of the time after the action.
+
+    facts: metrics, named as in a summary. waiting: the backlog at each sample. failing: failures since the previous sample.
+    """
 
     facts: dict[str, Any]
     waiting: NDArray[np.int64]
@@ -27,11 +30,7 @@ class Future(NamedTuple):
 
 def changed(document: ScenarioDocument, seed: int, journal: Sequence[Action], inputs: Mapping[str, Any],
             lived: Callable[[], None] = lambda: None) -> dict[str, Any] | None:
-    """What the last Action of `journal` changed; None where the system cannot tell.
-
-    {"from_ns", "before", "after": numbers of the time from then on, without it and with it, "disturbed": whether more waited or failed than
-    ever without it, "recovered_ns": how long after it that was over, None where it was not}. lived() is called now and then.
-    """
+    """The effect of the last action in `journal`, or None if the system cannot measure it. `heartbeat` is called periodically."""
     at_ns = journal[-1].at_ns
     whole = document.model_copy(update={"warm_up_s": 0})
     futures = [_future(whole, seed, deeds, inputs, at_ns, lived) for deeds in (journal[:-1], journal)]
@@ -64,7 +63,7 @@ def _stops(from_ns: int, until_ns: int) -> list[int]:
 
 
 def _recovery(before: Future, after: Future, step_ns: float) -> tuple[bool, int | None]:
-    """(disturbed, recovered_ns) of `changed`: until no more wait, or fail between two looks, than ever without the Action."""
+    """(disturbed, recovered_ns) of an Effect. Recovery is complete when backlog and failures are within their peaks without the action."""
     usual, crest = int(before.waiting.max()), int(after.waiting.argmax())
     ends = []
     if after.waiting[crest] > DISTURBED * max(usual, 1):

@@ -1,4 +1,4 @@
-"""What the home page begins with, out of home.json: a Comparison that plays by itself, and the Scenarios chosen for their moment."""
+"""The content of the home page, from home.json: a comparison that plays automatically, and the featured scenarios."""
 
 from functools import cache
 from pathlib import Path
@@ -9,14 +9,14 @@ from pydantic import Field
 from simulator.scenarios.document import Lines, Part
 
 Picture = Literal["two-leaders", "lost-write", "in-doubt", "overload", "lost-rack", "two-answers"]
-"""The moments that are drawn, by their names in static/distviz/home/moments.svg."""
+"""The illustrations, by their ids in static/distviz/home/moments.svg."""
 
 PLACES = 6
-"""So many Scenarios stand on the home page with their question."""
+"""The maximum number of featured scenarios."""
 
 
 class Featured(Part):
-    """A Scenario with the question that its moment answers."""
+    """A featured scenario with its illustration and the question that it answers."""
 
     scenario: str
     picture: Picture
@@ -25,14 +25,14 @@ class Featured(Part):
 
 
 class Choice(Part):
-    """What staff chose instead: the Scenarios with a question, and the order of all others, by key. Those that it does not name follow."""
+    """The staff's override: the featured scenarios, and the order of the others by key. Unlisted scenarios come last."""
 
     featured: Annotated[list[Featured], Field(min_length=1, max_length=PLACES)]
     order: Annotated[list[str], Field(max_length=10_000)] = []
 
 
 class Demonstration(Part):
-    """A Comparison: `lanes` are places among those that the Scenario suggests; it is shown up to `until_s`."""
+    """The comparison on the home page. `lanes` are indices into the scenario's suggested lanes; playback ends at `until_s`."""
 
     scenario: str
     question: Lines
@@ -41,7 +41,7 @@ class Demonstration(Part):
 
 
 class Home(Part):
-    """The file as it stands."""
+    """The structure of home.json."""
 
     demonstration: Demonstration
     featured: Annotated[list[Featured], Field(min_length=1)]
@@ -49,5 +49,5 @@ class Home(Part):
 
 @cache
 def home() -> Home:
-    """What is in home.json."""
+    """The parsed home.json."""
     return Home.model_validate_json(Path(__file__).with_suffix(".json").read_bytes())

@@ -1,4 +1,4 @@
-"""Refuses a scenario that cannot run within the limits on memory and time, before any of it is computed."""
+"""Rejects a scenario that cannot run within the memory and time limits, before it is started."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass
@@ -11,9 +11,9 @@ from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.scenarios.size import naming_fields
 
 INTERPRETER_MB = 250
-"""A worker has at least this much in use before a run begins."""
+"""The minimum memory that a worker uses before a run starts."""
 FASTER_MACHINE = 2
-"""The machine may be so many times as fast as the reference machine."""
+"""Allowance for a machine that is this many times as fast as the reference machine."""
 
 TOO_MUCH_MEMORY = N_("The scenario needs at least {count:,} MB of memory, but the limit per run is {most:,} MB: {advice}.")
 TOO_MUCH_TIME = N_("The scenario needs about {count:,} s to compute, but the limit per run is {most:,} s: {advice}.")
@@ -24,16 +24,16 @@ FEWER_NODES = N_("reduce the number of nodes")
 
 @dataclass(frozen=True, slots=True)
 class Limits:
-    """Of the process that computes one run."""
+    """The limits of the process that computes one run."""
 
     memory_mb: int
     seconds: int
 
 
 def check_limits(document: ScenarioDocument, inputs: Mapping[str, object], limits: Limits, varied: bool = False) -> None:
-    """Mistake (413) that names the most expensive option. `inputs` has the recordings that the config names.
+    """Raise Mistake (413) for the most expensive option if a limit is exceeded. `inputs` has the recordings that the config names.
 
-    `varied`: servers or load will be changed, by a journal or by an experiment, so an overload in `document` itself does not count.
+    `varied`: a journal or an experiment will change the servers or the load, so an overload in `document` itself does not count.
     """
     facts = document.facts
     if facts.too_many_nodes(document.options):

@@ -1,4 +1,4 @@
-"""What a Run gets of the Recordings that its Config names: as they are, or as the Config wants them."""
+"""Prepares the recordings that a run replays, unchanged or transformed as its config specifies."""
 
 from collections.abc import Iterable, Mapping
 from math import ceil
@@ -12,7 +12,7 @@ from simulator.scenarios.size import mean_load
 
 
 def replayed(document: ScenarioDocument, inputs: Mapping[str, Recording], seed: int, actions: Iterable[Action]) -> dict[str, Recording]:
-    """`inputs` by key, as far as a Run with `actions` comes in them."""
+    """The recordings by key, each covering the time that a run with `actions` will replay."""
     if not document.replays():
         return {}
     load = mean_load(actions, document.duration_ns)
@@ -21,13 +21,13 @@ def replayed(document: ScenarioDocument, inputs: Mapping[str, Recording], seed: 
 
 
 def resampled(document: ScenarioDocument) -> ScenarioDocument:
-    """`document` in which each seed is another day like the Recordings that it names, where its system knows of such."""
+    """A copy of `document` in which each seed resamples its recordings, if its system supports that."""
     return with_config(document, _resampled(document.config)) if document.replays() else document
 
 
 def _resampled(value: Any) -> Any:
     if isinstance(value, list):
-        return [_resampled(one) for one in value]
+        return [_resampled(item) for item in value]
     if not isinstance(value, dict):
         return value
-    return {name: name == "resampled" or _resampled(one) for name, one in value.items()}
+    return {name: name == "resampled" or _resampled(item) for name, item in value.items()}

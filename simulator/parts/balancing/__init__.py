@@ -1,1 +1,1 @@
-"""How requests are spread over servers: the strategies, what they are told of an answer, and the option that names one."""
+"""Load-balancing strategies, the request outcomes that they observe, and the config option that selects one."""

@@ -1,4 +1,4 @@
-"""A strategy as an option of whoever balances: one of all that there are, also where some come later or go."""
+"""The `strategy` option: a union of the configs of all registered strategies, rebuilt when strategies are added or removed."""
 
 from typing import TYPE_CHECKING, Annotated, Any, TypeVar, Union
 
@@ -11,17 +11,17 @@ Chooser = TypeVar("Chooser", bound=type[Option])
 
 _choosers: list[type[Option]] = []
 _offered: list[tuple[type, ...]] = []
-"""The Configs of the strategies that the choosers name now."""
+"""The strategy configs that the union currently contains."""
 
 
 def chooses(option: Chooser) -> Chooser:
-    """Decorates an Option whose field `strategy` is a Balancing, and then each Option that holds one, from the inside out."""
+    """Mark an Option whose `strategy` field is a Balancing. Also mark each Option that contains it, innermost first."""
     _choosers.append(option)
     return option
 
 
 def offer_all() -> None:
-    """Let the choosers name the strategies that there are now, where those are others than before."""
+    """Rebuild the marked Options if the set of registered strategies has changed."""
     if _offered == [known := _known()]:
         return
     _offered[:] = [known]
@@ -32,7 +32,7 @@ def offer_all() -> None:
 
 
 def _known() -> tuple[type, ...]:
-    return tuple(one.config for one in strategies().values())
+    return tuple(strategy.config for strategy in strategies().values())
 
 
 def _one_of(configs: tuple[type, ...]) -> Any:

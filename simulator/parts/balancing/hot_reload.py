@@ -1,6 +1,6 @@
-"""Strategies that come, change and go while distviz runs: those in a folder of one's own.
+"""Adds, replaces and removes the strategies of a user's folder while distviz is running.
 
-They register themselves as all others do. That code stays as it is, for the kernel is compiled anew whenever it changes.
+They register like built-in strategies. This code is kept out of the registry's module, because any change there recompiles the kernel.
 """
 
 from collections.abc import Collection, Iterator, Mapping
@@ -13,18 +13,21 @@ from simulator.parts.balancing.strategies import Strategy, strategies
 
 @contextmanager
 def apart(old: Collection[str]) -> Iterator[dict[str, Strategy]]:
-    """What registers itself meanwhile is in the dict that this yields, once the block is over; `old` ones are not in its way."""
+    """Collect the strategies that register inside the block, without changing the registry.
+
+    The yielded dict is filled when the block ends. The names in `old` may be registered again.
+    """
     found: dict[str, Strategy] = {}
-    others = {name: one for name, one in strategies().items() if name not in old}
+    others = {name: strategy for name, strategy in strategies().items() if name not in old}
     before, registry._strategies = registry._strategies, dict(others)
     try:
         yield found
-        found |= {name: one for name, one in registry._strategies.items() if name not in others}
+        found |= {name: strategy for name, strategy in registry._strategies.items() if name not in others}
     finally:
         registry._strategies = before
 
 
 def exchange(gone: Collection[str], new: Mapping[str, Strategy]) -> None:
-    """Offer `new` strategies in the place of those that are `gone`, wherever one may be chosen."""
-    registry._strategies = {name: one for name, one in strategies().items() if name not in gone} | dict(new)
+    """Replace the strategies named in `gone` with `new`, in the registry and in every `strategy` option."""
+    registry._strategies = {name: strategy for name, strategy in strategies().items() if name not in gone} | dict(new)
     offer_all()

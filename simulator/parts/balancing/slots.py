@@ -1,7 +1,4 @@
-"""When each slot of a server will have done all that was given to it: what comes goes to the slot that is done first. Compiled by Numba.
-
-A server has `slots` of them from `first` on, each with a time `until`.
-"""
+"""Tracks when each slot of a server will finish its assigned work. New work goes to the slot that finishes first. Compiled by Numba."""
 
 from typing import Any
 
@@ -16,7 +13,7 @@ LONGEST = int(laws.LONGEST)
 
 @plain
 def give(slots: Any, node: Any, base: int, work: int) -> float:
-    """The slot that is done first gets so much work more, which begins at `base` at the earliest; when the next is done."""
+    """Add `work` to the slot that finishes first, starting no earlier than `base`. Return the time at which the next slot is free."""
     chosen, least, second = node.first, NEVER, NEVER
     for i in range(node.first, node.first + node.slots):
         until = slots[np.uint64(i)].until
@@ -31,7 +28,7 @@ def give(slots: Any, node: Any, base: int, work: int) -> float:
 
 @plain
 def take_back(slots: Any, node: Any, base: int, work: int) -> float:
-    """The slot that is done last has so much work less; when the first is done."""
+    """Remove `work` from the slot that finishes last. Return the time at which the first slot is free."""
     chosen, latest, earliest = node.first, np.int64(-1), NEVER
     for i in range(node.first, node.first + node.slots):
         until = slots[np.uint64(i)].until

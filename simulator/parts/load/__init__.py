@@ -1,1 +1,1 @@
-"""The load of a system of queues: who sends requests, when, and how much work each of them is."""
+"""Workload models for queueing systems: request sources, arrival times and service times."""

@@ -1,8 +1,7 @@
-"""When the next request is sent, and how much work it is. Compiled by Numba.
+"""Generates arrival times and service times in batches. Compiled by Numba.
 
-Kernels that draw by these functions send the very same requests for the same options and the same seed. Their State has the arrays nominal
-(int64[AHEAD]), ahead (float64[2, AHEAD]: gaps and demands), gaps (float64[8]), demands (float64[4]), curve and recorded, and in its records
-`cells` and `rules` what is read below. laws.write_laws() fills in the laws.
+All kernels that use these functions send identical requests for the same options and seed. The protocols below list the fields that their
+state must have; laws.write_laws() fills in the distributions.
 """
 
 from typing import Any
@@ -18,7 +17,7 @@ from simulator.parts.machine_code.inner import inline, plain
 
 @inline
 def next_arrival(s: Any, c: Any) -> int:
-    """When request next_k will be sent, at the load there is now; NEVER where there is none."""
+    """The arrival time of request `next_k` at the current load, or NEVER if there are no more requests."""
     if c.next_k & (AHEAD - 1) == 0:
         draw_ahead(s, c)
     nominal = s.nominal[np.uint64(c.next_k & (AHEAD - 1))]
@@ -33,7 +32,7 @@ def next_arrival(s: Any, c: Any) -> int:
 
 @plain
 def follow_curve(s: Any, c: Any, nominal: int) -> int:
-    """When the cumulated rate has reached what the nominal clock will show."""
+    """The time at which the cumulative rate of the curve reaches the nominal arrival time."""
     rules = s.rules[0]
     expected = c.base_expected + (nominal - c.base_nominal) / (c.factor * 1e9)
     time = reached_at(s.curve, rules.curve_repeat, rules.curve_each, expected)
@@ -42,7 +41,7 @@ def follow_curve(s: Any, c: Any, nominal: int) -> int:
 
 @plain
 def draw_ahead(s: Any, c: Any) -> None:
-    """Draw the nominal arrivals and the demands of the next requests: functions of the seed and of k alone."""
+    """Sample the nominal arrival times and service times of the next batch. They depend only on the seed and the request number."""
     gaps, demands = s.ahead[0], s.ahead[1]
     if c.arrival_law == laws.POISSON:
         laws.exponentials(gaps, s.gaps[0], s.rules[0].arrivals_key, c.next_k)
@@ -57,7 +56,7 @@ def draw_ahead(s: Any, c: Any) -> None:
     carry, drawn = c.carry, c.drawn
     for i in range(AHEAD):
         exact = gaps[i] + carry
-        ns = np.floor(min(exact, laws.LONGEST) + 0.5)  # laws.whole, as a float: each waits for the one before it
+        ns = np.floor(min(exact, laws.LONGEST) + 0.5)  # laws.whole as a float, because each iteration depends on the last
         carry = exact - ns
         drawn += np.int64(ns)
         s.nominal[i] = drawn if gaps[i] >= 0.0 else NEVER

@@ -1,4 +1,4 @@
-"""Where a latency is counted, for compiled code: histogram.bucket_of says the same in plain Python."""
+"""The latency histogram's bucket function for compiled code. histogram.bucket_of is the plain Python equivalent."""
 
 from typing import Any
 
@@ -9,10 +9,10 @@ from simulator.parts.machine_code.inner import OPTIONS
 from simulator.parts.machine_code.marks import njit
 from simulator.parts.machine_code.random_numbers import int_from_float
 
-LOWEST = 1023 * SUB_BUCKETS  # the exponent of 1.0 as a float stores it
+LOWEST = 1023 * SUB_BUCKETS  # the biased exponent of 1.0
 
 
 @njit(forceinline=True, **OPTIONS)
 def bucket_of(ns: int) -> Any:
-    """The histogram's bucket of a latency: 512 equal ones between a power of two and the next."""
+    """The histogram bucket of a latency. There are 512 equal buckets between consecutive powers of two."""
     return np.uint64(max(0, (int_from_float(np.float64(ns)) >> 43) - LOWEST))

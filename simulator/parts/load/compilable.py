@@ -1,4 +1,4 @@
-"""The laws of a load in compiled code: importing this module tells Numba of them."""
+"""Importing this module registers the workload distributions with Numba, so that compiled code can call them."""
 
 from simulator.parts.load import laws, rate_curve, workload
 from simulator.parts.machine_code.inner import make_known

@@ -1,4 +1,4 @@
-"""The options of a load: when requests are sent and by whom, how much work each is, and how long a message takes."""
+"""Workload options: arrival process, request sources, service time distribution and network delay."""
 
 from itertools import pairwise
 from typing import Annotated, Any, Literal, Self

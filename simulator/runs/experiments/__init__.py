@@ -1,1 +1,1 @@
-"""Experiments: how they are made, computed, shown and exported."""
+"""Experiments: creation, execution, presentation and export."""

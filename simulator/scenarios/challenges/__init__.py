@@ -1,1 +1,1 @@
-"""Challenges: a Scenario with a goal that the judges check."""
+"""Challenges: scenarios with goals that are checked automatically."""

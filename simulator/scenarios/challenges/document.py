@@ -1,4 +1,4 @@
-"""The Challenge document: what a Challenge is as JSON, and the one door through which it comes in."""
+"""The JSON document of a challenge, and its parser."""
 
 from typing import Annotated, Any, Literal, cast
 
@@ -34,9 +34,10 @@ HINTS_AT_MOST = 6
 
 
 class Attempt(Part):
-    """What somebody does about a Challenge. options: path -> value. journal: Actions by hand. answer: the bug that is named.
+    """An attempt to solve a challenge.
 
-    why: what can be learned from it; of a stored solution that fails, why it does.
+    options: changed options by path. journal: manual actions. answer: the planted bug that the player identifies. why: an explanation of
+    the attempt, or of why it fails.
     """
 
     options: dict[str, Value] = Field(default_factory=dict)
@@ -45,16 +46,16 @@ class Attempt(Part):
     why: Prose | Proses = ""
 
     def deeds(self) -> tuple[Action, ...]:
-        """The journal as the engine takes it."""
+        """The journal as engine actions."""
         return tuple(Action(item.at_ns, item.kind, item.target, item.params) for item in self.journal)
 
 
 class ChallengeDocument(Part):
-    """A Challenge as JSON. Made by `parse`.
+    """A challenge document. Create it with `parse`.
 
-    level: 1 for first steps, 3 for hard ones. scenario: the key of a built-in Scenario, or a document; after `parse` it is the
-    document, under the title of the Challenge. goals: all must be met. lesson: what the player has learned, told once it is solved.
-    solution: passes; failures: instructive ones that do not.
+    level: from 1 (introductory) to 3 (hard). scenario: the key of a built-in scenario, or a document; after `parse` it is the document,
+    with the challenge's title. goals: all must be met. lesson: shown once the challenge is solved. solution: an attempt that passes.
+    failures: instructive attempts that do not.
     """
 
     format: Literal["distviz-challenge/1"]
@@ -73,25 +74,25 @@ class ChallengeDocument(Part):
 
     @property
     def played(self) -> ScenarioDocument:
-        """The set-up that every player begins with."""
+        """The scenario that every player starts from."""
         return self._played
 
     @property
     def facts(self) -> System:
-        """The System that it is played on."""
+        """The scenario's system."""
         return self._played.facts
 
     def document(self) -> dict[str, Any]:
-        """The JSON that `parse` turns into an equal Challenge."""
+        """The JSON that `parse` turns into an equal challenge."""
         return self.model_dump(mode="json", by_alias=True, exclude_none=True) | {"scenario": self._played.document()}
 
     def told(self, language: str) -> dict[str, Any]:
-        """title, text, lesson and hints in `language`."""
+        """The title, text, lesson and hints in `language`."""
         return {"title": in_language(self.title, language), "text": in_language(self.text, language),
                 "lesson": in_language(self.lesson, language), "hints": [in_language(hint, language) for hint in self.hints]}
 
     def with_options(self, options: dict[str, Any], field: str = "options") -> ScenarioDocument:
-        """The set-up as a player wants it; Mistake below `field` names an option that may not be set so."""
+        """The scenario with a player's options applied. Raises Mistake, with a path below `field`, if a change is not allowed."""
         free = {freedom.path: freedom for freedom in self.rules.options}
         config = self._played.config
         for path, value in options.items():
@@ -103,9 +104,9 @@ class ChallengeDocument(Part):
 
 
 def parse(raw: dict[str, Any] | str | bytes) -> ChallengeDocument:
-    """The Challenge in `raw`, checked to the last field; Mistake names the first that is wrong.
+    """Parse and validate a challenge. Raises Mistake for the first invalid field.
 
-    Whether its solution passes, judging.py says.
+    The stored solution is not run here; see judging.py.
     """
     document = cast(ChallengeDocument, checked(ChallengeDocument, loaded(raw)))
     scenario = _scenario(document)
@@ -114,13 +115,13 @@ def parse(raw: dict[str, Any] | str | bytes) -> ChallengeDocument:
     _check_rules(made)
     for number, goal in enumerate(made.goals):
         _check_goal(goal, scenario, f"goals.{number}")
-    for field, attempt in [("solution", made.solution), *((f"failures.{number}", one) for number, one in enumerate(made.failures))]:
+    for field, attempt in [("solution", made.solution), *((f"failures.{number}", failure) for number, failure in enumerate(made.failures))]:
         _check_attempt(made, attempt, field)
     return made
 
 
 def _scenario(document: ChallengeDocument) -> ScenarioDocument:
-    """The set-up without a story of its own: that would tell too much."""
+    """The challenge's scenario without its text and story, which would give away the solution."""
     raw = document.scenario
     if isinstance(raw, str):
         if raw not in builtin():
@@ -153,10 +154,10 @@ def _check_rules(document: ChallengeDocument) -> None:
 
 
 def _check_goal(goal: Goal, scenario: ScenarioDocument, field: str) -> None:
-    """What a goal names is there."""
+    """Check that the property, gauge, metric or feature that a goal refers to exists in the scenario."""
     facts, traffic = scenario.facts, scenario.facts.kernel == "traffic"
-    held = [one for one in facts.properties if one.applies(scenario.options)]
-    promised = {always: [one.key for one in held if one.always == always] for always in (True, False)}
+    held = [prop for prop in facts.properties if prop.applies(scenario.options)]
+    promised = {always: [prop.key for prop in held if prop.always == always] for always in (True, False)}
     if isinstance(goal, PromiseGoal) and (goal.property or not promised[True]):
         _one_of(f"{field}.property", goal.property, promised[True])
     elif isinstance(goal, EventGoal):

@@ -1,4 +1,4 @@
-"""What a Run shows to the judges of a Challenge."""
+"""The data of a finished run that a challenge's goals and rules are checked against."""
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass
@@ -10,14 +10,14 @@ from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.play import prepare
 
 Sample = tuple[int, float]
-"""A time in ns, and what a gauge showed then."""
+"""A time in ns and the value of a gauge at that time."""
 
 
 @dataclass(frozen=True, slots=True)
 class Evidence:
-    """A Run that is over. `history` and `samples` (of the gauge with this name) are asked for only where a goal needs them.
+    """A finished run. `history` and `samples` (by gauge name) are evaluated only if a goal needs them.
 
-    document: the set-up as it was played. journal: the Actions done by hand. answer: the bug that the player named, "" for none.
+    document: the scenario as it was run. journal: the manual actions. answer: the planted bug that the player identified, or "".
     """
 
     document: ScenarioDocument
@@ -29,7 +29,7 @@ class Evidence:
 
 
 def played(document: ScenarioDocument, journal: Iterable[Action] = (), answer: str = "") -> Evidence:
-    """Play the whole Run here; needs no service."""
+    """Run the scenario to its end in this process. Needs no database or worker."""
     journal = tuple(journal)
     playing = prepare(document, journal=journal)
     protocol = document.facts.kernel == "actors"
@@ -42,5 +42,5 @@ def played(document: ScenarioDocument, journal: Iterable[Action] = (), answer: s
 
 
 def sampled(table: Mapping[str, Any], gauge: str) -> list[Sample]:
-    """What a table of samples tells of a gauge."""
+    """The samples of one gauge in a segment's sample table."""
     return [(int(at_ns), float(value)) for at_ns, value in zip(table["t_ns"], table[gauge], strict=True)]

@@ -1,4 +1,4 @@
-"""What is said of a Run: one sentence for each goal and each rule."""
+"""The result of checking one goal or rule, and number formats for its message."""
 
 from dataclasses import dataclass
 
@@ -8,7 +8,7 @@ from simulator.scenarios.mistake import Phrase
 
 @dataclass(frozen=True, slots=True)
 class Finding:
-    """about: "goal" or "rule". met: whether it stands in the way of a solution."""
+    """The result of one check. about: "goal" or "rule". met: False if it prevents the run from being a solution."""
 
     about: str
     met: bool
@@ -16,12 +16,12 @@ class Finding:
 
 
 def at(at_ns: int) -> str:
-    """A time as a player reads it."""
+    """Format a simulated time in seconds."""
     return f"{at_ns / S:,.2f} s"
 
 
 def figure(number: float, unit: str = "") -> str:
-    """A number of three digits with its unit: "212 ms", "12 %"."""
+    """Format a number to three significant digits, with its unit: "212 ms", "12 %"."""
     if unit == "share":
         number, unit = 100 * number, "%"
     text = f"{number:,.0f}" if abs(number) >= 1000 else f"{number:.3g}"

@@ -1,4 +1,4 @@
-"""Whether a Run meets a goal, and what a goal asks for in a sentence."""
+"""Describes each kind of goal and checks whether a run meets it."""
 
 from collections.abc import Callable
 from math import isnan
@@ -28,28 +28,28 @@ from simulator.scenarios.mistake import Phrase
 
 
 def wanted(goal: Goal, facts: System) -> Phrase:
-    """What `goal` asks for, as the player reads it."""
+    """The description of `goal` that the player reads."""
     return _WANTED[type(goal)](goal, facts)
 
 
 def found(goal: Goal, evidence: Evidence) -> Finding:
-    """Whether the Run meets `goal`, and why."""
+    """Check whether the run meets `goal`."""
     met, sentence = _FOUND[type(goal)](goal, evidence)
     return Finding("goal", met, sentence)
 
 
 def property_of(facts: System, key: str) -> Property | None:
-    """The property called `key`; None where there is none."""
-    return next((one for one in facts.properties if one.key == key), None)
+    """The system's property with this key, or None."""
+    return next((prop for prop in facts.properties if prop.key == key), None)
 
 
 def sentence_of(facts: System, key: str) -> Phrase:
-    """What the property called `key` says."""
-    one = property_of(facts, key)
-    return Phrase(one.sentence if one else key)
+    """The description of the property with this key."""
+    prop = property_of(facts, key)
+    return Phrase(prop.sentence if prop else key)
 
 
-# Promises and events
+# Invariants and events
 
 
 def _promise_wanted(goal: PromiseGoal, facts: System) -> Phrase:
@@ -119,17 +119,17 @@ def _consistency_found(goal: ConsistencyGoal, evidence: Evidence) -> tuple[bool,
     return broken == goal.broken, Phrase(template, model=Phrase(TITLES[goal.model]))
 
 
-# Numbers
+# Metrics
 
 
 def measured(facts: System, summary: Any) -> dict[str, dict[str, Any]]:
-    """Every number of a summary that tells two Runs apart, by its key: {"title", "unit", "after"}."""
+    """The comparable metrics of a summary, by key."""
     return {row["key"]: row for row in compared(facts.measures, None, summary)}
 
 
 def _measure_wanted(goal: MeasureGoal, facts: System) -> Phrase:
-    one = next((measure for measure in facts.measures if measure.at == goal.measure), None)
-    title, unit = Phrase(goal.title or (one and one.title) or goal.measure), one.unit if one else ""
+    metric = next((measure for measure in facts.measures if measure.at == goal.measure), None)
+    title, unit = Phrase(goal.title or (metric and metric.title) or goal.measure), metric.unit if metric else ""
     if goal.at_most is not None:
         return Phrase(N_("{title}: at most {most}"), title=title, most=figure(goal.at_most, unit))
     return Phrase(N_("{title}: at least {least}"), title=title, least=figure(goal.at_least or 0, unit))
@@ -175,7 +175,7 @@ def _servers_found(goal: ServersGoal, evidence: Evidence) -> tuple[bool, Phrase]
     return count <= goal.at_most, Phrase(N_("Servers: {count}"), count=count)
 
 
-# Bugs
+# Planted bugs
 
 
 def _bug_wanted(_goal: BugGoal, _facts: System) -> Phrase:

@@ -1,4 +1,4 @@
-"""What a Challenge can ask for: each kind of goal is plain data. goal_judges.py says whether a Run meets it."""
+"""The kinds of goal that a challenge can set, as plain data. goal_judges.py checks them."""
 
 from typing import Annotated, Literal
 
@@ -12,7 +12,7 @@ Key = Annotated[str, Field(max_length=80)]
 
 
 class PromiseGoal(Part):
-    """A promise of the system is broken, or kept. property: its key; "" for any (or, where it must be kept, for all)."""
+    """An invariant must be violated, or must hold. property: its key; "" means any invariant (all of them, if they must hold)."""
 
     kind: Literal["promise"]
     property: Key = ""
@@ -20,7 +20,7 @@ class PromiseGoal(Part):
 
 
 class EventGoal(Part):
-    """Something that the system names among its properties comes about, or does not."""
+    """A coverage check of the system must be reached, or must not be."""
 
     kind: Literal["event"]
     property: Key
@@ -28,7 +28,7 @@ class EventGoal(Part):
 
 
 class GaugeGoal(Part):
-    """A gauge of a protocol, such as the number of leaders at a time, reaches `at_least`, or never goes above `at_most`."""
+    """A gauge, such as the number of concurrent leaders, must reach `at_least` or never exceed `at_most`."""
 
     kind: Literal["gauge"]
     gauge: Key
@@ -37,7 +37,7 @@ class GaugeGoal(Part):
 
 
 class ConsistencyGoal(Part):
-    """What the clients saw breaks a consistency model, or keeps to it."""
+    """The client history must violate a consistency model, or must satisfy it."""
 
     kind: Literal["consistency"]
     model: Model
@@ -45,9 +45,9 @@ class ConsistencyGoal(Part):
 
 
 class MeasureGoal(Part):
-    """A number of the summary, such as `latency_ms.p99`, is within a bound.
+    """A metric of the summary, such as `latency_ms.p99`, must be within a bound.
 
-    title: what the system calls it, where its measures do not say.
+    title: the metric's display name, if the system's `measures` do not give one.
     """
 
     kind: Literal["measure"]
@@ -58,27 +58,27 @@ class MeasureGoal(Part):
 
 
 class FailuresGoal(Part):
-    """At most this share of the requests, or of the clients' operations, stays without a good answer."""
+    """At most this fraction of the requests or client operations may be unsuccessful."""
 
     kind: Literal["failures"]
     at_most: float = Field(ge=0, le=1)
 
 
 class ObjectiveGoal(Part):
-    """The objective of the Scenario is met."""
+    """The scenario's SLO must be met."""
 
     kind: Literal["objective"]
 
 
 class ServersGoal(Part):
-    """What it costs: at most so many servers are used, those that are added on the way included."""
+    """A cost limit: the maximum number of servers, including those added during the run."""
 
     kind: Literal["servers"]
     at_most: int = Field(ge=1)
 
 
 class BugGoal(Part):
-    """The player names the rule that the system was told to leave out."""
+    """The player must identify the planted bug."""
 
     kind: Literal["bug"]
 

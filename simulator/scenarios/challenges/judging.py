@@ -1,4 +1,4 @@
-"""Judges a Run against a Challenge: the same function for a stored solution in a test and for a student's Run."""
+"""Grades a run against a challenge. Stored solutions and students' runs go through the same function."""
 
 from collections.abc import Iterable
 from dataclasses import dataclass
@@ -15,12 +15,12 @@ from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.scenarios.size import expected_work
 
 EVENTS_AT_MOST = {"actors": 400_000, "traffic": 2_000_000}
-"""Of a set-up whose stored solution is played while somebody waits."""
+"""Size limit, by kernel, for a solution that is run while the user waits."""
 
 
 @dataclass(frozen=True, slots=True)
 class Judgement:
-    """met: whether it is solved. faults: how many were used. untouched: whether the player has changed and said nothing."""
+    """met: whether the challenge is solved. faults: how many were used. untouched: the player made no change and gave no answer."""
 
     met: bool
     faults: int
@@ -29,23 +29,23 @@ class Judgement:
 
 
 def judge(challenge: ChallengeDocument, evidence: Evidence) -> Judgement:
-    """Whether the Run solves the Challenge, with a sentence for each goal and each rule that matters."""
+    """Check whether the run solves the challenge, with a finding for each goal and each relevant rule."""
     findings = (*(found(goal, evidence) for goal in challenge.goals), *kept(challenge.rules, challenge.played, evidence))
     named = [place for place, goal in enumerate(challenge.goals) if goal.kind == "bug"] if evidence.answer else []
-    if not all(one.met for place, one in enumerate(findings) if place not in named):  # or any run would confirm a guess
+    if not all(finding.met for place, finding in enumerate(findings) if place not in named):  # otherwise any run could confirm a guess
         withheld = Finding("goal", False, Phrase(N_("Your answer is checked once the run meets all other goals and rules.")))
-        findings = tuple(withheld if place in named else one for place, one in enumerate(findings))
+        findings = tuple(withheld if place in named else finding for place, finding in enumerate(findings))
     untouched = not evidence.journal and not evidence.answer and evidence.document.config == challenge.played.config
-    return Judgement(all(one.met for one in findings), faults(challenge.facts, evidence.journal), untouched, findings)
+    return Judgement(all(finding.met for finding in findings), faults(challenge.facts, evidence.journal), untouched, findings)
 
 
 def attempted(challenge: ChallengeDocument, attempt: Attempt) -> Judgement:
-    """Play `attempt` here, and judge it."""
+    """Run `attempt` in this process and grade it."""
     return judge(challenge, played(challenge.with_options(attempt.options), attempt.deeds(), attempt.answer))
 
 
 def prove(challenge: ChallengeDocument, solution: bool = True) -> None:
-    """Mistake unless the stored solution passes, and doing nothing does not. solution: False where it has been judged already."""
+    """Raise Mistake unless the stored solution passes and an empty attempt does not. solution=False skips a solution already graded."""
     needs_short(challenge.played)
     if solution:
         needs_short(challenge.with_options(challenge.solution.options), challenge.solution.deeds())
@@ -55,13 +55,13 @@ def prove(challenge: ChallengeDocument, solution: bool = True) -> None:
 
 
 def needs_short(document: ScenarioDocument, journal: Iterable[Action] = ()) -> None:
-    """Mistake (413) where nobody would wait for a Run of `document` with these Actions."""
+    """Raise Mistake (413) if running `document` with these actions would take too long for a waiting user."""
     if expected_work(document, [*document.deeds(), *journal], {}) > EVENTS_AT_MOST[document.facts.kernel]:
         raise Mistake("scenario.duration_s", N_("This run is too long to check here. Reduce duration_s or the load."), status=413)
 
 
 def needs_met(judgement: Judgement) -> None:
-    """Mistake that says what is missing, where the stored solution does not pass."""
+    """Raise Mistake with the first unmet goal or rule if the stored solution does not pass."""
     if not judgement.met:
-        missing = next(one.sentence for one in judgement.findings if not one.met)
+        missing = next(finding.sentence for finding in judgement.findings if not finding.met)
         raise Mistake("solution", Phrase(N_("The solution does not pass: {missing}"), missing=missing))

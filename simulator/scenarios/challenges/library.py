@@ -1,4 +1,4 @@
-"""The built-in Challenges: one JSON file each, in the folder `builtin`."""
+"""The built-in challenges: one JSON file each in the folder `builtin`."""
 
 from functools import cache
 from pathlib import Path
@@ -11,7 +11,7 @@ FOLDER = Path(__file__).parent / "builtin"
 
 @cache
 def challenges() -> dict[str, ChallengeDocument]:
-    """Every built-in Challenge by key (its file's name), the easy ones first."""
+    """All built-in challenges by key (the file name), easiest first."""
     documents = {file.stem: _parsed(file) for file in sorted(FOLDER.glob("*.json"))}
     return dict(sorted(documents.items(), key=lambda item: (item[1].level, item[1].order, item[0])))
 

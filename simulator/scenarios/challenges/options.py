@@ -1,4 +1,4 @@
-"""Options of a Config by their dotted path, such as "strategy.name" or "servers.0.count"."""
+"""Reads, sets and validates config options by dotted path, such as "strategy.name" or "servers.0.count"."""
 
 from typing import Any
 
@@ -10,13 +10,13 @@ from simulator.scenarios.content import Label, Labels, Part, in_language
 from simulator.scenarios.mistake import Mistake, Phrase
 
 TAGS = ("law", "name")
-"""What tells the choices of an option apart: with another one, everything beside it is as usual."""
+"""Discriminator fields. Changing one resets the other fields of its object to their defaults."""
 
 Value = bool | int | float | str
 
 
 class Choice(Part):
-    """One value that an option may have, and what it is called."""
+    """An allowed value of an option, with its label."""
 
     value: Value
     title: Label | Labels
@@ -32,7 +32,7 @@ class Freedom(Part):
     most: float | None = None
 
     def allows(self, value: Any) -> bool:
-        """Whether it may be set to `value`."""
+        """Whether the option may be set to `value`."""
         if self.choices is not None:
             return any(type(choice.value) is type(value) and choice.value == value for choice in self.choices)
         if isinstance(value, bool) or not isinstance(value, (int, float)) or self.least is None or self.most is None:
@@ -41,7 +41,7 @@ class Freedom(Part):
 
 
 def value_at(config: Any, path: str) -> Any:
-    """What `config` holds at `path`; KeyError where it holds nothing there."""
+    """The value at `path` in `config`. Raises KeyError if there is none."""
     for step in path.split("."):
         if isinstance(config, list) and step.isdecimal() and int(step) < len(config):
             config = config[int(step)]
@@ -56,8 +56,8 @@ def placed(config: Any, path: str, value: Value) -> Any:
     """A copy of `config` with `value` at `path`."""
     step, _dot, rest = path.partition(".")
     if isinstance(config, list):
-        return [placed(one, rest, value) if rest and str(place) == step else value if str(place) == step else one
-                for place, one in enumerate(config)]
+        return [placed(item, rest, value) if rest and str(place) == step else value if str(place) == step else item
+                for place, item in enumerate(config)]
     if rest:
         return {**config, step: placed(config.get(step, {}), rest, value)}
     if step in TAGS and config.get(step) != value:
@@ -66,7 +66,7 @@ def placed(config: Any, path: str, value: Value) -> Any:
 
 
 def check(freedom: Freedom, value: Any, field: str, language: str = "en") -> None:
-    """Mistake below `field` where the player may not set it so."""
+    """Raise Mistake for `field` if the player may not set the option to `value`."""
     if freedom.allows(value):
         return
     title = in_language(freedom.title, language)

@@ -1,4 +1,4 @@
-"""What a Run could be a solution of: goals that it meets and an untouched one does not, and the options that were changed for it."""
+"""Derives a draft challenge from a run: goals that it meets and the unmodified scenario does not, and the options that were changed."""
 
 from collections.abc import Iterator
 from math import ceil, floor, log10
@@ -26,18 +26,18 @@ from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.wants import at, chosen, followed, schema_of
 
 CHANGED = 0.1
-"""A number that differs by less from that of an untouched Run is not worth a goal."""
+"""A metric becomes a goal only if it differs from the baseline by more than this fraction."""
 
 
 def proposed(document: ScenarioDocument, journal: tuple[Action, ...], base: ScenarioDocument) -> list[Goal]:
-    """The goals for which `document` with `journal` is a solution, and `base` as it is none. Both are played here."""
+    """The goals that `document` meets with `journal` and the unmodified `base` does not. Runs both in this process."""
     needs_short(document, journal)
     needs_short(base)
     return proposals(played(document, journal), played(base))
 
 
 def proposals(evidence: Evidence, untouched: Evidence) -> list[Goal]:
-    """Goals that `evidence` meets and `untouched` does not, the most telling first; then what can be asked for on top."""
+    """Goals that `evidence` meets and `untouched` does not, most informative first, followed by optional constraints."""
     goals = [goal for goal in _telling(evidence, untouched) if found(goal, evidence).met and not found(goal, untouched).met]
     return [*goals, *(goal for goal in _on_top(evidence) if found(goal, evidence).met)]
 
@@ -45,9 +45,9 @@ def proposals(evidence: Evidence, untouched: Evidence) -> list[Goal]:
 def _telling(evidence: Evidence, untouched: Evidence) -> Iterator[Goal]:
     facts, options = evidence.document.facts, evidence.document.options
     if facts.kernel == "actors":
-        held = [one for one in facts.properties if one.applies(options)]
-        yield from (PromiseGoal(kind="promise", property=one.key) for one in held if one.always)
-        events = [one.key for one in held if not one.always]
+        held = [prop for prop in facts.properties if prop.applies(options)]
+        yield from (PromiseGoal(kind="promise", property=prop.key) for prop in held if prop.always)
+        events = [prop.key for prop in held if not prop.always]
         yield from (EventGoal(kind="event", property=key, happens=happens) for key in events for happens in (True, False))
         yield from (GaugeGoal(kind="gauge", gauge=name, at_least=2) for name in facts.gauges)
         if not facts.unjudged:
@@ -71,7 +71,7 @@ def _numbers(facts: System, evidence: Evidence, untouched: Evidence) -> Iterator
 
 
 def _on_top(evidence: Evidence) -> Iterator[Goal]:
-    """Goals that alone would ask for nothing."""
+    """Goals that are trivial on their own but constrain a solution."""
     if evidence.document.facts.kernel == "actors":
         yield PromiseGoal(kind="promise", broken=False)
     else:
@@ -79,7 +79,7 @@ def _on_top(evidence: Evidence) -> Iterator[Goal]:
 
 
 def _rounded(number: float, up: bool) -> float:
-    """`number` with two digits, so that a goal is easily said."""
+    """Round `number` up or down to two significant digits, for a readable goal."""
     if not number:
         return 0.0
     unit = 10.0 ** (floor(log10(abs(number))) - 1)
@@ -87,7 +87,7 @@ def _rounded(number: float, up: bool) -> float:
 
 
 def bug_goal(config: dict[str, Any]) -> list[Goal]:
-    """The goal to name the missing rule, where one is missing."""
+    """The goal of identifying the planted bug, if the config has one."""
     return [BugGoal(kind="bug")] if config.get("faulty", "none") != "none" else []
 
 
@@ -95,7 +95,7 @@ def bug_goal(config: dict[str, Any]) -> list[Goal]:
 
 
 def freedoms(facts: System, base: dict[str, Any], config: dict[str, Any]) -> list[Freedom]:
-    """The options in which `config` differs from `base`, each with the bounds that its schema has."""
+    """The options in which `config` differs from `base`, with bounds taken from their schemas."""
     root = schema_of(facts.config)
     made = []
     for path in _differing(base, config):
@@ -107,21 +107,21 @@ def freedoms(facts: System, base: dict[str, Any], config: dict[str, Any]) -> lis
         if choices:
             made.append(Freedom(path=path, title=title, choices=choices))
         elif "minimum" in schema and "maximum" in schema:
-            values = [float(value_at(one, path)) for one in (base, config)]
+            values = [float(value_at(side, path)) for side in (base, config)]
             least, most = max(schema["minimum"], min(values) / 2), min(schema["maximum"], max(values) * 2)
             made.append(Freedom(path=path, title=title, least=floor(least) if least >= 1 else least, most=ceil(most)))
     return made
 
 
 def _differing(base: Any, config: Any, path: str = "") -> Iterator[str]:
-    """Paths of plain values that differ. Where the choice itself is another, what stands beside it is not compared."""
+    """The paths of scalar values that differ. If a discriminator differs, the other fields of its object are not compared."""
     if isinstance(base, dict) and isinstance(config, dict):
         tag = next((name for name in TAGS if name in base and base[name] != config.get(name)), None)
         for name in [tag] if tag else base:
             yield from _differing(base[name], config.get(name), f"{path}.{name}" if path else name)
     elif isinstance(base, list) and isinstance(config, list) and len(base) == len(config):
-        for place, (one, other) in enumerate(zip(base, config, strict=True)):
-            yield from _differing(one, other, f"{path}.{place}")
+        for place, (item, other) in enumerate(zip(base, config, strict=True)):
+            yield from _differing(item, other, f"{path}.{place}")
     elif base != config and base is not None and config is not None:
         yield path
 
@@ -135,7 +135,7 @@ def _choices(root: dict[str, Any], steps: tuple[str | int, ...], base: dict[str,
 
 
 def _union(root: dict[str, Any], steps: tuple[str | int, ...], base: dict[str, Any]) -> dict[str, Any]:
-    """The schema of a choice before it is made."""
+    """The schema of a discriminated union, with all its alternatives."""
     parent = at(root, root, steps[:-1], base) if len(steps) > 1 else chosen(root, root, base)
     below = parent.get("items", {}) if isinstance(steps[-1], int) else parent.get("properties", {}).get(steps[-1], {})
     return followed(below, root)

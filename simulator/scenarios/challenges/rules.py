@@ -1,4 +1,4 @@
-"""What a player may do in a Challenge, and whether a Run kept to it."""
+"""The rules of a challenge, and the check that a run followed them."""
 
 from typing import Annotated
 
@@ -16,16 +16,17 @@ from simulator.scenarios.mistake import Mistake, Phrase
 
 FAULTS_AT_MOST = 50
 REPAIRS = ("heal", "include", "mend", "restart", "restore_rack", "resume", "undrain")
-"""They count as no fault, and neither does what clients are told to ask for."""
+"""Action kinds that do not count as faults. Client requests do not count either."""
 
 COMPARED = ("system", "seed", "duration_s", "warm_up_s", "actions", "objective")
-"""What of a set-up a player can never change."""
+"""Scenario fields that a player can never change."""
 
 
 class Rules(Part):
-    """actions: the kinds that may be done by hand. faults: how many of them at most; until_s: before which simulated time.
+    """The limits on a player.
 
-    options: what of the Config may be changed before the Run begins.
+    actions: the allowed kinds of manual action. faults: the maximum number of faults. until_s: actions must come before this simulated
+    time. options: the config options that may be changed before the run starts.
     """
 
     actions: list[Annotated[str, Field(max_length=50)]] = Field(default_factory=list, max_length=60)
@@ -35,13 +36,13 @@ class Rules(Part):
 
 
 def faults(facts: System, journal: tuple[Action, ...]) -> int:
-    """How many of these Actions are faults."""
+    """The number of faults among these actions."""
     requests = {spec.kind for spec in facts.actions if spec.role == "client"}
     return sum(action.kind not in REPAIRS and action.kind not in requests for action in journal)
 
 
 def kept(rules: Rules, scenario: ScenarioDocument, evidence: Evidence) -> list[Finding]:
-    """What is to be said of how the Run was made: the number of faults, and each rule that was broken."""
+    """Findings for the number of faults used and for each violated rule."""
     found = _of_setup(rules, scenario, evidence)
     count = faults(scenario.facts, evidence.journal)
     titles = {spec.kind: spec.title for spec in scenario.facts.actions}

@@ -1,1 +1,1 @@
-"""Experiments: a grid of Configs or a search for the smallest size, and what the seeds say of it. Pure."""
+"""Experiments: grids of configs and sizing searches, with their statistics over many seeds. No I/O."""

@@ -1,4 +1,4 @@
-"""One or two sentences that sum the answer of a grid up: what load is served comes first, then who answers it soonest."""
+"""Summarises a latency experiment in one or two sentences: first the load that is served, then the lowest latency."""
 
 from collections.abc import Callable, Mapping, Sequence
 from typing import Any
@@ -13,12 +13,12 @@ Point = Mapping[str, Any]
 Cells = Sequence[Mapping[str, Any]]
 
 MEASURES = {"p99_ms": N_("p99 latency"), "mean_ms": N_("mean latency")}
-"""What a headline can be about; the first is the one that the chart begins with."""
+"""The metrics that a headline can be about. The chart starts with the first."""
 
 NAMED_AT_MOST = 3
 
 THEN, AND = N_("{this} {that}"), N_("{this}, {that}")
-"""Between two sentences, and between two names."""
+"""Templates that join two sentences, and two names."""
 
 LOADS = {
     False: {
@@ -34,7 +34,7 @@ LOADS = {
         "differ": N_("The highest load that meets the SLO is {most} with {best}; with {worst} it is {least}."),
     },
 }
-"""By whether there is an objective."""
+"""Sentences about the highest load, by whether there is an SLO."""
 
 BELOW = N_("below {lowest}, the lowest load tested")
 OR_MORE = N_("{load} or more")
@@ -52,7 +52,7 @@ NO_WINS = N_("No configuration has a significantly lower {measure} than all othe
 
 
 def headline(document: ScenarioDocument, plan: Plan, found: Mapping[str, Any], cells: Cells, measure: str) -> Phrase:
-    """What an ANSWER comes to, latencies being told apart by `measure`, one of MEASURES."""
+    """The headline of a result, comparing latencies by `measure`, a key of MEASURES."""
     said = []
     if found["loads"]:
         said.append(_borne(document, plan, found["loads"]))
@@ -66,7 +66,7 @@ def headline(document: ScenarioDocument, plan: Plan, found: Mapping[str, Any], c
 
 
 def joined(said: Sequence[Phrase], between: str = THEN) -> Phrase:
-    """Phrases one after the other, as one."""
+    """Join phrases into one with the template `between`."""
     whole = said[0]
     for phrase in said[1:]:
         whole = Phrase(between, this=whole, that=phrase)
@@ -74,7 +74,7 @@ def joined(said: Sequence[Phrase], between: str = THEN) -> Phrase:
 
 
 def listed(names: Sequence[Phrase]) -> Phrase:
-    """ "A, B and C"; of many the first ones, and how many there are beside them."""
+    """Format names as "A, B and C". A long list is cut off with a count of the rest."""
     if len(names) == 1:
         return names[0]
     shown, more = names[:NAMED_AT_MOST], len(names) - NAMED_AT_MOST
@@ -88,19 +88,19 @@ def _names(document: ScenarioDocument, plan: Plan, compared: int) -> Callable[[i
     return lambda place: name_of(document, axis["path"], axis["values"][place])
 
 
-# What load is borne
+# Highest load
 
 
 def _borne(document: ScenarioDocument, plan: Plan, loads: Sequence[Mapping[str, Any]]) -> Phrase:
-    """The largest load by the values that bear most and least, all of them named that are equal."""
+    """The highest load of the best and the worst configurations. Tied configurations are all named."""
     axis = plan["axes"][loads[0]["axis"]]
     promised = "met_open" in loads[0]
     words, key, is_open = LOADS[promised], *(("largest_met", "met_open") if promised else ("largest_served", "served_open"))
     lowest, highest = (amount(document, axis["path"], axis["values"][place]) for place in (0, -1))
-    values = [one[key] for one in loads]
+    values = [limit[key] for limit in loads]
     if not any(value is not None for value in values):
         return Phrase(words["none"], lowest=lowest)
-    if all(one[is_open] for one in loads):
+    if all(limit[is_open] for limit in loads):
         return Phrase(words["all"], highest=highest)
 
     def said(value: float | None) -> Phrase:
@@ -112,9 +112,9 @@ def _borne(document: ScenarioDocument, plan: Plan, loads: Sequence[Mapping[str, 
     ranked = sorted({-1.0 if value is None else value for value in values})
     if len(ranked) == 1:
         return Phrase(words["same"], load=said(values[0]))
-    best, worst = ([one for one in loads if (-1.0 if one[key] is None else one[key]) == rank] for rank in (ranked[-1], ranked[0]))
-    return Phrase(words["differ"], most=said(best[0][key]), best=listed([_place(document, plan, one["at"]) for one in best]),
-                  least=said(worst[0][key]), worst=listed([_place(document, plan, one["at"]) for one in worst]))
+    best, worst = ([limit for limit in loads if (-1.0 if limit[key] is None else limit[key]) == rank] for rank in (ranked[-1], ranked[0]))
+    return Phrase(words["differ"], most=said(best[0][key]), best=listed([_place(document, plan, limit["at"]) for limit in best]),
+                  least=said(worst[0][key]), worst=listed([_place(document, plan, limit["at"]) for limit in worst]))
 
 
 def _place(document: ScenarioDocument, plan: Plan, at: Sequence[int | None]) -> Phrase:
@@ -123,11 +123,11 @@ def _place(document: ScenarioDocument, plan: Plan, at: Sequence[int | None]) -> 
     return joined(labels, AND)
 
 
-# Who answers soonest
+# Lowest latency
 
 
 def _single(point: Point, cells: Cells, measure: str, name: Callable[[int], Phrase]) -> list[Phrase]:
-    """Of the only point: who does not serve its load, then the latencies of those who do."""
+    """Sentences for a grid with one point: the configurations that cannot serve the load, then the latencies of the others."""
     facts = [cells[number]["facts"] for number in point["cells"]]
     able = [place for place in point["served"] if facts[place]["latency_ms"]]
     if not able:
@@ -151,8 +151,8 @@ def _single(point: Point, cells: Cells, measure: str, name: Callable[[int], Phra
 
 
 def _fewest(facts: Sequence[Mapping[str, Any]], name: Callable[[int], Phrase]) -> Phrase:
-    """Where nobody serves the load: who comes nearest to it."""
-    failing = {place: one["failure_share"]["mean"] for place, one in enumerate(facts) if one["stable"] and one["failure_share"]}
+    """The configuration with the lowest error rate, for a load that none can serve."""
+    failing = {place: cell["failure_share"]["mean"] for place, cell in enumerate(facts) if cell["stable"] and cell["failure_share"]}
     if not failing:
         return Phrase(NOBODY)
     least = min(failing, key=failing.__getitem__)
@@ -179,6 +179,6 @@ def _several(points: Sequence[Point], measure: str, name: Callable[[int], Phrase
 
 
 def _time(ms: float) -> str:
-    """Three digits: "0.123 ms", "120 ms", "24.3 s"."""
+    """Format a latency to three significant digits: "0.123 ms", "120 ms", "24.3 s"."""
     number, unit = (ms, "ms") if ms < 10_000 else (ms / 1000, "s")
     return f"{float(f'{number:.3g}'):,.10g} {unit}"

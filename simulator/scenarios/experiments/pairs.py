@@ -1,8 +1,4 @@
-"""Lines of Cells through a grid, and by how much the Cells of one line differ on the same seeds, whatever was measured.
-
-DIFF: {"difference" (b minus a), "half" (95 %), "count", "p", "significant" (Holm over the pairs of this line and measure, 5 %),
-"lower": "a" | "b" | None}
-"""
+"""Paired differences between the cells along one axis of a grid, for any metric."""
 
 from array import array
 from collections.abc import Iterable, Iterator, Mapping, Sequence
@@ -13,39 +9,41 @@ from typing import Any
 from simulator.judges.paired import Difference, differences, holm
 
 Column = Mapping[int, float]
-"""The numbers of one Cell in one measure, by seed."""
+"""The values of one metric in one cell, by seed."""
 
 Pair = tuple[int, int]
 
 PAIRS_AT_MOST, PAIRS_OF_METRICS_AT_MOST = 10_000, 2_000
-"""In a whole grid. Their number is quadratic in the values of an axis, and a pair has three measures or all metrics of its system."""
+"""Limits for a whole grid. The number of pairs is quadratic in the length of an axis, and each pair is tested in three metrics (latency
+experiments) or in all metrics of its system.
+"""
 
 
 class PackedColumn:
-    """A Column in 16 bytes a seed: a grid may have a million replications."""
+    """A Column stored in 16 bytes per seed, because a grid may have a million replications."""
 
     def __init__(self, column: Column) -> None:
         self._seeds, self._values = tuple(column), array("d", column.values())
 
     def unpacked(self) -> Column:
-        """The Column again."""
+        """The original Column."""
         return dict(zip(self._seeds, self._values, strict=True))
 
 
 def compares_all(sizes: Sequence[int], along: int, of_metrics: bool) -> bool:
-    """Whether a grid with axes of these sizes is small enough to compare every pair of values on the axis `along`."""
+    """Whether comparing all pairs along axis `along` of a grid with these axis sizes gives at most `max_pairs` pairs."""
     return prod(sizes) // sizes[along] * comb(sizes[along], 2) <= (PAIRS_OF_METRICS_AT_MOST if of_metrics else PAIRS_AT_MOST)
 
 
 def pairs_of(count: int, leaders: Iterable[int] | None = None) -> list[Pair]:
-    """All pairs of `count` values, or only those with one of the leaders."""
+    """All pairs of `count` values, or only the pairs that include one of the `leaders`."""
     if leaders is None:
         return list(combinations(range(count), 2))
-    return sorted({(min(one, other), max(one, other)) for one in leaders for other in range(count) if other != one})
+    return sorted({(min(leader, other), max(leader, other)) for leader in leaders for other in range(count) if other != leader})
 
 
 def lines(plan: Mapping[str, Any], along: int) -> Iterator[tuple[list[int | None], list[int]]]:
-    """(indices with None at axis `along`, the numbers of the Cells along it) of every line of Cells."""
+    """Yield each line of cells along an axis: (its indices, with None for that axis; its cell numbers)."""
     sizes = [len(axis["values"]) for axis in plan["axes"]]
     for at in product(*(range(size) if number != along else (None,) for number, size in enumerate(sizes))):
         numbers = []
@@ -58,7 +56,7 @@ def lines(plan: Mapping[str, Any], along: int) -> Iterator[tuple[list[int | None
 
 
 def diffs(columns: Sequence[Column], pairs: Sequence[Pair], widening: float = 1.0) -> list[dict[str, Any] | None]:
-    """The DIFF of each of `pairs`, None where the two have fewer than two seeds in common. Holm's correction counts the other pairs too."""
+    """The difference of each pair, or None if it has fewer than two seeds in common. Holm correction also counts the untested pairs."""
     known = [pair for pair in pairs if len(_common(columns, pair)) >= 2]
     found = dict(zip(known, _paired(columns, known, widening), strict=True))
     untested = comb(len(columns), 2) - len(pairs)
@@ -67,15 +65,15 @@ def diffs(columns: Sequence[Column], pairs: Sequence[Pair], widening: float = 1.
 
 
 def _common(columns: Sequence[Column], pair: Pair) -> list[int]:
-    """The seeds that both have."""
+    """The seeds for which both cells have a value."""
     other = columns[pair[1]]
     return [seed for seed in columns[pair[0]] if seed in other]
 
 
 def _paired(columns: Sequence[Column], pairs: Sequence[Pair], wide: float) -> list[Difference]:
-    """The Difference of every pair; at once where all have the same seeds, as is usual."""
+    """The paired difference of each pair. Vectorised in the usual case that all pairs have the same seeds."""
     seeds = [_common(columns, pair) for pair in pairs]
-    if pairs and all(one == seeds[0] for one in seeds):
+    if pairs and all(shared == seeds[0] for shared in seeds):
         table = [[column.get(seed, 0.0) for seed in seeds[0]] for column in columns]
         return differences([table[a] for a, _b in pairs], [table[b] for _a, b in pairs], widening=wide)
     return [differences([[columns[a][seed] for seed in common]], [[columns[b][seed] for seed in common]], widening=wide)[0]

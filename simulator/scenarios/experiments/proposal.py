@@ -1,4 +1,4 @@
-"""The axes that an Experiment of `studied` metrics begins with: what the Scenario's lanes differ in, else what its system usually tries."""
+"""Default axes for a metric experiment: the options in which the scenario's lanes differ, or else the system's `default_axes`."""
 
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
@@ -14,10 +14,10 @@ Axis = dict[str, Any]
 
 
 def proposed_axes(document: ScenarioDocument, options: Sequence[Option]) -> list[Axis]:
-    """At most AXES of `options` (axes.py) with their values, so that every Cell between them can be run."""
+    """Up to AXES of `options` with their values, chosen so that every cell of the grid is a valid scenario."""
     axes: list[Axis] = []
     for axis in list(_of_lanes(document, options)) or _usual(document, options):
-        if len(axes) < AXES and not any(_overlap(axis["path"], one["path"]) for one in axes) and _possible(document, [*axes, axis]):
+        if len(axes) < AXES and not any(_overlap(axis["path"], other["path"]) for other in axes) and _possible(document, [*axes, axis]):
             axes.append(axis)
     choices = ({"path": option["path"], "values": [choice["value"] for choice in option["choices"]]}
                for option in options if option["choices"])
@@ -35,7 +35,7 @@ def _of_lanes(document: ScenarioDocument, options: Sequence[Option]) -> Iterator
 
 
 def _usual(document: ScenarioDocument, options: Sequence[Option]) -> Iterator[Axis]:
-    """Alternatives go by their names."""
+    """The system's `default_axes`, in which the alternatives of a union are given by name."""
     by_path = {option["path"]: option for option in options}
     for path, values in document.facts.default_axes.items():
         if path in by_path and by_path[path]["input"] == "options":
@@ -45,9 +45,9 @@ def _usual(document: ScenarioDocument, options: Sequence[Option]) -> Iterator[Ax
             yield {"path": path, "values": list(values)}
 
 
-def _overlap(one: str, other: str) -> bool:
-    """Whether they are the same option, or one is part of the other."""
-    return f"{one}.".startswith(f"{other}.") or f"{other}.".startswith(f"{one}.")
+def _overlap(path: str, other: str) -> bool:
+    """Whether two paths name the same option, or one contains the other."""
+    return f"{path}.".startswith(f"{other}.") or f"{other}.".startswith(f"{path}.")
 
 
 def _possible(document: ScenarioDocument, axes: Sequence[Axis]) -> bool:

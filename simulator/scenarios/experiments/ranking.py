@@ -1,13 +1,4 @@
-"""What a grid of `studied` metrics says as a whole: at every point, which values are best on the same seeds; and the same in words.
-
-ANSWER, JSON values: {"compared": axis whose values are compared | None, "measures": keys of the metrics, "points": [POINT],
-"broken": replications that broke a promise}
-POINT: {"at": a Cell's indices, None on the compared axis, "cells": their numbers, "ranks": {key: RANK}, "pairs": [{"a", "b", "metrics":
-{key: DIFF (pairs.py) | None}}]}
-RANK: indices of the compared values, the best mean first: {"behind": those that are significantly worse than another, "best": those
-before the first of these, "undecided": the others, whose seeds differ too much, "lacking": those out of the race, for a seed of theirs
-has no value}. Of a metric that is better neither way, higher is ahead.
-"""
+"""Ranks the configurations of a metric experiment at each point of the grid by paired differences, and describes the ranking."""
 
 from collections.abc import Iterable, Mapping, Sequence
 from itertools import takewhile
@@ -42,14 +33,14 @@ BROKEN_WITH = N_("An invariant was violated in {broken} of {count} replications,
 
 
 class Name(NamedTuple):
-    """What a value or a point is called as the first of a list, and after another: "Liars = 2 and 4"."""
+    """The label of a value or point as the first item of a list and as a later item: "Attackers = 2 and 4"."""
 
     first: Phrase
     later: Phrase
 
 
 def answer(document: ScenarioDocument, plan: dict[str, Any], cells: Iterable[Json]) -> tuple[dict[str, Any], dict[str, Phrase]]:
-    """(the ANSWER, its sentences by the metric that they are about) of all Cells in order, each {"facts", "records"}."""
+    """The result of a grid and its summary for each metric, from all its cells in order."""
     cells, every = [_packed(cell) for cell in cells], all_pairs(document, plan)
     compared, metrics = compared_axis(document, plan), studied.metrics(document, [cell["facts"] for cell in cells])
     points = [] if compared is None else [_point(at, numbers, cells, metrics, every) for at, numbers in lines(plan, compared)]
@@ -71,7 +62,7 @@ def _packed(cell: Json) -> Json:
 
 
 def _point(at: list[int | None], numbers: list[int], cells: Sequence[Json], metrics: Sequence[Json], every: bool) -> dict[str, Any]:
-    """Without `every` pair, each metric is ranked against its own leader, and the pairs of the first metric's leader are listed."""
+    """Unless `every` pair is compared, each metric is ranked against its own leader, and only the first metric's pairs are listed."""
     here = [cells[number] for number in numbers]
     rows = _rows(here, pairs_of(len(here), None if every else [_leader(metric, here) for metric in metrics[:1]]), metrics)
     ranks = {metric["key"]: _rank(metric, here, rows if every else _rows(here, pairs_of(len(here), [_leader(metric, here)]), [metric]))
@@ -90,10 +81,10 @@ def _leader(metric: Json, here: Sequence[Json]) -> int:
 
 
 def _rank(metric: Json, here: Sequence[Json], rows: Sequence[Json]) -> dict[str, list[int]]:
-    """The mean of the jobs that ended says nothing of those that did not: who lacks a value is out of the race."""
+    """Rank by mean. A cell with a missing value is not ranked: the mean of the jobs that finished hides those that did not."""
     key, sign = metric["key"], metric["better"] or 1
     estimates = [_estimate(cell, key) for cell in here]
-    means = {place: one["mean"] for place, one in enumerate(estimates) if one and one["count"] == here[place]["facts"]["done"]}
+    means = {place: estimate["mean"] for place, estimate in enumerate(estimates) if estimate and estimate["count"] == here[place]["facts"]["done"]}
     decided = [(row, row["metrics"][key]) for row in rows if row["a"] in means and row["b"] in means]
     beaten = {row["a" if sign * diff["difference"] > 0 else "b"] for row, diff in decided if diff and diff["significant"]}
     order = sorted(means, key=lambda place: -sign * means[place])
@@ -107,17 +98,17 @@ def _estimate(cell: Json, key: str) -> Any:
     return studied.by_key(cell["facts"], "estimate").get(key)
 
 
-# In words
+# Sentences
 
 
 def _alone(metric: Json, cell: Json) -> Phrase:
-    """Where nothing is compared."""
+    """The sentence for a grid without a compared axis."""
     subject, estimate = Phrase(metric["title"]), _estimate(cell, metric["key"])
     return Phrase(MEAN, subject=subject, mean=_written(estimate["mean"], metric["unit"])) if estimate else Phrase(NO_VALUE, subject=subject)
 
 
 def _ranked(metric: Json, points: Sequence[Json], places: Sequence[Name], names: Sequence[Name], cells: Sequence[Json]) -> list[Phrase]:
-    """Points that have the same ranking are told together; one that stands alone is told with its means."""
+    """Points with the same ranking share a sentence. A point with a unique ranking is reported with its means."""
     key, title = metric["key"], Phrase(metric["title"])
     alike: dict[tuple[frozenset[int], ...], list[int]] = {}
     for number, point in enumerate(points):
@@ -157,13 +148,13 @@ def _verdict(metric: Json, subject: Phrase, rank: Json, names: Sequence[Name]) -
 
 
 def _others(metric: Json, metrics: Sequence[Json], points: Sequence[Json]) -> list[Phrase]:
-    """Where this metric tells nobody apart: those that do."""
-    telling = [one for one in metrics if any(point["ranks"][one["key"]]["behind"] for point in points)]
-    return [Phrase(OTHERS, metrics=listed([Phrase(one["title"]) for one in telling]))] if telling and metric not in telling else []
+    """If this metric shows no significant difference, name the metrics that do."""
+    telling = [other for other in metrics if any(point["ranks"][other["key"]]["behind"] for point in points)]
+    return [Phrase(OTHERS, metrics=listed([Phrase(other["title"]) for other in telling]))] if telling and metric not in telling else []
 
 
 def _promises(found: Json, names: Sequence[Name], cells: Sequence[Json]) -> list[Phrase]:
-    """Nothing where all were kept."""
+    """The sentence about invariant violations, if there were any."""
     if not found["broken"]:
         return []
     counts = {"broken": found["broken"], "count": sum(cell["facts"]["done"] for cell in cells)}
@@ -177,7 +168,7 @@ def _name(document: ScenarioDocument, path: str, value: object) -> Name:
 
 
 def _place(document: ScenarioDocument, plan: Json, at: Sequence[int | None]) -> Name:
-    """A point by its values on the other axes that have several."""
+    """Name a point by its values on the other axes that have more than one value."""
     names = [_name(document, axis["path"], axis["values"][place])
              for axis, place in zip(plan["axes"], at, strict=True) if place is not None and len(axis["values"]) > 1]
     if len(names) == 1:
@@ -191,7 +182,7 @@ def _listed(names: Sequence[Name]) -> Phrase:
 
 
 def _written(mean: float, unit: str) -> str:
-    """Three digits, or all before the point: "0.123 s", "93.1 %", "12,345"."""
+    """Format a mean to three significant digits, or as an integer if it is larger: "0.123 s", "93.1 %", "12,345"."""
     number, unit = (100 * mean, "%") if unit in ("share", "yes") else (mean, unit)
     digits = f"{number:,.0f}" if abs(number) >= 100 else f"{float(f'{number:.3g}'):.10g}"
     return f"{digits} {unit}".strip()

@@ -1,12 +1,6 @@
-"""Replications of a system that names the metrics to be `studied`: the record of one seed, and what the seeds of a Cell come to.
+"""Replications of a system that defines `experiment_metrics`: the record of one seed, and the statistics of a cell.
 
-RECORD: {"seed", "events", "metrics": [METRIC with "value": a number | None], "breaches": keys of the promises that were broken,
-"worst_ns": when the first one was | None}
-METRIC: {"key", "title", "unit", "better": 1 more, -1 less, 0 neither}
-FACTS: {"done": seeds, "metrics": [METRIC with "estimate": ESTIMATE (cell.py) of the seeds that have a value | None], "broken": seeds that
-broke a promise, "breaches": {a promise's key: seeds}, "worst": {"seed", "at_ns"}}
-
-Both say what their numbers are called, so they can be read whatever the system studies later.
+Both store the titles and units of their metrics, so they stay readable if the system's metrics change later.
 """
 
 from collections import Counter
@@ -20,13 +14,13 @@ from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.experiments.cell import estimate
 
 DIGITS = 12
-"""Of a value, so many are kept: two sums that differ by their rounding alone would do so in every seed, and be significant."""
+"""Significant digits to keep. Otherwise two sums that differ only by rounding would differ in every seed and appear significant."""
 
 Record = Mapping[str, Any]
 
 
 def record(document: ScenarioDocument, seed: int, beat: Callable[[], None] = lambda: None) -> dict[str, Any]:
-    """The RECORD of one seed: what the summary of its Run says. `beat` is called after every sample; it may raise to end it."""
+    """Run one seed and return its record. `beat` is called after every sample and may raise to abort the run."""
     playing = play.prepare(document, seed, keep=False)
     for _segment in playing.segments(first=len(playing.plan.windows()), lived=beat):
         pass
@@ -43,54 +37,54 @@ def record(document: ScenarioDocument, seed: int, beat: Callable[[], None] = lam
 
 
 def facts(document: ScenarioDocument, records: Sequence[Record]) -> dict[str, Any]:
-    """The FACTS of one or more records."""
+    """The statistics of one or more records."""
     told = _told(document, records)
-    worst = min(records, key=lambda one: _rank(one, told))
+    worst = min(records, key=lambda replication: _rank(replication, told))
     return {
         "done": len(records),
         "metrics": [{**metric, "estimate": _estimate(list(column(records, metric["key"]).values()))} for metric in told],
-        "broken": sum(bool(one["breaches"]) for one in records),
-        "breaches": dict(Counter(key for one in records for key in one["breaches"])),
+        "broken": sum(bool(replication["breaches"]) for replication in records),
+        "breaches": dict(Counter(key for replication in records for key in replication["breaches"])),
         "worst": {"seed": worst["seed"], "at_ns": worst["worst_ns"]},
     }
 
 
 def metrics(document: ScenarioDocument, cells: Sequence[Record]) -> list[dict[str, Any]]:
-    """The METRICs of which the FACTS of some Cell have a value; the most telling one even where none has."""
-    valued = {metric["key"] for one in cells for metric in one["metrics"] if metric["estimate"]}
+    """The metrics that have a value in at least one cell. The primary metric is always included."""
+    valued = {metric["key"] for cell in cells for metric in cell["metrics"] if metric["estimate"]}
     return [metric for place, metric in enumerate(_told(document, cells)) if place == 0 or metric["key"] in valued]
 
 
 def by_key(holder: Record, field: str) -> dict[str, Any]:
-    """Each "value" of a RECORD, or each "estimate" of FACTS, by the key of its metric."""
+    """The values of a record, by metric key."""
     return {metric["key"]: metric[field] for metric in holder["metrics"]}
 
 
 def column(records: Iterable[Record], key: str) -> dict[int, float]:
-    """The values of one metric by seed, of the seeds that have one."""
-    values = ((one["seed"], by_key(one, "value").get(key)) for one in records)
+    """The values of one metric by seed. Seeds without a value are left out."""
+    values = ((replication["seed"], by_key(replication, "value").get(key)) for replication in records)
     return {seed: value for seed, value in values if value is not None}
 
 
 def _told(document: ScenarioDocument, holders: Iterable[Record]) -> list[dict[str, Any]]:
-    """Every METRIC that one of these RECORDs or FACTS tells of, the most telling first: a Config need not have them all."""
+    """Every metric that appears in these records or cells, in the system's order. A config need not report all of them."""
     found = {metric["key"]: metric for holder in holders for metric in holder["metrics"]}
     return [{name: found[key][name] for name in ("key", "title", "unit", "better")}
             for key in dict.fromkeys([*document.facts.experiment_metrics, *found]) if key in found]
 
 
 def _estimate(values: Sequence[float]) -> dict[str, Any] | None:
-    """What is the same in every seed has no interval, not even one of rounding errors."""
+    """Estimate the mean. Identical values get an interval of width 0, without rounding errors."""
     return {"mean": values[0], "half": 0.0, "count": len(values)} if len(values) > 1 and len(set(values)) == 1 else estimate(values)
 
 
 def _number(value: object) -> float | None:
-    """Yes and no count as 1 and 0; a text is no number."""
+    """A finite number rounded to DIGITS. Booleans count as 1 and 0; anything else is None."""
     return float(f"{value:.{DIGITS}g}") if isinstance(value, (int, float)) and isfinite(value) else None
 
 
-def _rank(one: Record, told: Sequence[Record]) -> tuple[float, ...]:
-    """Least of the worst seed: that which breaks a promise soonest, else by metric after metric, no value being worse than any."""
-    values = by_key(one, "value")
+def _rank(replication: Record, told: Sequence[Record]) -> tuple[float, ...]:
+    """Sort key with the worst seed first: earliest invariant violation, then each metric in order. A missing value is the worst."""
+    values = by_key(replication, "value")
     goodness = (-inf if values.get(metric["key"]) is None else metric["better"] * values[metric["key"]] for metric in told)
-    return inf if one["worst_ns"] is None else one["worst_ns"], *goodness, one["seed"]
+    return inf if replication["worst_ns"] is None else replication["worst_ns"], *goodness, replication["seed"]

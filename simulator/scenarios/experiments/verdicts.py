@@ -1,6 +1,6 @@
-"""What the judges say of a Cell, or of a probe: whether it is served, and whether it meets the objective. From its facts alone.
+"""Verdicts for a cell or a sizing probe, from its statistics alone: whether the load is served and whether the SLO is met.
 
-The facts of experiments of older versions hold no counts; those are then made from the shares that they do hold.
+Experiments stored by older versions have no request counts; these are derived from the stored fractions.
 """
 
 from collections.abc import Mapping
@@ -16,7 +16,7 @@ Facts = Mapping[str, Any]
 
 
 def objective_of(document: Any, plan: Mapping[str, Any]) -> Objective | None:
-    """What an Experiment holds its Cells against: what a sizing asks for, else what the Scenario's clients are promised."""
+    """The SLO of an experiment: the target of a sizing, or else the scenario's SLO."""
     sizing = plan["sizing"]
     if sizing is None:
         found: Objective | None = document.objective
@@ -27,7 +27,7 @@ def objective_of(document: Any, plan: Mapping[str, Any]) -> Objective | None:
 
 
 def unanswered(facts: Facts) -> tuple[int, int]:
-    """(requests that were answered, requests that were not) of all seeds together."""
+    """The (successful, unsuccessful) requests of all seeds."""
     if "answered" in facts:
         return facts["answered"], facts["unanswered"]
     missed = round(sum(facts.get("outcomes", {}).values()) * facts["requests"])
@@ -35,7 +35,7 @@ def unanswered(facts: Facts) -> tuple[int, int]:
 
 
 def served(facts: Facts, objective: Objective | None) -> Service | None:
-    """Whether the load was served; None before the first seed."""
+    """Whether the load was served. None before the first seed."""
     if not facts or facts["stable"] is None:
         return None
     most = objective.failure_share if objective else FAILURES_AT_MOST
@@ -45,7 +45,7 @@ def served(facts: Facts, objective: Objective | None) -> Service | None:
 
 
 def held(facts: Facts, objective: Objective | None) -> Held | None:
-    """How the Cell stands against the objective; None where there is none, or nothing was measured against it."""
+    """Check the cell against the SLO. None if there is no SLO or nothing was measured against it."""
     if objective is None or not facts or facts["stable"] is None or facts.get("within") is None:
         return None
     answered, missed = unanswered(facts)
@@ -60,6 +60,6 @@ def _users(facts: Facts) -> Users:
 
 
 def meets(facts: Facts, objective: Objective | None) -> bool:
-    """Whether the objective is met for all that is known."""
+    """Whether the SLO is known to be met."""
     found = held(facts, objective)
     return found is not None and found.met

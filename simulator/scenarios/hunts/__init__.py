@@ -1,1 +1,1 @@
-"""Hunts: the search for a seed that breaks a promise, and for the few faults that it takes. Pure."""
+"""Hunts: search for a seed that violates an invariant, then minimise its faults. No I/O."""

@@ -11,7 +11,7 @@ from simulator.systems.load_balancer.expected import NOTHING_RECORDED, expected_
 from simulator.systems.load_balancer.layout import REQUEST
 
 MORE_SERVED = 1.5
-"""A margin for the variance of the work."""
+"""A margin for the variance of service times."""
 
 FEWER_BALANCERS = N_("lower {field} or config.balancers.count")
 SHORTER_QUEUES = N_("the queues grow without bound, so lower the rate of {field} or duration_s, add servers, or set queue_limit")
@@ -19,7 +19,7 @@ SMALLER_FAN_OUT = N_("lower {field} or config.fan_out")
 
 
 def costs(config: Config, duration_ns: int, inputs: dict[str, object]) -> Iterator[Cost]:
-    """Every balancer builds a table of its own, and all of them are copied into one array."""
+    """The costs of a config. Each balancer builds its own lookup table, and all tables are copied into one array."""
     weight = sum(group.count * (group.weight or 1) for group in config.servers)
     option, entries, build_s = lookup_table(config.strategy, weight)
     if entries:
@@ -34,13 +34,13 @@ def costs(config: Config, duration_ns: int, inputs: dict[str, object]) -> Iterat
 
 
 def _demand_ns(config: Config) -> float:
-    """The least mean work of a request of any class."""
-    factor = min([1.0, *(one.demand for one in config.classes), *(one.demand for one in config.attacks)])
+    """The lowest mean service time of any request class or attack."""
+    factor = min([1.0, *(request_class.demand for request_class in config.classes), *(attack.demand for attack in config.attacks)])
     return float(mean_demand_ns(config.service, NOTHING_RECORDED) * factor)
 
 
 def _queues_everything(config: Config) -> bool:
-    """Whether every request stays in memory until a server has served it, and the servers stay as they are."""
+    """Whether every request stays in memory until it is served, and the servers never change."""
     changed = {name for name, option in Config.model_fields.items() if getattr(config, name) != option.get_default()}
     plain_servers = all(group.queue_limit is None and group.slowness.every_s is None for group in config.servers)
     return plain_servers and changed <= {"arrivals", "service", "servers", "strategy", "sources", "classes", "attacks", "fan_out"}

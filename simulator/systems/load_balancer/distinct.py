@@ -1,4 +1,4 @@
-"""simulator.parts.balancing.distinct under the name of this system, by which others import it."""
+"""Re-exports simulator.parts.balancing.distinct under its released import path."""
 
 from simulator.parts.balancing.distinct import another
 

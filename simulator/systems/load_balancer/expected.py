@@ -1,4 +1,4 @@
-"""What is known of the requests before the first of them is sent: about how many there will be, and what they ask for."""
+"""Properties of the workload that are known before a run starts: the expected number of requests and their cache keys."""
 
 from typing import Any
 
@@ -13,15 +13,15 @@ NOTHING_RECORDED = np.zeros((2, 0), np.int64)
 
 
 def expected_requests(config: Any, duration_ns: int, inputs: dict[str, Any]) -> float:
-    """How many requests, or parts of requests, are expected within `duration_ns` while nobody changes the load."""
+    """The expected number of requests, or sub-requests with fan-out, within `duration_ns` if no action changes the load."""
     seconds, fastest = duration_ns / S, max(group.speed for group in config.servers)
-    attacks = sum(one.rate_per_s * min(one.length_s, max(0.0, seconds - one.start_s)) for one in config.attacks)
+    attacks = sum(attack.rate_per_s * min(attack.length_s, max(0.0, seconds - attack.start_s)) for attack in config.attacks)
     sent: float = expected_arrivals(config, duration_ns, inputs, mean_demand_ns(config.service, NOTHING_RECORDED) / fastest)
     return float(config.fan_out * (sent + attacks))
 
 
 def recorded_keys(config: Any, inputs: dict[str, Any]) -> NDArray[np.int64]:
-    """int64[m]: what each recorded request asks for, as numbers from 0; m = 0 where nobody wants to know."""
+    """The cache key of each recorded request, numbered from 0. Empty unless the cache uses recorded keys."""
     cache = config.balancers.cache
     if not cache.on or cache.keys.law != "recorded":
         return np.zeros(0, np.int64)

@@ -17,21 +17,21 @@ STEPS = 1000
 
 
 class Stoppable(Protocol):
-    """What the graceful stop uses of a LoadBalancer."""
+    """The part of LoadBalancer that the graceful stop uses."""
 
     now_ns: int
     overrun_ns: int
 
     @property
     def cells(self) -> np.void:
-        """The kernel's single numbers."""
+        """The kernel's scalar variables."""
 
     def advance_unsampled(self, until_ns: int) -> None:
-        """Run the events up to then, and take no samples."""
+        """Process the events up to `until_ns` without taking samples."""
 
 
 def limit_ns(config: Config, duration_ns: int) -> int:
-    """How long the graceful stop may take; 0 where there is none, or where closed clients or an attack would keep sending."""
+    """The time limit of the graceful stop. 0 if it is disabled, or if closed-loop clients or an attack would keep sending."""
     attacked = any(ns_from_s(attack.start_s + attack.length_s) > duration_ns for attack in config.attacks)
     if not config.graceful_stop_s or config.arrivals.law == "closed" or attacked:
         return 0
@@ -39,7 +39,7 @@ def limit_ns(config: Config, duration_ns: int) -> int:
 
 
 def finish_requests(run: Stoppable, within_ns: int, heartbeat: Callable[[], None] = lambda: None) -> None:
-    """Stop the arrivals and simulate until no request is in flight, for `within_ns` at most. `run.now_ns` stays at the duration."""
+    """Stop the arrivals and simulate until no request is in flight, for at most `within_ns`. `run.now_ns` stays at the duration."""
     end_ns, step_ns = run.now_ns, MS
     run.cells["next_arrival"] = NEVER
     while run.cells["in_system"] and run.now_ns < end_ns + within_ns:

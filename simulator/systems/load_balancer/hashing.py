@@ -1,4 +1,4 @@
-"""simulator.parts.balancing.hashing under the name of this system, by which others import it."""
+"""Re-exports simulator.parts.balancing.hashing under its released import path."""
 
 from simulator.parts.balancing.hashing import POSITIONS, hashed, successor
 

@@ -1,4 +1,4 @@
-"""What a replication has measured, however it was played, and what it tells of that."""
+"""The raw measurements of a replication, from either execution path, and their conversion to a Replication."""
 
 from dataclasses import dataclass
 from typing import Any
@@ -14,16 +14,16 @@ from simulator.systems.load_balancer.layout import OK, OUTCOMES
 
 HOUR_NS = 3600 * S
 EXTRAS = ("attempts", "retries", "hedges")
-"""What is counted beside the requests and their first attempts, where a request may have several."""
+"""Counters in addition to requests and first attempts, for configs that allow several attempts per request."""
 
 
 @dataclass(frozen=True, slots=True)
 class Measured:
-    """All about requests sent after the warm-up, and about the time since then, but for `events`.
+    """Measurements of the time after the warm-up and of the requests sent in it. Only `events` covers the whole run.
 
-    over: requests that are over, by outcome. finished: what servers have finished. several: EXTRAS, where a request may have several
-    attempts. present_ns: how long the servers were there, all together. unanswered: requests that failed, or that hang.
-    late: requests among `over` that were answered during the graceful stop; they are in no rate.
+    over: completed requests by outcome. finished: attempts that servers finished. several: the EXTRAS, if a request may have several
+    attempts. present_ns: total server time. unanswered: requests that failed or are stuck. late: requests in `over` that succeeded during
+    the graceful stop; they are excluded from all rates.
     """
 
     span_ns: int
@@ -41,7 +41,7 @@ class Measured:
 
 
 def replication(found: Measured, stability: Stability, times: NDArray[Any], levels: NDArray[Any], warm: int) -> Replication:
-    """The Replication; levels: requests in the system at each of `times`, of which number `warm` is the first that counts."""
+    """Build the Replication. levels: requests in the system at each of `times`; `warm` is the first index after the warm-up."""
     return Replication(
         _scalars(found, times, levels, warm), dict(zip(OUTCOMES[2:], found.over[2:], strict=False)), _extras(found),
         stability.stable, stability.template, stability.params,
@@ -61,10 +61,10 @@ def _scalars(found: Measured, times: NDArray[Any], levels: NDArray[Any], warm: i
 
 
 def _extras(found: Measured) -> dict[str, float]:
-    """Attempts, retries and hedges a request; nothing where each request has one attempt."""
+    """Attempts, retries and hedges per request. Empty if each request has exactly one attempt."""
     if not found.sent or found.several is None:
         return {}
     attempts, retries, hedges = found.several
-    made = attempts, min(retries, attempts - hedges), hedges  # the kernel also counts a retry whose request ends during its back-off
+    made = attempts, min(retries, attempts - hedges), hedges  # the kernel also counts a retry whose request ends during its backoff
     each = {f"{name}_per_request": count / found.sent for name, count in zip(EXTRAS, made, strict=True)}
     return each | {"attempts_per_request": 1 + each["attempts_per_request"]}

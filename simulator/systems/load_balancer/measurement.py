@@ -1,6 +1,7 @@
-"""What a replication reads out of the State, in one compiled function: a hundred small steps of Numpy cost as much as its requests.
+"""Reads a replication's counters from the State in one compiled function.
 
-kernel/compilation.py makes and keeps its machine code, as that of the kernel.
+A hundred small NumPy operations would cost as much as simulating its requests. kernel/compilation.py compiles and caches this function
+like the kernel.
 """
 
 from typing import Any
@@ -11,20 +12,23 @@ from simulator.parts.load.buckets import bucket_of
 from simulator.systems.load_balancer.layout import COUNTED, IN_SYSTEM, NOWHERE, OK, OUTCOMES_AT_MOST
 
 SENT, LEFT, ATTEMPTS, RETRIES, HEDGES, BUSY, EVENTS, HANGING, OWING, SHORTEST, LONGEST, USED, OVER = range(13)
-"""Places in what is found. SENT .. EVENTS: from the very beginning, busy in request-ns; HANGING: requests that count and have waited too
-long; OWING: whether any queue may be growing; USED: buckets with latencies; SHORTEST, LONGEST: of these, if there
-are any; from OVER on, the requests that count and are over, by outcome."""
+"""Indices into the result of `measure`.
+
+SENT to EVENTS count from the start of the run; BUSY is in request-ns. HANGING: requests sent after the warm-up that have waited too long.
+OWING: whether any queue may be growing. USED: the number of non-empty latency buckets. SHORTEST, LONGEST: the extreme latencies, if there
+are any. From OVER on: completed requests sent after the warm-up, by outcome.
+"""
 
 PLACES = OVER + OUTCOMES_AT_MOST
 NO_BUCKETS = np.zeros((3, 0), np.int64)
-"""For who wants no more than what has happened from the very beginning."""
+"""Pass as `buckets` to read only the counters that cover the whole run."""
 
 
 def measure(s: Any, now: int, patience: int, owed: Any, buckets: Any, found: Any) -> None:
-    """Write the numbers above into `found`, int64[PLACES], and into `buckets`, int64[3, i], number, count and sum of each that is used.
+    """Write the counters into `counts`, int64[PLACES], and the index, count and sum of each non-empty bucket into `buckets`, int64[3, i].
 
-    patience: who has waited for so many times the longest latency hangs. owed: float64[n + 1], how many requests may wait for each
-    server, and for all together, before anybody need look whether a queue grows. No server is paused.
+    stuck_factor: a request is stuck after waiting this multiple of the longest latency. thresholds: float64[n + 1], the queue length of
+    each server, and of all together, above which the stability check is needed. No server may be paused.
     """
     c = s.cells[0]
     found[SENT], found[EVENTS] = c.next_k + c.others, c.events

@@ -1,4 +1,4 @@
-"""What tells two runs of a load balancer apart."""
+"""The metrics by which two runs of a load balancer are compared."""
 
 from simulator.engine.measure import Measure
 from simulator.engine.words import N_

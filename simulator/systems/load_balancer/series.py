@@ -1,6 +1,6 @@
-"""Replications of one Config that nothing disturbs. They differ in their seeds alone, so all else is made once.
+"""The fast path for replications of one config without actions. They differ only in their seeds, so the setup is done once.
 
-Beside its requests such a replication costs two calls of the kernel and two of `measure`.
+Apart from its requests, such a replication costs two calls of the kernel and two of `measure`.
 """
 
 from collections.abc import Callable
@@ -27,10 +27,10 @@ from simulator.systems.load_balancer.simulation import LoadBalancer
 
 @dataclass(frozen=True, slots=True)
 class Series:
-    """What the replications have in common.
+    """The setup that the replications share.
 
-    stops: when they look at their queues; the statistics begin at stops[warm]. before: the stops until just before that, for what
-    is sent at that very time counts. harmless: so many requests may wait at the end before the judge of stability need look.
+    stops: the times at which queues are sampled; statistics start at stops[warm]. before: the stops up to 1 ns before that, because
+    requests sent at exactly that time count. harmless: the final queue lengths above which the stability check is needed.
     """
 
     made_of: tuple[Any, ...]
@@ -43,21 +43,21 @@ class Series:
 
 
 _latest: list[Series] = []
-"""The latest Series, unless its last replication went wrong."""
+"""The latest Series, unless its last replication failed."""
 
 _buckets = np.zeros((3, BUCKETS), np.int64)
-"""Where `measure` puts the latencies."""
+"""The output buffer for the latencies from `measure`."""
 
 
 def new_series(run: LoadBalancer, stops: NDArray[np.int64], order: Order) -> Series:
-    """The Series that begins with `run`, which is `undisturbed`."""
+    """Start a Series with `run`, which must be `undisturbed`."""
     warm, sampled = int(stops.searchsorted(order.warm_ns)), stops[run.sampled(stops)]
     return Series((run.config, *_asked(order)), run, stops, warm, np.append(stops[:warm], order.warm_ns - 1), compiled_measure(run.state),
                   stability.harmless(sampled, departure_ns(run), len(run.state.nodes)))
 
 
 def begun_again(config: Any, seed: int, order: Order) -> Series | None:
-    """The latest Series, its run at the beginning with another seed; None where it is of another Config, or asks for something else."""
+    """The latest Series with its run reset to a new seed, or None if it has a different config or order."""
     found = _latest.pop() if _latest else None
     if found is None or order.actions or found.made_of[0] is not config or found.made_of[1:] != _asked(order):
         return None
@@ -70,7 +70,7 @@ def _asked(order: Order) -> tuple[int, ...]:
 
 
 def play(series: Series, order: Order) -> Replication:
-    """The replication that `series.run` has just begun."""
+    """Run the replication that `series.run` has been set up for."""
     run, stops, warm = series.run, series.stops, series.warm
     run.objective = order.objective
     levels = np.empty((len(stops), 1 + len(run.state.nodes)), np.int64)
@@ -94,7 +94,7 @@ def play(series: Series, order: Order) -> Replication:
 
 
 def _verdict(series: Series, levels: NDArray[np.int64], counts: list[int]) -> Stability:
-    """judgement.verdict(run, 0). The beginning counts: a queue that grows has grown from the first request on."""
+    """Equivalent to judgement.verdict(run, 0). The warm-up is included: a growing queue has grown since the first request."""
     if not counts[at.OWING]:
         return impossible(series.run) or stability.served()
     series.run.note(series.stops, levels)
@@ -102,7 +102,7 @@ def _verdict(series: Series, levels: NDArray[np.int64], counts: list[int]) -> St
 
 
 def _measured(run: LoadBalancer, counts: list[int], since: list[int]) -> Measured:
-    """counts: what `measure` found at the end; since: the same less what it found when the statistics began."""
+    """counts: the result of `measure` at the end. since: the same minus its result at the end of the warm-up."""
     over, nodes, span_ns = counts[at.OVER:], run.state.nodes, run.now_ns - run.warm_ns
     latencies = Tail(_buckets[:, :counts[at.USED]].copy().T, counts[at.SHORTEST], counts[at.LONGEST]) if over[OK] else Tail(NOTHING)
     missed = service.unanswered(over[OK], sum(over) - over[OK], counts[at.HANGING])

@@ -1,4 +1,4 @@
-"""The numbers of a part of a Run: what has happened since a Mark, also to requests that had been sent before."""
+"""Metrics for the part of a run after a Mark, including requests that were sent before it."""
 
 from dataclasses import dataclass
 from typing import Any
@@ -14,7 +14,7 @@ from simulator.systems.load_balancer.summary import latency
 
 @dataclass(frozen=True, slots=True)
 class Mark:
-    """How things stood at a time: how requests had ended, and the cells of the histogram."""
+    """A snapshot of the outcome counters and the latency histogram."""
 
     at_ns: int
     outcomes: NDArray[np.int64]
@@ -22,12 +22,12 @@ class Mark:
 
 
 def mark(run: Any) -> Mark:
-    """How things stand now with a LoadBalancer."""
+    """Take a snapshot of a running load balancer."""
     return Mark(run.now_ns, run.state.outcomes[TOTAL].copy(), run.state.histogram.copy())
 
 
 def since(run: Any, before: Mark) -> dict[str, Any]:
-    """What the summary would say of the time since then. The Run must have no warm-up: what is sent in one is in no histogram."""
+    """The summary of the time since `before`. The run must have no warm-up, whose requests are missing from the histogram."""
     assert run.warm_ns == 0, "every request counts"
     counts = run.state.outcomes[TOTAL] - before.outcomes
     stable = verdict(run, before.at_ns).stable

@@ -1,4 +1,4 @@
-"""The shapes of estimates and their differences, and those that an Experiment of a system's own metrics is made of."""
+"""Serializers for estimates, paired differences and metric experiments."""
 
 from django.utils.translation import gettext_noop as N_
 from drf_spectacular.utils import PolymorphicProxySerializer
@@ -8,12 +8,12 @@ from simulator.web.api import shapes
 
 
 def either(name: str, of_latencies: type[s.Serializer], of_metrics: type[s.Serializer], **more: bool) -> s.Serializer:
-    """One shape or the other, by what the Experiment measures."""
+    """A schema with one alternative for latency experiments and one for metric experiments."""
     return PolymorphicProxySerializer(component_name=name, serializers=[of_latencies, of_metrics], resource_type_field_name=None, **more)
 
 
 class Estimate(s.Serializer):
-    """A number with its 95 % interval: mean - half to mean + half; `half` is null for fewer than two seeds."""
+    """A mean with its 95 % confidence interval, from mean - half to mean + half. `half` is null for fewer than two seeds."""
 
     mean = s.FloatField()
     half = s.FloatField(allow_null=True)
@@ -21,7 +21,7 @@ class Estimate(s.Serializer):
 
 
 class DiffShape(s.Serializer):
-    """The difference of two values on the same seeds: b minus a."""
+    """The paired difference of two configurations on the same seeds: b minus a."""
 
     difference = s.FloatField()
     half = s.FloatField()
@@ -32,7 +32,7 @@ class DiffShape(s.Serializer):
 
 
 class MetricShape(s.Serializer):
-    """A number of the system's own that is estimated."""
+    """A system-specific metric that the experiment estimates."""
 
     key = s.CharField()
     title = s.CharField()
@@ -41,14 +41,14 @@ class MetricShape(s.Serializer):
 
 
 class WorstSeed(s.Serializer):
-    """The seed that breaks a promise soonest, and when; where none does, that with the worst metrics."""
+    """The seed with the earliest invariant violation, and its time. Without violations, the seed with the worst metrics."""
 
     seed = s.IntegerField()
     at_ns = s.IntegerField(allow_null=True)
 
 
 class BrokenPromise(s.Serializer):
-    """A promise, and how many seeds broke it."""
+    """An invariant and the number of seeds that violated it."""
 
     property = s.CharField()
     sentence = s.CharField()
@@ -56,7 +56,7 @@ class BrokenPromise(s.Serializer):
 
 
 class MetricCell(s.Serializer):
-    """One Config of a grid of metrics."""
+    """One configuration of a metric experiment."""
 
     number = s.IntegerField()
     at = s.ListField(child=s.IntegerField(), help_text=N_("The cell's index on each axis."))
@@ -70,7 +70,7 @@ class MetricCell(s.Serializer):
 
 
 class MetricReplication(s.Serializer):
-    """One seed of a cell: the promises that it broke, and when it broke the first."""
+    """One seed of a cell, with the invariants that it violated and the time of the first violation."""
 
     seed = s.IntegerField()
     events = s.IntegerField()
@@ -80,7 +80,7 @@ class MetricReplication(s.Serializer):
 
 
 class WholeMetricCell(MetricCell):
-    """A cell with its Config and its replications."""
+    """A cell with its config and replications."""
 
     config = shapes.Free()
     actions = shapes.JournalAction(many=True)
@@ -88,7 +88,7 @@ class WholeMetricCell(MetricCell):
 
 
 class MetricPair(s.Serializer):
-    """Two values of the compared axis."""
+    """The paired differences between two values of the compared axis."""
 
     a = s.IntegerField()
     b = s.IntegerField()
@@ -96,7 +96,7 @@ class MetricPair(s.Serializer):
 
 
 class RankShape(s.Serializer):
-    """The compared values in one metric, the best mean first; the highest first where neither way is better."""
+    """The compared values ranked on one metric, best mean first. If neither direction is better, the highest comes first."""
 
     best = s.ListField(child=s.IntegerField(), help_text=N_("Configurations ranked above the first one that is significantly worse than "
                                                             "another."))

@@ -1,4 +1,4 @@
-"""The part of a report that tells of the log behind it: how it was read, what its work is, and whether a replay behaves like it."""
+"""The report section about a replayed log: how it was imported, its service times, and how well the replay matches it."""
 
 from typing import Any
 
@@ -12,7 +12,7 @@ FIGURES = ("mean_ms", "p50_ms", "p90_ms", "p99_ms")
 
 
 def traffic(reading: dict[str, Any] | None) -> SafeString:
-    """Nothing where no log was replayed."""
+    """The section as HTML. Empty if no log was replayed."""
     if not reading:
         return mark_safe("")
     rows = format_html_join("", '<tr><td>{}</td><td class="text">{}</td></tr>', [row for row in _facts(reading) if row[1]])
@@ -37,7 +37,7 @@ def _ms(seconds: float | None) -> str | None:
 
 
 def _calibration(found: dict[str, Any] | None) -> SafeString:
-    """Two curves that should lie on each other, with their figures."""
+    """The latency distributions of the log and its replay, which should coincide, with their percentiles."""
     if not found:
         return mark_safe("")
     names = {"log": _("Original log"), "replay": _("Replay")}

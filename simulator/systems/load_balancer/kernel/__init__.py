@@ -1,1 +1,1 @@
-"""The traffic kernel: what happens to requests, as functions over arrays that Numba compiles."""
+"""The traffic kernel: request processing as functions over arrays, compiled by Numba."""

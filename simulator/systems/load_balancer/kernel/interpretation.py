@@ -1,4 +1,4 @@
-"""The kernel in plain Python, for the time until there is machine code: parts/machine_code/interpretation.py runs its functions."""
+"""Runs the kernel in plain Python until the compiled kernel is ready, using parts/machine_code/interpretation.py."""
 
 from collections.abc import Callable
 from functools import lru_cache
@@ -15,22 +15,22 @@ from simulator.systems.load_balancer.kernel import event_loop, server_truth
 from simulator.systems.load_balancer.layout import RULES, State
 
 HELD = ("cells", "nodes", "fronts")
-"""Python keeps single records of these while it has the kernel do something."""
+"""Arrays whose records Python code keeps references to across kernel calls."""
 SETTLED = tuple(name for name in RULES.names or () if RULES[name].kind == "i")
 PROGRAMS = 32
-"""How many kernels a process keeps, each for other rules."""
+"""The number of interpreted kernels that a process caches, one per set of rules."""
 Rules = tuple[int, ...]
 
 
 @lru_cache(PROGRAMS)
 def program(rules: Rules) -> tuple[Callable[..., Any], Callable[..., Any]]:
-    """event_loop.run and server_truth.note_condition for States with these rules."""
+    """event_loop.run and server_truth.note_condition, specialised for these rules."""
     made = Program(dict(zip(SETTLED, rules, strict=True)), {buckets.bucket_of.py_func: histogram.bucket_of})
     return made.twin(event_loop.run), made.twin(server_truth.note_condition.py_func)
 
 
 def functions(state: Any) -> tuple[Callable[..., int], Callable[..., None]]:
-    """kernel.run and server_truth.note_condition, which get a Mirrored state like this one."""
+    """The interpreted kernel.run and server_truth.note_condition for Mirrored states with the rules of `state`."""
     rules = state.rules[0]
     running, noting = program(tuple(int(rules[name]) for name in SETTLED))
 
@@ -47,7 +47,7 @@ def functions(state: Any) -> tuple[Callable[..., int], Callable[..., None]]:
 
 
 def mirrored(state: State, strategy: Any) -> Any:
-    """`state`, for a kernel that is interpreted and asks a Strategy, whose functions run as they are written."""
+    """Prepare `state` for the interpreted kernel. The strategy's functions run as plain Python."""
     if isinstance(state, Mirrored):
         return state
     made = _mirrored(state, HELD, ("pick", "observe", "served"))
@@ -56,12 +56,12 @@ def mirrored(state: State, strategy: Any) -> Any:
 
 
 def whole(state: State) -> State:
-    """`state`, for machine code."""
+    """Convert `state` back for the compiled kernel."""
     return State(*state) if isinstance(state, Mirrored) else state
 
 
 def _give_functions(s: Any, strategy: Any, tables: int, key: int) -> None:
-    """What strategy_calls.py does for compiled code."""
+    """Attach the strategy's functions to the view `s`: the interpreted equivalent of strategy_calls.py."""
     given = _as_it_is if all(map(only_indexes, (strategy.pick, strategy.observe, strategy.served))) else np.asarray
 
     def pick(draws: int, source: int, b: int, route: int, count: int) -> int:

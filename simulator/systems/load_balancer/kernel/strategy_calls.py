@@ -1,4 +1,4 @@
-"""What a strategy's functions get of the State: the way from the kernel's `s.pick(...)` to their arguments. Compiled by Numba."""
+"""Adapters from the kernel's calls, such as `s.pick(...)`, to the arguments of a strategy's functions. Compiled by Numba."""
 
 from collections.abc import Callable
 from typing import Any
@@ -7,7 +7,7 @@ import numpy as np
 
 
 def pick(function: Callable[..., Any]) -> Callable[..., Any]:
-    """A strategy's `pick` as the kernel calls it."""
+    """Adapt a strategy's `pick` to the kernel's call."""
 
     def call(s, draws, source, b, route, count):  # type: ignore[no-untyped-def]
         c, rules, balancer, way = s.cells[0], s.rules[0], np.uint64(b), np.uint64(route)
@@ -20,7 +20,7 @@ def pick(function: Callable[..., Any]) -> Callable[..., Any]:
 
 
 def observe(function: Callable[..., Any]) -> Callable[..., Any]:
-    """A strategy's `observe` as the kernel calls it."""
+    """Adapt a strategy's `observe` to the kernel's call."""
 
     def call(s, server, latency_ns, outcome, b, route):  # type: ignore[no-untyped-def]
         balancer, way = np.uint64(b), np.uint64(route)
@@ -31,7 +31,7 @@ def observe(function: Callable[..., Any]) -> Callable[..., Any]:
 
 
 def served(function: Callable[..., Any]) -> Callable[..., Any]:
-    """A strategy's `served` as the kernel calls it."""
+    """Adapt a strategy's `served` to the kernel's call."""
 
     def call(s, server, sojourn_ns, load, outcome, route):  # type: ignore[no-untyped-def]
         function(server, s.cells[0].now, sojourn_ns, load, outcome, s.truth, s.memory[np.uint64(route)], s.params, s.rules[0].strategy_key)
@@ -43,7 +43,7 @@ CALLS = {"pick": pick, "observe": observe, "served": served}
 
 
 def called(function: Callable[..., Any], name: str) -> Any:
-    """What the kernel calls as `s.name(...)`."""
+    """The adapter for `function` that the kernel calls as `s.<name>(...)`."""
     call: Any = CALLS[name](function)
-    call.__qualname__ = f"{function.__module__}.{name}"  # or all strategies' functions would have the same name
+    call.__qualname__ = f"{function.__module__}.{name}"  # otherwise the adapters of all strategies would share a name
     return call

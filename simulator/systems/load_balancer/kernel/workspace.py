@@ -1,6 +1,6 @@
-"""The arrays of a State in one piece of memory, used by one replication after the other.
+"""Keeps the arrays of a State in one block of memory that consecutive replications reuse.
 
-Replications by the thousand differ in their seeds and their load only, and fifty new arrays cost as much as a thousand requests.
+Thousands of replications differ only in seed and load, and allocating fifty arrays costs as much as simulating a thousand requests.
 """
 
 from collections.abc import Callable
@@ -18,7 +18,7 @@ ALIGNED = 64
 
 
 class Workspace:
-    """A State that can be had again as it was. Its histogram stands apart: it is large, and little of it is used."""
+    """A State that can be reset to its initial values. The histogram is handled separately because it is large and sparse."""
 
     def __init__(self, made_of: dict[str, Any], state: State) -> None:
         self.made_of, self.free = made_of, False
@@ -37,15 +37,15 @@ class Workspace:
         self._addresses: tuple[tuple[int, ...], NDArray[np.int64]] | None = None
 
     def again(self) -> State:
-        """The State as it was at first."""
+        """Restore and return the initial State."""
         cells = self.state.cells[0]
-        if cells["latency_min"] <= cells["latency_max"]:  # somebody was answered, perhaps at once
+        if cells["latency_min"] <= cells["latency_max"]:  # at least one latency was recorded, possibly 0
             self.state.histogram[bucket_of(int(cells["latency_min"])):bucket_of(int(cells["latency_max"])) + 1] = 0
         self._memory[:] = self._before
         return self.state
 
     def addresses(self, functions: tuple[int, ...]) -> NDArray[np.int64]:
-        """state_view.addresses, which stay as they are."""
+        """state_view.addresses, cached because the arrays never move."""
         if self._addresses is None or self._addresses[0] != functions:
             self._addresses = functions, machine.addresses(self.state, functions)
         return self._addresses[1]
@@ -55,23 +55,23 @@ _latest: list[Workspace] = []
 
 
 def borrowed(made_of: dict[str, Any], make: Callable[[], State]) -> State:
-    """What make() returns, which depends on the values in `made_of` alone: in the memory of the latest such State if it was given back."""
+    """The State that make() returns, which must depend only on `key`. Reuses the latest such State if it has been released."""
     latest = _latest[0] if _latest else None
     if latest and latest.free and latest.made_of == made_of:
-        latest.free, latest.made_of = False, made_of  # the next one has the same objects, as a rule, which are quicker to compare
+        latest.free, latest.made_of = False, made_of  # the next key usually holds the same objects, which compare faster
         return latest.again()
     _latest[:] = [Workspace(made_of, make())]
     return _latest[0].state
 
 
 def give_back(state: State) -> None:
-    """Nobody looks at `state` any more, which was borrowed."""
+    """Mark a borrowed State as reusable. The caller must not access it afterwards."""
     if _latest and _latest[0].state.cells is state.cells:
         _latest[0].free = True
 
 
 def machine_code(strategy: Strategy, state: State) -> machine.MachineCode | None:
-    """compilation.machine_code of a State before the first event."""
+    """compilation.machine_code for a State before its first event, cached with the workspace."""
     if not _latest or _latest[0].state is not state:
         return machine.machine_code(strategy, state)
     _latest[0].code = _latest[0].code or machine.machine_code(strategy, state)
@@ -79,7 +79,7 @@ def machine_code(strategy: Strategy, state: State) -> machine.MachineCode | None
 
 
 def addresses(state: State, functions: tuple[int, ...]) -> NDArray[np.int64]:
-    """state_view.addresses of any State."""
+    """state_view.addresses for any State."""
     if _latest and _latest[0].state is state:
         return _latest[0].addresses(functions)
     return machine.addresses(state, functions)

@@ -1,6 +1,6 @@
-"""The strategies under the name of this system, by which others import them: the very modules of parts/balancing/strategies.
+"""Aliases the modules of parts/balancing/strategies under their released import path.
 
-A strategy that somebody has put into this folder is one like all others.
+A strategy file that is placed in this folder is loaded like a built-in one.
 """
 
 import sys
