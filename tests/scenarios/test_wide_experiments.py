@@ -8,6 +8,7 @@ from simulator.judges.paired import holm
 from simulator.scenarios.document import parse
 from simulator.scenarios.experiments import findings, pairs, ranking
 from simulator.scenarios.experiments.assumptions import LEADERS_ONLY, assumptions
+from simulator.scenarios.experiments.design import LATENCY, METRICS
 from simulator.scenarios.experiments.plan import all_pairs, planned
 from tests.scenarios.experiments import grid
 from tests.scenarios.test_studied import JOB, around
@@ -26,20 +27,20 @@ def test_untested_hypotheses_count_as_if_their_p_were_one():
     ([141], False, True), ([142], False, False), ([20, 50], False, True), ([50, 20], False, False),
     ([63], True, True), ([64], True, False)])
 def test_the_pairs_of_all_lines_count_together(sizes, of_metrics, every):
-    assert pairs.compares_all(sizes, 0, of_metrics) == every
+    assert pairs.compares_all(sizes, 0, (METRICS if of_metrics else LATENCY).max_pairs) == every
 
 
 def test_against_the_leader_a_pool_has_the_same_differences_and_the_same_best(monkeypatch):
     plan, cells = grid(POOL, axes=[{"path": "service.mean_ms", "values": [8, 6, 1, 4, 4.001]}], seeds=6, warm_up_s=0)
     whole = findings.answer(POOL, plan, cells)
-    assert LEADERS_ONLY not in [one.template for one in assumptions(POOL, plan)]
-    monkeypatch.setattr(pairs, "PAIRS_AT_MOST", 9)
+    assert LEADERS_ONLY not in [assumption.template for assumption in assumptions(POOL, plan)]
+    monkeypatch.setattr(LATENCY, "max_pairs", 9)
     found = findings.answer(POOL, plan, iter(cells))
     [point], [complete] = found["points"], whole["points"]
     assert point["pairs"] == [pair for pair in complete["pairs"] if 2 in (pair["a"], pair["b"])] and len(point["pairs"]) == 4
     assert point["bests"] == complete["bests"] == {"mean_ms": 2, "p99_ms": 2}
     assert findings.sentence(POOL, plan, found, cells) == findings.sentence(POOL, plan, whole, cells)
-    assert LEADERS_ONLY in [one.template for one in assumptions(POOL, plan)]
+    assert LEADERS_ONLY in [assumption.template for assumption in assumptions(POOL, plan)]
 
 
 def test_metrics_of_many_values_are_ranked_against_the_leader():

@@ -10,12 +10,12 @@ from simulator.engine.clock import S
 from simulator.engine.words import N_
 from simulator.judges.objective import Objective
 from simulator.runs import Mistake, Phrase
-from simulator.runs.experiments import speed
 from simulator.runs.scheduling import task_queue
 from simulator.runs.access import Who, needs_change, needs_create
 from simulator.runs.scheduling.admission import needs_to_fit
 from simulator.runs.announce import announce
 from simulator.runs.experiments import stages
+from simulator.runs.experiments.kinds import kind_of
 from simulator.runs.deduplication.idempotency import Attempt
 from simulator.runs.jobs import web_jobs
 from simulator.runs.scheduling.leased_work import lease
@@ -27,8 +27,7 @@ from simulator.runs.runs.creation import create_run
 from simulator.runs.runs.recompute import came_from
 from simulator.scenarios.document import ScenarioDocument, bare, parse, with_config
 from simulator.scenarios.experiments import plan as experiments
-from simulator.scenarios.experiments.axes import CELLS_AT_MOST, options, value_at
-from simulator.scenarios.experiments.proposal import proposed_axes
+from simulator.scenarios.experiments.axes import CELLS_AT_MOST, options
 from simulator.scenarios.replayed import resampled
 
 WHOLE = ("config", "duration_s", "objective")
@@ -112,13 +111,9 @@ def proposed_experiment(document: dict, who: Who) -> dict:
     whole = parse(document)
     if not whole.facts.has_experiments:
         experiments.planned(whole, {})  # says why not
-    found = options(whole)
-    if whole.facts.experiment_metrics:
-        axes, few, pace = proposed_axes(whole, found), [], None
-    else:
-        usual, pace = _usual_axes(found), speed.expected()
-        few = _few(whole, usual)
-        axes = usual if whole.facts.kernel == "traffic" else few
+    found, kind = options(whole), kind_of(whole)
+    axes, few = kind.default_axes(whole, found)
+    pace = kind.pace()
     return {
         "kind": "grid", "axes": axes, "sizing_axes": few, "seeds": experiments.SEEDS["grid"], "first_seed": 1,
         "duration_s": whole.duration_s, "warm_up_s": None, "sizing": _usual_sizing(whole, found), "paths": found,
@@ -137,26 +132,6 @@ def run_cell(cell: ExperimentCell, who: Who, seed: int | None = None) -> tuple[R
     at_ns = next((record["worst_ns"] for record in cell.records if record["seed"] == seed), None)
     older = came_from(experiment.engine_version, today=engine_of(document.document()))
     return create_run(document.document(), who, seed, experiment.scenario, older=older), at_ns
-
-
-def _usual_axes(found: list[dict]) -> list[dict]:
-    """All strategies, where there are some; else the first alternatives that there are, unless a load can be varied."""
-    several = [option for option in found if option["input"] == "options" and len(option["choices"]) > 1]
-    named = (option for option in several if "name" in option["choices"][0]["value"])
-    usual = None if any(option["load"] for option in found) else next(iter(several), None)
-    chosen = next((option for option in several if option["path"] == "strategy"), next(named, usual))
-    return [{"path": chosen["path"], "values": [choice["value"] for choice in chosen["choices"]]}] if chosen else []
-
-
-def _few(document: ScenarioDocument, axes: list[dict]) -> list[dict]:
-    """The same axes with the Scenario's own choice and those that are tried first."""
-    found = []
-    for axis in axes:
-        own = value_at(document, axis["path"])
-        wanted = document.facts.default_axes.get(axis["path"].rpartition(".")[2], ())
-        others = [value for value in axis["values"] if value["name"] in wanted and value["name"] != own["name"]]
-        found.append({"path": axis["path"], "values": [own, *others] if wanted else axis["values"]})
-    return found
 
 
 def _usual_sizing(document: ScenarioDocument, found: list[dict]) -> dict | None:

@@ -1,74 +1,127 @@
-"""An Experiment of `studied` metrics as JSON and as rows of tables, where that differs from one of latencies; in the language in force."""
+"""Metric experiments: estimates of a system's `experiment_metrics` over whole runs, with the invariants that were violated."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from functools import lru_cache
-from typing import Any
 from uuid import UUID
 
 from django.utils.translation import gettext
+from pydantic import JsonValue
 
+from simulator.judges.tail import NOTHING, Tail
 from simulator.runs.models import Experiment, ExperimentCell
 from simulator.scenarios.document import ScenarioDocument, parse
-from simulator.scenarios.experiments import studied
+from simulator.scenarios.experiments import ranking, studied
+from simulator.scenarios.experiments.assumptions import metric_assumptions
+from simulator.scenarios.experiments.axes import setting_of, unit_of
 from simulator.scenarios.experiments.plan import compared_axis
+from simulator.scenarios.experiments.proposal import proposed_axes
+from simulator.scenarios.experiments.results import Axis, AxisOption, Metric, MetricFacts, MetricRecord
+from simulator.scenarios.mistake import Phrase
 
-NO_SEED: Mapping[str, Any] = {"done": 0, "metrics": [], "broken": 0, "breaches": {}, "worst": None}
-"""The facts of a Cell before its first seed."""
-
-
-def heading(row: Experiment, document: ScenarioDocument) -> dict[str, Any]:
-    """{"metrics": what its Cells have measured so far, "compared": the axis whose values are compared}."""
-    return {"metrics": [{**metric, "title": gettext(metric["title"])} for metric in _measured(row.pk, row.stamp)],
-            "compared": compared_axis(document, row.plan)}
+EMPTY_FACTS: MetricFacts = {"done": 0, "metrics": [], "broken": 0, "breaches": {}, "worst": None}
+"""The statistics of a cell before its first seed."""
 
 
-def cell_numbers(cell: ExperimentCell, document: ScenarioDocument) -> dict[str, Any]:
-    """What the seeds of a Cell come to."""
-    facts = cell.facts or NO_SEED
-    promises = {one.key: gettext(one.sentence) for one in document.facts.properties if one.key in facts["breaches"]}
-    return {
-        "metrics": studied.by_key(facts, "estimate"), "broken": facts["broken"], "worst": facts["worst"],
-        "breaches": [{"property": key, "sentence": promises.get(key, key), "seeds": count}
-                     for key, count in sorted(facts["breaches"].items())],
-    }
+class MetricExperiment:
+    """The ExperimentKind of systems that define `experiment_metrics`."""
+
+    def default_axes(self, document: ScenarioDocument, options: Sequence[AxisOption]) -> tuple[list[Axis], list[Axis]]:
+        """The axes from the scenario's lanes or the system's defaults. There is no sizing."""
+        return proposed_axes(document, options), []
+
+    def pace(self) -> None:
+        """Unknown: the workers measure their speed only for requests under load."""
+
+    def replicate(self, row: Experiment, cell: ExperimentCell, document: ScenarioDocument, seed: int,
+                  beat: Callable[[], None]) -> tuple[Mapping[str, object], Tail]:
+        """Measure a whole run. The latency histogram stays empty."""
+        return studied.record(document, seed, beat), Tail(NOTHING)
+
+    def summarise(self, cell: ExperimentCell, document: ScenarioDocument, tail: Tail) -> Mapping[str, object]:
+        """The estimate of each metric, and the violations."""
+        return studied.facts(document, cell.records)
+
+    def answer(self, row: Experiment, document: ScenarioDocument) -> tuple[Mapping[str, object], dict[str, Phrase]]:
+        """The ranking of the configurations on each metric."""
+        return ranking.answer(document, row.plan, row.cells.order_by("number").values("facts", "records").iterator(10))
+
+    def assumptions(self, row: Experiment, document: ScenarioDocument) -> list[Phrase]:
+        """The assumptions about missing values, violations and ranking."""
+        return metric_assumptions(document, row.plan)
+
+    def experiment_fields(self, row: Experiment, document: ScenarioDocument) -> dict[str, object]:
+        """The metrics measured so far, and the compared axis."""
+        return {"metrics": [{**metric, "title": gettext(metric["title"])} for metric in _measured(row.pk, row.stamp)],
+                "compared": compared_axis(document, row.plan)}
+
+    def axis_unit(self, document: ScenarioDocument, path: str) -> str:
+        """The option's unit. Pages would display "1/s" as requests per second, which these systems do not count."""
+        unit = unit_of(document, path)
+        return "/s" if unit == "1/s" else unit
+
+    def value_fields(self, document: ScenarioDocument, path: str, value: JsonValue) -> dict[str, object]:
+        """A label that also names the option, such as "Attackers = 2"."""
+        return {"setting": setting_of(document, path, value).say(gettext)}
+
+    def cell_fields(self, row: Experiment, document: ScenarioDocument, cell: ExperimentCell) -> dict[str, object]:
+        """The estimates, the violated invariants and the worst seed."""
+        facts: MetricFacts = cell.facts or EMPTY_FACTS
+        invariants = {prop.key: gettext(prop.sentence) for prop in document.facts.properties if prop.key in facts["breaches"]}
+        return {
+            "metrics": studied.estimates(facts), "broken": facts["broken"], "worst": facts["worst"],
+            "breaches": [{"property": key, "sentence": invariants.get(key, key), "seeds": count}
+                         for key, count in sorted(facts["breaches"].items())],
+        }
+
+    def cell_details(self, cell: ExperimentCell) -> dict[str, object]:
+        """The replications."""
+        return {"replications": [_replication_json(record) for record in cell.records]}
+
+    def cell_rows(self, row: Experiment, document: ScenarioDocument, cells: Sequence[ExperimentCell]) -> list[dict[str, object]]:
+        """For each metric: its mean, the half-width of its interval, and the number of seeds with a value."""
+        keys = _metric_keys(row, document)
+        return [_cell_row(cell.facts or EMPTY_FACTS, keys) for cell in cells]
+
+    def replication_exporter(self, row: Experiment, document: ScenarioDocument) -> Callable[[ExperimentCell], list[dict[str, object]]]:
+        """One column per metric, and one with the keys of the violated invariants."""
+        keys = _metric_keys(row, document)
+        return lambda cell: [_replication_row(record, keys) for record in cell.records]
+
+    def example_replication(self, row: Experiment, document: ScenarioDocument) -> dict[str, object]:
+        """A replication without metric values."""
+        return _replication_row({"seed": 0, "events": 0, "metrics": [], "breaches": [], "worst_ns": 0}, _metric_keys(row, document))
 
 
-def replication_json(record: Mapping[str, Any]) -> dict[str, Any]:
-    """One seed."""
-    return {"seed": record["seed"], "events": record["events"], "metrics": studied.by_key(record, "value"),
+def _replication_json(record: MetricRecord) -> dict[str, object]:
+    return {"seed": record["seed"], "events": record["events"], "metrics": studied.values(record),
             "breaches": record["breaches"], "worst_ns": record["worst_ns"]}
 
 
-def keys(row: Experiment, document: ScenarioDocument) -> list[str]:
-    """The metrics that tables have columns for, also before the first seed."""
+def _metric_keys(row: Experiment, document: ScenarioDocument) -> list[str]:
+    """The metrics that tables have columns for, even before the first seed."""
     return list(dict.fromkeys([*document.facts.experiment_metrics, *(metric["key"] for metric in _measured(row.pk, row.stamp))]))
 
 
-def cell_row(cell: ExperimentCell, columns: Sequence[str]) -> dict[str, Any]:
-    """Of every metric the mean, half its interval, and how many seeds have a value. No option is called as these columns are."""
-    facts = cell.facts or NO_SEED
-    estimates, worst = studied.by_key(facts, "estimate"), facts["worst"] or {"seed": None, "at_ns": None}
-    found = {"seeds": facts["done"], "broken_seeds": facts["broken"]}
-    for key in columns:
-        estimate = estimates.get(key) or {"mean": None, "half": None, "count": 0}
-        found |= {f"metrics.{key}": estimate["mean"], f"metrics.{key}_half": estimate["half"], f"metrics.{key}_seeds": estimate["count"]}
-    return found | {"worst_seed": worst["seed"], "worst_at_ns": worst["at_ns"]}
+def _cell_row(facts: MetricFacts, keys: Sequence[str]) -> dict[str, object]:
+    """The column names are chosen so that they cannot collide with an option's path."""
+    estimates, worst = studied.estimates(facts), facts["worst"]
+    columns: dict[str, object] = {"seeds": facts["done"], "broken_seeds": facts["broken"]}
+    for key in keys:
+        estimate = estimates.get(key)
+        columns[f"metrics.{key}"] = estimate["mean"] if estimate else None
+        columns[f"metrics.{key}_half"] = estimate["half"] if estimate else None
+        columns[f"metrics.{key}_seeds"] = estimate["count"] if estimate else 0
+    return columns | {"worst_seed": worst["seed"] if worst else None, "worst_at_ns": worst["at_ns"] if worst else None}
 
 
-def replication_row(record: Mapping[str, Any], columns: Sequence[str]) -> dict[str, Any]:
-    """One seed, with the promises that it broke in one text."""
-    values = studied.by_key(record, "value")
-    return {"seed": record["seed"], **{f"metrics.{key}": values.get(key) for key in columns}, "breaches": " ".join(record["breaches"]),
+def _replication_row(record: MetricRecord, keys: Sequence[str]) -> dict[str, object]:
+    values = studied.values(record)
+    return {"seed": record["seed"], **{f"metrics.{key}": values.get(key) for key in keys}, "breaches": " ".join(record["breaches"]),
             "worst_ns": record["worst_ns"], "events": record["events"]}
 
 
-def like_replication(columns: Sequence[str]) -> dict[str, Any]:
-    """The row of a seed that never was, each value of its column's type."""
-    return replication_row({"seed": 0, "events": 0, "metrics": [], "breaches": [], "worst_ns": 0}, columns)
-
-
 @lru_cache(maxsize=16)
-def _measured(key: UUID, _stamp: int) -> list[dict[str, Any]]:
-    """The stamp decides what is in the database, so this stays right."""
+def _measured(key: UUID, _stamp: int) -> list[Metric]:
+    """The metrics measured so far. The stamp changes with every update of the experiment, so the cache cannot go stale."""
     row = Experiment.objects.get(pk=key)
     return studied.metrics(parse(row.document), [facts for facts in row.cells.values_list("facts", flat=True) if facts])

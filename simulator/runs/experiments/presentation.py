@@ -1,19 +1,17 @@
 """Experiments as JSON, as pages and REST show them; texts in the language in force."""
 
-from collections.abc import Iterator
 from functools import partial
 from uuid import UUID
 
 from django.utils import timezone
 from django.utils.translation import gettext
 
-from simulator.engine.clock import MS, S, ns_from_s
-from simulator.judges.objective import Objective
+from simulator.engine.clock import MS, ns_from_s
 from simulator.judges.tail import unpacked
 from simulator.runs.scheduling import compiler
 from simulator.runs.access import Who, can_change
 from simulator.runs.privacy.redaction import discreet
-from simulator.runs.experiments import metrics
+from simulator.runs.experiments.kinds import ExperimentKind, kind_of
 from simulator.runs.experiments.stages import phase, probes
 from simulator.runs.jobs import web_jobs
 from simulator.runs.models import Experiment, ExperimentCell
@@ -22,16 +20,12 @@ from simulator.runs.deduplication.single_flight import Together
 from simulator.runs.told import in_language, told, told_reading
 from simulator.runs.scheduling.workers import unattended
 from simulator.scenarios.document import ScenarioDocument, parse
-from simulator.scenarios.experiments import findings, ranking, sizing, verdicts
-from simulator.scenarios.experiments.assumptions import assumptions
-from simulator.scenarios.experiments.axes import label_of, setting_of, title_of, unit_of
-from simulator.scenarios.experiments.cell import LATENCIES, estimate
-from simulator.scenarios.experiments.headlines import MEASURES
+from simulator.scenarios.experiments import sizing
+from simulator.scenarios.experiments.axes import label_of, title_of
+from simulator.scenarios.experiments.cell import estimate
 from simulator.scenarios.experiments.plan import cell_document, load_axis, needs_pilot
 from simulator.scenarios.experiments.prediction_interval import widened, widening
 
-RATES = ("throughput_per_s", "goodput_per_s", "offered_per_s", "failure_share", "utilisation", "server_hours", "outcomes", "extras",
-         "requests", "worst")
 PARTLY = 100
 """An Experiment of more Cells is summed up only once it is over: to do so takes a moment."""
 
@@ -40,9 +34,6 @@ SMALL_REPLICATIONS, SMALL_CELLS = 2_000, 60
 
 _answers: Together[tuple[UUID, int], tuple | None] = Together(4)
 """By experiment and stamp: the stamp decides what is in the database."""
-
-REPLICATION = ("sent", "ok", "failed", *LATENCIES.values(), "throughput_per_s", "goodput_per_s", "offered_per_s", "utilisation", "server_hours",
-               "worst_ns", "worst_in_system")
 
 
 def experiment_entry(row: Experiment, who: Who) -> dict:
@@ -69,11 +60,12 @@ def _compiled(row: Experiment) -> float | None:
 def experiment_json(row: Experiment, who: Who, since: int = -1) -> dict:
     """An Experiment whole; of its Cells those that changed after the stamp `since`."""
     document = parse(row.document)
+    kind = kind_of(document)
     cells = row.cells.filter(stamp__gt=since).order_by("number").defer("records", "tail")
     return experiment_entry(row, who) | discreet({
-        "remaining_s": _remaining(row), **(metrics.heading(row, document) if document.facts.experiment_metrics else {}),
-        "cells": [_cell(cell, row, document) for cell in cells], "answer": answer_json(row, document),
-        "assumptions": [sentence.say(gettext) for sentence in assumptions(document, row.plan)],
+        "remaining_s": _remaining(row), **kind.experiment_fields(row, document),
+        "cells": [_cell(cell, row, document, kind) for cell in cells], "answer": answer_json(row, document),
+        "assumptions": [sentence.say(gettext) for sentence in kind.assumptions(row, document)],
         "recording": told_reading(traffic_of(row.document, row)),
     }, row, who)
 
@@ -83,39 +75,19 @@ def cell_json(cell: ExperimentCell) -> dict:
     row = cell.experiment
     whole = parse(row.document)
     document = cell_document(whole, row.plan, tuple(cell.at), cell.servers)
-    found = _cell(cell, row, whole) | {"config": document.config, "actions": [action.model_dump() for action in document.actions]}
-    if document.facts.experiment_metrics:
-        return found | {"replications": [metrics.replication_json(record) for record in cell.records]}
-    stable = cell.facts is not None and cell.facts["stable"]
-    slower = unpacked(bytes(cell.tail)).beyond() if stable else ([], [])
-    return found | {
-        "tail": {"ms": [ns / MS for ns in slower[0]], "share": slower[1]}, "replications": [replication_json(record) for record in cell.records],
-    }
-
-
-def replication_json(record: dict) -> dict:
-    """One replication; what it did not measure is null."""
-    return {"seed": record["seed"], "stable": record["stable"], **{name: record.get(name) for name in REPLICATION}}
+    kind = kind_of(whole)
+    found = _cell(cell, row, whole, kind) | {"config": document.config, "actions": [action.model_dump() for action in document.actions]}
+    return found | kind.cell_details(cell)
 
 
 def axes_json(document: ScenarioDocument, plan: dict) -> list[dict]:
     """The axes with what they and their values are called."""
-    load = load_axis(document, plan)
+    load, kind = load_axis(document, plan), kind_of(document)
     return [{
-        "path": axis["path"], "title": title_of(document, axis["path"]).say(gettext), "unit": _unit(document, axis["path"]), "load": number == load,
-        "values": [_value(document, axis["path"], value) for value in axis["values"]],
+        "path": axis["path"], "title": title_of(document, axis["path"]).say(gettext), "unit": kind.axis_unit(document, axis["path"]), "load": number == load,
+        "values": [{"value": value, "label": label_of(document, axis["path"], value).say(gettext), **kind.value_fields(document, axis["path"], value)}
+                   for value in axis["values"]],
     } for number, axis in enumerate(plan["axes"])]
-
-
-def _value(document: ScenarioDocument, path: str, value) -> dict:
-    found = {"value": value, "label": label_of(document, path, value).say(gettext)}
-    return found | {"setting": setting_of(document, path, value).say(gettext)} if document.facts.experiment_metrics else found
-
-
-def _unit(document: ScenarioDocument, path: str) -> str:
-    """Pages take "1/s" for requests a second, which a system of studied metrics does not count."""
-    unit = unit_of(document, path)
-    return "/s" if unit == "1/s" and document.facts.experiment_metrics else unit
 
 
 def answer_json(row: Experiment, document: ScenarioDocument) -> dict | None:
@@ -141,17 +113,7 @@ def _answer(row: Experiment) -> tuple | None:
     if any(cell["facts"] is None or cell["facts"]["done"] < 2 for cell in cells):
         return None
     document = parse(row.document)
-    if document.facts.experiment_metrics:
-        return ranking.answer(document, row.plan, _with_records(row, cells))
-    found = findings.answer(document, row.plan, _with_records(row, cells))
-    return found, {measure: findings.sentence(document, row.plan, found, cells, measure) for measure in MEASURES}
-
-
-def _with_records(row: Experiment, cells: list[dict]) -> Iterator[dict]:
-    """Each cell with its records, read a few at a time. Its facts in `cells` are brought up to date: a worker may have added seeds."""
-    for cell, whole in zip(cells, row.cells.order_by("number").values("facts", "records").iterator(10), strict=True):
-        cell["facts"] = whole["facts"]
-        yield whole
+    return kind_of(document).answer(row, document)
 
 
 def _sized(row: Experiment, document: ScenarioDocument) -> dict:
@@ -172,23 +134,9 @@ def _probe(probe: dict, known: dict, row: Experiment) -> dict:
             "percentile_ms": None if limit is None else limit / MS}
 
 
-def _cell(cell: ExperimentCell, row: Experiment, document: ScenarioDocument) -> dict:
+def _cell(cell: ExperimentCell, row: Experiment, document: ScenarioDocument, kind: ExperimentKind) -> dict:
     found = {"number": cell.number, "at": cell.at, "stamp": cell.stamp, "done": cell.facts["done"] if cell.facts else 0, "seeds": row.plan["seeds"]}
-    return found | (metrics.cell_numbers(cell, document) if document.facts.experiment_metrics else _under_load(cell, verdicts.objective_of(document, row.plan)))
-
-
-def _under_load(cell: ExperimentCell, objective: Objective | None) -> dict:
-    facts = cell.facts or {"unstable": 0}
-    service, held = verdicts.served(cell.facts, objective), verdicts.held(cell.facts, objective)
-    return {
-        "servers": cell.servers,
-        "stable": facts.get("stable"), "unstable": facts["unstable"], "stability": told(facts["stability"]) if facts.get("stability") else None,
-        "served": service and service.served, "service": service and gettext(service.template).format(**service.params),
-        "objective": held and {"met": held.met, "sentence": gettext(held.template).format(**held.params), "late_budget": held.late_budget,
-                               "failure_budget": held.failure_budget, "timely_share": facts["within"]},
-        "warm_up_s": None if cell.warm_ns is None else cell.warm_ns / S, "latency_ms": facts.get("latency_ms"),
-        **{name: facts.get(name) for name in RATES},
-    }
+    return found | kind.cell_fields(row, document, cell)
 
 
 def _remaining(row: Experiment) -> float | None:

@@ -24,7 +24,8 @@ START_S = 3.0
 SHORT_S, LONG_S = 1, 600
 """Simulated durations of the two benchmark replications: one nearly empty, one dominated by its requests."""
 
-TIMES, LAST = 4, 5
+REPETITIONS = 4
+RECENT_EXPERIMENTS = 5
 
 
 @dataclass(frozen=True, slots=True)
@@ -42,12 +43,14 @@ class Pace:
 
 def measure() -> Pace | None:
     """Benchmark this process and publish the result for `expected`. None if no built-in scenario supports replications."""
-    document = next((scenario for scenario in builtin().values() if scenario.facts.replicate and not scenario.recordings() and not scenario.actions), None)
+    document = next((scenario
+        for scenario in builtin().values() if scenario.facts.replicate and not scenario.recordings() and not scenario.actions), None)
     if document is None:
         return None
-    (few, short), (many, long) = _timed(document, SHORT_S), _timed(document, LONG_S)
-    each = max(0.0, (long - short) / (many - few)) if many > few else 0.0
-    pace = Pace(START_S, max(0.0, short - few * each), each)
+    few, short = _timed(document, SHORT_S)
+    many, long = _timed(document, LONG_S)
+    request_s = max(0.0, (long - short) / (many - few)) if many > few else 0.0
+    pace = Pace(START_S, max(0.0, short - few * request_s), request_s)
     with suppress(redis.RedisError):  # without Redis there is simply no estimate
         connection().set(KEY, json.dumps(asdict(pace)))
     return pace
@@ -56,24 +59,24 @@ def measure() -> Pace | None:
 def expected() -> Pace | None:
     """The pace to expect for a new experiment, or None if no worker has published one."""
     try:
-        told = connection().get(KEY)
+        stored = connection().get(KEY)
     except redis.RedisError:
         return None
-    if not told:
+    if not stored:
         return None
-    pace = Pace(**json.loads(told))
+    pace = Pace(**json.loads(stored))
     under_load = Experiment.objects.filter(requests__gt=0)  # metric experiments count no requests and do not reflect this pace
-    rows = under_load.filter(state=State.DONE, started__isnull=False, finished__isnull=False).order_by("-created")[:LAST]
-    took = sum(max(0.0, (row.finished - row.started).total_seconds() - START_S) for row in rows)
-    alone = sum(pace.seconds(row.done, row.requests) for row in rows)
-    factor = took / alone if took and alone else 1.0
+    rows = under_load.filter(state=State.DONE, started__isnull=False, finished__isnull=False).order_by("-created")[:RECENT_EXPERIMENTS]
+    actual_s = sum(max(0.0, (row.finished - row.started).total_seconds() - START_S) for row in rows)
+    predicted_s = sum(pace.seconds(row.done, row.requests) for row in rows)
+    factor = actual_s / predicted_s if actual_s and predicted_s else 1.0
     return replace(pace, replication_s=factor * pace.replication_s, request_s=factor * pace.request_s)
 
 
 def _timed(document: ScenarioDocument, duration_s: float) -> tuple[float, float]:
     """The mean (requests, seconds) of a replication that simulates `duration_s`."""
-    whole = parse({**bare(document.document()), "duration_s": duration_s, "warm_up_s": 0})
-    record(whole, 1, 0, {})  # not timed: the first one also loads the compiled kernel
-    began = time.perf_counter()
-    sent = sum(record(whole, seed, 0, {})[0]["sent"] for seed in range(2, 2 + TIMES))
-    return sent / TIMES, (time.perf_counter() - began) / TIMES
+    benchmark = parse({**bare(document.document()), "duration_s": duration_s, "warm_up_s": 0})
+    record(benchmark, 1, 0, {})  # not timed: the first one also loads the compiled kernel
+    start = time.perf_counter()
+    sent = sum(record(benchmark, seed, 0, {})[0]["sent"] for seed in range(2, 2 + REPETITIONS))
+    return sent / REPETITIONS, (time.perf_counter() - start) / REPETITIONS

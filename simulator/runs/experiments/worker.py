@@ -17,17 +17,18 @@ from django.utils import timezone
 
 from simulator.engine.compiled import NotCompiled
 from simulator.engine.words import N_
-from simulator.judges.tail import NOTHING, Tail, together, unpacked
+from simulator.judges.tail import Tail, together, unpacked
 from simulator.runs import Phrase
 from simulator.runs.scheduling import compiler, leased_work, long_steps, task_queue
 from simulator.runs.announce import announce
 from simulator.runs.experiments import stages
+from simulator.runs.experiments.kinds import kind_of
 from simulator.runs.scheduling.leased_work import ATTEMPTS_AT_MOST, Beat, Limit, chunk_size, lease, take_step, wanted
 from simulator.runs.models import UNFINISHED, Experiment, ExperimentCell, ExperimentChunk, State
 from simulator.runs.recordings.storage import inputs_of
 from simulator.runs.scheduling.task_queue import CHAINS, EXPERIMENT
 from simulator.scenarios.document import ScenarioDocument, parse
-from simulator.scenarios.experiments import cell as cells, replication, studied
+from simulator.scenarios.experiments import cell as cells, replication
 from simulator.scenarios.experiments.plan import cell_document
 from simulator.scenarios.experiments.sizing import PILOT
 
@@ -143,15 +144,11 @@ def _documents_of(experiment: Experiment, rows: dict[int, ExperimentCell]) -> di
 
 
 def _play_slot(experiment: Experiment, document: ScenarioDocument, row: ExperimentCell, seed: int, played: Played, beat) -> None:
-    plan, inputs = experiment.plan, inputs_of(document)
+    plan = experiment.plan
     if seed == PILOT:
-        played.pilots[row.number] = replication.pilot(document, plan["first_seed"] + plan["seeds"], inputs, beat)
+        played.pilots[row.number] = replication.pilot(document, plan["first_seed"] + plan["seeds"], inputs_of(document), beat)
         return
-    if document.facts.experiment_metrics:
-        played.take(row.number, studied.record(document, plan["first_seed"] + seed, beat), Tail(NOTHING))
-        return
-    limit_ms = plan["sizing"]["below_ms"] if plan["sizing"] else None
-    played.take(row.number, *replication.record(document, plan["first_seed"] + seed, row.warm_ns, inputs, limit_ms, beat))
+    played.take(row.number, *kind_of(document).replicate(experiment, row, document, plan["first_seed"] + seed, beat))
 
 
 def add(experiment: Experiment, chunk: ExperimentChunk, played: Played, seconds: float = 0.0) -> int:
@@ -198,7 +195,7 @@ def _add_to_cells(experiment: Experiment, played: Played, seeds: int) -> None:
             row.records = cells.added(row.records, played.records[row.number])
             row.tail = tail.pack(compress=len(row.records) == seeds)
             document = played.documents[row.number]
-            row.facts = studied.facts(document, row.records) if document.facts.experiment_metrics else cells.facts(row.records, tail)
+            row.facts = kind_of(document).summarise(row, document, tail)
     stages.store(rows, ["stamp", "pilot_ns", *(["records", "tail", "facts"] if played.records else [])])
 
 

@@ -56,11 +56,14 @@ AMONG_BEST = N_("Configurations are ranked by their means. The best group ends b
                 "worse than another.")
 
 
+def metric_assumptions(document: ScenarioDocument, plan: dict) -> list[Phrase]:
+    """The assumptions of a metric experiment."""
+    ranked = () if compared_axis(document, plan) is None else (*_pairing(document, plan), AMONG_BEST)
+    return [Phrase(sentence) for sentence in (SEEDS_SAME, INTERVALS, NO_VALUE, PROMISES, *ranked)]
+
+
 def assumptions(document: ScenarioDocument, plan: dict) -> list[Phrase]:
-    """The sentences that hold for this Experiment."""
-    if document.facts.experiment_metrics:
-        ranked = () if compared_axis(document, plan) is None else (*_pairing(document, plan), AMONG_BEST)
-        return [Phrase(sentence) for sentence in (SEEDS_SAME, INTERVALS, NO_VALUE, PROMISES, *ranked)]
+    """The assumptions of a latency experiment."""
     said = [Phrase(SEEDS_ALIKE), *_intervals(document), Phrase(LATENCY), Phrase(PERCENTILES), Phrase(UNSTABLE), _served(document, plan),
             *_warm_up(document, plan)]
     if plan["kind"] == "sizing":

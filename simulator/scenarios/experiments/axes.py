@@ -11,6 +11,7 @@ from math import inf, prod
 from simulator.engine.words import N_
 from simulator.scenarios.checked import tidied
 from simulator.scenarios.document import ScenarioDocument, configured, merged, parse
+from simulator.scenarios.experiments.design import design_of
 from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.scenarios.wants import chosen, followed, schema_of
 
@@ -118,7 +119,7 @@ def title_of(document: ScenarioDocument, path: str) -> Phrase:
     if names and names[0]:
         numbers = [str(int(steps[place]) + 1) if len(_at(document.config, steps[:place])) > 1 else "" for place in places]
         return Phrase(N_("{name}: {title}"), title=title, name=".".join(filter(None, (name or number for name, number in zip(names, numbers, strict=True)))))
-    if document.facts.experiment_metrics and not places and len(steps) > 1 and _has_namesake(document, title):
+    if design_of(document).qualifies_titles and not places and len(steps) > 1 and _has_namesake(document, title):
         return Phrase("{group} › {title}", title=title, group=title_of(document, ".".join(steps[:-1])))
     if not places or len(_at(document.config, steps[: places[0]]) or ()) < 2:
         return title

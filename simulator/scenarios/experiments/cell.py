@@ -5,7 +5,7 @@ FACTS, JSON values: {"done", "unstable": seeds, "stable": true | false | None (n
 "outcomes": {how requests failed: share}, "extras": {name: ESTIMATE}, "requests", "events", "worst": {"seed", "at_ns", "in_system"},
 "answered", "unanswered": requests of all seeds, where there is an objective "within": ESTIMATE of the share that was in time, "asked";
 where there are queues "messages": judges.messages.Queues of all seeds; with a closed loop "users": judges.service.Users of all seeds}
-ESTIMATE: {"mean", "half" (95 %, None for fewer than two seeds; tomorrow.py says of what), "count"}. Records are in the order of their seeds, so the same
+ESTIMATE: {"mean", "half" (95 %, None for fewer than two seeds; prediction_interval.py says of what), "count"}. Records are in the order of their seeds, so the same
 seeds make the same bytes, in whatever order they came.
 
 A Cell is unstable where two of its seeds are, or a fifth of them, whichever is more; then it has no latency at all. The

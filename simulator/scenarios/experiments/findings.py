@@ -3,7 +3,7 @@
 ANSWER, JSON values: {"compared": axis whose values are compared | None, "measures", "points": [POINT], "loads": [LOAD]}
 POINT: {"at": a Cell's indices, None on the compared axis, "cells": their numbers, "served": indices of the values that serve the load,
 "bests": {a measure of latency: index of that value among them which is significantly below all others | None}, "best": the same of
-the mean, "pairs": [{"a", "b", one DIFF (pairs.py) | None a measure, "stable"}]}
+the mean, "pairs": [{"a", "b", one PairedDifference (results.py) | None a measure, "stable"}]}
 LOAD: {"at": indices, None on the load axis, "axis", "largest_stable": value | None, "open", "largest_served", "served_open", the same of
 the objective where there is one: "largest_met", "met_open", "knee": value | None, "knee_open", "power": [...]}
 """
@@ -66,7 +66,7 @@ def _leaders(served: Sequence[int], here: Sequence[dict]) -> list[int]:
 
 
 def _differences(here: Sequence[dict], pairs: list[tuple], name: str) -> list[dict | None]:
-    """The DIFF of every pair in one measure, None where one of the two has no such number."""
+    """The PairedDifference of every pair in one measure, None where one of the two has no such number."""
     return diffs([cell["columns"][name].unpacked() for cell in here], pairs, here[0]["widening"])
 
 

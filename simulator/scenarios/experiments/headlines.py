@@ -1,18 +1,14 @@
 """Summarises a latency experiment in one or two sentences: first the load that is served, then the lowest latency."""
 
-from collections.abc import Callable, Mapping, Sequence
-from typing import Any
+from collections.abc import Callable, Sequence
 
 from simulator.engine.words import N_
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.experiments.axes import amount, name_of
+from simulator.scenarios.experiments.results import LatencyAnswer, LatencyCell, LatencyFacts, LatencyMetric, LatencyPoint, LoadLimit, Plan
 from simulator.scenarios.mistake import Phrase
 
-Plan = Mapping[str, Any]
-Point = Mapping[str, Any]
-Cells = Sequence[Mapping[str, Any]]
-
-MEASURES = {"p99_ms": N_("p99 latency"), "mean_ms": N_("mean latency")}
+MEASURES: dict[LatencyMetric, str] = {"p99_ms": N_("p99 latency"), "mean_ms": N_("mean latency")}
 """The metrics that a headline can be about. The chart starts with the first."""
 
 NAMED_AT_MOST = 3
@@ -39,38 +35,38 @@ LOADS = {
 BELOW = N_("below {lowest}, the lowest load tested")
 OR_MORE = N_("{load} or more")
 
-NOBODY = N_("No configuration can serve this load.")
-FEWEST = N_("No configuration can serve this load. {name} has the lowest error rate, {share} %.")
+NONE_SERVES = N_("No configuration can serve this load.")
+LOWEST_ERROR_RATE = N_("No configuration can serve this load. {name} has the lowest error rate, {share} %.")
 ONLY = N_("Only {name} can serve this load ({measure}: {best}).")
 NOT_WITH = N_("This load cannot be served with {names}.")
 LEADS = N_("{name} has the lowest {measure} ({best}), significantly below all others; {last} has the highest ({worst}).")
 TIED = N_("{names} tie for the lowest {measure} ({best} to {level}, no significant difference); {last} has the highest ({worst}).")
-LEVEL = N_("No significant difference in {measure}: {best} with {name}, {worst} with {last}.")
+NO_DIFFERENCE = N_("No significant difference in {measure}: {best} with {name}, {worst} with {last}.")
 WINS = N_("{name} has a significantly lower {measure} than all others at {count} of {points} points.")
 SHARED_WINS = N_("{names} each have a significantly lower {measure} than all others at {count} of {points} points.")
 NO_WINS = N_("No configuration has a significantly lower {measure} than all others at any of the {points} points.")
 
 
-def headline(document: ScenarioDocument, plan: Plan, found: Mapping[str, Any], cells: Cells, measure: str) -> Phrase:
+def headline(document: ScenarioDocument, plan: Plan, answer: LatencyAnswer, cells: Sequence[LatencyCell], measure: LatencyMetric) -> Phrase:
     """The headline of a result, comparing latencies by `measure`, a key of MEASURES."""
-    said = []
-    if found["loads"]:
-        said.append(_borne(document, plan, found["loads"]))
-    if found["points"]:
-        name = _names(document, plan, found["compared"])
-        points = found["points"]
-        said += _single(points[0], cells, measure, name) if len(points) == 1 else [_several(points, measure, name)]
-    if not said:
-        said.append(Phrase(N_("The load is served in {served} of {count} cells."), served=found["served"], count=len(cells)))
-    return joined(said)
+    sentences = []
+    if answer["loads"]:
+        sentences.append(_highest_load(document, plan, answer["loads"]))
+    if answer["points"] and answer["compared"] is not None:
+        name = _names(document, plan, answer["compared"])
+        points = answer["points"]
+        sentences += _one_point(points[0], cells, measure, name) if len(points) == 1 else [_many_points(points, measure, name)]
+    if not sentences:
+        sentences.append(Phrase(N_("The load is served in {served} of {count} cells."), served=answer["served"], count=len(cells)))
+    return joined(sentences)
 
 
-def joined(said: Sequence[Phrase], between: str = THEN) -> Phrase:
+def joined(phrases: Sequence[Phrase], between: str = THEN) -> Phrase:
     """Join phrases into one with the template `between`."""
-    whole = said[0]
-    for phrase in said[1:]:
-        whole = Phrase(between, this=whole, that=phrase)
-    return whole
+    combined = phrases[0]
+    for phrase in phrases[1:]:
+        combined = Phrase(between, this=combined, that=phrase)
+    return combined
 
 
 def listed(names: Sequence[Phrase]) -> Phrase:
@@ -85,100 +81,103 @@ def listed(names: Sequence[Phrase]) -> Phrase:
 
 def _names(document: ScenarioDocument, plan: Plan, compared: int) -> Callable[[int], Phrase]:
     axis = plan["axes"][compared]
-    return lambda place: name_of(document, axis["path"], axis["values"][place])
+    return lambda index: name_of(document, axis["path"], axis["values"][index])
 
 
 # Highest load
 
 
-def _borne(document: ScenarioDocument, plan: Plan, loads: Sequence[Mapping[str, Any]]) -> Phrase:
+def _highest_load(document: ScenarioDocument, plan: Plan, limits: Sequence[LoadLimit]) -> Phrase:
     """The highest load of the best and the worst configurations. Tied configurations are all named."""
-    axis = plan["axes"][loads[0]["axis"]]
-    promised = "met_open" in loads[0]
-    words, key, is_open = LOADS[promised], *(("largest_met", "met_open") if promised else ("largest_served", "served_open"))
-    lowest, highest = (amount(document, axis["path"], axis["values"][place]) for place in (0, -1))
-    values = [limit[key] for limit in loads]
-    if not any(value is not None for value in values):
-        return Phrase(words["none"], lowest=lowest)
-    if all(limit[is_open] for limit in loads):
-        return Phrase(words["all"], highest=highest)
+    axis = plan["axes"][limits[0]["axis"]]
+    has_slo = "met_open" in limits[0]
+    templates = LOADS[has_slo]
+    lowest, highest = (name_of(document, axis["path"], axis["values"][index]) for index in (0, -1))
+    loads = [limit["largest_met"] if has_slo else limit["largest_served"] for limit in limits]
+    if all(load is None for load in loads):
+        return Phrase(templates["none"], lowest=lowest)
+    if all(limit["met_open"] if has_slo else limit["served_open"] for limit in limits):
+        return Phrase(templates["all"], highest=highest)
 
-    def said(value: float | None) -> Phrase:
-        if value is None:
+    def describe(load: float | None) -> Phrase:
+        if load is None:
             return Phrase(BELOW, lowest=lowest)
-        load = amount(document, axis["path"], value)
-        return Phrase(OR_MORE, load=load) if value == axis["values"][-1] else load
+        text = amount(document, axis["path"], load)
+        return Phrase(OR_MORE, load=text) if load == axis["values"][-1] else text
 
-    ranked = sorted({-1.0 if value is None else value for value in values})
-    if len(ranked) == 1:
-        return Phrase(words["same"], load=said(values[0]))
-    best, worst = ([limit for limit in loads if (-1.0 if limit[key] is None else limit[key]) == rank] for rank in (ranked[-1], ranked[0]))
-    return Phrase(words["differ"], most=said(best[0][key]), best=listed([_place(document, plan, limit["at"]) for limit in best]),
-                  least=said(worst[0][key]), worst=listed([_place(document, plan, limit["at"]) for limit in worst]))
+    def names_with(load: float | None) -> Phrase:
+        return listed([_point_name(document, plan, limit["at"]) for limit, other in zip(limits, loads, strict=True) if other == load])
+
+    ranked = sorted(set(loads), key=lambda load: -1.0 if load is None else load)
+    least, most = ranked[0], ranked[-1]
+    if least == most:
+        return Phrase(templates["same"], load=describe(most))
+    return Phrase(templates["differ"], most=describe(most), best=names_with(most), least=describe(least), worst=names_with(least))
 
 
-def _place(document: ScenarioDocument, plan: Plan, at: Sequence[int | None]) -> Phrase:
-    labels = [name_of(document, axis["path"], axis["values"][place])
-              for axis, place in zip(plan["axes"], at, strict=True) if place is not None]
+def _point_name(document: ScenarioDocument, plan: Plan, at: Sequence[int | None]) -> Phrase:
+    labels = [name_of(document, axis["path"], axis["values"][index])
+              for axis, index in zip(plan["axes"], at, strict=True) if index is not None]
     return joined(labels, AND)
 
 
 # Lowest latency
 
 
-def _single(point: Point, cells: Cells, measure: str, name: Callable[[int], Phrase]) -> list[Phrase]:
+def _one_point(point: LatencyPoint, cells: Sequence[LatencyCell], measure: LatencyMetric, name: Callable[[int], Phrase]) -> list[Phrase]:
     """Sentences for a grid with one point: the configurations that cannot serve the load, then the latencies of the others."""
     facts = [cells[number]["facts"] for number in point["cells"]]
-    able = [place for place in point["served"] if facts[place]["latency_ms"]]
-    if not able:
-        return [_fewest(facts, name)]
-    known = {place: facts[place]["latency_ms"][measure.removesuffix("_ms")]["mean"] for place in able}
-    first, last = min(known, key=known.__getitem__), max(known, key=known.__getitem__)
-    values = {"measure": Phrase(MEASURES[measure]), "name": name(first), "best": _time(known[first])}
-    if len(able) == 1:
+    latencies = {index: latency[measure.removesuffix("_ms")]["mean"]
+                 for index in point["served"] if (latency := facts[index]["latency_ms"])}
+    if not latencies:
+        return [_lowest_error_rate(facts, name)]
+    first, last = min(latencies, key=latencies.__getitem__), max(latencies, key=latencies.__getitem__)
+    values = {"measure": Phrase(MEASURES[measure]), "name": name(first), "best": _format_latency(latencies[first])}
+    if len(latencies) == 1:
         return [Phrase(ONLY, **values)]
-    unable = [name(place) for place in range(len(facts)) if place not in point["served"]]
-    said = [Phrase(NOT_WITH, names=listed(unable))] if unable else []
-    values |= {"last": name(last), "worst": _time(known[last])}
-    level = [place for place in sorted(able, key=known.__getitem__) if place == first or not _leads(point, first, place, measure)]
-    if len(level) == 1:
-        return [*said, Phrase(LEADS, **values)]
-    if last in level:
-        return [*said, Phrase(LEVEL, **values)]
+    overloaded = [name(index) for index in range(len(facts)) if index not in point["served"]]
+    sentences = [Phrase(NOT_WITH, names=listed(overloaded))] if overloaded else []
+    values |= {"last": name(last), "worst": _format_latency(latencies[last])}
+    tied = [index for index in sorted(latencies, key=latencies.__getitem__) if index == first or not _leads(point, first, index, measure)]
+    if len(tied) == 1:
+        return [*sentences, Phrase(LEADS, **values)]
+    if last in tied:
+        return [*sentences, Phrase(NO_DIFFERENCE, **values)]
     del values["name"]
-    names, slowest = listed([name(place) for place in level]), max(known[place] for place in level)
-    return [*said, Phrase(TIED, names=names, level=_time(slowest), **values)]
+    names, slowest = listed([name(index) for index in tied]), max(latencies[index] for index in tied)
+    return [*sentences, Phrase(TIED, names=names, level=_format_latency(slowest), **values)]
 
 
-def _fewest(facts: Sequence[Mapping[str, Any]], name: Callable[[int], Phrase]) -> Phrase:
+def _lowest_error_rate(facts: Sequence[LatencyFacts], name: Callable[[int], Phrase]) -> Phrase:
     """The configuration with the lowest error rate, for a load that none can serve."""
-    failing = {place: cell["failure_share"]["mean"] for place, cell in enumerate(facts) if cell["stable"] and cell["failure_share"]}
-    if not failing:
-        return Phrase(NOBODY)
-    least = min(failing, key=failing.__getitem__)
-    return Phrase(FEWEST, name=name(least), share=f"{100 * failing[least]:.3g}")
+    error_rates = {index: cell["failure_share"]["mean"] for index, cell in enumerate(facts) if cell["stable"] and cell["failure_share"]}
+    if not error_rates:
+        return Phrase(NONE_SERVES)
+    least = min(error_rates, key=error_rates.__getitem__)
+    return Phrase(LOWEST_ERROR_RATE, name=name(least), share=f"{100 * error_rates[least]:.3g}")
 
 
-def _leads(point: Point, first: int, other: int, measure: str) -> bool:
+def _leads(point: LatencyPoint, first: int, other: int, measure: LatencyMetric) -> bool:
     """Whether `first` is significantly below `other`."""
     a, b = sorted((first, other))
     pair = next(pair for pair in point["pairs"] if (pair["a"], pair["b"]) == (a, b))
-    return bool(pair[measure]) and pair[measure]["lower"] == ("a" if first == a else "b")
+    difference = pair[measure]
+    return difference is not None and difference["lower"] == ("a" if first == a else "b")
 
 
-def _several(points: Sequence[Point], measure: str, name: Callable[[int], Phrase]) -> Phrase:
-    wins = [point["bests"][measure] for point in points if point["bests"][measure] is not None]
+def _many_points(points: Sequence[LatencyPoint], measure: LatencyMetric, name: Callable[[int], Phrase]) -> Phrase:
+    wins = [best for point in points if (best := point["bests"][measure]) is not None]
     values = {"measure": Phrase(MEASURES[measure]), "points": len(points)}
     if not wins:
         return Phrase(NO_WINS, **values)
     most = max(map(wins.count, wins))
-    names = [name(place) for place in sorted(set(wins)) if wins.count(place) == most]
+    names = [name(index) for index in sorted(set(wins)) if wins.count(index) == most]
     if len(names) == 1:
         return Phrase(WINS, name=names[0], count=most, **values)
     return Phrase(SHARED_WINS, names=listed(names), count=most, **values)
 
 
-def _time(ms: float) -> str:
+def _format_latency(ms: float) -> str:
     """Format a latency to three significant digits: "0.123 ms", "120 ms", "24.3 s"."""
     number, unit = (ms, "ms") if ms < 10_000 else (ms / 1000, "s")
     return f"{float(f'{number:.3g}'):,.10g} {unit}"

@@ -4,19 +4,16 @@ from array import array
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from itertools import combinations, product
 from math import comb, prod
-from typing import Any
+from typing import Literal
 
 from simulator.judges.paired import Difference, differences, holm
+from simulator.scenarios.experiments.results import PairedDifference, Plan, Position
 
 Column = Mapping[int, float]
 """The values of one metric in one cell, by seed."""
 
 Pair = tuple[int, int]
 
-PAIRS_AT_MOST, PAIRS_OF_METRICS_AT_MOST = 10_000, 2_000
-"""Limits for a whole grid. The number of pairs is quadratic in the length of an axis, and each pair is tested in three metrics (latency
-experiments) or in all metrics of its system.
-"""
 
 
 class PackedColumn:
@@ -30,9 +27,9 @@ class PackedColumn:
         return dict(zip(self._seeds, self._values, strict=True))
 
 
-def compares_all(sizes: Sequence[int], along: int, of_metrics: bool) -> bool:
+def compares_all(sizes: Sequence[int], along: int, max_pairs: int) -> bool:
     """Whether comparing all pairs along axis `along` of a grid with these axis sizes gives at most `max_pairs` pairs."""
-    return prod(sizes) // sizes[along] * comb(sizes[along], 2) <= (PAIRS_OF_METRICS_AT_MOST if of_metrics else PAIRS_AT_MOST)
+    return prod(sizes) // sizes[along] * comb(sizes[along], 2) <= max_pairs
 
 
 def pairs_of(count: int, leaders: Iterable[int] | None = None) -> list[Pair]:
@@ -42,26 +39,26 @@ def pairs_of(count: int, leaders: Iterable[int] | None = None) -> list[Pair]:
     return sorted({(min(leader, other), max(leader, other)) for leader in leaders for other in range(count) if other != leader})
 
 
-def lines(plan: Mapping[str, Any], along: int) -> Iterator[tuple[list[int | None], list[int]]]:
+def lines(plan: Plan, along: int) -> Iterator[tuple[Position, list[int]]]:
     """Yield each line of cells along an axis: (its indices, with None for that axis; its cell numbers)."""
     sizes = [len(axis["values"]) for axis in plan["axes"]]
     for at in product(*(range(size) if number != along else (None,) for number, size in enumerate(sizes))):
         numbers = []
         for index in range(sizes[along]):
             number = 0
-            for size, place in zip(sizes, at, strict=True):
-                number = number * size + (index if place is None else place)
+            for size, fixed in zip(sizes, at, strict=True):
+                number = number * size + (index if fixed is None else fixed)
             numbers.append(number)
         yield list(at), numbers
 
 
-def diffs(columns: Sequence[Column], pairs: Sequence[Pair], widening: float = 1.0) -> list[dict[str, Any] | None]:
+def diffs(columns: Sequence[Column], pairs: Sequence[Pair], widening: float = 1.0) -> list[PairedDifference | None]:
     """The difference of each pair, or None if it has fewer than two seeds in common. Holm correction also counts the untested pairs."""
-    known = [pair for pair in pairs if len(_common(columns, pair)) >= 2]
-    found = dict(zip(known, _paired(columns, known, widening), strict=True))
+    testable = [pair for pair in pairs if len(_common(columns, pair)) >= 2]
+    by_pair = dict(zip(testable, _paired(columns, testable, widening), strict=True))
     untested = comb(len(columns), 2) - len(pairs)
-    meant = dict(zip(known, holm([found[pair].p for pair in known], untested=untested), strict=True))
-    return [_diff(found[pair], meant[pair]) if pair in found else None for pair in pairs]
+    significant = dict(zip(testable, holm([by_pair[pair].p for pair in testable], untested=untested), strict=True))
+    return [_diff(by_pair[pair], significant[pair]) if pair in by_pair else None for pair in pairs]
 
 
 def _common(columns: Sequence[Column], pair: Pair) -> list[int]:
@@ -70,16 +67,17 @@ def _common(columns: Sequence[Column], pair: Pair) -> list[int]:
     return [seed for seed in columns[pair[0]] if seed in other]
 
 
-def _paired(columns: Sequence[Column], pairs: Sequence[Pair], wide: float) -> list[Difference]:
+def _paired(columns: Sequence[Column], pairs: Sequence[Pair], widening: float) -> list[Difference]:
     """The paired difference of each pair. Vectorised in the usual case that all pairs have the same seeds."""
     seeds = [_common(columns, pair) for pair in pairs]
     if pairs and all(shared == seeds[0] for shared in seeds):
         table = [[column.get(seed, 0.0) for seed in seeds[0]] for column in columns]
-        return differences([table[a] for a, _b in pairs], [table[b] for _a, b in pairs], widening=wide)
-    return [differences([[columns[a][seed] for seed in common]], [[columns[b][seed] for seed in common]], widening=wide)[0]
+        return differences([table[a] for a, _b in pairs], [table[b] for _a, b in pairs], widening=widening)
+    return [differences([[columns[a][seed] for seed in common]], [[columns[b][seed] for seed in common]], widening=widening)[0]
             for (a, b), common in zip(pairs, seeds, strict=True)]
 
 
-def _diff(found: Difference, significant: bool) -> dict[str, Any]:
-    lower = None if not significant else "b" if found.mean < 0 else "a"
-    return {"difference": found.mean, "half": found.half, "count": found.count, "p": found.p, "significant": significant, "lower": lower}
+def _diff(difference: Difference, significant: bool) -> PairedDifference:
+    lower: Literal["a", "b"] | None = None if not significant else "b" if difference.mean < 0 else "a"
+    return {"difference": difference.mean, "half": difference.half, "count": difference.count, "p": difference.p,
+            "significant": significant, "lower": lower}

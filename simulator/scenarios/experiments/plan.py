@@ -16,8 +16,10 @@ from simulator.judges.objective import Objective
 from simulator.scenarios.checked import checked, loaded
 from simulator.scenarios.document import MAX_SEED, Line, Part, ScenarioDocument
 from simulator.scenarios.experiments.axes import cells, check_axes, is_choice, with_cell
+from simulator.scenarios.experiments.design import design_of
 from simulator.scenarios.experiments.replication import LEAST_SHARE_OF_LOSS, least_warm_up
 from simulator.scenarios.experiments.pairs import compares_all
+from simulator.scenarios.experiments.results import Plan
 from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.scenarios.size import expected_work
 
@@ -67,8 +69,7 @@ def planned(document: ScenarioDocument, raw: dict) -> dict:
         sentence = N_("system must either serve a load or define experiment metrics; {system} does neither.")
         raise Mistake("system", Phrase(sentence, system=document.system))
     wanted = checked(Wanted, loaded(raw))
-    if document.facts.experiment_metrics:
-        wanted = _of_whole_runs(document, wanted)
+    wanted = wanted.model_copy(update={"warm_up_s": design_of(document).warm_up_s(document, wanted.kind == "sizing", wanted.warm_up_s)})
     plan = wanted.model_dump() | {"seeds": wanted.seeds or SEEDS[wanted.kind]}
     if wanted.kind == "sizing":
         plan["sizing"] = _promised(document, wanted.sizing)
@@ -158,43 +159,22 @@ def warm_ups(document: ScenarioDocument, plan: dict, pilots: dict[tuple[int, ...
     return {at: longest[tuple(index for axis, index in enumerate(at) if axis != compared)] for at in pilots}
 
 
-def load_axis(document: ScenarioDocument, plan: dict) -> int | None:
-    """The first axis whose values are loads, rising; None where there is none, or where metrics are studied and no load is judged."""
-    if document.facts.experiment_metrics:
-        return None
-    for number, axis in enumerate(plan["axes"]):
-        if document.facts.is_load(axis["path"]) and len(axis["values"]) > 1 and sorted(axis["values"]) == axis["values"]:
-            return number
-    return None
+def load_axis(document: ScenarioDocument, plan: Plan) -> int | None:
+    """The axis that varies the load; None where there is none."""
+    return design_of(document).load_axis(document, plan["axes"])
 
 
-def compared_axis(document: ScenarioDocument, plan: dict) -> int | None:
-    """The first axis that is not the load and has values to be compared; None where there is none.
-
-    Where metrics are studied, choices come before numbers, which a chart can have along its side.
-    """
+def compared_axis(document: ScenarioDocument, plan: Plan) -> int | None:
+    """The axis whose values are compared: one that is not the load and has several values; None where there is none."""
     load = load_axis(document, plan)
     several = [number for number, axis in enumerate(plan["axes"]) if number != load and len(axis["values"]) > 1]
-    if document.facts.experiment_metrics:
-        several.sort(key=lambda number: not is_choice(document, plan["axes"][number]["path"]))
-    return next(iter(several), None)
+    return design_of(document).compared_axis(several, lambda number: is_choice(document, plan["axes"][number]["path"]))
 
 
-def all_pairs(document: ScenarioDocument, plan: dict) -> bool:
+def all_pairs(document: ScenarioDocument, plan: Plan) -> bool:
     """Whether every pair of values on the compared axis is compared; otherwise each value only with those that have the best means."""
     compared = compared_axis(document, plan)
-    return compared is None or compares_all([len(axis["values"]) for axis in plan["axes"]], compared, bool(document.facts.experiment_metrics))
-
-
-def _of_whole_runs(document: ScenarioDocument, wanted: Wanted) -> Wanted:
-    """Metrics are those of whole runs: nothing is left out of them, and they say of no number of servers that it is enough."""
-    if wanted.kind == "sizing":
-        sentence = N_('kind must be "grid": {system} does not serve a load, so sizing does not apply.')
-        raise Mistake("kind", Phrase(sentence, system=document.system))
-    if wanted.warm_up_s:
-        sentence = N_("warm_up_s must be omitted: the metrics of {system} cover whole runs.")
-        raise Mistake("warm_up_s", Phrase(sentence, system=document.system))
-    return wanted.model_copy(update={"warm_up_s": 0.0})
+    return compared is None or compares_all([len(axis["values"]) for axis in plan["axes"]], compared, design_of(document).max_pairs)
 
 
 def _promised(document: ScenarioDocument, sizing: SizingWanted | None) -> dict | None:

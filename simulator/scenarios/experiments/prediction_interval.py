@@ -7,7 +7,8 @@ each equal to the variance between seeds, and the mean itself, at 1/n of that.
 
 from collections.abc import Mapping, Sequence
 from math import sqrt
-from typing import Any
+
+from pydantic import JsonValue
 
 from simulator.judges.statistics import Interval, mean_interval
 
@@ -15,26 +16,26 @@ RESAMPLED = "resampled"
 """The key that marks a record as measured on a resampled day."""
 
 
-def widening(records: Sequence[Mapping[str, Any]]) -> float:
+def widening(records: Sequence[Mapping[str, object]]) -> float:
     """The factor by which these records' intervals are wider than Student's t intervals. 1 if the seeds are independent."""
     return sqrt(2 * len(records) + 1) if records and records[0].get(RESAMPLED) else 1.0
 
 
-def widening_of_differences(records: Sequence[Mapping[str, Any]]) -> float:
+def widening_of_differences(records: Sequence[Mapping[str, object]]) -> float:
     """The factor for the mean difference of two cells. It compares them over all days, so the future day's variance is left out."""
     return sqrt(len(records) + 1) if widening(records) > 1.0 else 1.0
 
 
-def interval(values: Sequence[float], records: Sequence[Mapping[str, Any]], confidence: float = 0.95) -> Interval:
+def interval(values: Sequence[float], records: Sequence[Mapping[str, object]], confidence: float = 0.95) -> Interval:
     """The interval of `values`, which has one value per record."""
-    found = mean_interval(values, confidence)
-    return Interval(found.mean, found.half * widening(records), found.count, confidence)
+    student = mean_interval(values, confidence)
+    return Interval(student.mean, student.half * widening(records), student.count, confidence)
 
 
-def widened(facts: Any, factor: float) -> Any:
+def widened(facts: JsonValue, factor: float) -> JsonValue:
     """A copy of the JSON value `facts` with the half-width of every estimate multiplied by `factor`."""
     if factor == 1.0 or not isinstance(facts, dict):
         return facts
-    if facts.get("half") is not None:
-        return facts | {"half": facts["half"] * factor}
+    if isinstance(half := facts.get("half"), int | float):
+        return facts | {"half": half * factor}
     return {name: widened(value, factor) for name, value in facts.items()}

@@ -4,78 +4,85 @@ Both store the titles and units of their metrics, so they stay readable if the s
 """
 
 from collections import Counter
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from math import inf, isfinite
-from typing import Any
+from typing import cast
 
 from simulator.engine.measure import OF_SYSTEM
 from simulator.scenarios import play
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.experiments.cell import estimate
+from simulator.scenarios.experiments.results import Estimate, Metric, MetricFacts, MetricRecord
 
 DIGITS = 12
 """Significant digits to keep. Otherwise two sums that differ only by rounding would differ in every seed and appear significant."""
 
-Record = Mapping[str, Any]
 
-
-def record(document: ScenarioDocument, seed: int, beat: Callable[[], None] = lambda: None) -> dict[str, Any]:
+def record(document: ScenarioDocument, seed: int, beat: Callable[[], None] = lambda: None) -> MetricRecord:
     """Run one seed and return its record. `beat` is called after every sample and may raise to abort the run."""
-    playing = play.prepare(document, seed, keep=False)
-    for _segment in playing.segments(first=len(playing.plan.windows()), lived=beat):
+    run = play.prepare(document, seed, keep=False)
+    for _segment in run.segments(first=len(run.plan.windows()), lived=beat):
         pass
-    summary = playing.summary()
-    told = {metric["key"]: metric for metric in summary["metrics"]}
+    summary = run.summary()
+    reported = {metric["key"]: metric for metric in summary["metrics"]}
     better = {measure.at: measure.better for measure in document.facts.measures}
     return {
         "seed": seed, "events": summary["events"],
-        "metrics": [{**told[key], "value": _number(told[key]["value"]), "better": better.get(OF_SYSTEM + key, 0)}
-                    for key in document.facts.experiment_metrics if key in told],
-        "breaches": sorted(breach["property"] for breach in summary["breaches"]),
-        "worst_ns": min((breach["at_ns"] for breach in summary["breaches"]), default=None),
+        "metrics": [{"key": key, "title": reported[key]["title"], "unit": reported[key]["unit"], "value": _number(reported[key]["value"]),
+                     "better": better.get(OF_SYSTEM + key, 0)}
+                    for key in document.facts.experiment_metrics if key in reported],
+        "breaches": sorted(violation["property"] for violation in summary["breaches"]),
+        "worst_ns": min((violation["at_ns"] for violation in summary["breaches"]), default=None),
     }
 
 
-def facts(document: ScenarioDocument, records: Sequence[Record]) -> dict[str, Any]:
+def facts(document: ScenarioDocument, records: Sequence[MetricRecord]) -> MetricFacts:
     """The statistics of one or more records."""
-    told = _told(document, records)
-    worst = min(records, key=lambda replication: _rank(replication, told))
+    reported = _reported_metrics(document, records)
+    worst = min(records, key=lambda replication: _worst_first(replication, reported))
     return {
         "done": len(records),
-        "metrics": [{**metric, "estimate": _estimate(list(column(records, metric["key"]).values()))} for metric in told],
+        "metrics": [{**metric, "estimate": _estimate(list(column(records, metric["key"]).values()))} for metric in reported],
         "broken": sum(bool(replication["breaches"]) for replication in records),
         "breaches": dict(Counter(key for replication in records for key in replication["breaches"])),
         "worst": {"seed": worst["seed"], "at_ns": worst["worst_ns"]},
     }
 
 
-def metrics(document: ScenarioDocument, cells: Sequence[Record]) -> list[dict[str, Any]]:
+def metrics(document: ScenarioDocument, cells: Sequence[MetricFacts]) -> list[Metric]:
     """The metrics that have a value in at least one cell. The primary metric is always included."""
-    valued = {metric["key"] for cell in cells for metric in cell["metrics"] if metric["estimate"]}
-    return [metric for place, metric in enumerate(_told(document, cells)) if place == 0 or metric["key"] in valued]
+    with_values = {metric["key"] for cell in cells for metric in cell["metrics"] if metric["estimate"]}
+    return [metric for index, metric in enumerate(_reported_metrics(document, cells)) if index == 0 or metric["key"] in with_values]
 
 
-def by_key(holder: Record, field: str) -> dict[str, Any]:
-    """The values of a record, by metric key."""
-    return {metric["key"]: metric[field] for metric in holder["metrics"]}
+def values(replication: MetricRecord) -> dict[str, float | None]:
+    """The values of one seed, by metric key."""
+    return {metric["key"]: metric["value"] for metric in replication["metrics"]}
 
 
-def column(records: Iterable[Record], key: str) -> dict[int, float]:
+def estimates(cell: MetricFacts) -> dict[str, Estimate | None]:
+    """The estimates of a cell, by metric key."""
+    return {metric["key"]: metric["estimate"] for metric in cell["metrics"]}
+
+
+def column(records: Iterable[MetricRecord], key: str) -> dict[int, float]:
     """The values of one metric by seed. Seeds without a value are left out."""
-    values = ((replication["seed"], by_key(replication, "value").get(key)) for replication in records)
-    return {seed: value for seed, value in values if value is not None}
+    by_seed = ((replication["seed"], values(replication).get(key)) for replication in records)
+    return {seed: value for seed, value in by_seed if value is not None}
 
 
-def _told(document: ScenarioDocument, holders: Iterable[Record]) -> list[dict[str, Any]]:
+def _reported_metrics(document: ScenarioDocument, sources: Iterable[MetricRecord | MetricFacts]) -> list[Metric]:
     """Every metric that appears in these records or cells, in the system's order. A config need not report all of them."""
-    found = {metric["key"]: metric for holder in holders for metric in holder["metrics"]}
-    return [{name: found[key][name] for name in ("key", "title", "unit", "better")}
-            for key in dict.fromkeys([*document.facts.experiment_metrics, *found]) if key in found]
+    by_key: dict[str, Metric] = {metric["key"]: metric for source in sources for metric in source["metrics"]}
+    ordered = [by_key[key] for key in dict.fromkeys([*document.facts.experiment_metrics, *by_key]) if key in by_key]
+    return [Metric(key=metric["key"], title=metric["title"], unit=metric["unit"], better=metric["better"]) for metric in ordered]
 
 
-def _estimate(values: Sequence[float]) -> dict[str, Any] | None:
+def _estimate(samples: Sequence[float]) -> Estimate | None:
     """Estimate the mean. Identical values get an interval of width 0, without rounding errors."""
-    return {"mean": values[0], "half": 0.0, "count": len(values)} if len(values) > 1 and len(set(values)) == 1 else estimate(values)
+    if len(samples) > 1 and len(set(samples)) == 1:
+        return {"mean": samples[0], "half": 0.0, "count": len(samples)}
+    return cast(Estimate | None, estimate(samples))
 
 
 def _number(value: object) -> float | None:
@@ -83,8 +90,8 @@ def _number(value: object) -> float | None:
     return float(f"{value:.{DIGITS}g}") if isinstance(value, (int, float)) and isfinite(value) else None
 
 
-def _rank(replication: Record, told: Sequence[Record]) -> tuple[float, ...]:
+def _worst_first(replication: MetricRecord, reported: Sequence[Metric]) -> tuple[float, ...]:
     """Sort key with the worst seed first: earliest invariant violation, then each metric in order. A missing value is the worst."""
-    values = by_key(replication, "value")
-    goodness = (-inf if values.get(metric["key"]) is None else metric["better"] * values[metric["key"]] for metric in told)
-    return inf if replication["worst_ns"] is None else replication["worst_ns"], *goodness, replication["seed"]
+    by_key = values(replication)
+    scores = (-inf if (value := by_key.get(metric["key"])) is None else metric["better"] * value for metric in reported)
+    return inf if replication["worst_ns"] is None else replication["worst_ns"], *scores, replication["seed"]

@@ -1,0 +1,151 @@
+"""Latency experiments: a system under load, with verdicts on stability and the SLO."""
+
+from collections.abc import Callable, Iterator, Mapping, Sequence
+
+from django.utils.translation import gettext
+from pydantic import JsonValue
+
+from simulator.engine.clock import MS, S
+from simulator.judges.objective import Objective
+from simulator.judges.tail import Tail, unpacked
+from simulator.runs.experiments import speed
+from simulator.runs.models import Experiment, ExperimentCell
+from simulator.runs.recordings.storage import inputs_of
+from simulator.runs.told import told
+from simulator.scenarios.document import ScenarioDocument
+from simulator.scenarios.experiments import findings, replication, verdicts
+from simulator.scenarios.experiments.assumptions import assumptions
+from simulator.scenarios.experiments.axes import unit_of
+from simulator.scenarios.experiments.cell import LATENCIES, RATES
+from simulator.scenarios.experiments.cell import facts as cell_facts
+from simulator.scenarios.experiments.headlines import MEASURES
+from simulator.scenarios.experiments.proposal import shortlisted, strategy_axes
+from simulator.scenarios.experiments.results import Axis, AxisOption
+from simulator.scenarios.mistake import Phrase
+
+CELL_FIELDS = (*RATES, "outcomes", "extras", "requests", "worst")
+"""Statistics that the JSON of a cell contains unchanged."""
+
+REPLICATION_FIELDS = ("sent", "ok", "failed", *LATENCIES.values(), "throughput_per_s", "goodput_per_s", "offered_per_s", "utilisation",
+                      "server_hours", "worst_ns", "worst_in_system")
+
+
+class LatencyExperiment:
+    """The ExperimentKind of systems that serve a load."""
+
+    def default_axes(self, document: ScenarioDocument, options: Sequence[AxisOption]) -> tuple[list[Axis], list[Axis]]:
+        """All strategies for a grid on the traffic kernel; a shortlist for sizings and other kernels, which take longer."""
+        axes = strategy_axes(options)
+        shortlist = shortlisted(document, axes)
+        return axes if document.facts.kernel == "traffic" else shortlist, shortlist
+
+    def pace(self) -> speed.Pace | None:
+        """The speed that the workers have measured."""
+        return speed.expected()
+
+    def replicate(self, row: Experiment, cell: ExperimentCell, document: ScenarioDocument, seed: int,
+                  beat: Callable[[], None]) -> tuple[Mapping[str, object], Tail]:
+        """Measure the time after the cell's warm-up. A sizing's latency threshold replaces that of the scenario's SLO."""
+        limit_ms = row.plan["sizing"]["below_ms"] if row.plan["sizing"] else None
+        return replication.record(document, seed, cell.warm_ns, inputs_of(document), limit_ms, beat)
+
+    def summarise(self, cell: ExperimentCell, document: ScenarioDocument, tail: Tail) -> Mapping[str, object]:
+        """Rates, stability, and the percentiles of the merged histogram."""
+        return cell_facts(cell.records, tail)
+
+    def answer(self, row: Experiment, document: ScenarioDocument) -> tuple[Mapping[str, object], dict[str, Phrase]]:
+        """The highest load served and the paired latency differences."""
+        cells: list[dict[str, object]] = []
+
+        def read_cells() -> Iterator[dict[str, object]]:
+            for cell in row.cells.order_by("number").values("facts", "records").iterator(10):
+                cells.append({"facts": cell["facts"]})  # the records of all cells would not fit in memory
+                yield cell
+
+        answer = findings.answer(document, row.plan, read_cells())
+        return answer, {measure: findings.sentence(document, row.plan, answer, cells, measure) for measure in MEASURES}
+
+    def assumptions(self, row: Experiment, document: ScenarioDocument) -> list[Phrase]:
+        """The assumptions about warm-up, stability and percentiles."""
+        return assumptions(document, row.plan)
+
+    def experiment_fields(self, row: Experiment, document: ScenarioDocument) -> dict[str, object]:
+        """No additional fields."""
+        return {}
+
+    def axis_unit(self, document: ScenarioDocument, path: str) -> str:
+        """The option's unit. Pages display "1/s" as requests per second."""
+        return unit_of(document, path)
+
+    def value_fields(self, document: ScenarioDocument, path: str, value: JsonValue) -> dict[str, object]:
+        """No additional fields."""
+        return {}
+
+    def cell_fields(self, row: Experiment, document: ScenarioDocument, cell: ExperimentCell) -> dict[str, object]:
+        """Verdicts, latencies and rates; null before the first seed."""
+        facts, slo = cell.facts or {"unstable": 0}, verdicts.objective_of(document, row.plan)
+        service, result = verdicts.served(cell.facts, slo), verdicts.check_slo(cell.facts, slo)
+        return {
+            "servers": cell.servers,
+            "stable": facts.get("stable"),
+            "unstable": facts["unstable"],
+            "stability": told(facts["stability"]) if facts.get("stability") else None,
+            "served": service and service.served,
+            "service": service and gettext(service.template).format(**service.params),
+            "objective": result and {
+                "met": result.met, "sentence": gettext(result.template).format(**result.params), "late_budget": result.late_budget,
+                "failure_budget": result.failure_budget, "timely_share": facts["within"]},
+            "warm_up_s": _warm_up_s(cell),
+            "latency_ms": facts.get("latency_ms"),
+            **{name: facts.get(name) for name in CELL_FIELDS},
+        }
+
+    def cell_details(self, cell: ExperimentCell) -> dict[str, object]:
+        """The replications, and the latency tail if the cell is stable."""
+        stable = cell.facts is not None and cell.facts["stable"]
+        latencies_ns, slower = unpacked(bytes(cell.tail)).beyond() if stable else ([], [])
+        return {"tail": {"ms": [ns / MS for ns in latencies_ns], "share": slower}, "replications": _replications(cell)}
+
+    def cell_rows(self, row: Experiment, document: ScenarioDocument, cells: Sequence[ExperimentCell]) -> list[dict[str, object]]:
+        """The verdicts, and each estimate with the half-width of its interval."""
+        extras = sorted({name for cell in cells if cell.facts for name in cell.facts["extras"]})
+        outcomes = sorted({name for cell in cells if cell.facts for name in cell.facts["outcomes"]})
+        slo = verdicts.objective_of(document, row.plan)
+        return [_cell_row(cell, extras, outcomes, slo) for cell in cells]
+
+    def replication_exporter(self, row: Experiment, document: ScenarioDocument) -> Callable[[ExperimentCell], list[dict[str, object]]]:
+        """The rows equal the JSON of the replications."""
+        return _replications
+
+    def example_replication(self, row: Experiment, document: ScenarioDocument) -> dict[str, object]:
+        """All measurements are floats."""
+        return {"seed": 0, "stable": True, **dict.fromkeys(REPLICATION_FIELDS, 0.5)}
+
+
+def _replications(cell: ExperimentCell) -> list[dict[str, object]]:
+    """The replications of a cell. Values that were not measured are None."""
+    return [{"seed": record["seed"], "stable": record["stable"], **{name: record.get(name) for name in REPLICATION_FIELDS}}
+            for record in cell.records]
+
+
+def _warm_up_s(cell: ExperimentCell) -> float | None:
+    return None if cell.warm_ns is None else cell.warm_ns / S
+
+
+def _cell_row(cell: ExperimentCell, extras: Sequence[str], outcomes: Sequence[str], slo: Objective | None) -> dict[str, object]:
+    facts = cell.facts or {
+        "done": 0, "unstable": 0, "stable": None, "latency_ms": None, "extras": {}, "outcomes": {}, **dict.fromkeys(RATES)}
+    latency = facts["latency_ms"] or dict.fromkeys(LATENCIES)
+    service = verdicts.served(cell.facts, slo)
+    columns = {"seeds": facts["done"], "unstable_seeds": facts["unstable"], "stable": facts["stable"], "served": service and service.served,
+               "warm_up_s": _warm_up_s(cell), "requests": facts.get("requests")}
+    estimates = {LATENCIES[name]: latency[name] for name in LATENCIES} | {name: facts[name] for name in RATES}
+    estimates |= {name: facts["extras"].get(name) for name in extras}
+    for name, estimate in estimates.items():
+        columns |= {name: estimate and estimate["mean"], f"{name}_half": estimate and estimate["half"]}
+    if slo is not None:
+        result, within = verdicts.check_slo(cell.facts, slo), facts.get("within")
+        columns |= {"objective_met": result and result.met, "within": within and within["mean"], "within_half": within and within["half"]}
+    columns |= {f"share_{name}": facts["outcomes"].get(name) for name in outcomes}
+    worst = facts.get("worst") or {"seed": None, "at_ns": None}
+    return columns | {"worst_seed": worst["seed"], "worst_at_ns": worst["at_ns"]}
