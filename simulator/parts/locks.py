@@ -43,8 +43,8 @@ def granted(locks: Mapping[str, Lock], txn: Hashable, key: str, write: bool) -> 
 
 def released(locks: Mapping[str, Lock], txn: Hashable) -> dict[str, Lock]:
     """A copy of `locks` with all locks of `txn` released."""
-    left = {key: Lock(lock.write, tuple(holder for holder in lock.holders if holder != txn)) for key, lock in locks.items()}
-    return {key: lock for key, lock in left.items() if lock.holders}
+    remaining = {key: Lock(lock.write, tuple(holder for holder in lock.holders if holder != txn)) for key, lock in locks.items()}
+    return {key: lock for key, lock in remaining.items() if lock.holders}
 
 
 def next_in_turn(locks: Mapping[str, Lock], waiting: Mapping[Transaction, Waiting]) -> Transaction | None:

@@ -11,7 +11,7 @@ SYSTEMS, STRATEGIES = "distviz.systems", "distviz.strategies"
 @cache
 def plugins(group: str) -> tuple[ModuleType, ...]:
     """Import the modules of an entry point group. If one fails, the ImportError names its package."""
-    return tuple(_loaded(entry_point) for entry_point in sorted(entry_points(group=group)))
+    return tuple(_load(entry_point) for entry_point in sorted(entry_points(group=group)))
 
 
 def folders() -> list[Path]:
@@ -20,7 +20,7 @@ def folders() -> list[Path]:
     return [file.parent if file.name == "__init__.py" else file for file in files]
 
 
-def _loaded(entry_point: EntryPoint) -> ModuleType:
+def _load(entry_point: EntryPoint) -> ModuleType:
     try:
         return entry_point.load()
     except Exception as error:

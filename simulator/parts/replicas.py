@@ -34,7 +34,7 @@ class Topology:
         return len({self.rack[node] for node in nodes})
 
 
-def choose(topology: Topology, draw: Draw, fits: Fits, writer: int | None, there: Sequence[int], wanted: int,
+def choose(topology: Topology, draw: Draw, fits: Fits, writer: int | None, existing: Sequence[int], count: int,
            racks: bool = True) -> list[int]:
     """Choose up to `count` nodes for additional replicas of a block.
 
@@ -42,58 +42,58 @@ def choose(topology: Topology, draw: Draw, fits: Fits, writer: int | None, there
     DataNode. existing: the nodes that already hold a replica. racks: whether placement is rack-aware.
     """
     chosen: list[int] = []
-    while len(chosen) < wanted:
-        have = [*there, *chosen]
+    while len(chosen) < count:
+        holders = [*existing, *chosen]
         node = None
         if racks:
-            node = _by_rule(topology, draw, _beside(have, fits), writer, have, new=not there)
+            node = _by_rack_rule(topology, draw, _excluding(holders, fits), writer, holders, new=not existing)
         if node is None:
-            node = _any(topology.all, draw, _beside(have, fits))
+            node = _pick(topology.all, draw, _excluding(holders, fits))
         if node is None:
             break
         chosen.append(node)
     return chosen
 
 
-def _beside(have: Sequence[int], fits: Fits) -> Fits:
-    return lambda node: node not in have and fits(node)
+def _excluding(holders: Sequence[int], fits: Fits) -> Fits:
+    return lambda node: node not in holders and fits(node)
 
 
-def _by_rule(topology: Topology, draw: Draw, fits: Fits, writer: int | None, have: list[int], new: bool) -> int | None:
+def _by_rack_rule(topology: Topology, draw: Draw, fits: Fits, writer: int | None, holders: list[int], new: bool) -> int | None:
     rack = topology.rack
-    if not have:
+    if not holders:
         return writer if writer is not None and fits(writer) else None
-    first = rack[have[0]]
-    if len(have) == 1 or all(rack[node] == first for node in have):
-        return _any(topology.all, draw, lambda node: rack[node] != first and fits(node))
-    if len(have) == 2:
-        beside = have[1] if new or writer is None else writer
-        return _any(topology.members[rack[beside]], draw, fits)
+    first = rack[holders[0]]
+    if len(holders) == 1 or all(rack[node] == first for node in holders):
+        return _pick(topology.all, draw, lambda node: rack[node] != first and fits(node))
+    if len(holders) == 2:
+        anchor = holders[1] if new or writer is None else writer
+        return _pick(topology.members[rack[anchor]], draw, fits)
     return None
 
 
-def _any(among: list[int], draw: Draw, fits: Fits) -> int | None:
+def _pick(candidates: list[int], draw: Draw, fits: Fits) -> int | None:
     """A uniformly chosen eligible node, or None if there is none."""
-    if not among:
+    if not candidates:
         return None
     for _ in range(TRIES):
-        node = among[draw(len(among))]
+        node = candidates[draw(len(candidates))]
         if fits(node):
             return node
-    left = [node for node in among if fits(node)]
-    return left[draw(len(left))] if left else None
+    remaining = [node for node in candidates if fits(node)]
+    return remaining[draw(len(remaining))] if remaining else None
 
 
-def surplus(topology: Topology, have: Sequence[int], free_mb: Callable[[int], float], wanted: int) -> list[int]:
+def surplus(topology: Topology, holders: Sequence[int], free_mb: Callable[[int], float], count: int) -> list[int]:
     """The replicas to delete so that `count` remain on as many racks as before: the fullest nodes of racks with several replicas."""
-    left, gone = list(have), list[int]()
-    while len(left) > wanted:
-        counts: dict[int, int] = {}
-        for node in left:
-            counts[topology.rack[node]] = counts.get(topology.rack[node], 0) + 1
-        several = [node for node in left if counts[topology.rack[node]] > 1]
-        among = several if len(counts) <= 2 and several else left
-        node = min((free_mb(node), node) for node in several or among)[1]
-        left.remove(node)
-        gone.append(node)
-    return gone
+    remaining, removed = list(holders), list[int]()
+    while len(remaining) > count:
+        per_rack: dict[int, int] = {}
+        for node in remaining:
+            per_rack[topology.rack[node]] = per_rack.get(topology.rack[node], 0) + 1
+        on_shared_rack = [node for node in remaining if per_rack[topology.rack[node]] > 1]
+        candidates = on_shared_rack if len(per_rack) <= 2 and on_shared_rack else remaining
+        node = min((free_mb(node), node) for node in on_shared_rack or candidates)[1]
+        remaining.remove(node)
+        removed.append(node)
+    return removed

@@ -35,12 +35,12 @@ def check_limits(document: ScenarioDocument, inputs: Mapping[str, object], limit
 
     `varied`: a journal or an experiment will change the servers or the load, so an overload in `document` itself does not count.
     """
-    facts = document.facts
-    if facts.too_many_nodes(document.options):
-        count = facts.node_count(document.options)  # type: ignore[misc]
+    system = document.facts
+    if system.node_count and system.too_many_nodes(document.options):
+        count = system.node_count(document.options)
         raise Mistake("config", Phrase(TOO_MANY_NODES, count=count, most=NODES_AT_MOST, advice=Phrase(FEWER_NODES)), status=413)
     with naming_fields():
-        costs = list(facts.costs(document.options, document.duration_ns, inputs)) if facts.costs else []
+        costs = list(system.costs(document.options, document.duration_ns, inputs)) if system.costs else []
     costs = [cost for cost in costs if not (cost.of_overload and (varied or document.actions))]
     if not costs:
         return
@@ -50,11 +50,11 @@ def check_limits(document: ScenarioDocument, inputs: Mapping[str, object], limit
         raise Mistake(field, Phrase(NEVER_ADVANCES, field=field), status=413)
     memory_mb, cpu_s = INTERPRETER_MB + sum(cost.memory_bytes for cost in costs) / MB, sum(cost.cpu_s for cost in costs)
     if memory_mb > limits.memory_mb:
-        raise _refusal(TOO_MUCH_MEMORY, memory_mb, limits.memory_mb, largest)
+        raise _rejection(TOO_MUCH_MEMORY, memory_mb, limits.memory_mb, largest)
     if cpu_s > limits.seconds * FASTER_MACHINE:
-        raise _refusal(TOO_MUCH_TIME, cpu_s, limits.seconds, slowest)
+        raise _rejection(TOO_MUCH_TIME, cpu_s, limits.seconds, slowest)
 
 
-def _refusal(sentence: str, count: float, most: int, cost: Cost) -> Mistake:
+def _rejection(sentence: str, count: float, most: int, cost: Cost) -> Mistake:
     field = f"config.{cost.option}"
     return Mistake(field, Phrase(sentence, count=round(count), most=most, advice=Phrase(cost.advice, field=field)), status=413)

@@ -2,7 +2,8 @@
 
 from collections.abc import Iterable, Mapping
 from math import ceil
-from typing import Any
+
+from pydantic import JsonValue
 
 from simulator.engine.action import Action
 from simulator.scenarios.document import ScenarioDocument, with_config
@@ -16,8 +17,8 @@ def replayed(document: ScenarioDocument, inputs: Mapping[str, Recording], seed: 
     if not document.replays():
         return {}
     load = mean_load(actions, document.duration_ns)
-    return {key: taken(inputs[key], how, seed, ceil(document.duration_ns * load * how.get("speed_up", 1.0)))
-            for key, how in document.replays().items()}
+    return {key: taken(inputs[key], settings, seed, ceil(document.duration_ns * load * settings.get("speed_up", 1.0)))
+            for key, settings in document.replays().items()}
 
 
 def resampled(document: ScenarioDocument) -> ScenarioDocument:
@@ -25,9 +26,11 @@ def resampled(document: ScenarioDocument) -> ScenarioDocument:
     return with_config(document, _resampled(document.config)) if document.replays() else document
 
 
-def _resampled(value: Any) -> Any:
+def _resampled(config: dict[str, JsonValue]) -> dict[str, JsonValue]:
+    return {name: name == "resampled" or _resampled_value(value) for name, value in config.items()}
+
+
+def _resampled_value(value: JsonValue) -> JsonValue:
     if isinstance(value, list):
-        return [_resampled(item) for item in value]
-    if not isinstance(value, dict):
-        return value
-    return {name: name == "resampled" or _resampled(item) for name, item in value.items()}
+        return [_resampled_value(item) for item in value]
+    return _resampled(value) if isinstance(value, dict) else value

@@ -17,14 +17,14 @@ def apart(old: Collection[str]) -> Iterator[dict[str, Strategy]]:
 
     The yielded dict is filled when the block ends. The names in `old` may be registered again.
     """
-    found: dict[str, Strategy] = {}
+    registered: dict[str, Strategy] = {}
     others = {name: strategy for name, strategy in strategies().items() if name not in old}
-    before, registry._strategies = registry._strategies, dict(others)
+    saved, registry._strategies = registry._strategies, dict(others)
     try:
-        yield found
-        found |= {name: strategy for name, strategy in registry._strategies.items() if name not in others}
+        yield registered
+        registered |= {name: strategy for name, strategy in registry._strategies.items() if name not in others}
     finally:
-        registry._strategies = before
+        registry._strategies = saved
 
 
 def exchange(gone: Collection[str], new: Mapping[str, Strategy]) -> None:

@@ -1,5 +1,18 @@
 """Request outcomes, as kernels count them and report them to strategies."""
 
-IN_SYSTEM, OK, TIMED_OUT, CRASHED, REFUSED, REJECTED, NO_SERVER, OVERFLOW, LIMITED, SHED, CANCELLED, DROPPED, LOST = range(13)
+IN_SYSTEM = 0
+OK = 1
+TIMED_OUT = 2
+CRASHED = 3
+REFUSED = 4
+REJECTED = 5
+NO_SERVER = 6
+OVERFLOW = 7
+LIMITED = 8
+SHED = 9
+CANCELLED = 10
+DROPPED = 11
+LOST = 12
+
 OUTCOMES = ("in_system", "ok", "timeout", "crashed", "refused", "rejected", "no_server", "overflow", "limited", "shed",
             "cancelled", "dropped", "lost")

@@ -1,6 +1,6 @@
 """Tracks when each slot of a server will finish its assigned work. New work goes to the slot that finishes first. Compiled by Numba."""
 
-from typing import Any
+from typing import Protocol
 
 import numpy as np
 
@@ -11,8 +11,27 @@ from simulator.parts.machine_code.inner import plain
 LONGEST = int(laws.LONGEST)
 
 
+class Slot(Protocol):
+    """A slot, which is busy `until` this time in ns."""
+
+    until: int
+
+
+class Slots(Protocol):
+    """The array of all servers' slots."""
+
+    def __getitem__(self, index: np.uint64, /) -> Slot: ...
+
+
+class Server(Protocol):
+    """A server, which owns `slots` consecutive slots starting at index `first`."""
+
+    first: int
+    slots: int
+
+
 @plain
-def give(slots: Any, node: Any, base: int, work: int) -> float:
+def give(slots: Slots, node: Server, base: int, work: int) -> float:
     """Add `work` to the slot that finishes first, starting no earlier than `base`. Return the time at which the next slot is free."""
     chosen, least, second = node.first, NEVER, NEVER
     for i in range(node.first, node.first + node.slots):
@@ -27,9 +46,9 @@ def give(slots: Any, node: Any, base: int, work: int) -> float:
 
 
 @plain
-def take_back(slots: Any, node: Any, base: int, work: int) -> float:
+def take_back(slots: Slots, node: Server, base: int, work: int) -> float:
     """Remove `work` from the slot that finishes last. Return the time at which the first slot is free."""
-    chosen, latest, earliest = node.first, np.int64(-1), NEVER
+    chosen, latest, earliest = node.first, -1, NEVER
     for i in range(node.first, node.first + node.slots):
         until = slots[np.uint64(i)].until
         if until > latest:

@@ -1,7 +1,5 @@
 """The latency histogram's bucket function for compiled code. histogram.bucket_of is the plain Python equivalent."""
 
-from typing import Any
-
 import numpy as np
 
 from simulator.parts.load.histogram import SUB_BUCKETS
@@ -13,6 +11,6 @@ LOWEST = 1023 * SUB_BUCKETS  # the biased exponent of 1.0
 
 
 @njit(forceinline=True, **OPTIONS)
-def bucket_of(ns: int) -> Any:
+def bucket_of(ns: int) -> np.uint64:
     """The histogram bucket of a latency. There are 512 equal buckets between consecutive powers of two."""
     return np.uint64(max(0, (int_from_float(np.float64(ns)) >> 43) - LOWEST))

@@ -50,7 +50,7 @@ class Bursty(Option, title=N_("Bursty")):
 
     @field_validator("high_rate_per_s")
     @classmethod
-    def _high_is_higher(cls, high: float, info: ValidationInfo) -> float:
+    def _check_high_rate(cls, high: float, info: ValidationInfo) -> float:
         if high < info.data.get("low_rate_per_s", 0.0):
             raise ValueError(N_("The high rate must not be below the low rate."))
         return high
@@ -66,9 +66,9 @@ class RecordedArrivals(Option, title=N_("Recorded")):
     speed_up: float = quantity(1.0, N_("Speed-up"), ge=0.001, le=1000,
                                about=N_("2 replays the recording in half the time; service times are unchanged."))
     part: Literal["all", "peak_hour"] = quantity(
-        "all", N_("Component"), about=N_("Replay the whole recording, or only its busiest hour."),
+        "all", N_("Time range"), about=N_("Replay the whole recording, or only its busiest hour."),
         labels={"all": N_("Whole recording"), "peak_hour": N_("Peak hour")})
-    growth: float = quantity(1.0, N_("Growth"), ge=0.01, le=100, about=N_(
+    growth: float = quantity(1.0, N_("Traffic multiplier"), ge=0.01, le=100, about=N_(
         "1.5 adds 50 % more requests, taken from a similar, resampled day."))
     repeated: bool = quantity(False, N_("Loop"), about=N_("Restarts the recording when it ends, like a repeating daily cycle."))
     resampled: bool = quantity(False, N_("Resample the day"), about=N_(
@@ -91,7 +91,7 @@ class Curve(Option, title=N_("Custom curve")):
 
     @field_validator("points")
     @classmethod
-    def _points_are_in_order(cls, points: list[list[float]]) -> list[list[float]]:
+    def _check_points(cls, points: list[list[float]]) -> list[list[float]]:
         for (before, _), (after, _) in pairwise(points):
             if after <= before:
                 raise ValueError(N_("Each point must be later than the one before it."))
@@ -102,7 +102,7 @@ class Curve(Option, title=N_("Custom curve")):
         return points
 
     @model_validator(mode="after")
-    def _it_repeats_something(self) -> Self:
+    def _check_repeat(self) -> Self:
         if self.repeat_s is not None and self.points[-1][0] > self.repeat_s:
             raise ValueError(N_("The last point must lie within the repeat period."))
         if self.repeat_s is not None and cumulated(self)[2] <= 0.0:
@@ -168,10 +168,10 @@ class BoundedPareto(Option, title=N_("Bounded Pareto")):
 
     @field_validator("maximum_ms")
     @classmethod
-    def _longest_is_longer(cls, longest: float, info: ValidationInfo) -> float:
-        if longest <= info.data.get("minimum_ms", 0.0):
+    def _check_maximum(cls, maximum: float, info: ValidationInfo) -> float:
+        if maximum <= info.data.get("minimum_ms", 0.0):
             raise ValueError(N_("The maximum must be greater than the minimum."))
-        return longest
+        return maximum
 
 
 class RecordedService(Option, title=N_("Recorded")):
@@ -202,10 +202,10 @@ class UniformDelay(Option, title=N_("Uniform")):
 
     @field_validator("maximum_ms")
     @classmethod
-    def _longest_is_longer(cls, longest: float, info: ValidationInfo) -> float:
-        if longest < info.data.get("minimum_ms", 0.0):
+    def _check_maximum(cls, maximum: float, info: ValidationInfo) -> float:
+        if maximum < info.data.get("minimum_ms", 0.0):
             raise ValueError(N_("The maximum delay must not be below the minimum."))
-        return longest
+        return maximum
 
 
 class ExponentialDelay(Option, title=N_("Exponential")):
@@ -230,7 +230,7 @@ class Attack(Option, title=N_("Attacks")):
     __doc__ = N_("Extra requests on top of the normal load, from separate sources.")
 
     name: str = Field("", title=N_("Name"), max_length=40, description=N_("Name"), json_schema_extra={"unit": "", "source": CHOSEN})
-    start_s: float = quantity(20.0, N_("Start"), "s", ge=0, le=LONGEST_S)
+    start_s: float = quantity(20.0, N_("Start time"), "s", ge=0, le=LONGEST_S)
     length_s: float = quantity(10.0, N_("Duration"), "s", ge=0.001, le=LONGEST_S)
     rate_per_s: float = quantity(1000.0, N_("Rate"), "1/s", ge=0.001, le=10_000_000)
     sources: int = quantity(1, N_("Sources"), ge=1, le=1_000_000, about=N_("1: a single machine (DoS); many: a botnet (DDoS)."))

@@ -1,6 +1,7 @@
 """The JSON document of a challenge, and its parser."""
 
-from typing import Annotated, Any, Literal, cast
+from collections.abc import Mapping
+from typing import Annotated, Any, Literal, TypedDict, cast
 
 from pydantic import Field, PrivateAttr
 
@@ -14,12 +15,12 @@ from simulator.scenarios.challenges.goals import (
     EventGoal,
     GaugeGoal,
     Goal,
+    InvariantGoal,
     MeasureGoal,
     ObjectiveGoal,
-    PromiseGoal,
     ServersGoal,
 )
-from simulator.scenarios.challenges.options import Value, check, placed, value_at
+from simulator.scenarios.challenges.options import Value, placed, validated, value_at
 from simulator.scenarios.challenges.rules import Rules
 from simulator.scenarios.checked import checked, loaded
 from simulator.scenarios.content import Line, Lines, Part, Prose, Proses, ScheduledAction, Sentence, Sentences, in_language
@@ -45,9 +46,18 @@ class Attempt(Part):
     answer: str = Field(default="", max_length=80)
     why: Prose | Proses = ""
 
-    def deeds(self) -> tuple[Action, ...]:
+    def actions(self) -> tuple[Action, ...]:
         """The journal as engine actions."""
         return tuple(Action(item.at_ns, item.kind, item.target, item.params) for item in self.journal)
+
+
+class ChallengeTexts(TypedDict):
+    """The texts of a challenge in one language."""
+
+    title: str
+    text: str
+    lesson: str
+    hints: list[str]
 
 
 class ChallengeDocument(Part):
@@ -65,12 +75,12 @@ class ChallengeDocument(Part):
     order: int = Field(default=1000, ge=0, le=1000)
     hints: list[Sentence | Sentences] = Field(default_factory=list, max_length=HINTS_AT_MOST)
     lesson: Prose | Proses = ""
-    scenario: str | dict[str, Any]
+    scenario: str | dict[str, object]
     rules: Rules = Field(default_factory=Rules)
     goals: Annotated[list[Goal], Field(min_length=1, max_length=8)]
     solution: Attempt
     failures: list[Attempt] = Field(default_factory=list, max_length=5)
-    _played: Any = PrivateAttr(default=None)
+    _played: ScenarioDocument = PrivateAttr()
 
     @property
     def played(self) -> ScenarioDocument:
@@ -86,20 +96,19 @@ class ChallengeDocument(Part):
         """The JSON that `parse` turns into an equal challenge."""
         return self.model_dump(mode="json", by_alias=True, exclude_none=True) | {"scenario": self._played.document()}
 
-    def told(self, language: str) -> dict[str, Any]:
+    def told(self, language: str) -> ChallengeTexts:
         """The title, text, lesson and hints in `language`."""
         return {"title": in_language(self.title, language), "text": in_language(self.text, language),
                 "lesson": in_language(self.lesson, language), "hints": [in_language(hint, language) for hint in self.hints]}
 
-    def with_options(self, options: dict[str, Any], field: str = "options") -> ScenarioDocument:
+    def with_options(self, options: Mapping[str, object], field: str = "options") -> ScenarioDocument:
         """The scenario with a player's options applied. Raises Mistake, with a path below `field`, if a change is not allowed."""
-        free = {freedom.path: freedom for freedom in self.rules.options}
+        editable = {option.path: option for option in self.rules.options}
         config = self._played.config
         for path, value in options.items():
-            if path not in free:
+            if path not in editable:
                 raise Mistake(f"{field}.{path}", Phrase(N_("{path} cannot be changed in this challenge."), path=path))
-            check(free[path], value, f"{field}.{path}")
-            config = placed(config, path, value)
+            config = placed(config, path, validated(editable[path], value, f"{field}.{path}"))
         return configured(self._played, config) if options else self._played
 
 
@@ -110,14 +119,15 @@ def parse(raw: dict[str, Any] | str | bytes) -> ChallengeDocument:
     """
     document = cast(ChallengeDocument, checked(ChallengeDocument, loaded(raw)))
     scenario = _scenario(document)
-    made = document.model_copy(update={"scenario": scenario.document()})
-    made._played = scenario
-    _check_rules(made)
-    for number, goal in enumerate(made.goals):
+    challenge = document.model_copy(update={"scenario": scenario.document()})
+    challenge._played = scenario
+    _check_rules(challenge)
+    for number, goal in enumerate(challenge.goals):
         _check_goal(goal, scenario, f"goals.{number}")
-    for field, attempt in [("solution", made.solution), *((f"failures.{number}", failure) for number, failure in enumerate(made.failures))]:
-        _check_attempt(made, attempt, field)
-    return made
+    for field, attempt in [("solution", challenge.solution),
+                           *((f"failures.{number}", failure) for number, failure in enumerate(challenge.failures))]:
+        _check_attempt(challenge, attempt, field)
+    return challenge
 
 
 def _scenario(document: ChallengeDocument) -> ScenarioDocument:
@@ -128,9 +138,9 @@ def _scenario(document: ChallengeDocument) -> ScenarioDocument:
             raise Mistake("scenario", Phrase(N_("scenario: there is no built-in scenario {key}."), key=raw))
         raw = builtin()[raw].document()
     title = document.title if isinstance(document.title, str) else document.title.model_dump(by_alias=True)
-    told = {"title": title, "text": "", "watch_for": ""}
+    texts = {"title": title, "text": "", "watch_for": ""}
     try:
-        scenario = parse_scenario(bare({"format": "distviz-scenario/1"} | raw) | told)
+        scenario = parse_scenario(bare({"format": "distviz-scenario/1"} | raw) | texts)
     except Mistake as mistake:
         raise Mistake(f"scenario.{mistake.field}", Phrase(N_("Invalid scenario: {said}"), said=mistake.sentence), mistake.status) from None
     if scenario.recordings():
@@ -141,36 +151,36 @@ def _scenario(document: ChallengeDocument) -> ScenarioDocument:
 def _check_rules(document: ChallengeDocument) -> None:
     kinds = [spec.kind for spec in document.facts.actions]
     for number, kind in enumerate(document.rules.actions):
-        _one_of(f"rules.actions.{number}", kind, kinds)
-    for number, freedom in enumerate(document.rules.options):
+        _require_one_of(f"rules.actions.{number}", kind, kinds)
+    for number, option in enumerate(document.rules.options):
         field = f"rules.options.{number}"
         try:
-            value = value_at(document.played.config, freedom.path)
+            value = value_at(document.played.config, option.path)
         except KeyError:
             sentence = N_("{field}: the scenario has no option {path}.")
-            raise Mistake(f"{field}.path", Phrase(sentence, field=f"{field}.path", path=freedom.path)) from None
-        if not freedom.allows(value):
+            raise Mistake(f"{field}.path", Phrase(sentence, field=f"{field}.path", path=option.path)) from None
+        if not option.allows(value):
             raise Mistake(field, Phrase(N_("{field} must allow the scenario's initial value: {value}."), field=field, value=str(value)))
 
 
 def _check_goal(goal: Goal, scenario: ScenarioDocument, field: str) -> None:
     """Check that the property, gauge, metric or feature that a goal refers to exists in the scenario."""
-    facts, traffic = scenario.facts, scenario.facts.kernel == "traffic"
-    held = [prop for prop in facts.properties if prop.applies(scenario.options)]
-    promised = {always: [prop.key for prop in held if prop.always == always] for always in (True, False)}
-    if isinstance(goal, PromiseGoal) and (goal.property or not promised[True]):
-        _one_of(f"{field}.property", goal.property, promised[True])
+    system, traffic = scenario.facts, scenario.facts.kernel == "traffic"
+    applicable = [prop for prop in system.properties if prop.applies(scenario.options)]
+    keys = {always: [prop.key for prop in applicable if prop.always == always] for always in (True, False)}
+    if isinstance(goal, InvariantGoal) and (goal.property or not keys[True]):
+        _require_one_of(f"{field}.property", goal.property, keys[True])
     elif isinstance(goal, EventGoal):
-        _one_of(f"{field}.property", goal.property, promised[False])
+        _require_one_of(f"{field}.property", goal.property, keys[False])
     elif isinstance(goal, GaugeGoal):
-        _one_of(f"{field}.gauge", goal.gauge, list(facts.gauges))
+        _require_one_of(f"{field}.gauge", goal.gauge, list(system.gauges))
     elif isinstance(goal, MeasureGoal):
-        _one_of(f"{field}.measure", goal.measure, [measure.at for measure in facts.measures])
+        _require_one_of(f"{field}.measure", goal.measure, [measure.at for measure in system.measures])
     elif isinstance(goal, BugGoal) and scenario.config.get("faulty", "none") == "none":
         raise Mistake(field, Phrase(N_("{field}: the scenario has no planted bug."), field=field))
     elif isinstance(goal, ObjectiveGoal) and scenario.objective is None:
         raise Mistake(field, Phrase(N_("{field}: the scenario has no SLO."), field=field))
-    elif (isinstance(goal, ServersGoal) and not traffic) or (isinstance(goal, ConsistencyGoal) and (traffic or facts.unjudged)):
+    elif (isinstance(goal, ServersGoal) and not traffic) or (isinstance(goal, ConsistencyGoal) and (traffic or system.unjudged)):
         raise Mistake(field, Phrase(N_("{field}: not available in this system."), field=field))
     if isinstance(goal, GaugeGoal | MeasureGoal) and goal.at_least is None and goal.at_most is None:
         raise Mistake(field, Phrase(N_("{field} must have at_least or at_most."), field=field))
@@ -184,6 +194,6 @@ def _check_attempt(document: ChallengeDocument, attempt: Attempt, field: str) ->
         check_action(scenario.facts, scenario.options, row, scenario.duration_ns, others, f"{field}.journal.{number}")
 
 
-def _one_of(field: str, value: str, known: list[str]) -> None:
+def _require_one_of(field: str, value: str, known: list[str]) -> None:
     if value not in known:
         raise Mistake(field, Phrase(N_("{field} must be {wanted}."), field=field, wanted=one_of(known or ["-"])))

@@ -2,7 +2,10 @@
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass
-from typing import Any
+from typing import TypedDict, cast
+
+import numpy as np
+from numpy.typing import NDArray
 
 from simulator.engine.action import Action
 from simulator.judges.consistency.history import History, of_rows
@@ -11,6 +14,33 @@ from simulator.scenarios.play import prepare
 
 Sample = tuple[int, float]
 """A time in ns and the value of a gauge at that time."""
+
+
+class Violation(TypedDict):
+    """The key of a violated invariant, and the time."""
+
+    property: str
+    at_ns: int
+
+
+class SloResult(TypedDict):
+    """Whether the SLO is met, and the message that reports it."""
+
+    met: bool
+    template: str
+    values: dict[str, object]
+
+
+class RunSummary(TypedDict, total=False):
+    """The fields of a run's summary that goals refer to. Which of them exist depends on the system."""
+
+    breaches: list[Violation]
+    reached: dict[str, int | None]
+    operations: dict[str, int]
+    ok: int
+    failed: int
+    objective: SloResult | None
+    servers: list[object]
 
 
 @dataclass(frozen=True, slots=True)
@@ -22,25 +52,30 @@ class Evidence:
 
     document: ScenarioDocument
     journal: tuple[Action, ...]
-    summary: Mapping[str, Any]
+    summary: Mapping[str, object]
     samples: Callable[[str], Sequence[Sample]]
     history: Callable[[], History]
     answer: str = ""
 
+    @property
+    def results(self) -> RunSummary:
+        """The summary with the types of its fields."""
+        return cast(RunSummary, self.summary)
 
-def played(document: ScenarioDocument, journal: Iterable[Action] = (), answer: str = "") -> Evidence:
+
+def run_locally(document: ScenarioDocument, journal: Iterable[Action] = (), answer: str = "") -> Evidence:
     """Run the scenario to its end in this process. Needs no database or worker."""
     journal = tuple(journal)
-    playing = prepare(document, journal=journal)
-    protocol = document.facts.kernel == "actors"
-    tables = [segment.tables["samples"] for segment in playing.segments()]
+    run = prepare(document, journal=journal)
+    has_history = document.facts.kernel == "actors"
+    tables = [segment.tables["samples"] for segment in run.segments()]
 
     def samples(gauge: str) -> list[Sample]:
         return [sample for table in tables for sample in sampled(table, gauge)]
 
-    return Evidence(document, journal, playing.summary(), samples, lambda: of_rows(playing.told if protocol else ()), answer)
+    return Evidence(document, journal, run.summary(), samples, lambda: of_rows(run.told if has_history else ()), answer)
 
 
-def sampled(table: Mapping[str, Any], gauge: str) -> list[Sample]:
+def sampled(table: Mapping[str, NDArray[np.int64] | NDArray[np.float64]], gauge: str) -> list[Sample]:
     """The samples of one gauge in a segment's sample table."""
     return [(int(at_ns), float(value)) for at_ns, value in zip(table["t_ns"], table[gauge], strict=True)]

@@ -11,7 +11,7 @@ Model = Literal["linearizable", "sequential", "causal", "read_your_writes", "mon
 Key = Annotated[str, Field(max_length=80)]
 
 
-class PromiseGoal(Part):
+class InvariantGoal(Part):
     """An invariant must be violated, or must hold. property: its key; "" means any invariant (all of them, if they must hold)."""
 
     kind: Literal["promise"]
@@ -84,5 +84,5 @@ class BugGoal(Part):
 
 
 Goal = Annotated[
-    PromiseGoal | EventGoal | GaugeGoal | ConsistencyGoal | MeasureGoal | FailuresGoal | ObjectiveGoal | ServersGoal | BugGoal,
+    InvariantGoal | EventGoal | GaugeGoal | ConsistencyGoal | MeasureGoal | FailuresGoal | ObjectiveGoal | ServersGoal | BugGoal,
     Field(discriminator="kind")]

@@ -6,10 +6,10 @@ from dataclasses import dataclass
 from simulator.engine.action import Action
 from simulator.engine.words import N_
 from simulator.scenarios.challenges.document import Attempt, ChallengeDocument
-from simulator.scenarios.challenges.evidence import Evidence, played
+from simulator.scenarios.challenges.evidence import Evidence, run_locally
 from simulator.scenarios.challenges.finding import Finding
 from simulator.scenarios.challenges.goal_judges import found
-from simulator.scenarios.challenges.rules import faults, kept
+from simulator.scenarios.challenges.rules import check_rules, faults
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.scenarios.size import expected_work
@@ -30,31 +30,31 @@ class Judgement:
 
 def judge(challenge: ChallengeDocument, evidence: Evidence) -> Judgement:
     """Check whether the run solves the challenge, with a finding for each goal and each relevant rule."""
-    findings = (*(found(goal, evidence) for goal in challenge.goals), *kept(challenge.rules, challenge.played, evidence))
-    named = [place for place, goal in enumerate(challenge.goals) if goal.kind == "bug"] if evidence.answer else []
-    if not all(finding.met for place, finding in enumerate(findings) if place not in named):  # otherwise any run could confirm a guess
+    findings = (*(found(goal, evidence) for goal in challenge.goals), *check_rules(challenge.rules, challenge.played, evidence))
+    bug_goals = [index for index, goal in enumerate(challenge.goals) if goal.kind == "bug"] if evidence.answer else []
+    if not all(finding.met for index, finding in enumerate(findings) if index not in bug_goals):  # otherwise any run could confirm a guess
         withheld = Finding("goal", False, Phrase(N_("Your answer is checked once the run meets all other goals and rules.")))
-        findings = tuple(withheld if place in named else finding for place, finding in enumerate(findings))
+        findings = tuple(withheld if index in bug_goals else finding for index, finding in enumerate(findings))
     untouched = not evidence.journal and not evidence.answer and evidence.document.config == challenge.played.config
     return Judgement(all(finding.met for finding in findings), faults(challenge.facts, evidence.journal), untouched, findings)
 
 
-def attempted(challenge: ChallengeDocument, attempt: Attempt) -> Judgement:
+def grade_attempt(challenge: ChallengeDocument, attempt: Attempt) -> Judgement:
     """Run `attempt` in this process and grade it."""
-    return judge(challenge, played(challenge.with_options(attempt.options), attempt.deeds(), attempt.answer))
+    return judge(challenge, run_locally(challenge.with_options(attempt.options), attempt.actions(), attempt.answer))
 
 
 def prove(challenge: ChallengeDocument, solution: bool = True) -> None:
     """Raise Mistake unless the stored solution passes and an empty attempt does not. solution=False skips a solution already graded."""
-    needs_short(challenge.played)
+    require_short_run(challenge.played)
     if solution:
-        needs_short(challenge.with_options(challenge.solution.options), challenge.solution.deeds())
-        needs_met(attempted(challenge, challenge.solution))
-    if attempted(challenge, Attempt()).met:
+        require_short_run(challenge.with_options(challenge.solution.options), challenge.solution.actions())
+        needs_met(grade_attempt(challenge, challenge.solution))
+    if grade_attempt(challenge, Attempt()).met:
         raise Mistake("goals", N_("These goals are trivial: the scenario meets them without any changes."))
 
 
-def needs_short(document: ScenarioDocument, journal: Iterable[Action] = ()) -> None:
+def require_short_run(document: ScenarioDocument, journal: Iterable[Action] = ()) -> None:
     """Raise Mistake (413) if running `document` with these actions would take too long for a waiting user."""
     if expected_work(document, [*document.deeds(), *journal], {}) > EVENTS_AT_MOST[document.facts.kernel]:
         raise Mistake("scenario.duration_s", N_("This run is too long to check here. Reduce duration_s or the load."), status=413)

@@ -1,8 +1,8 @@
 """Reads, sets and validates config options by dotted path, such as "strategy.name" or "servers.0.count"."""
 
-from typing import Any
+from typing import TypeGuard
 
-from pydantic import Field
+from pydantic import Field, JsonValue
 
 from simulator.engine.words import N_
 from simulator.scenarios.challenges.finding import figure
@@ -31,7 +31,7 @@ class Freedom(Part):
     least: float | None = None
     most: float | None = None
 
-    def allows(self, value: Any) -> bool:
+    def allows(self, value: object) -> TypeGuard[Value]:
         """Whether the option may be set to `value`."""
         if self.choices is not None:
             return any(type(choice.value) is type(value) and choice.value == value for choice in self.choices)
@@ -40,7 +40,7 @@ class Freedom(Part):
         return self.least <= value <= self.most
 
 
-def value_at(config: Any, path: str) -> Any:
+def value_at(config: JsonValue, path: str) -> JsonValue:
     """The value at `path` in `config`. Raises KeyError if there is none."""
     for step in path.split("."):
         if isinstance(config, list) and step.isdecimal() and int(step) < len(config):
@@ -52,25 +52,29 @@ def value_at(config: Any, path: str) -> Any:
     return config
 
 
-def placed(config: Any, path: str, value: Value) -> Any:
+def placed(config: dict[str, JsonValue], path: str, value: Value) -> dict[str, JsonValue]:
     """A copy of `config` with `value` at `path`."""
     step, _dot, rest = path.partition(".")
-    if isinstance(config, list):
-        return [placed(item, rest, value) if rest and str(place) == step else value if str(place) == step else item
-                for place, item in enumerate(config)]
-    if rest:
-        return {**config, step: placed(config.get(step, {}), rest, value)}
-    if step in TAGS and config.get(step) != value:
+    if not rest and step in TAGS and config.get(step) != value:
         return {step: value}
-    return {**config, step: value}
+    return {**config, step: _replaced(config.get(step), rest, value)}
 
 
-def check(freedom: Freedom, value: Any, field: str, language: str = "en") -> None:
-    """Raise Mistake for `field` if the player may not set the option to `value`."""
-    if freedom.allows(value):
-        return
-    title = in_language(freedom.title, language)
-    if freedom.choices is not None:
+def _replaced(node: JsonValue, path: str, value: Value) -> JsonValue:
+    if not path:
+        return value
+    if isinstance(node, list):
+        step, _dot, rest = path.partition(".")
+        return [_replaced(item, rest, value) if str(index) == step else item for index, item in enumerate(node)]
+    return placed(node if isinstance(node, dict) else {}, path, value)
+
+
+def validated(option: Freedom, value: object, field: str, language: str = "en") -> Value:
+    """Return `value` if the player may set the option to it. Otherwise raise Mistake for `field`."""
+    if option.allows(value):
+        return value
+    title = in_language(option.title, language)
+    if option.choices is not None:
         raise Mistake(field, Phrase(N_("{title} must be one of the listed values."), title=title))
-    raise Mistake(field, Phrase(N_("{title} must be a number from {least} to {most}."), title=title, least=figure(freedom.least or 0),
-                                most=figure(freedom.most or 0)))
+    raise Mistake(field, Phrase(N_("{title} must be a number from {least} to {most}."), title=title, least=figure(option.least or 0),
+                                most=figure(option.most or 0)))

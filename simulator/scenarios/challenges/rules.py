@@ -18,7 +18,7 @@ FAULTS_AT_MOST = 50
 REPAIRS = ("heal", "include", "mend", "restart", "restore_rack", "resume", "undrain")
 """Action kinds that do not count as faults. Client requests do not count either."""
 
-COMPARED = ("system", "seed", "duration_s", "warm_up_s", "actions", "objective")
+LOCKED_FIELDS = ("system", "seed", "duration_s", "warm_up_s", "actions", "objective")
 """Scenario fields that a player can never change."""
 
 
@@ -35,51 +35,51 @@ class Rules(Part):
     options: list[Freedom] = Field(default_factory=list, max_length=12)
 
 
-def faults(facts: System, journal: tuple[Action, ...]) -> int:
+def faults(system: System, journal: tuple[Action, ...]) -> int:
     """The number of faults among these actions."""
-    requests = {spec.kind for spec in facts.actions if spec.role == "client"}
+    requests = {spec.kind for spec in system.actions if spec.role == "client"}
     return sum(action.kind not in REPAIRS and action.kind not in requests for action in journal)
 
 
-def kept(rules: Rules, scenario: ScenarioDocument, evidence: Evidence) -> list[Finding]:
+def check_rules(rules: Rules, scenario: ScenarioDocument, evidence: Evidence) -> list[Finding]:
     """Findings for the number of faults used and for each violated rule."""
-    found = _of_setup(rules, scenario, evidence)
+    findings = _check_setup(rules, scenario, evidence)
     count = faults(scenario.facts, evidence.journal)
     titles = {spec.kind: spec.title for spec in scenario.facts.actions}
     for kind in dict.fromkeys(action.kind for action in evidence.journal):
         if kind not in rules.actions:
-            found.append(_broken(Phrase(N_("Not allowed here: {action}"), action=Phrase(titles.get(kind, kind)))))
+            findings.append(_violation(Phrase(N_("Not allowed here: {action}"), action=Phrase(titles.get(kind, kind)))))
     late = [action for action in evidence.journal if rules.until_s is not None and action.at_ns >= rules.until_s * 1e9]
     if late:
-        found.append(_broken(Phrase(N_("You applied an action at {time}, but actions are only allowed until {until}."),
+        findings.append(_violation(Phrase(N_("You applied an action at {time}, but actions are only allowed until {until}."),
                                     time=at(late[0].at_ns),
                                     until=at(round((rules.until_s or 0) * 1e9)))))
     if count > rules.faults:
-        found.append(_broken(Phrase(N_("Faults used: {count}; allowed: {most}."), count=count, most=rules.faults)))
+        findings.append(_violation(Phrase(N_("Faults used: {count}; allowed: {most}."), count=count, most=rules.faults)))
     elif rules.faults:
-        found.append(Finding("rule", True, Phrase(N_("Faults used: {count} of {most}"), count=count, most=rules.faults)))
-    return found
+        findings.append(Finding("rule", True, Phrase(N_("Faults used: {count} of {most}"), count=count, most=rules.faults)))
+    return findings
 
 
-def _of_setup(rules: Rules, scenario: ScenarioDocument, evidence: Evidence) -> list[Finding]:
+def _check_setup(rules: Rules, scenario: ScenarioDocument, evidence: Evidence) -> list[Finding]:
     document, config = evidence.document, scenario.config
-    if any(getattr(document, name) != getattr(scenario, name) for name in COMPARED):
-        return [_broken(Phrase(N_("This run uses a different setup. Start from the challenge page.")))]
-    for freedom in rules.options:
+    if any(getattr(document, name) != getattr(scenario, name) for name in LOCKED_FIELDS):
+        return [_violation(Phrase(N_("This run uses a different setup. Start from the challenge page.")))]
+    for option in rules.options:
         try:
-            value = value_at(document.config, freedom.path)
+            value = value_at(document.config, option.path)
         except KeyError:
             continue
-        if value != value_at(scenario.config, freedom.path):
-            if not freedom.allows(value):
-                return [_broken(Phrase(N_("An option is out of range: {path}"), path=freedom.path))]
-            config = placed(config, freedom.path, value)
+        if value != value_at(scenario.config, option.path):
+            if not option.allows(value):
+                return [_violation(Phrase(N_("An option is out of range: {path}"), path=option.path))]
+            config = placed(config, option.path, value)
     try:
         same = configured(scenario, config).config == document.config
     except Mistake:
         same = False
-    return [] if same else [_broken(Phrase(N_("A locked option was changed.")))]
+    return [] if same else [_violation(Phrase(N_("A locked option was changed.")))]
 
 
-def _broken(sentence: Phrase) -> Finding:
+def _violation(sentence: Phrase) -> Finding:
     return Finding("rule", False, sentence)

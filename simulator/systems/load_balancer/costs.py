@@ -10,7 +10,7 @@ from simulator.systems.load_balancer.config import Config
 from simulator.systems.load_balancer.expected import NOTHING_RECORDED, expected_requests
 from simulator.systems.load_balancer.layout import REQUEST
 
-MORE_SERVED = 1.5
+CAPACITY_MARGIN = 1.5
 """A margin for the variance of service times."""
 
 FEWER_BALANCERS = N_("lower {field} or config.balancers.count")
@@ -29,7 +29,7 @@ def costs(config: Config, duration_ns: int, inputs: dict[str, object]) -> Iterat
         yield Cost("arrivals.clients", arrivals.clients * config.fan_out * REQUEST.itemsize, advice=SMALLER_FAN_OUT)
     elif arrivals.law not in ("closed", "recorded") and _queues_everything(config):
         served = sum(group.count * group.slots * group.speed for group in config.servers) * duration_ns / _demand_ns(config)
-        backlog = max(0.0, expected_requests(config, duration_ns, inputs) - MORE_SERVED * served)
+        backlog = max(0.0, expected_requests(config, duration_ns, inputs) - CAPACITY_MARGIN * served)
         yield Cost("arrivals", backlog * REQUEST.itemsize, advice=SHORTER_QUEUES, of_overload=True)
 
 

@@ -37,6 +37,6 @@ def known_by_levels(state: State) -> bool:
 
 def older(state: State, now_ns: int, warm_ns: int, than_ns: int) -> int:
     """The number of requests sent after the warm-up that have been in the system for longer than `than_ns`."""
-    there = (state.pool["stage"] != NOWHERE) & (state.pool["attempt"] == 0) & (state.pool["outcome"] == IN_SYSTEM)
-    since = state.pool["sent"][there]
-    return int(((since >= warm_ns) & (since < now_ns - than_ns)).sum())
+    in_flight = (state.pool["stage"] != NOWHERE) & (state.pool["attempt"] == 0) & (state.pool["outcome"] == IN_SYSTEM)
+    sent = state.pool["sent"][in_flight]
+    return int(((sent >= warm_ns) & (sent < now_ns - than_ns)).sum())

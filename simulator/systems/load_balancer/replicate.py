@@ -13,9 +13,9 @@ from simulator.judges.tail import NOTHING
 from simulator.systems.load_balancer import graceful_stop, series
 from simulator.systems.load_balancer.config.workload import only_told_apart
 from simulator.systems.load_balancer.judgement import account, tail, unanswered, verdict
-from simulator.systems.load_balancer.kernel.workspace import give_back
+from simulator.systems.load_balancer.kernel.workspace import release
 from simulator.systems.load_balancer.layout import COUNTED, OK
-from simulator.systems.load_balancer.measured import EXTRAS, Measured, replication
+from simulator.systems.load_balancer.replication_result import EXTRAS, Measured, replication
 from simulator.systems.load_balancer.recorder import sent
 from simulator.systems.load_balancer.simulation import LoadBalancer
 from simulator.systems.load_balancer.summary import present_ns, utilisation
@@ -24,7 +24,7 @@ from simulator.systems.load_balancer.summary import present_ns, utilisation
 def replicate(config, seed: int, order: Order) -> Replication:
     """One replication. ActionRefused where the system refuses an Action of the Order."""
     config = _uncounted(config)
-    known = series.begun_again(config, seed, order)
+    known = series.restart_series(config, seed, order)
     if known:
         return series.play(known, order)
     step = max(1, order.duration_ns // order.samples)
@@ -42,7 +42,7 @@ def replicate(config, seed: int, order: Order) -> Replication:
         found = Replication({}, {}, {}, True, "", {}, NOTHING, 0, 0, stops, levels)
     else:
         found = _measured(run, stops, levels, before, grace_ns, order.beat)
-    give_back(run.state)
+    release(run.state)
     return found
 
 

@@ -5,7 +5,6 @@ Apart from its requests, such a replication costs two calls of the kernel and tw
 
 from collections.abc import Callable
 from dataclasses import dataclass
-from typing import Any
 
 import numpy as np
 from numpy.typing import NDArray
@@ -15,13 +14,14 @@ from simulator.judges import service, stability
 from simulator.judges.stability import Stability
 from simulator.judges.tail import NOTHING, Tail
 from simulator.parts.load.histogram import BUCKETS
-from simulator.systems.load_balancer import measurement as at
+from simulator.systems.load_balancer import measurement as index
+from simulator.systems.load_balancer.config import Config
 from simulator.systems.load_balancer.judgement import account, departure_ns, verdict
 from simulator.systems.load_balancer.kernel.machine_code import compiled_measure
-from simulator.systems.load_balancer.kernel.workspace import give_back
-from simulator.systems.load_balancer.layout import OK
-from simulator.systems.load_balancer.measured import Measured, replication
+from simulator.systems.load_balancer.kernel.workspace import release
+from simulator.systems.load_balancer.layout import OK, State
 from simulator.systems.load_balancer.offered import impossible
+from simulator.systems.load_balancer.replication_result import Measured, replication
 from simulator.systems.load_balancer.simulation import LoadBalancer
 
 
@@ -30,16 +30,17 @@ class Series:
     """The setup that the replications share.
 
     stops: the times at which queues are sampled; statistics start at stops[warm]. before: the stops up to 1 ns before that, because
-    requests sent at exactly that time count. harmless: the final queue lengths above which the stability check is needed.
+    requests sent at exactly that time count. thresholds: the final queue lengths above which the stability check is needed.
     """
 
-    made_of: tuple[Any, ...]
+    config: Config
+    timing: tuple[int, ...]
     run: LoadBalancer
     stops: NDArray[np.int64]
     warm: int
     before: NDArray[np.int64]
-    measure: Callable[..., None]
-    harmless: NDArray[np.float64]
+    measure: Callable[[int | State, int, int, NDArray[np.float64], NDArray[np.int64], NDArray[np.int64]], None]
+    thresholds: NDArray[np.float64]
 
 
 _latest: list[Series] = []
@@ -52,20 +53,20 @@ _buckets = np.zeros((3, BUCKETS), np.int64)
 def new_series(run: LoadBalancer, stops: NDArray[np.int64], order: Order) -> Series:
     """Start a Series with `run`, which must be `undisturbed`."""
     warm, sampled = int(stops.searchsorted(order.warm_ns)), stops[run.sampled(stops)]
-    return Series((run.config, *_asked(order)), run, stops, warm, np.append(stops[:warm], order.warm_ns - 1), compiled_measure(run.state),
-                  stability.harmless(sampled, departure_ns(run), len(run.state.nodes)))
+    return Series(run.config, _timing(order), run, stops, warm, np.append(stops[:warm], order.warm_ns - 1),
+                  compiled_measure(run.state), stability.harmless(sampled, departure_ns(run), len(run.state.nodes)))
 
 
-def begun_again(config: Any, seed: int, order: Order) -> Series | None:
+def restart_series(config: Config, seed: int, order: Order) -> Series | None:
     """The latest Series with its run reset to a new seed, or None if it has a different config or order."""
-    found = _latest.pop() if _latest else None
-    if found is None or order.actions or found.made_of[0] is not config or found.made_of[1:] != _asked(order):
+    series = _latest.pop() if _latest else None
+    if series is None or order.actions or series.config is not config or series.timing != _timing(order):
         return None
-    found.run.begin_again(seed)
-    return found
+    series.run.begin_again(seed)
+    return series
 
 
-def _asked(order: Order) -> tuple[int, ...]:
+def _timing(order: Order) -> tuple[int, ...]:
     return order.duration_ns, order.warm_ns, order.samples
 
 
@@ -74,28 +75,28 @@ def play(series: Series, order: Order) -> Replication:
     run, stops, warm = series.run, series.stops, series.warm
     run.objective = order.objective
     levels = np.empty((len(stops), 1 + len(run.state.nodes)), np.int64)
-    before, after = np.zeros((2, at.PLACES), np.int64)
+    before, after = np.zeros((2, index.COUNTERS), np.int64)
     if order.warm_ns:
         run.advance_through(series.before, levels[:warm + 1])
-        series.measure(run.address, order.warm_ns, service.PATIENCE, series.harmless, at.NO_BUCKETS, before)
+        series.measure(run.address, order.warm_ns, service.PATIENCE, series.thresholds, index.NO_BUCKETS, before)
         order.beat()
     run.advance_through(stops[warm:], levels[warm:])
     if order.levels_only:
-        found = Replication({}, {}, {}, True, "", {}, NOTHING, 0, 0, stops, levels[:, 0])
+        result = Replication({}, {}, {}, True, "", {}, NOTHING, 0, 0, stops, levels[:, 0])
     else:
-        series.measure(run.address, run.now_ns, service.PATIENCE, series.harmless, _buckets, after)
+        series.measure(run.address, run.now_ns, service.PATIENCE, series.thresholds, _buckets, after)
         counts = after.tolist()
-        judged = _verdict(series, levels, counts)
-        found = replication(_measured(run, counts, (after - before).tolist()), judged, stops, levels[:, 0], warm)
-    give_back(run.state)
+        stable = _verdict(series, levels, counts)
+        result = replication(_measured(run, counts, (after - before).tolist()), stable, stops, levels[:, 0], warm)
+    release(run.state)
     if run.untouched and not run.state.recorded.size:
         _latest[:] = [series]
-    return found
+    return result
 
 
 def _verdict(series: Series, levels: NDArray[np.int64], counts: list[int]) -> Stability:
     """Equivalent to judgement.verdict(run, 0). The warm-up is included: a growing queue has grown since the first request."""
-    if not counts[at.OWING]:
+    if not counts[index.MAY_GROW]:
         return impossible(series.run) or stability.served()
     series.run.note(series.stops, levels)
     return verdict(series.run, 0)
@@ -103,11 +104,12 @@ def _verdict(series: Series, levels: NDArray[np.int64], counts: list[int]) -> St
 
 def _measured(run: LoadBalancer, counts: list[int], since: list[int]) -> Measured:
     """counts: the result of `measure` at the end. since: the same minus its result at the end of the warm-up."""
-    over, nodes, span_ns = counts[at.OVER:], run.state.nodes, run.now_ns - run.warm_ns
-    latencies = Tail(_buckets[:, :counts[at.USED]].copy().T, counts[at.SHORTEST], counts[at.LONGEST]) if over[OK] else Tail(NOTHING)
-    missed = service.unanswered(over[OK], sum(over) - over[OK], counts[at.HANGING])
-    several = since[at.ATTEMPTS:at.HEDGES + 1] if run.state.rules["several"][0] else None
+    outcomes, nodes, span_ns = counts[index.BY_OUTCOME:], run.state.nodes, run.now_ns - run.warm_ns
+    latencies = Tail(_buckets[:, :counts[index.USED]].copy().T, counts[index.SHORTEST],
+                     counts[index.LONGEST]) if outcomes[OK] else Tail(NOTHING)
+    unsuccessful = service.unanswered(outcomes[OK], sum(outcomes) - outcomes[OK], counts[index.STUCK])
+    extra_attempts = since[index.ATTEMPTS:index.HEDGES + 1] if run.state.rules["several"][0] else None
     return Measured(
-        span_ns, counts[at.EVENTS], since[at.SENT], over, since[at.LEFT], several,
-        since[at.BUSY] / (span_ns * int(nodes["slots"].sum())), float(span_ns * len(nodes)), missed, latencies,
-        account(run, run.objective, missed, latencies) if run.objective else None)
+        span_ns, counts[index.EVENTS], since[index.SENT], outcomes, since[index.LEFT], extra_attempts,
+        since[index.BUSY] / (span_ns * int(nodes["slots"].sum())), float(span_ns * len(nodes)), unsuccessful, latencies,
+        account(run, run.objective, unsuccessful, latencies) if run.objective else None)

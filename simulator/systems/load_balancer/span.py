@@ -1,7 +1,7 @@
 """Metrics for the part of a run after a Mark, including requests that were sent before it."""
 
 from dataclasses import dataclass
-from typing import Any
+from typing import TYPE_CHECKING
 
 import numpy as np
 from numpy.typing import NDArray
@@ -10,6 +10,9 @@ from simulator.parts.load.histogram import Histogram
 from simulator.systems.load_balancer.judgement import verdict
 from simulator.systems.load_balancer.layout import OK, TOTAL
 from simulator.systems.load_balancer.summary import latency
+
+if TYPE_CHECKING:
+    from simulator.systems.load_balancer.simulation import LoadBalancer
 
 
 @dataclass(frozen=True, slots=True)
@@ -21,14 +24,14 @@ class Mark:
     latencies: NDArray[np.int64]
 
 
-def mark(run: Any) -> Mark:
+def mark(run: "LoadBalancer") -> Mark:
     """Take a snapshot of a running load balancer."""
     return Mark(run.now_ns, run.state.outcomes[TOTAL].copy(), run.state.histogram.copy())
 
 
-def since(run: Any, before: Mark) -> dict[str, Any]:
+def since(run: "LoadBalancer", before: Mark) -> dict[str, object]:
     """The summary of the time since `before`. The run must have no warm-up, whose requests are missing from the histogram."""
-    assert run.warm_ns == 0, "every request counts"
+    assert run.warm_ns == 0, "the run must have no warm-up"
     counts = run.state.outcomes[TOTAL] - before.outcomes
     stable = verdict(run, before.at_ns).stable
     histogram = Histogram(run.state.histogram - before.latencies, 0, int(run.cells["latency_max"]))

@@ -21,7 +21,7 @@ KEY = OpenApiParameter("Idempotency-Key", str, OpenApiParameter.HEADER, descript
 
 
 class Experiments(Api):
-    """One's own experiments."""
+    """Your experiments."""
 
     @operation(N_("List your experiments, newest first. Filter with `?state=`."), shapes.page_of(experiment_shapes.EntryShape), 400,
                operation_id="experiments_list", parameters=[OpenApiParameter("state", str, enum=State.values), *PAGING])
@@ -43,7 +43,7 @@ class Experiments(Api):
 
 
 class Proposal(Api):
-    """Where to begin."""
+    """Default values for a new experiment."""
 
     @operation(N_("Get a scenario's default experiment settings and the options that can be used as axes."), experiment_shapes.ProposalShape, 400,
                parameters=[OpenApiParameter("scenario", str, required=True)])
@@ -77,7 +77,7 @@ class OneExperiment(Api):
 
 
 class Cancel(Api):
-    """Stop measuring."""
+    """Cancel an experiment."""
 
     @operation(N_("Cancel the experiment and keep the results so far. Has no effect on a finished experiment."), experiment_shapes.ExperimentShape, body=None)
     def post(self, request, id):
@@ -94,7 +94,7 @@ class OneCell(Api):
 
 
 class RunCell(Api):
-    """A cell as a run."""
+    """Open a cell as a run."""
 
     @operation(N_("Run one seed of a cell (by default, the worst) and open it at its worst moment."), experiment_shapes.RunAtMoment,
                400, 413, 415, status=201, body=experiment_shapes.CellRun)

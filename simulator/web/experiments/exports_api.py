@@ -88,7 +88,7 @@ def named(answer: HttpResponse, id, name: str, suffix: str) -> HttpResponse:
 
 
 class ResultsCSV(Table):
-    """A row a cell, as CSV."""
+    """One row per cell, as CSV."""
 
     @operation(N_("One row per cell: each metric with the half-width of its 95 % confidence interval."), OpenApiTypes.STR, media="text/csv")
     def get(self, request, id):
@@ -96,7 +96,7 @@ class ResultsCSV(Table):
 
 
 class ResultsParquet(Table):
-    """A row a cell, as Parquet."""
+    """One row per cell, as Parquet."""
 
     @operation(N_("One row per cell, as Apache Parquet."), BINARY, media=PARQUET)
     def get(self, request, id):
@@ -104,7 +104,7 @@ class ResultsParquet(Table):
 
 
 class ReplicationsCSV(Table):
-    """A row a seed, as CSV."""
+    """One row per seed, as CSV."""
 
     name = "replications"
 
@@ -122,7 +122,7 @@ class ReplicationsCSV(Table):
 
 
 class ReplicationsParquet(ReplicationsCSV):
-    """A row a seed, as Parquet."""
+    """One row per seed, as Parquet."""
 
     @operation(N_("One row per seed of every cell, as Apache Parquet."), BINARY, media=PARQUET)
     def get(self, request, id):
@@ -130,7 +130,7 @@ class ReplicationsParquet(ReplicationsCSV):
 
 
 class ResultsJSON(Table):
-    """Everything."""
+    """The whole experiment as JSON."""
 
     @operation(N_("The whole experiment, including the scenario and plan needed to reproduce it exactly."), OpenApiTypes.OBJECT)
     def get(self, request, id):
@@ -139,7 +139,7 @@ class ResultsJSON(Table):
 
 
 class Report(Table):
-    """The report."""
+    """A self-contained HTML report."""
 
     name = "report"
 
@@ -152,7 +152,7 @@ class Report(Table):
 
 
 class Notebook(Table):
-    """The script."""
+    """A Python script that loads the results."""
 
     name = "notebook"
 

@@ -3,9 +3,9 @@
 from simulator.runs.models import Experiment
 from simulator.web.spreadsheet import GUARD
 
-SCRIPT = '''"""The experiment {id} of distviz: {{"cells": a row a Cell, "replications": a row a seed}}.
+SCRIPT = '''"""Loads distviz experiment {id}: `cells` has one row per cell, `replications` one row per seed.
 
-Paste it into a notebook, or: python distviz-experiment-{id}-notebook.py
+Paste this into a notebook, or run: python distviz-experiment-{id}-notebook.py
 """
 
 import csv
@@ -16,18 +16,18 @@ from urllib.request import Request, urlopen
 
 SERVER = "{server}"
 EXPERIMENT = "{id}"
-COOKIE = ""  # "sessionid=...", where the experiment is private
+COOKIE = ""  # "sessionid=...", if the experiment is private
 GUARD = re.compile({guard!a})  # the apostrophe before text that looks like a formula
 
 
 def fetch(path):
-    """The bytes at `path` below the experiment."""
+    """Download `path`, relative to the URL of the experiment."""
     with urlopen(Request(f"{{SERVER}}api/experiments/{{EXPERIMENT}}/{{path}}", headers={{"Cookie": COOKIE}})) as answer:
         return answer.read()
 
 
 def table(name):
-    """"results" or "replications", as a pandas DataFrame where pandas is there, as a list of dicts where it is not."""
+    """The table "results" or "replications": a pandas DataFrame if pandas is installed, otherwise a list of dicts."""
     rows, file = csv.reader(io.StringIO(fetch(f"{{name}}.csv").decode())), io.StringIO()
     csv.writer(file).writerows([GUARD.sub("", cell) for cell in row] for row in rows)
     text = file.getvalue()

@@ -6,7 +6,7 @@ Where the system's own metrics are estimated, a row is {"title", "done", "seeds"
 """
 
 from django.utils.formats import number_format
-from django.utils.translation import gettext as _
+from django.utils.translation import gettext as _, ngettext
 
 UNFINISHED = ("queued", "running")
 SHORT = 6
@@ -63,7 +63,7 @@ def _row(cell: dict, axes: list[dict]) -> dict:
     latency = cell["latency_ms"] or {}
     title = _title(cell["at"], axes)
     if cell["servers"] is not None:
-        title = " · ".join(part for part in (title, _("{count} servers").format(count=cell["servers"])) if part)
+        title = " · ".join(part for part in (title, ngettext("{count} server", "{count} servers", cell["servers"]).format(count=cell["servers"])) if part)
     return {
         "title": title, "stable": cell["stable"], "served": cell["served"], "done": cell["done"], "seeds": cell["seeds"],
         "mean": _estimate(latency.get("mean"), "ms"), "p99": _estimate(latency.get("p99"), "ms"),

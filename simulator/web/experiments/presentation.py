@@ -39,7 +39,7 @@ def entries(rows: Iterable[Experiment], who) -> list[dict]:
         try:
             made.append(entry(row, who))
         except Mistake as slip:
-            log.warning("experiment %s is not understood: %s", row.pk, slip)
+            log.warning("cannot parse experiment %s: %s", row.pk, slip)
     return made
 
 

@@ -8,7 +8,7 @@ from functools import partial
 
 from django.utils.html import format_html, format_html_join
 from django.utils.safestring import SafeString, mark_safe
-from django.utils.translation import get_language, gettext as _
+from django.utils.translation import get_language, gettext as _, ngettext
 
 from simulator.runs import service
 from simulator.runs.models import Experiment
@@ -138,7 +138,7 @@ def _tails(row: Experiment, facts: dict) -> SafeString:
     for cell in sorted(row.cells.filter(number__in=wanted[:TAILS_AT_MOST]).select_related("experiment__scenario"), key=lambda cell: cell.at):
         tail = service.cell_json(cell)["tail"]
         points = [(ms, share, None) for ms, share in zip(tail["ms"], tail["share"], strict=True) if ms > tail["ms"][-1] * AT_ONCE]
-        servers = _("{count} servers").format(count=cell.servers) if cell.servers is not None else ""
+        servers = ngettext("{count} server", "{count} servers", cell.servers).format(count=cell.servers) if cell.servers is not None else ""
         name = ", ".join(part for part in (_place(facts, cell.at), servers) if part)
         series.append({"name": name, "points": points, "marked": False})
     drawn = plot([one for one in series if one["points"]], _("Latency (ms)"), _("Fraction of slower requests"), True, True)
@@ -222,7 +222,7 @@ def _differences(facts: dict, picks: list[tuple]) -> SafeString:
             for point in answer["points"] for pair in point["pairs"] if any(pick(pair) for _title, pick in picks)][:PAIRS_AT_MOST]
     if not rows:
         return mark_safe("")
-    head = format_html_join("", '<th class="{}">{}</th>', (("", _("At")), ("text", _("First")), ("text", _("Second")),
+    head = format_html_join("", '<th class="{}">{}</th>', (("", _("Point")), ("text", _("First")), ("text", _("Second")),
                                                           *(("", title) for title, _pick in picks)))
     body = format_html_join("\n", '<tr><td>{}</td><td class="text">{}</td><td class="text">{}</td>' + "<td>{}</td>" * len(picks) + "</tr>", rows)
     return format_html('<h2>{}</h2><p>{}</p><div class="wide"><table><tr>{}</tr>{}</table></div>', _("Paired differences (same seeds)"),

@@ -8,7 +8,7 @@ from simulator.web.experiments.metric_shapes import DiffShape, Estimate, MetricC
 
 
 class AxisWanted(s.Serializer):
-    """An option of the Config, by its dotted path (servers.0.count), and the values it takes."""
+    """A config option, by its dotted path (servers.0.count), and the values to test."""
 
     path = s.CharField(max_length=200)
     values = s.ListField(child=s.JSONField(allow_null=True), min_length=1, max_length=1000,
@@ -16,7 +16,7 @@ class AxisWanted(s.Serializer):
 
 
 class SizingWanted(s.Serializer):
-    """The smallest number of servers that keeps a promise to the clients: the scenario's objective, where nothing else is said."""
+    """A search for the minimum number of servers that meets an SLO. Omitted fields default to the scenario's SLO."""
 
     servers = s.CharField(max_length=200, default="servers.0.count", help_text=N_(
         "If this path refers to a load, the sizing searches for the maximum load."))
@@ -31,7 +31,7 @@ class SizingWanted(s.Serializer):
 
 
 class NewExperiment(s.Serializer):
-    """Exactly one of `scenario` (a key) and `document`; `config` and `duration_s` change it before the axes do."""
+    """Give exactly one of `scenario` (a key) and `document`. `config` and `duration_s` are applied before the axes."""
 
     scenario = s.SlugField(max_length=100, required=False)
     document = shapes.Document(required=False)
@@ -52,20 +52,20 @@ class NewExperiment(s.Serializer):
 
 
 class CellRun(s.Serializer):
-    """Which seed of the cell; its worst one if absent."""
+    """The seed to run. Defaults to the cell's worst seed."""
 
     seed = s.IntegerField(min_value=0, max_value=2**53 - 1, required=False)
 
 
 class RunAtMoment(s.Serializer):
-    """A Run and its stage at a moment."""
+    """A run, with a link to its stage at a given time."""
 
     run = shapes.RunShape()
     url = s.CharField()
 
 
 class Choice(s.Serializer):
-    """A value and what it is called."""
+    """A value and its label."""
 
     value = s.JSONField(allow_null=True)
     label = s.CharField()
@@ -73,7 +73,7 @@ class Choice(s.Serializer):
 
 
 class PathShape(s.Serializer):
-    """An option of the Config that can be an axis."""
+    """A config option that can be used as an axis."""
 
     path = s.CharField()
     title = s.CharField()
@@ -88,7 +88,7 @@ class PathShape(s.Serializer):
 
 
 class ObjectiveShape(s.Serializer):
-    """What the clients are promised."""
+    """A service-level objective (SLO)."""
 
     percentile = s.FloatField(help_text=N_("The fraction of requests that must succeed within the latency threshold, above 0 and below 1."))
     below_ms = s.FloatField(required=False, allow_null=True, help_text=N_("The latency threshold."))
@@ -96,7 +96,7 @@ class ObjectiveShape(s.Serializer):
 
 
 class HeldShape(s.Serializer):
-    """How a cell stands against the objective. A budget is the share of what may go wrong that did; above 1 it is overdrawn."""
+    """The SLO result of a cell. Each budget is the fraction of the error budget that was used; above 1 it is exceeded."""
 
     met = s.BooleanField()
     sentence = s.CharField()
@@ -106,7 +106,7 @@ class HeldShape(s.Serializer):
 
 
 class ExperimentBudget(s.Serializer):
-    """The most that you may ask for."""
+    """Your limits for one experiment."""
 
     cells = s.IntegerField()
     replications = s.IntegerField()
@@ -114,7 +114,7 @@ class ExperimentBudget(s.Serializer):
 
 
 class PaceShape(s.Serializer):
-    """Seconds that an experiment takes: to begin, for each replication, and for each request in one."""
+    """The estimated computing time in seconds: at the start, per replication and per request."""
 
     start_s = s.FloatField()
     replication_s = s.FloatField()
@@ -122,7 +122,7 @@ class PaceShape(s.Serializer):
 
 
 class ProposalShape(s.Serializer):
-    """What a form begins with."""
+    """Default values for a new experiment."""
 
     kind = s.ChoiceField(choices=("grid", "sizing"))
     axes = AxisWanted(many=True)
@@ -138,7 +138,7 @@ class ProposalShape(s.Serializer):
 
 
 class Latency(s.Serializer):
-    """Latencies in ms of the requests that were answered; percentiles over all seeds together."""
+    """Latencies of successful requests in ms. Percentiles are pooled over all seeds."""
 
     mean = Estimate()
     p50 = Estimate()
@@ -148,7 +148,7 @@ class Latency(s.Serializer):
 
 
 class WorstMoment(s.Serializer):
-    """Of the worst seed, when most requests were in the system, and how many."""
+    """The worst seed, with the time and size of its peak number of requests in the system."""
 
     seed = s.IntegerField()
     at_ns = s.IntegerField()
@@ -156,7 +156,7 @@ class WorstMoment(s.Serializer):
 
 
 class CellShape(s.Serializer):
-    """One Config of the grid, or one number of servers of a sizing. All numbers are null before the first seed."""
+    """One configuration of a grid, or one server count of a sizing. All numbers are null before the first seed."""
 
     number = s.IntegerField()
     at = s.ListField(child=s.IntegerField(), help_text=N_("The cell's index on each axis."))
@@ -188,7 +188,7 @@ class CellShape(s.Serializer):
 
 
 class TailShape(s.Serializer):
-    """The share of the answered requests that were slower, by latency: for a plot with two logarithmic axes."""
+    """The latency tail (CCDF): the fraction of successful requests slower than each latency, for a log-log plot."""
 
     ms = s.ListField(child=s.FloatField())
     share = s.ListField(child=s.FloatField())
@@ -217,7 +217,7 @@ class ReplicationShape(s.Serializer):
 
 
 class WholeCell(CellShape):
-    """A cell with its Config, its tail and its replications."""
+    """A cell with its config, latency tail and replications."""
 
     config = shapes.Free()
     actions = shapes.JournalAction(many=True)
@@ -229,7 +229,7 @@ ANY_WHOLE_CELL = either("AnyWholeCell", WholeCell, WholeMetricCell)
 
 
 class PairShape(s.Serializer):
-    """Two values of the compared axis; null where one has no such number."""
+    """The paired differences between two values of the compared axis; null if either lacks the metric."""
 
     a = s.IntegerField()
     b = s.IntegerField()
@@ -252,7 +252,7 @@ class PointShape(s.Serializer):
 
 
 class LoadShape(s.Serializer):
-    """What load is borne at one point of the other axes."""
+    """The highest load served at one point of the other axes."""
 
     at = s.ListField(child=s.IntegerField(allow_null=True), help_text=N_("Null on the load axis."))
     axis = s.IntegerField()
@@ -269,7 +269,7 @@ class LoadShape(s.Serializer):
 
 
 class ProbeShape(s.Serializer):
-    """One number of servers that was looked at."""
+    """One server count that was tested."""
 
     servers = s.IntegerField()
     holds = s.BooleanField(allow_null=True, help_text=N_("Null: not known yet."))
@@ -281,7 +281,7 @@ class ProbeShape(s.Serializer):
 
 
 class SizeShape(s.Serializer):
-    """The smallest number of servers at one point of the axes."""
+    """The minimum number of servers at one point of the axes."""
 
     at = s.ListField(child=s.IntegerField())
     servers = s.IntegerField(allow_null=True)
@@ -291,7 +291,7 @@ class SizeShape(s.Serializer):
 
 
 class AnswerShape(s.Serializer):
-    """What it says as a whole: of a grid points and loads, of a sizing sizes."""
+    """The overall result: `points` and `loads` for a grid, `sizes` for a sizing."""
 
     sentence = s.CharField()
     sentences = s.DictField(child=s.CharField(), required=False, help_text=N_(
@@ -306,7 +306,7 @@ class AnswerShape(s.Serializer):
 
 
 class AxisShape(s.Serializer):
-    """An axis with what it and its values are called."""
+    """An axis with its title and the labels of its values."""
 
     path = s.CharField()
     title = s.CharField()
@@ -316,7 +316,7 @@ class AxisShape(s.Serializer):
 
 
 class EntryShape(s.Serializer):
-    """An experiment as a list shows it."""
+    """An experiment as it appears in a list."""
 
     id = s.UUIDField()
     url = s.CharField()
@@ -351,7 +351,7 @@ class EntryShape(s.Serializer):
 
 
 class ExperimentShape(EntryShape):
-    """A grid of Configs times many seeds, or the smallest number of servers that is enough."""
+    """A grid of configurations run with many seeds, or a search for the minimum number of servers."""
 
     metrics = MetricShape(many=True, required=False, help_text=N_("The metrics measured so far. Present only for experiments on a "
                                                                   "system's own metrics."))

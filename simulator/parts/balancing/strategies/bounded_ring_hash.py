@@ -18,7 +18,7 @@ class BoundedRingHash(Ring):
     balance_factor: float = quantity(
         150.0, N_("Balance factor"), "%", ge=100.0, le=10_000.0,
         source="HAProxy 3.0, hash-balance-factor; Envoy 1.31, ConsistentHashingLbConfig.hash_balance_factor (both off by default, "
-               "both explain 150)",
+               "both use 150 as their example)",
         about=N_("Caps a server's in-flight requests at this percentage of its fair share."))
     then: Literal["clockwise", "jump"] = quantity(
         "clockwise", N_("Overflow target"), labels={"clockwise": N_("Next server on the ring"), "jump": N_("Anywhere on the ring")},

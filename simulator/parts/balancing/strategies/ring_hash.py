@@ -11,7 +11,7 @@ from simulator.parts.options import Option, quantity
 from simulator.parts.ring import points_of, ring
 
 ENVOY = "Envoy 1.31, extensions.load_balancing_policies.ring_hash.v3.RingHash"
-KETAMA = "libketama 0.1 (R. Jones, 2007): 40 hashes of 4 points a server"
+KETAMA = "libketama 0.1 (R. Jones, 2007): 40 hashes of 4 points per server"
 
 
 class Ring(Option):

@@ -1,7 +1,7 @@
 """Selects the lean kernel, which parts/machine_code/lean.py compiles without the features that a config does not use.
 
-The rules in PLAIN are compile-time constants there. With a single request class, ALIKE is constant too: counting by class would cost a
-quarter of the speed.
+The rules in PLAIN are compile-time constants there. With a single request class, SINGLE_CLASS is constant too: counting by class would
+cost a quarter of the speed.
 """
 
 from simulator.parts.machine_code.lean import Rules
@@ -11,7 +11,7 @@ PLAIN = dict.fromkeys((
     "timed", "ordered", "restless", "watchful", "pooled", "fronted", "watches", "guarded", "sheds", "cancels", "zoned", "cross", "serves",
     "truthful", "several", "curved", "closed", "routed", "placement"), 0) | {"fan_out": 1}
 """The rule values that the lean kernel assumes."""
-ALIKE = {"kinds": 0}
+SINGLE_CLASS = {"kinds": 0}
 """The additional constant if there is only one request class."""
 
 
@@ -23,5 +23,5 @@ def is_plain(state: State) -> bool:
 
 def settled(state: State) -> Rules:
     """The rules to compile into this state's kernel as constants. Empty for the full kernel."""
-    alike = all(state.rules[0][name] == value for name, value in ALIKE.items())
-    return tuple((PLAIN | (ALIKE if alike else {})).items()) if is_plain(state) else ()
+    single_class = all(state.rules[0][name] == value for name, value in SINGLE_CLASS.items())
+    return tuple((PLAIN | (SINGLE_CLASS if single_class else {})).items()) if is_plain(state) else ()

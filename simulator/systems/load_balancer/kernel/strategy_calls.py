@@ -1,49 +1,85 @@
 """Adapters from the kernel's calls, such as `s.pick(...)`, to the arguments of a strategy's functions. Compiled by Numba."""
 
-from collections.abc import Callable
-from typing import Any
+from collections.abc import Callable, Sequence
+from types import FunctionType
+from typing import Any, Protocol, cast
 
 import numpy as np
+from numpy.typing import NDArray
+
+Integers = NDArray[np.int64]
+Floats = NDArray[np.float64]
+
+# parts/balancing/strategies/__init__.py documents the arguments.
+Pick = Callable[[int, int, int, Integers, int, Integers, Floats, Floats, Integers, Floats, Floats, Floats, int], int]
+Observe = Callable[[int, int, int, int, Integers, Floats, Floats, Floats, Floats], None]
+Served = Callable[[int, int, int, int, int, Floats, Floats, Floats, int], None]
 
 
-def pick(function: Callable[..., Any]) -> Callable[..., Any]:
+class Cells(Protocol):
+    now: int
+
+
+class Rules(Protocol):
+    tables: int
+    strategy_key: int
+
+
+class StrategyState(Protocol):
+    """The fields of layout.State that strategies receive, as compiled code sees them."""
+
+    cells: Sequence[Cells]
+    rules: Sequence[Rules]
+    pooled: Integers
+    eligible: Integers
+    in_flight: Integers
+    table: Integers
+    weight: Floats
+    truth: Floats
+    memory: Floats
+    shared: Floats
+    params: Floats
+
+
+def pick(function: Pick) -> Callable[[StrategyState, int, int, int, int, int], int]:
     """Adapt a strategy's `pick` to the kernel's call."""
 
-    def call(s, draws, source, b, route, count):  # type: ignore[no-untyped-def]
-        c, rules, balancer, way = s.cells[0], s.rules[0], np.uint64(b), np.uint64(route)
+    def call(s: StrategyState, draws: int, source: int, b: int, route: int, count: int) -> int:
+        c, rules = s.cells[0], s.rules[0]
+        balancer, group = np.uint64(b), np.uint64(route)
         servers = s.pooled if route > 0 else s.eligible[balancer]
         return function(draws, c.now, source, servers, count, s.in_flight[balancer], s.weight[balancer], s.truth,
-                        s.table[np.uint64(b * rules.tables + route)], s.memory[way, balancer], s.shared[way, balancer], s.params,
+                        s.table[np.uint64(b * rules.tables + route)], s.memory[group, balancer], s.shared[group, balancer], s.params,
                         rules.strategy_key)
 
     return call
 
 
-def observe(function: Callable[..., Any]) -> Callable[..., Any]:
+def observe(function: Observe) -> Callable[[StrategyState, int, int, int, int, int], None]:
     """Adapt a strategy's `observe` to the kernel's call."""
 
-    def call(s, server, latency_ns, outcome, b, route):  # type: ignore[no-untyped-def]
-        balancer, way = np.uint64(b), np.uint64(route)
-        function(server, s.cells[0].now, latency_ns, outcome, s.in_flight[balancer], s.truth, s.memory[way, balancer],
-                 s.shared[way, balancer], s.params)
+    def call(s: StrategyState, server: int, latency_ns: int, outcome: int, b: int, route: int) -> None:
+        balancer, group = np.uint64(b), np.uint64(route)
+        function(server, s.cells[0].now, latency_ns, outcome, s.in_flight[balancer], s.truth, s.memory[group, balancer],
+                 s.shared[group, balancer], s.params)
 
     return call
 
 
-def served(function: Callable[..., Any]) -> Callable[..., Any]:
+def served(function: Served) -> Callable[[StrategyState, int, int, int, int, int], None]:
     """Adapt a strategy's `served` to the kernel's call."""
 
-    def call(s, server, sojourn_ns, load, outcome, route):  # type: ignore[no-untyped-def]
+    def call(s: StrategyState, server: int, sojourn_ns: int, load: int, outcome: int, route: int) -> None:
         function(server, s.cells[0].now, sojourn_ns, load, outcome, s.truth, s.memory[np.uint64(route)], s.params, s.rules[0].strategy_key)
 
     return call
 
 
-CALLS = {"pick": pick, "observe": observe, "served": served}
+CALLS: dict[str, Callable[[Any], object]] = {"pick": pick, "observe": observe, "served": served}
 
 
-def called(function: Callable[..., Any], name: str) -> Any:
+def called(function: Pick | Observe | Served, name: str) -> FunctionType:
     """The adapter for `function` that the kernel calls as `s.<name>(...)`."""
-    call: Any = CALLS[name](function)
+    call = cast(FunctionType, CALLS[name](function))
     call.__qualname__ = f"{function.__module__}.{name}"  # otherwise the adapters of all strategies would share a name
     return call

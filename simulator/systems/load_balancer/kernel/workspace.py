@@ -4,7 +4,6 @@ Thousands of replications differ only in seed and load, and allocating fifty arr
 """
 
 from collections.abc import Callable
-from typing import Any
 
 import numpy as np
 from numpy.typing import NDArray
@@ -14,15 +13,15 @@ from simulator.parts.load.histogram import bucket_of
 from simulator.systems.load_balancer.kernel import machine_code as machine
 from simulator.systems.load_balancer.layout import State
 
-ALIGNED = 64
+ALIGNMENT = 64
 
 
 class Workspace:
     """A State that can be reset to its initial values. The histogram is handled separately because it is large and sparse."""
 
-    def __init__(self, made_of: dict[str, Any], state: State) -> None:
-        self.made_of, self.free = made_of, False
-        sizes = [0 if array is state.histogram else -(-array.nbytes // ALIGNED) * ALIGNED for array in state]
+    def __init__(self, key: dict[str, object], state: State) -> None:
+        self.key, self.free = key, False
+        sizes = [0 if array is state.histogram else -(-array.nbytes // ALIGNMENT) * ALIGNMENT for array in state]
         self._memory = np.zeros(sum(sizes), np.uint8)
         placed = []
         for array, end, size in zip(state, np.cumsum(sizes).tolist(), sizes, strict=True):
@@ -32,16 +31,16 @@ class Workspace:
             else:
                 placed.append(array)
         self.state = State(*placed)
-        self._before = self._memory.copy()
+        self._initial = self._memory.copy()
         self.code: machine.MachineCode | None = None
         self._addresses: tuple[tuple[int, ...], NDArray[np.int64]] | None = None
 
-    def again(self) -> State:
+    def reset(self) -> State:
         """Restore and return the initial State."""
         cells = self.state.cells[0]
         if cells["latency_min"] <= cells["latency_max"]:  # at least one latency was recorded, possibly 0
             self.state.histogram[bucket_of(int(cells["latency_min"])):bucket_of(int(cells["latency_max"])) + 1] = 0
-        self._memory[:] = self._before
+        self._memory[:] = self._initial
         return self.state
 
     def addresses(self, functions: tuple[int, ...]) -> NDArray[np.int64]:
@@ -54,17 +53,17 @@ class Workspace:
 _latest: list[Workspace] = []
 
 
-def borrowed(made_of: dict[str, Any], make: Callable[[], State]) -> State:
+def borrowed(key: dict[str, object], make: Callable[[], State]) -> State:
     """The State that make() returns, which must depend only on `key`. Reuses the latest such State if it has been released."""
     latest = _latest[0] if _latest else None
-    if latest and latest.free and latest.made_of == made_of:
-        latest.free, latest.made_of = False, made_of  # the next key usually holds the same objects, which compare faster
-        return latest.again()
-    _latest[:] = [Workspace(made_of, make())]
+    if latest and latest.free and latest.key == key:
+        latest.free, latest.key = False, key  # the next key usually holds the same objects, which compare faster
+        return latest.reset()
+    _latest[:] = [Workspace(key, make())]
     return _latest[0].state
 
 
-def give_back(state: State) -> None:
+def release(state: State) -> None:
     """Mark a borrowed State as reusable. The caller must not access it afterwards."""
     if _latest and _latest[0].state.cells is state.cells:
         _latest[0].free = True
