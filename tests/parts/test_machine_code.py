@@ -101,14 +101,14 @@ def test_functions_of_several_owners_are_called_by_their_addresses():
 
 
 def test_machine_code_from_before_an_update_is_compiled_anew_where_its_classes_have_moved():
-    one = Unit(halved, types.int64(types.int64), ())
-    kept = _Cache(one)
+    unit = Unit(halved, types.int64(types.int64), ())
+    kept = _Cache(unit)
     kept._impl.locator.ensure_cache_path()
     with open(kept._cache_file._index_path, "wb") as file:
         file.write(pickle.dumps(numba.__version__) + b"csimulator.that_has_moved\nStateView\n.")
-    assert not are_there([one])
-    assert entry_point(one)(8) == 4
-    assert are_there([one])
+    assert not are_there([unit])
+    assert entry_point(unit)(8) == 4
+    assert are_there([unit])
 
 
 @pytest.mark.quick_rows("arrivals2")

@@ -13,10 +13,10 @@ from simulator.scenarios.challenges.document import Attempt, parse
 from simulator.scenarios.challenges.evidence import Evidence
 from simulator.scenarios.challenges.goal_judges import found, wanted
 from simulator.scenarios.challenges.goals import Goal
-from simulator.scenarios.challenges.judging import attempted, judge, prove
+from simulator.scenarios.challenges.judging import grade_attempt, judge, prove
 from simulator.scenarios.challenges.library import challenges
 from simulator.scenarios.challenges.options import placed, value_at
-from simulator.scenarios.challenges.rules import kept
+from simulator.scenarios.challenges.rules import check_rules
 from simulator.scenarios.document import parse as parse_scenario
 from simulator.scenarios.mistake import Mistake
 from tests.builtin import systems
@@ -33,7 +33,7 @@ PROTOCOL_SUMMARY = {
     "metrics": [{"key": "elections", "title": "Elections", "value": 3, "unit": ""}]}
 TRAFFIC_SUMMARY = {
     "ok": 990, "failed": 10, "latency_ms": {"p99": 180.0}, "servers": [{}] * 4,
-    "objective": {"met": True, "template": "The objective is met.", "values": {}}}
+    "objective": {"met": True, "template": "SLO met.", "values": {}}}
 
 
 def shown(scenario: dict, summary: dict, history: tuple = (), **more) -> Evidence:
@@ -52,15 +52,15 @@ def goal(kind: str, **facts):
 
 
 @pytest.mark.parametrize(("kind", "met", "missed", "says"), [
-    ("promise", {"property": "reads_are_never_stale"}, {"property": "log_matching"}, "Kept: Log matching"),
-    ("promise", {}, {"broken": False}, "Broken at 2.00 s: A read is never stale"),
-    ("event", {"property": "elected"}, {"property": "split_vote"}, "It did not happen: Votes are split"),
-    ("event", {"property": "split_vote", "happens": False}, {"property": "elected", "happens": False}, "It happened at 1.00 s"),
-    ("gauge", {"gauge": "leaders", "at_least": 2}, {"gauge": "leaders", "at_least": 3}, "Leaders: 2 at 3.00 s"),
-    ("gauge", {"gauge": "leaders", "at_most": 2}, {"gauge": "leaders", "at_most": 1}, "Leaders: 2 at 3.00 s"),
-    ("consistency", {"model": "linearizable"}, {"model": "linearizable", "broken": False}, "Linearizable: broken"),
+    ("promise", {"property": "reads_are_never_stale"}, {"property": "log_matching"}, "Holds: Log matching"),
+    ("promise", {}, {"broken": False}, "Violated at 2.00 s: Linearizable reads"),
+    ("event", {"property": "elected"}, {"property": "split_vote"}, "Did not happen: A split vote"),
+    ("event", {"property": "split_vote", "happens": False}, {"property": "elected", "happens": False}, "Happened at 1.00 s"),
+    ("gauge", {"gauge": "leaders", "at_least": 2}, {"gauge": "leaders", "at_least": 3}, "Leaders: peaked at 2 at 3.00 s"),
+    ("gauge", {"gauge": "leaders", "at_most": 2}, {"gauge": "leaders", "at_most": 1}, "Leaders: peaked at 2 at 3.00 s"),
+    ("consistency", {"model": "linearizable"}, {"model": "linearizable", "broken": False}, "Linearizable: violated"),
     ("measure", {"measure": "metrics.elections", "at_most": 3}, {"measure": "metrics.elections", "at_least": 4}, "Elections: 3"),
-    ("failures", {"at_most": 0.02}, {"at_most": 0.01}, "Without a good answer: 2 %"),
+    ("failures", {"at_most": 0.02}, {"at_most": 0.01}, "Unsuccessful requests: 2 %"),
 ])
 def test_a_goal_of_a_protocol_can_be_met_and_missed_and_says_why(kind, met, missed, says):
     verdict = found(goal(kind, **missed), RUN)
@@ -70,7 +70,7 @@ def test_a_goal_of_a_protocol_can_be_met_and_missed_and_says_why(kind, met, miss
 
 @pytest.mark.parametrize(("kind", "met", "missed", "says"), [
     ("measure", {"measure": "latency_ms.p99", "at_most": 200}, {"measure": "latency_ms.p99", "at_most": 150}, "p99: 180 ms"),
-    ("failures", {"at_most": 0.01}, {"at_most": 0.001}, "Without a good answer: 1 %"),
+    ("failures", {"at_most": 0.01}, {"at_most": 0.001}, "Unsuccessful requests: 1 %"),
     ("servers", {"at_most": 4}, {"at_most": 3}, "Servers: 4"),
 ])
 def test_a_goal_of_a_load_balancer_can_be_met_and_missed_and_says_why(kind, met, missed, says):
@@ -81,8 +81,8 @@ def test_a_goal_of_a_load_balancer_can_be_met_and_missed_and_says_why(kind, met,
 
 def test_a_bug_is_found_by_naming_it():
     named = {answer: found(goal("bug"), replace(RUN, answer=answer)) for answer in ("reads_without_asking", "forgets_sessions", "")}
-    assert [one.met for one in named.values()] == [True, False, False]
-    assert "A leader answers reads without asking" in named["reads_without_asking"].sentence
+    assert [verdict.met for verdict in named.values()] == [True, False, False]
+    assert "A leader serves reads without confirming" in named["reads_without_asking"].sentence
 
 
 def test_an_objective_is_held_against_the_load_and_a_load_that_grows_has_no_latency():
@@ -100,16 +100,16 @@ def sentences_of(journal: list[Action], options: dict | None = None, **scenario)
     for path, value in (options or {}).items():
         config = placed(config, path, value)
     evidence = Evidence(parse_scenario({**document.document(), "config": config}), tuple(journal), {}, lambda _: [], lambda: of_rows(()))
-    return [("" if one.met else "!") + one.sentence for one in kept(challenge.rules, challenge.played, evidence)]
+    return [("" if finding.met else "!") + finding.sentence for finding in check_rules(challenge.rules, challenge.played, evidence)]
 
 
 def test_each_rule_can_be_kept_and_broken():
     cut = Action(S, "isolate", "server-0")
     assert sentences_of([cut, Action(2 * S, "heal")]) == ["Faults used: 1 of 1"]
     assert sentences_of([cut, cut, cut]) == ["!Faults used: 3; allowed: 1."]
-    assert sentences_of([Action(S, "stand", "server-1")])[0] == "!Not allowed here: Stand for election"
-    assert sentences_of([], {"heartbeat_ms": 500})[0] == "!An option was changed that must stay as it is."
-    assert sentences_of([], seed=3)[0] == "!This is a run of another set-up: begin from the challenge."
+    assert sentences_of([Action(S, "stand", "server-1")])[0] == "!Not allowed here: Start an election"
+    assert sentences_of([], {"heartbeat_ms": 500})[0] == "!A locked option was changed."
+    assert sentences_of([], seed=3)[0] == "!This run uses a different setup. Start from the challenge page."
 
 
 def test_an_option_is_free_within_its_bounds_only():
@@ -121,20 +121,20 @@ def test_an_option_is_free_within_its_bounds_only():
         assert slip.value.field == f"options.{path}"
     sloppy = parse_scenario({**challenge.played.document(), "config": placed(challenge.played.config, "replication.sloppy", True)})
     free = Evidence(sloppy, (), PROTOCOL_SUMMARY | {"latency_ms": {"p99": 1.0}}, lambda _: [], lambda: of_rows((WRITE,)))
-    assert "A locked option was changed." in [one.sentence for one in judge(challenge, free).findings]
+    assert "A locked option was changed." in [finding.sentence for finding in judge(challenge, free).findings]
 
 
 def test_there_are_challenges_for_every_system_and_every_level():
     assert len(challenges()) >= 12
-    assert {one.facts.key for one in challenges().values()} >= set(systems())
-    assert {one.level for one in challenges().values()} == {1, 2, 3}
+    assert {challenge.facts.key for challenge in challenges().values()} >= set(systems())
+    assert {challenge.level for challenge in challenges().values()} == {1, 2, 3}
 
 
 @pytest.mark.parametrize("key", challenges())
 def test_a_built_in_challenge_is_complete_in_both_languages(key):
     challenge = challenges()[key]
     english, chinese = challenge.told("en"), challenge.told("zh-hans")
-    assert len(challenge.hints) >= 2 and english["lesson"] and challenge.solution.why and all(one.why for one in challenge.failures)
+    assert len(challenge.hints) >= 2 and english["lesson"] and challenge.solution.why and all(failure.why for failure in challenge.failures)
     assert not re.search("[\u4e00-\u9fff]", json.dumps(english, ensure_ascii=False))
     assert all(re.search("[\u4e00-\u9fff]", text) for text in (chinese["title"], chinese["text"], chinese["lesson"], *chinese["hints"]))
     assert parse(json.dumps(challenge.document())) == challenge
@@ -144,23 +144,23 @@ def test_a_built_in_challenge_is_complete_in_both_languages(key):
 @pytest.mark.parametrize("key", challenges())
 def test_a_built_in_challenge_is_solved_by_its_solution_alone(key):
     challenge = challenges()[key]
-    assert attempted(challenge, challenge.solution).met
-    untouched = attempted(challenge, Attempt())
+    assert grade_attempt(challenge, challenge.solution).met
+    untouched = grade_attempt(challenge, Attempt())
     assert untouched.untouched and not untouched.met
-    assert [attempted(challenge, failure).met for failure in challenge.failures] == [False, False]
+    assert [grade_attempt(challenge, failure).met for failure in challenge.failures] == [False, False]
 
 
 @pytest.mark.proof
 def test_no_equal_wait_ends_the_duel():
     challenge = challenges()["paxos-duel"]
-    assert not any(attempted(challenge, Attempt(options={"retry_ms": wait})).met for wait in range(150, 321, 34))
+    assert not any(grade_attempt(challenge, Attempt(options={"retry_ms": wait})).met for wait in range(150, 321, 34))
 
 
 def test_a_challenge_is_refused_whose_solution_does_not_pass_or_is_not_needed():
     document = challenges()["commit-in-doubt"].document()
     with pytest.raises(Mistake, match="The solution does not pass: In doubt at the end: 0"):
         prove(parse(document | {"solution": document["failures"][0]}))
-    with pytest.raises(Mistake, match="Nothing needs to be done"):
+    with pytest.raises(Mistake, match="These goals are trivial"):
         prove(parse(document | {"goals": [{"kind": "promise", "broken": False}]}))
 
 

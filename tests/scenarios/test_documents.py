@@ -45,7 +45,7 @@ def test_the_smallest_document_is_the_defaults():
     ({"service": {"law": "exponential", "mean_ms": 0}}, "config.service.mean_ms", "(ms)"),
     ({"service": {"law": "erlang", "stages": 1.5}}, "config.service.stages", "an integer"),
     ({"service": {"law": "recorded"}}, "config.service", "recorded arrivals"),
-    ({"service": {"law": "bounded_pareto", "minimum_ms": 9, "maximum_ms": 3}}, "config.service.maximum_ms", "above"),
+    ({"service": {"law": "bounded_pareto", "minimum_ms": 9, "maximum_ms": 3}}, "config.service.maximum_ms", "greater than the minimum"),
     ({"servers": []}, "config.servers", "1 to 100 items"),
     ({"servers": {"count": 3}}, "config.servers", "a list"),
     ({"servers": [{"count": 3}, {"count": 0}]}, "config.servers.1.count", "from 1 to 1,000"),
@@ -72,15 +72,15 @@ def test_a_wrong_field_of_the_config_is_named(config, field, right):
 
 @pytest.mark.parametrize(("changes", "field", "right"), [
     ({"format": "distviz-scenario/2"}, "format", "distviz-scenario/1"), ({"system": "paxox"}, "system", "load_balancer"),
-    ({"system": None}, "system", "a text"), ({"title": ""}, "title", "1 to 200"), ({"title": "x" * 201}, "title", "1 to 200"),
+    ({"system": None}, "system", "a string"), ({"title": ""}, "title", "1 to 200"), ({"title": "x" * 201}, "title", "1 to 200"),
     ({"title": {"en": "x"}}, "title.zh-hans", "is missing"), ({"title": {"en": "x", "fr": "y", "zh-hans": "z"}}, "title.fr", "known"),
-    ({"text": 5}, "text", "a text"), ({"watch_for": {"en": ["a"], "zh-hans": [5]}}, "watch_for.zh-hans.0", "a text"),
+    ({"text": 5}, "text", "a string"), ({"watch_for": {"en": ["a"], "zh-hans": [5]}}, "watch_for.zh-hans.0", "a string"),
     ({"seed": -1}, "seed", "from 0"), ({"seed": 1.5}, "seed", "an integer"), ({"seed": "1"}, "seed", "an integer"),
     ({"seed": True}, "seed", "an integer"), ({"seed": 2**53}, "seed", "9,007,199,254,740,991"),
     ({"duration_s": 0}, "duration_s", "0.001"), ({"duration_s": 90 * 86400 + 1}, "duration_s", "7,776,000"),
     ({"duration_s": float("nan")}, "duration_s", "finite"), ({"warm_up_s": 60}, "warm_up_s", "shorter"),
     ({"config": []}, "config", "an object"), ({"config": None}, "config", "an object"),
-    ({"colour": "red"}, "colour", "not known"), ({"compare": [{"title": "a", "config": {}}]}, "compare", "2 to 4"),
+    ({"colour": "red"}, "colour", "Unknown field"), ({"compare": [{"title": "a", "config": {}}]}, "compare", "2 to 4"),
     ({"compare": [{"title": "a", "config": {}}, {"title": "b"}]}, "compare.1.config", "missing"),
     ({"compare": [{"title": "a", "config": {}}, {"title": "b", "config": {"strategy": {"name": "x"}}}]},
      "compare.1.config.strategy.name", "round_robin"),
@@ -92,16 +92,16 @@ def test_a_wrong_field_of_the_document_is_named(changes, field, right):
 
 
 @pytest.mark.parametrize(("changes", "field", "right"), [
-    ({"kind": "explode"}, "kind", "crash, restart"), ({"kind": 5}, "kind", "a text"),
+    ({"kind": "explode"}, "kind", "crash, restart"), ({"kind": 5}, "kind", "a string"),
     ({"at_ns": -1}, "at_ns", "from 0"), ({"at_ns": 60_000_000_000}, "at_ns", "within the run"),
     ({"at_ns": 1.5}, "at_ns", "an integer"), ({"target": "server-10"}, "target", "balancer-0, server-0 - server-9"),
     ({"target": "server-03"}, "target", "balancer-0, server-0 - server-9"), ({"target": ""}, "target", "server-9"),
-    ({"target": "balancer"}, "target", "server-9"), ({"params": {"factor": 2}}, "params.factor", "takes no factor"),
+    ({"target": "balancer"}, "target", "server-9"), ({"params": {"factor": 2}}, "params.factor", "has no parameter factor"),
     ({"kind": "slow", "params": {"factor": "2"}}, "params.factor", "a number from"),
     ({"kind": "slow", "params": {"factor": -2}}, "params.factor", "a number from"),
     ({"kind": "rate", "params": {"factor": 2}}, "target", "empty"), ({"params": []}, "params", "an object"),
     ({"kind": "add_server", "target": "", "params": {"slots": 1.5}}, "params.slots", "an integer"),
-    ({"delay": 3}, "delay", "not known"),
+    ({"delay": 3}, "delay", "Unknown field"),
 ])
 def test_a_wrong_field_of_an_action_is_named(changes, field, right):
     wrong = mistake(actions=[CRASH, CRASH | changes])
@@ -187,7 +187,7 @@ def test_a_sentence_can_be_said_in_another_language():
                "an integer": "整数"}
     wrong = mistake(seed=-1)
     assert wrong.say(lambda text: chinese.get(text, text)) == "seed 必须是0 到 9,007,199,254,740,991 之间的整数。"
-    assert str(wrong) == "seed must be a whole number from 0 to 9,007,199,254,740,991."
+    assert str(wrong) == "seed must be an integer from 0 to 9,007,199,254,740,991."
     copy = pickle.loads(pickle.dumps(wrong))
     assert (copy.field, copy.sentence, copy.sentence.values) == (wrong.field, wrong.sentence, wrong.sentence.values)
     assert isinstance(copy.sentence, Phrase)

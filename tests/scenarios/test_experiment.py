@@ -132,7 +132,7 @@ def test_every_option_that_is_offered_can_be_an_axis(document):
 
 
 def test_axes_and_values_have_names(document):
-    assert str(title_of(document, "servers.1.count")) == "Number, group 2" and str(title_of(document, "timeout_ms")) == "Timeout"
+    assert str(title_of(document, "servers.1.count")) == "Count, group 2" and str(title_of(document, "timeout_ms")) == "Timeout"
     assert str(label_of(document, "strategy", {"name": "power_of_two"})) == "Power of two choices"
     assert str(label_of(document, "strategy", {"name": "power_of_two", "choices": 3})) == "Power of two choices (choices 3)"
     assert str(title_of(document, "strategy.name")) == "Strategy"
@@ -303,7 +303,8 @@ def test_no_number_is_enough():
     plan, found = sized(scenario(config(4, [{"count": 1}]), 500), axes=[axis("strategy", {"name": "random"}, {"name": "round_robin"})],
                         sizing={"low": 5, "high": 8, "below_ms": 50}, seeds=5)
     assert [(size["servers"], size["over"]) for size in found] == [(None, True), (None, True)]
-    assert "99 % of all requests are not answered within 50 ms" in sizing.sentence(scenario(config(4, [{"count": 1}]), 500), plan, found)
+    assert (said := sizing.sentence(scenario(config(4, [{"count": 1}]), 500), plan, found)).startswith("No number of ")
+    assert "can serve 99 % of requests within 50 ms" in said
 
 
 # What they say
@@ -322,8 +323,8 @@ def test_the_findings_and_their_sentence():
     assert first["mean_ms"]["difference"] == pytest.approx(gap, rel=1e-9)
     assert {load["largest_stable"] for load in answer["loads"]} == {8} and not any(load["open"] for load in answer["loads"])
     said = str(findings.sentence(base, plan, answer, found))
-    assert said == ("The largest load that is served is 8 requests/s. "
-                    "At 2 of 3 points Least connections has the lowest p99 latency, significantly below all others.")
+    assert said == ("The highest load served is 8 requests/s. "
+                    "Least connections has a significantly lower p99 latency than all others at 2 of 3 points.")
 
 
 def test_the_assumptions_fit_what_was_asked(document):
@@ -335,4 +336,4 @@ def test_the_assumptions_fit_what_was_asked(document):
     assert "Holm" not in alone and "MSER-5" not in alone and "The first 1 s" in alone
     assert "measured from the start" in said(axes=[RATE], warm_up_s=0)
     sizes = said(kind="sizing", sizing={**SIZING, "lost": 1})
-    assert "bisection" in sizes and "99.17 % confidence" in sizes and "One of these servers is down" in sizes
+    assert "binary search" in sizes and "99.17 % confidence" in sizes and "One of these servers is down" in sizes

@@ -24,7 +24,7 @@ def test_all_built_in_systems_are_covered():
 
 @pytest.mark.parametrize("system", SYSTEMS)
 def test_every_bound_of_the_schema_is_listed(system):
-    listed = {(*one.option, one.value) for one in settings(system) if type(one.value) in (int, float)}
+    listed = {(*setting.option, setting.value) for setting in settings(system) if type(setting.value) in (int, float)}
     assert bounded_options(system) <= listed
 
 
@@ -35,9 +35,9 @@ def test_documents_are_legal_and_reach_every_option(system):
     for label, document in one_at_a_time(system):
         parse(document)
         documents[label].append(document)
-    exact = [one for one in settings(system) if one.label in documents]
-    assert all(one.value in [read(document["config"], one.path) for document in documents[one.label]] for one in exact)
-    assert {one.path for one in exact} == {one.path for one in settings(system)}
+    exact = [setting for setting in settings(system) if setting.label in documents]
+    assert all(setting.value in [read(document["config"], setting.path) for document in documents[setting.label]] for setting in exact)
+    assert {setting.path for setting in exact} == {setting.path for setting in settings(system)}
     assert len(exact) >= 0.95 * len(settings(system))
 
 

@@ -1,4 +1,4 @@
-"""A headline says what load is borne and by whom, names its measure, and calls a tie a tie."""
+"""A headline reports the highest load and the configurations that serve it, names its metric, and reports ties as ties."""
 
 import pytest
 
@@ -21,16 +21,16 @@ def loads(*largest: int | None, name: str = "served") -> dict:
 
 
 @pytest.mark.parametrize(("found", "said"), [
-    (loads(None, None, 160, 120), "The largest load that is served is 160 requests/s or more with Power of two choices; "
-                                  "with Random and Round robin it is below 80 requests/s, the lowest load tried."),
-    (loads(None, None, None, None), "Not even 80 requests/s, the lowest load tried, is served."),
-    (loads(160, 160, 160, 160), "All loads tried are served, up to 160 requests/s."),
-    (loads(120, 120, 120, 120), "The largest load that is served is 120 requests/s."),
-    (loads(80, 120, 120, 120), "The largest load that is served is 120 requests/s with Round robin, Power of two choices and "
+    (loads(None, None, 160, 120), "The highest load served is 160 requests/s or more with Power of two choices; "
+                                  "with Random and Round robin it is below 80 requests/s, the lowest load tested."),
+    (loads(None, None, None, None), "Even the lowest load tested, 80 requests/s, is not served."),
+    (loads(160, 160, 160, 160), "All tested loads are served, up to 160 requests/s."),
+    (loads(120, 120, 120, 120), "The highest load served is 120 requests/s."),
+    (loads(80, 120, 120, 120), "The highest load served is 120 requests/s with Round robin, Power of two choices and "
                                "Least connections; with Random it is 80 requests/s."),
     (loads(None, 120, 120, 120, name="met"),
-     "The largest load that meets the objective is 120 requests/s with Round robin, Power of two choices and Least connections; "
-     "with Random it is below 80 requests/s, the lowest load tried."),
+     "The highest load that meets the SLO is 120 requests/s with Round robin, Power of two choices and Least connections; "
+     "with Random it is below 80 requests/s, the lowest load tested."),
 ])
 def test_the_largest_load_is_told_with_everybody_who_bears_it(found, said):
     assert str(headline(DOCUMENT, PLAN, found, [], "p99_ms")) == said
@@ -41,7 +41,7 @@ def test_growth_is_told_as_a_multiple_of_what_was_recorded():
                       "config": {"arrivals": {"law": "recorded", "recording": "0123456789abcdef"}, "service": {"law": "recorded"}}})
     plan = {"axes": [PLAN["axes"][0], {"path": "arrivals.growth", "values": [0.8, 1, 1.2]}]}
     found = {"points": [], "loads": [{"at": [0, None], "axis": 1, "largest_served": 1, "served_open": False}]}
-    assert str(headline(document, plan, found, [], "p99_ms")) == "The largest load that is served is the recorded load × 1."
+    assert str(headline(document, plan, found, [], "p99_ms")) == "The highest load served is recorded load × 1."
 
 
 def compared(latencies: list[float | None], lower: dict[tuple[int, int], str]) -> tuple[dict, list[dict]]:
@@ -60,17 +60,17 @@ TWO = {(0, 3): "b", (1, 3): "b", (0, 2): "b", (1, 2): "b"}
 
 @pytest.mark.parametrize(("latencies", "lower", "measure", "said"), [
     ([400.0, 300.0, 200.0, 100.0], FIRST, "p99_ms",
-     "Least connections has the lowest p99 latency, 100 ms, and Random the highest, 400 ms; its lead over all others is significant."),
+     "Least connections has the lowest p99 latency (100 ms), significantly below all others; Random has the highest (400 ms)."),
     ([400.0, 300.0, 110.0, 100.0], TWO, "p99_ms",
-     "Least connections and Power of two choices share the lowest p99 latency, 100 ms to 110 ms, "
-     "without a significant difference; Random has the highest, 400 ms."),
+     "Least connections and Power of two choices tie for the lowest p99 latency (100 ms to 110 ms, "
+     "no significant difference); Random has the highest (400 ms)."),
     ([400.0, 300.0, 200.0, 100.0], FIRST, "mean_ms",
-     "No difference in the mean latency is significant: 50 ms with Least connections, 200 ms with Random."),
+     "No significant difference in mean latency: 50 ms with Least connections, 200 ms with Random."),
     ([None, None, 200.0, 100.0], {(2, 3): "b"}, "p99_ms",
-     "This load is not served with Random and Round robin. Least connections has the lowest p99 latency, 100 ms, and "
-     "Power of two choices the highest, 200 ms; its lead over all others is significant."),
-    ([None, None, None, 100.0], {}, "p99_ms", "Only Least connections serves this load: p99 latency 100 ms."),
-    ([None, None, None, None], {}, "p99_ms", "None of them serves this load. Random leaves the fewest requests without an answer, 50 %."),
+     "This load cannot be served with Random and Round robin. Least connections has the lowest p99 latency (100 ms), "
+     "significantly below all others; Power of two choices has the highest (200 ms)."),
+    ([None, None, None, 100.0], {}, "p99_ms", "Only Least connections can serve this load (p99 latency: 100 ms)."),
+    ([None, None, None, None], {}, "p99_ms", "No configuration can serve this load. Random has the lowest error rate, 50 %."),
 ])
 def test_who_answers_soonest_is_told_by_the_measure_that_is_shown(latencies, lower, measure, said):
     found, cells = compared(latencies, lower)
@@ -81,11 +81,11 @@ def test_a_cell_that_answers_too_few_is_stable_but_not_served():
     facts = {"stable": True, "answered": 990, "unanswered": 10, "requests": 1000, "within": {"mean": 0.98}, "asked": 1000}
     assert not verdicts.served(facts, None).served
     patient = Objective(percentile=0.95, below_ms=100, failure_share=0.02)
-    assert verdicts.served(facts, patient).served and verdicts.held(facts, patient).met
+    assert verdicts.served(facts, patient).served and verdicts.check_slo(facts, patient).met
     assert not verdicts.meets(facts, Objective(percentile=0.99, below_ms=100, failure_share=0.02))
 
 
 def test_facts_of_older_versions_are_judged_by_their_shares():
     assert not verdicts.served({"stable": True, "outcomes": {"refused": 0.4}, "requests": 1000}, None).served
     assert verdicts.served({"stable": True, "outcomes": {}, "requests": 1000}, None).served
-    assert verdicts.held({"stable": True, "outcomes": {}, "requests": 1000}, Objective(below_ms=100)) is None
+    assert verdicts.check_slo({"stable": True, "outcomes": {}, "requests": 1000}, Objective(below_ms=100)) is None

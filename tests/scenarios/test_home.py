@@ -1,4 +1,4 @@
-"""What the home page begins with is there, speaks both languages and is drawn."""
+"""The content of the home page exists, has both languages and has its illustrations."""
 
 import re
 from pathlib import Path
@@ -14,19 +14,19 @@ CHINESE = re.compile("[\u4e00-\u9fff]")
 
 def test_six_scenarios_each_with_a_question_of_its_own():
     featured = home().featured
-    assert len(featured) == len({one.scenario for one in featured}) == len({one.picture for one in featured}) == 6
-    assert {one.scenario for one in featured} <= set(builtin())
+    assert len(featured) == len({item.scenario for item in featured}) == len({item.picture for item in featured}) == 6
+    assert {item.scenario for item in featured} <= set(builtin())
 
 
-@pytest.mark.parametrize("one", [home().demonstration, *home().featured], ids=lambda one: one.scenario)
-def test_a_question_is_one_in_both_languages(one):
-    assert one.question.en.endswith("?") and not CHINESE.search(one.question.en)
-    assert one.question.zh_hans.endswith("？") and CHINESE.search(one.question.zh_hans)
+@pytest.mark.parametrize("item", [home().demonstration, *home().featured], ids=lambda item: item.scenario)
+def test_a_question_is_one_in_both_languages(item):
+    assert item.question.en.endswith("?") and not CHINESE.search(item.question.en)
+    assert item.question.zh_hans.endswith("？") and CHINESE.search(item.question.zh_hans)
 
 
 def test_every_moment_is_drawn():
     drawn = set(re.findall(r'<symbol id="([\w-]+)"', MOMENTS.read_text(encoding="utf-8")))
-    assert drawn == {one.picture for one in home().featured}
+    assert drawn == {item.picture for item in home().featured}
 
 
 def test_the_demonstration_shows_lanes_that_its_scenario_suggests():

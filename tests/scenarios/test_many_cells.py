@@ -1,4 +1,4 @@
-"""What makes a large experiment quick to ask for: nothing is checked again that cannot have changed."""
+"""Planning a large experiment is fast because it does not revalidate what cannot have changed."""
 
 import pytest
 

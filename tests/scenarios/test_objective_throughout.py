@@ -1,4 +1,4 @@
-"""One objective, set in the scenario, judges a grid and a sizing as it judges a run."""
+"""The SLO of a scenario applies to grids and sizings in the same way as to a run."""
 
 from dataclasses import replace
 
@@ -43,7 +43,7 @@ def test_a_load_may_be_served_and_yet_miss_the_objective():
     (load,) = findings.answer(base, plan, cells)["loads"]
     assert (load["largest_served"], load["largest_met"]) == (9.5, 4.0)
     said = str(findings.sentence(base, plan, findings.answer(base, plan, cells), cells))
-    assert said.startswith("The largest load that meets the objective is 4 requests/s.")
+    assert said.startswith("The highest load that meets the SLO is 4 requests/s.")
 
 
 def test_a_sizing_goes_by_the_objective_where_it_says_nothing_else():

@@ -84,7 +84,7 @@ def test_a_click_is_checked_like_a_scheduled_action():
 
 @pytest.mark.parametrize("seed", [-1, 2**53, 1.5, True, "1"])
 def test_a_wrong_seed_is_refused(seed):
-    with pytest.raises(Mistake, match="seed must be a whole number"):
+    with pytest.raises(Mistake, match="seed must be an integer from 0"):
         prepare(parse(BASE), seed)
 
 

@@ -66,14 +66,14 @@ def test_the_draws_are_those_of_the_engine():
 
 def test_another_day_is_made_of_pieces_from_the_same_time_of_day():
     made = a_day()
-    one, again, other = (taken(made, {"resampled": True}, seed, ALL) for seed in (1, 1, 2))
-    assert (one.arrival_ns == again.arrival_ns).all() and (one.demand_ns == again.demand_ns).all()
-    assert one.rows != other.rows or (one.arrival_ns != other.arrival_ns).any()
-    moved = one.arrival_ns - made.arrival_ns[one.demand_ns]  # demands are places in the recording
-    assert np.abs(moved).max() <= HOUR and (np.diff(one.arrival_ns) >= 0).all()
+    first, again, other = (taken(made, {"resampled": True}, seed, ALL) for seed in (1, 1, 2))
+    assert (first.arrival_ns == again.arrival_ns).all() and (first.demand_ns == again.demand_ns).all()
+    assert first.rows != other.rows or (first.arrival_ns != other.arrival_ns).any()
+    moved = first.arrival_ns - made.arrival_ns[first.demand_ns]  # demands are places in the recording
+    assert np.abs(moved).max() <= HOUR and (np.diff(first.arrival_ns) >= 0).all()
     pieces = 1 + np.count_nonzero(np.diff(moved))
     assert 2 * 20_000 ** (1 / 3) * 0.7 < pieces <= 2 * 20_000 ** (1 / 3) + 1
-    hours = [np.bincount(day.arrival_ns // HOUR, minlength=24) for day in (made, one)]
+    hours = [np.bincount(day.arrival_ns // HOUR, minlength=24) for day in (made, first)]
     assert np.corrcoef(*hours)[0, 1] > 0.95
 
 
@@ -154,9 +154,9 @@ def measured(made: Recording, count: int, servers: int = 15, limit_ms: float | N
 def test_seeds_of_a_recording_are_different_days_with_an_interval():
     made = traffic(1, 20)
     found = measured(made, 3)
-    facts = cells.facts([one for one, _tail in found], found[0][1].plus(found[1][1]).plus(found[2][1]))
-    assert len({one["sent"] for one, _tail in found}) == 3 and facts["latency_ms"]["p99"]["half"] > 0
-    values = [one["utilisation"] for one, _tail in found]
+    facts = cells.facts([result for result, _tail in found], found[0][1].plus(found[1][1]).plus(found[2][1]))
+    assert len({result["sent"] for result, _tail in found}) == 3 and facts["latency_ms"]["p99"]["half"] > 0
+    values = [result["utilisation"] for result, _tail in found]
     assert facts["utilisation"]["half"] == pytest.approx(cells.estimate(values)["half"] * 7**0.5)
 
 
@@ -181,7 +181,7 @@ def test_the_interval_holds_for_fresh_days():
         tail = found[0][1]
         for _record, more in found[1:]:
             tail = tail.plus(more)
-        latency = cells.facts([one for one, _tail in found], tail)["latency_ms"]
+        latency = cells.facts([result for result, _tail in found], tail)["latency_ms"]
         held += [abs(day[f"{name}_ms"] - latency[name]["mean"]) <= latency[name]["half"] for day in fresh for name in ("mean", "p99")]
     print(f"{np.mean(held):.3f} of the fresh days lie in the interval")
     assert 0.87 <= np.mean(held) <= 0.995
@@ -195,12 +195,13 @@ def test_a_number_of_servers_that_is_enough_is_enough_on_fresh_days():
         made = traffic(seed)
         plan = planned(document(made), {"kind": "sizing", "sizing": {"below_ms": 450, "percentile": 0.985, "high": 32}})
         for servers in range(13, 33):
-            records = [one for one, _tail in measured(made, plan["seeds"], servers, 450)]
+            records = [result for result, _tail in measured(made, plan["seeds"], servers, 450)]
             if verdict(plan, records)[0]:
                 break
         sizes.append(servers)
         asked = [document(day, servers=servers) for day in fresh]
-        missed.append(sum(record(one, 1, 0, {day.key: day}, 450)[0]["within"] < 0.985 for one, day in zip(asked, fresh, strict=True)))
+        missed.append(sum(record(scenario, 1, 0, {day.key: day}, 450)[0]["within"] < 0.985
+                          for scenario, day in zip(asked, fresh, strict=True)))
     print("servers:", sizes, "days of twenty on which the limit was missed:", missed)
     # 16 servers are enough for these fresh days, but a sizing allows for days with a tenth more load (DIFFERING): 17.6, so 18.
     # It works from one recorded day and 30 samples of it, which moves the result by one server either way.

@@ -87,12 +87,13 @@ LANES = [{"title": "a", "config": {}}, {"title": "b", "config": {"strategy": {"n
 
 
 def asking(**wish):
-    return LATER | {"turn": {"label": "Apply", **wish}}
+    return LATER | {"turn": {"label": "Do it", **wish}}
 
 
 @pytest.mark.parametrize(("beats", "field", "right"), [
     ([], "beats", "1 to 5"), ([BEAT] * 6, "beats", "1 to 5"), ([BEAT | {"text": ""}], "beats.0.text", "1 to 400"),
-    ([BEAT | {"title": {"en": "Now"}}], "beats.0.title.zh-hans", "missing"), ([BEAT, BEAT], "beats.1.at_ns", "later than the beat before"),
+    ([BEAT | {"title": {"en": "Now"}}], "beats.0.title.zh-hans", "missing"),
+                                                       ([BEAT, BEAT], "beats.1.at_ns", "later than the previous beat"),
     ([BEAT | {"at_ns": 60 * 10**9}], "beats.0.at_ns", "within the run"),
     ([asking(view="results"), LATER | {"at_ns": 3 * 10**9}], "beats.0.turn", "last"),
     ([asking()], "beats.0.turn", "exactly one of"), ([asking(view="results", action={"kind": "crash"})], "beats.0.turn", "exactly one of"),

@@ -1,4 +1,4 @@
-"""Experiments of a system's own metrics, without a database: what a seed records, who is called best, and what a form begins with."""
+"""Metric experiments without a database: the record of a seed, the ranking, and the default axes."""
 
 from dataclasses import replace
 
@@ -21,7 +21,7 @@ SLOW = {"path": "slow_workers", "values": [0, 1, 2]}
 LUCK = [0.0, 30.0, -20.0, 10.0]
 """What each seed adds in every cell: far more than the cells differ by."""
 
-STUDIED = [key for key, one in registered().items() if one.experiment_metrics]
+STUDIED = [key for key, system in registered().items() if system.experiment_metrics]
 
 
 def cell(*values, better=-1, unit="s", broken=()) -> dict:
@@ -53,7 +53,7 @@ def test_a_replication_has_the_numbers_of_the_run_of_its_seed(key):
     summary, record = simulate(document, 5), studied.record(document, 5)
     told = {metric["key"]: metric["value"] for metric in summary["metrics"]}
     expected = {key: told[key] for key in document.facts.experiment_metrics if key in told}
-    assert studied.by_key(record, "value") == pytest.approx(expected, rel=1e-11)
+    assert studied.values(record) == pytest.approx(expected, rel=1e-11)
     assert record["metrics"][0]["key"] == document.facts.experiment_metrics[0] and record["metrics"][0]["better"] != 0
     assert record["events"] == summary["events"]
 
@@ -62,14 +62,15 @@ def test_a_replication_says_which_promises_it_broke_and_when():
     document = builtin()["mapreduce-two-attempts"]
     faulty = parse(document.document() | {"beats": None, "config": document.config | {"faulty": "output_is_not_renamed"}})
     breaches, record = simulate(faulty, 2)["breaches"], studied.record(faulty, 2)
-    assert breaches and record["breaches"] == sorted(one["property"] for one in breaches) and record["worst_ns"] == breaches[0]["at_ns"]
+    assert breaches and record["breaches"] == sorted(breach["property"]
+                                                     for breach in breaches) and record["worst_ns"] == breaches[0]["at_ns"]
 
 
 def test_what_is_no_number_has_no_value_and_rounding_errors_are_dropped(monkeypatch):
     told = [("a", "A", float("nan"), ""), ("b", "B", "text", ""), ("c", "C", True, "yes"), ("d", "D", 0.1 + 0.2, "")]
     changed = replace(registered()["map_reduce"], metrics=lambda _cluster: told, experiment_metrics=("d", "absent", "c", "b", "a"))
     monkeypatch.setitem(system._systems, "map_reduce", changed)
-    assert list(studied.by_key(studied.record(parse(JOB), 1), "value").items()) == [("d", 0.3), ("c", 1.0), ("b", None), ("a", None)]
+    assert list(studied.values(studied.record(parse(JOB), 1)).items()) == [("d", 0.3), ("c", 1.0), ("b", None), ("a", None)]
 
 
 # One cell
@@ -98,7 +99,7 @@ def test_the_worst_seed_breaks_a_promise_soonest_else_lacks_a_value_else_has_the
 def test_the_same_seeds_tell_apart_what_the_intervals_cannot():
     cells = [around(102, 0.1), around(100), around(105, -0.1)]
     found, sentence = answered(cells, JOBS)
-    assert all(one["facts"]["metrics"][0]["estimate"]["half"] > 30 for one in cells)
+    assert all(cell["facts"]["metrics"][0]["estimate"]["half"] > 30 for cell in cells)
     assert found["points"][0]["ranks"]["job_s"] == {"best": [1], "behind": [0, 2], "undecided": [], "lacking": []}
     assert found["points"][0]["pairs"][0]["metrics"]["job_s"]["difference"] == pytest.approx(-2)
     assert sentence == "Time: best with Sort (105 s); significantly worse with Word count (107 s) and Search (110 s)."
@@ -116,45 +117,45 @@ def test_the_system_says_which_way_is_better(better, sentence):
 
 def test_luck_alone_makes_nobody_best():
     _found, sentence = answered([around(100, 3), around(101, -3), around(100.5)], JOBS)
-    assert sentence == "Time: nothing tells the 3 choices apart; no difference is significant."
+    assert sentence == "Time: no significant difference between the 3 configurations."
 
 
 def test_a_bad_mean_is_not_among_the_best_for_being_uncertain():
     assert answered([around(900, 2000), around(100), around(200)], JOBS)[1] == (
-        "Time: best with Sort (105 s); significantly worse with Search (205 s). Too uncertain to be ranked: Word count (905 s).")
+        "Time: best with Sort (105 s); significantly worse with Search (205 s). Too uncertain to rank: Word count (905 s).")
 
 
 def test_a_metric_that_tells_nobody_apart_points_to_those_that_do_and_one_without_values_is_left_out():
     cells = [around(100) for _job in JOBS["values"]]
-    for copies, one in enumerate(cells):
-        for record in one["records"]:
+    for copies, cell in enumerate(cells):
+        for record in cell["records"]:
             record["metrics"] += [{"key": key, "title": key.title(), "unit": "", "better": 0, "value": value}
                                   for key, value in (("again", None), ("copies", copies))]
-        one["facts"] = studied.facts(parse(JOB), one["records"])
+        cell["facts"] = studied.facts(parse(JOB), cell["records"])
     found, sentence = answered(cells, JOBS)
-    assert found["measures"] == ["job_s", "copies"] and sentence.endswith("is significant. Metrics that do tell them apart: Copies.")
+    assert found["measures"] == ["job_s", "copies"] and sentence.endswith("3 configurations. Metrics with significant differences: Copies.")
 
 
 def test_who_is_fast_only_when_it_ends_at_all_is_not_best():
     sometimes = cell(1.0, None, 1.0, 1.0)
     assert answered([sometimes, around(100), around(200)], JOBS)[1] == (
-        "Time: best with Sort (105 s); significantly worse with Search (205 s). Not ranked, because of seeds without a value: Word count.")
+        "Time: best with Sort (105 s); significantly worse with Search (205 s). Not ranked because some seeds have no value: Word count.")
     assert answered([sometimes, around(100), sometimes], JOBS)[1] == "Time: only Sort (105 s) has a value in every seed."
-    assert answered([sometimes] * 3, JOBS)[1] == "Time: every choice has seeds without a value."
+    assert answered([sometimes] * 3, JOBS)[1] == "Time: every configuration has seeds with no value."
 
 
 def test_points_with_the_same_ranking_are_told_together():
     means = [(100, 100, 100), (100, 50, 200), (110, 60, 300)]
     found, sentence = answered([around(mean) for row in means for mean in row], SLOW, JOBS)
     assert found["compared"] == 1 and [point["cells"] for point in found["points"]] == [[0, 1, 2], [3, 4, 5], [6, 7, 8]]
-    assert sentence == ("Time (with Slow workers = 0): nothing tells the 3 choices apart; no difference is significant. "
+    assert sentence == ("Time (with Slow workers = 0): no significant difference between the 3 configurations. "
                         "Time (with Slow workers = 1 and 2): best with Sort; significantly worse with Word count and Search.")
     assert answered([around(mean) for mean in means[1] * 3], SLOW, JOBS)[1].startswith("Time at all 3 points: best with Sort;")
 
 
 def test_broken_promises_are_told_beside_the_best():
     found, sentence = answered([around(100, broken={1: 5, 4: 9}), around(200), around(300)], JOBS)
-    assert found["broken"] == 2 and sentence.endswith("A promise was broken in 2 of 12 replications, with Word count.")
+    assert found["broken"] == 2 and sentence.endswith("An invariant was violated in 2 of 12 replications, with Word count.")
 
 
 def test_a_single_cell_is_told_by_its_mean():
@@ -182,7 +183,7 @@ def test_a_quality_of_service_is_compared_along_a_loss_which_is_called_by_its_li
     document = parse(JOB | {"system": "edge"})
     axes = [{"path": "network.local.loss", "values": [0, 0.1]}, {"path": "readings.qos", "values": [0, 1, 2]}]
     assert compared_axis(document, planned(document, {"axes": axes})) == 1
-    assert setting_of(document, "network.local.loss", 0.1) == "From a device to its site › Lost = 0.1"
+    assert setting_of(document, "network.local.loss", 0.1) == "Device to site › Message loss = 0.1"
 
 
 def test_the_form_begins_with_what_the_lanes_differ_in_else_what_the_system_usually_tries():
@@ -200,6 +201,6 @@ def test_an_option_that_a_lane_leaves_empty_is_empty_on_the_axis_too():
 
 @pytest.mark.parametrize("key", STUDIED)
 def test_every_built_in_scenario_is_offered_a_grid_that_compares_something(key):
-    for document in (one for one in builtin().values() if one.system == key):
+    for document in (scenario for scenario in builtin().values() if scenario.system == key):
         plan = planned(document, {"axes": proposed_axes(document, options(document))})
         assert compared_axis(document, plan) is not None, document.title

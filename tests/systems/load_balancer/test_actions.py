@@ -42,7 +42,7 @@ def test_a_quiet_line():
 def test_crash_fails_what_is_there_and_what_comes_until_it_is_noticed():
     run = line(service={"law": "deterministic", "mean_ms": 15})
     assert do(run, 22 * MS, "crash", "server-0") == ""
-    assert said(run) == ["crashed server-0: 2 requests failed"]
+    assert said(run) == ["crashed server-0; requests failed: 2"]
     assert story(run, 60) == [
         (10, 10, 22, 0, "crashed"), (20, None, 22, 0, "crashed"),  # in service, and in the queue
         (30, None, 30, 0, "refused"), (40, None, 40, 0, "refused"),  # nobody has noticed yet
@@ -108,7 +108,7 @@ def test_drain_finishes_what_is_there_and_takes_nothing_more():
 def test_remove_fails_what_is_there_and_the_balancer_knows_at_once():
     run = line(servers=[{"count": 2}])
     assert do(run, 12 * MS, "remove", "server-0") == ""
-    assert said(run) == ["removed server-0: 1 requests failed"]
+    assert said(run) == ["removed server-0; requests failed: 1"]
     assert story(run, 45) == [(10, 10, 12, 0, "crashed"), (20, 20, 24, 1, "ok"), (30, 30, 34, 1, "ok"), (40, 40, 44, 1, "ok")]
 
 

@@ -44,9 +44,9 @@ def test_a_class_has_exactly_the_requests_for_its_endpoint() -> None:
     assert len(rows) == made.rows and all(made.endpoint[row["k"]] in places[row["kind"]] for row in rows)
     told = run.summary()["classes"]
     counts = np.bincount(made.endpoint)
-    assert [(one["name"], one["sent"]) for one in told] == [
+    assert [(row["name"], row["sent"]) for row in told] == [
         ("POST /orders", counts[2]), ("GET /orders/{id}", counts[0]), ("other", counts[1] + counts[3])]
-    assert [one["latency_ms"]["p50"] >= work for one, work in zip(told, (3, 1, 2), strict=True)] == [True] * 3
+    assert [row["latency_ms"]["p50"] >= work for row, work in zip(told, (3, 1, 2), strict=True)] == [True] * 3
 
 
 def test_the_work_of_a_class_is_a_factor_on_what_was_recorded() -> None:
@@ -58,7 +58,7 @@ def test_the_work_of_a_class_is_a_factor_on_what_was_recorded() -> None:
 def test_requests_without_a_class_of_their_own_are_shared_out_among_the_others() -> None:
     run = played({"servers": [{"count": 8}], "classes": [
         {"name": "few", "share": 1}, {"endpoint": "GET /", "share": 9}, {"name": "many", "share": 3}]}, recording(8000))
-    few, root, many = (one["sent"] for one in run.summary()["classes"])
+    few, root, many = (row["sent"] for row in run.summary()["classes"])
     assert root == np.count_nonzero(recording(8000).endpoint == 1) and few / (few + many) == pytest.approx(0.25, abs=0.03)
 
 
@@ -100,9 +100,9 @@ def test_the_load_of_a_recording_counts_what_its_classes_make_of_it() -> None:
 
 
 @pytest.mark.parametrize(("classes", "changes", "field", "said"), [
-    ([{"endpoint": "GET /"}, {}], {"endpoint": None, "endpoints": ()}, "config.classes", "does not say what was asked for"),
-    ([{"endpoint": "GET /"}, {"endpoint": "GET /nothing"}, {}], {}, "config.classes.1.endpoint", "is for GET /nothing"),
-    ([{"endpoint": "GET /"}], {}, "config.classes", "add one without an endpoint"),
+    ([{"endpoint": "GET /"}, {}], {"endpoint": None, "endpoints": ()}, "config.classes", "this recording have no endpoints"),
+    ([{"endpoint": "GET /"}, {"endpoint": "GET /nothing"}, {}], {}, "config.classes.1.endpoint", "no requests for GET /nothing"),
+    ([{"endpoint": "GET /"}], {}, "config.classes", "Add a class without an endpoint"),
 ])
 def test_a_recording_that_does_not_suit_the_classes_is_refused(classes: list, changes: dict, field: str, said: str) -> None:
     with pytest.raises(InputMissing, match=said) as wrong:
@@ -111,7 +111,7 @@ def test_a_recording_that_does_not_suit_the_classes_is_refused(classes: list, ch
 
 
 @pytest.mark.parametrize(("options", "said"), [
-    ({"classes": [{"endpoint": "GET /"}, {}]}, "Only recorded arrivals have endpoints"),
+    ({"classes": [{"endpoint": "GET /"}, {}]}, "Endpoints require recorded arrivals"),
     (REPLAY | {"classes": [{"endpoint": "GET /"}, {"endpoint": "GET /"}, {}]}, "Two classes have the same endpoint"),
     (REPLAY | {"classes": [{"endpoint": "GET /", "share": 1}, {"share": 0}]}, "share above 0"),
 ])

@@ -33,7 +33,7 @@ def replayed(load: float, seed: int, **more) -> dict:
 
 def test_a_run_that_refuses_most_requests_has_short_queues_and_serves_nobody():
     summary = outcome(scenario(config(40.0, [{"count": 10, "queue_limit": 3}]), 60))
-    assert (summary["stable"], summary["served"]) == (True, False) and "were not answered" in summary["service"]
+    assert (summary["stable"], summary["served"]) == (True, False) and "failed; the limit is" in summary["service"]
 
 
 @pytest.mark.parametrize("tried", seeds(3, 100))
@@ -53,11 +53,12 @@ def test_a_judge_that_took_work_for_waiting_would_fail_here(monkeypatch):
 @pytest.mark.parametrize("tried", seeds(3, 60))
 @pytest.mark.parametrize("more", [
     {}, {"strategy": {"name": "round_robin"}}, {"timeout_ms": 60_000.0, "balancers": {"kind": {"name": "layer_7"}}},
-], ids=["as it comes", "round robin", "upstream time"])
+], ids=["as it comes", "round robin", "behind a proxy"])
 def test_a_replay_is_beyond_the_servers_from_100_percent_on(more, tried):
     for seed in tried:
         over, under = replayed(1.03, seed, **more), replayed(0.9, seed, **more)
-        assert (over["stable"], over["served"], over["latency_ms"]["p99"]) == (False, False, None) and "asks for 103" in over["stability"]
+        assert (over["stable"], over["served"], over["latency_ms"]["p99"]) == (False, False,
+                                                                               None) and "the recorded load is 103" in over["stability"]
         assert (under["stable"], under["served"]) == (True, True), (seed, under["stability"])
 
 
@@ -68,14 +69,14 @@ def test_a_replay_is_beyond_the_servers_from_100_percent_on(more, tried):
 ], ids=["everybody gives up", "every server is down", "no answer comes in time"])
 def test_a_run_in_which_nobody_was_answered_is_not_served(more, actions):
     summary = outcome(scenario(config(5.0, [{"count": 2}]) | more, 10, 0, actions))
-    assert summary["ok"] == 0 and summary["served"] is False and "nobody was answered" in summary["service"]
+    assert summary["ok"] == 0 and summary["served"] is False and "no request succeeded" in summary["service"]
 
 
 def test_an_objective_is_held_against_the_run_and_says_when_the_budget_went():
     document = scenario(config(5.0, [{"count": 10}], "least_connections"), 60)
     kept, missed = (outcome(parse(document.document() | {"objective": {"percentile": 0.9, "below_ms": limit}}))["objective"]
                     for limit in (10_000, 500))
-    assert kept["met"] and kept["late_budget"] < 1 and not missed["met"] and "not 90 %" in missed["sentence"]
+    assert kept["met"] and kept["late_budget"] < 1 and not missed["met"] and "the target is 90 %" in missed["sentence"]
     used = missed["spent"]["late"]
     assert used == sorted(used) and used[-1] == pytest.approx(missed["late_budget"], rel=0.05)
     assert outcome(document)["objective"] is None

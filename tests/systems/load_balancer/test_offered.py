@@ -35,7 +35,7 @@ def test_five_percent_too_much_is_seen_in_every_short_run(strategy, tried):
     for seed in tried:
         summary = outcome(scenario(config(BEYOND, TEN, strategy), SHORT_S), seed)
         assert summary["stable"] is False and summary["latency_ms"]["p99"] is None
-        assert "105 % of the work" in summary["stability"]
+        assert "105 % of the servers' capacity" in summary["stability"]
 
 
 @pytest.mark.parametrize("tried", seeds(1, 10))
@@ -43,7 +43,7 @@ def test_five_percent_too_much_is_seen_in_every_short_run(strategy, tried):
 def test_the_slow_server_of_ten_is_named_in_every_short_run(strategy, tried):
     for seed in tried:
         summary = outcome(scenario(config(0.6 * 9.2, ONE_SLOW, strategy), SHORT_S), seed)
-        assert "server-9 is given 276 %" in summary["stability"]
+        assert "the load on server-9 is 276 %" in summary["stability"]
 
 
 def test_an_experiment_calls_every_seed_of_such_a_cell_unstable():

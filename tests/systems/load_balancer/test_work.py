@@ -165,8 +165,8 @@ def test_closed_clients_wait_as_long_as_mean_value_analysis_says(clients, think_
 
 def test_closed_clients_refuse_a_change_of_the_rate():
     run = balancer({"arrivals": {"law": "closed", "clients": 3}})
-    assert "Closed-loop clients" in do(run, S, "rate", factor=2.0)
-    assert [reason for kind, _, reason in run.actions() if kind == "rate"][0].startswith("Closed-loop clients")
+    assert "With closed-loop clients" in do(run, S, "rate", factor=2.0)
+    assert [reason for kind, _, reason in run.actions() if kind == "rate"][0].startswith("With closed-loop clients")
 
 
 def test_a_stopped_server_stops_closed_clients_but_not_open_ones():
@@ -257,11 +257,11 @@ def test_a_request_is_over_when_its_last_part_is_and_fails_if_one_fails():
 
 REFUSED = [
     ({"arrivals": {"law": "curve", "points": [[1, 5], [1, 6]]}}, "later than the one before"),
-    ({"arrivals": {"law": "curve", "points": [[0, 0]], "repeat_s": 5}}, "above 0 somewhere"),
-    ({"arrivals": {"law": "curve", "points": [[0, 5], [9, 5]], "repeat_s": 5}}, "must not be later than the time"),
+    ({"arrivals": {"law": "curve", "points": [[0, 0]], "repeat_s": 5}}, "at least one rate above 0"),
+    ({"arrivals": {"law": "curve", "points": [[0, 5], [9, 5]], "repeat_s": 5}}, "must lie within the repeat period"),
     ({"arrivals": {"law": "curve", "points": [[0, -1]]}}, "from 0 to 10,000,000"),
-    ({"classes": [{"share": 0}]}, "share above 0"), ({"classes": [{"group": 2}]}, "not there"),
-    ({"fan_out": 5, "retries": {"retries": 1}}, "tried only once"),
+    ({"classes": [{"share": 0}]}, "share above 0"), ({"classes": [{"group": 2}]}, "server group that does not exist"),
+    ({"fan_out": 5, "retries": {"retries": 1}}, "sent only once"),
 ]
 
 

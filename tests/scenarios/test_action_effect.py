@@ -1,4 +1,4 @@
-"""What an Action changed: both futures over the same span, for every kind of system."""
+"""The effect of an action: runs with and without it over the same time span, for every kind of system."""
 
 import numpy as np
 import pytest
@@ -7,7 +7,7 @@ from simulator.engine.action import Action
 from simulator.engine.clock import S
 from simulator.engine.measure import OF_SYSTEM, Measure, compared
 from simulator.engine.system import registered
-from simulator.scenarios.action_effect import LOOKS, Future, _recovery, changed
+from simulator.scenarios.action_effect import SAMPLES, Aftermath, _recovery, changed
 from simulator.scenarios.document import parse
 from simulator.scenarios.play import simulate
 from tests.builtin import builtin, systems
@@ -65,17 +65,17 @@ def test_every_system_has_measures_that_it_tells(key):
             short = parse(document.document() | {"duration_s": 0.01, "warm_up_s": 0, "actions": []})
             told |= {OF_SYSTEM + row["key"] for row in simulate(short)["metrics"]}
     assert len(facts.measures) >= 8
-    assert {one.at for one in facts.measures if one.at.startswith(OF_SYSTEM)} <= told
+    assert {measure.at for measure in facts.measures if measure.at.startswith(OF_SYSTEM)} <= told
     assert facts.kernel == "traffic" or told, "each has numbers of its own"
 
 
-def future(waiting=5, failing=0, **more) -> Future:
+def future(waiting=5, failing=0, **more) -> Aftermath:
     """The same at every look but where `more` says {look: value} of "waits" or "fails"."""
-    looks = [np.full(LOOKS, value) for value in (waiting, failing)]
+    looks = [np.full(SAMPLES, value) for value in (waiting, failing)]
     for column, name in zip(looks, ("waits", "fails"), strict=True):
         for place, value in more.get(name, {}).items():
             column[place] = value
-    return Future({}, *looks)
+    return Aftermath({}, *looks)
 
 
 @pytest.mark.parametrize(("after", "said"), [
@@ -83,8 +83,8 @@ def future(waiting=5, failing=0, **more) -> Future:
     (future(waits={10: 9}), (False, None)),
     (future(waits=dict.fromkeys(range(10, 20), 50)), (True, 21 * S)),
     (future(fails={0: 3, 7: 1}), (True, 9 * S)),
-    (future(waits=dict.fromkeys(range(10, LOOKS), 50)), (True, None)),
-    (future(fails={LOOKS - 1: 1}), (True, None))])
+    (future(waits=dict.fromkeys(range(10, SAMPLES), 50)), (True, None)),
+    (future(fails={SAMPLES - 1: 1}), (True, None))])
 def test_it_has_recovered_when_no_more_wait_or_fail_than_without_it(after, said):
     assert _recovery(future(), after, S) == said
 
