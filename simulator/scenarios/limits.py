@@ -1,4 +1,4 @@
-"""Refuses a scenario that cannot run within the limits on memory and time, before any of it is computed."""
+"""Rejects a scenario that cannot run within the memory and time limits, before it is started."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass
@@ -11,9 +11,9 @@ from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.scenarios.size import naming_fields
 
 INTERPRETER_MB = 250
-"""A worker has at least this much in use before a run begins."""
+"""The minimum memory that a worker uses before a run starts."""
 FASTER_MACHINE = 2
-"""The machine may be so many times as fast as the reference machine."""
+"""Allowance for a machine that is this many times as fast as the reference machine."""
 
 TOO_MUCH_MEMORY = N_("The scenario needs at least {count:,} MB of memory, but the limit per run is {most:,} MB: {advice}.")
 TOO_MUCH_TIME = N_("The scenario needs about {count:,} s to compute, but the limit per run is {most:,} s: {advice}.")
@@ -24,23 +24,23 @@ FEWER_NODES = N_("reduce the number of nodes")
 
 @dataclass(frozen=True, slots=True)
 class Limits:
-    """Of the process that computes one run."""
+    """The limits of the process that computes one run."""
 
     memory_mb: int
     seconds: int
 
 
 def check_limits(document: ScenarioDocument, inputs: Mapping[str, object], limits: Limits, varied: bool = False) -> None:
-    """Mistake (413) that names the most expensive option. `inputs` has the recordings that the config names.
+    """Raise Mistake (413) for the most expensive option if a limit is exceeded. `inputs` has the recordings that the config names.
 
-    `varied`: servers or load will be changed, by a journal or by an experiment, so an overload in `document` itself does not count.
+    `varied`: a journal or an experiment will change the servers or the load, so an overload in `document` itself does not count.
     """
-    facts = document.facts
-    if facts.too_many_nodes(document.options):
-        count = facts.node_count(document.options)  # type: ignore[misc]
+    system = document.facts
+    if system.node_count and system.too_many_nodes(document.options):
+        count = system.node_count(document.options)
         raise Mistake("config", Phrase(TOO_MANY_NODES, count=count, most=NODES_AT_MOST, advice=Phrase(FEWER_NODES)), status=413)
     with naming_fields():
-        costs = list(facts.costs(document.options, document.duration_ns, inputs)) if facts.costs else []
+        costs = list(system.costs(document.options, document.duration_ns, inputs)) if system.costs else []
     costs = [cost for cost in costs if not (cost.of_overload and (varied or document.actions))]
     if not costs:
         return
@@ -50,11 +50,11 @@ def check_limits(document: ScenarioDocument, inputs: Mapping[str, object], limit
         raise Mistake(field, Phrase(NEVER_ADVANCES, field=field), status=413)
     memory_mb, cpu_s = INTERPRETER_MB + sum(cost.memory_bytes for cost in costs) / MB, sum(cost.cpu_s for cost in costs)
     if memory_mb > limits.memory_mb:
-        raise _refusal(TOO_MUCH_MEMORY, memory_mb, limits.memory_mb, largest)
+        raise _rejection(TOO_MUCH_MEMORY, memory_mb, limits.memory_mb, largest)
     if cpu_s > limits.seconds * FASTER_MACHINE:
-        raise _refusal(TOO_MUCH_TIME, cpu_s, limits.seconds, slowest)
+        raise _rejection(TOO_MUCH_TIME, cpu_s, limits.seconds, slowest)
 
 
-def _refusal(sentence: str, count: float, most: int, cost: Cost) -> Mistake:
+def _rejection(sentence: str, count: float, most: int, cost: Cost) -> Mistake:
     field = f"config.{cost.option}"
     return Mistake(field, Phrase(sentence, count=round(count), most=most, advice=Phrase(cost.advice, field=field)), status=413)

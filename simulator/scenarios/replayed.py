@@ -1,8 +1,9 @@
-"""What a Run gets of the Recordings that its Config names: as they are, or as the Config wants them."""
+"""Prepares the recordings that a run replays, unchanged or transformed as its config specifies."""
 
 from collections.abc import Iterable, Mapping
 from math import ceil
-from typing import Any
+
+from pydantic import JsonValue
 
 from simulator.engine.action import Action
 from simulator.scenarios.document import ScenarioDocument, with_config
@@ -12,22 +13,24 @@ from simulator.scenarios.size import mean_load
 
 
 def replayed(document: ScenarioDocument, inputs: Mapping[str, Recording], seed: int, actions: Iterable[Action]) -> dict[str, Recording]:
-    """`inputs` by key, as far as a Run with `actions` comes in them."""
+    """The recordings by key, each covering the time that a run with `actions` will replay."""
     if not document.replays():
         return {}
     load = mean_load(actions, document.duration_ns)
-    return {key: taken(inputs[key], how, seed, ceil(document.duration_ns * load * how.get("speed_up", 1.0)))
-            for key, how in document.replays().items()}
+    return {key: taken(inputs[key], settings, seed, ceil(document.duration_ns * load * settings.get("speed_up", 1.0)))
+            for key, settings in document.replays().items()}
 
 
 def resampled(document: ScenarioDocument) -> ScenarioDocument:
-    """`document` in which each seed is another day like the Recordings that it names, where its system knows of such."""
+    """A copy of `document` in which each seed resamples its recordings, if its system supports that."""
     return with_config(document, _resampled(document.config)) if document.replays() else document
 
 
-def _resampled(value: Any) -> Any:
+def _resampled(config: dict[str, JsonValue]) -> dict[str, JsonValue]:
+    return {name: name == "resampled" or _resampled_value(value) for name, value in config.items()}
+
+
+def _resampled_value(value: JsonValue) -> JsonValue:
     if isinstance(value, list):
-        return [_resampled(one) for one in value]
-    if not isinstance(value, dict):
-        return value
-    return {name: name == "resampled" or _resampled(one) for name, one in value.items()}
+        return [_resampled_value(item) for item in value]
+    return _resampled(value) if isinstance(value, dict) else value

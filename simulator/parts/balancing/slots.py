@@ -1,9 +1,6 @@
-"""When each slot of a server will have done all that was given to it: what comes goes to the slot that is done first. Compiled by Numba.
+"""Tracks when each slot of a server will finish its assigned work. New work goes to the slot that finishes first. Compiled by Numba."""
 
-A server has `slots` of them from `first` on, each with a time `until`.
-"""
-
-from typing import Any
+from typing import Protocol
 
 import numpy as np
 
@@ -14,9 +11,28 @@ from simulator.parts.machine_code.inner import plain
 LONGEST = int(laws.LONGEST)
 
 
+class Slot(Protocol):
+    """A slot, which is busy `until` this time in ns."""
+
+    until: int
+
+
+class Slots(Protocol):
+    """The array of all servers' slots."""
+
+    def __getitem__(self, index: np.uint64, /) -> Slot: ...
+
+
+class Server(Protocol):
+    """A server, which owns `slots` consecutive slots starting at index `first`."""
+
+    first: int
+    slots: int
+
+
 @plain
-def give(slots: Any, node: Any, base: int, work: int) -> float:
-    """The slot that is done first gets so much work more, which begins at `base` at the earliest; when the next is done."""
+def give(slots: Slots, node: Server, base: int, work: int) -> float:
+    """Add `work` to the slot that finishes first, starting no earlier than `base`. Return the time at which the next slot is free."""
     chosen, least, second = node.first, NEVER, NEVER
     for i in range(node.first, node.first + node.slots):
         until = slots[np.uint64(i)].until
@@ -30,9 +46,9 @@ def give(slots: Any, node: Any, base: int, work: int) -> float:
 
 
 @plain
-def take_back(slots: Any, node: Any, base: int, work: int) -> float:
-    """The slot that is done last has so much work less; when the first is done."""
-    chosen, latest, earliest = node.first, np.int64(-1), NEVER
+def take_back(slots: Slots, node: Server, base: int, work: int) -> float:
+    """Remove `work` from the slot that finishes last. Return the time at which the first slot is free."""
+    chosen, latest, earliest = node.first, -1, NEVER
     for i in range(node.first, node.first + node.slots):
         until = slots[np.uint64(i)].until
         if until > latest:

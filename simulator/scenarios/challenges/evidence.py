@@ -1,8 +1,11 @@
-"""What a Run shows to the judges of a Challenge."""
+"""The data of a finished run that a challenge's goals and rules are checked against."""
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass
-from typing import Any
+from typing import TypedDict, cast
+
+import numpy as np
+from numpy.typing import NDArray
 
 from simulator.engine.action import Action
 from simulator.judges.consistency.history import History, of_rows
@@ -10,37 +13,69 @@ from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.play import prepare
 
 Sample = tuple[int, float]
-"""A time in ns, and what a gauge showed then."""
+"""A time in ns and the value of a gauge at that time."""
+
+
+class Violation(TypedDict):
+    """The key of a violated invariant, and the time."""
+
+    property: str
+    at_ns: int
+
+
+class SloResult(TypedDict):
+    """Whether the SLO is met, and the message that reports it."""
+
+    met: bool
+    template: str
+    values: dict[str, object]
+
+
+class RunSummary(TypedDict, total=False):
+    """The fields of a run's summary that goals refer to. Which of them exist depends on the system."""
+
+    breaches: list[Violation]
+    reached: dict[str, int | None]
+    operations: dict[str, int]
+    ok: int
+    failed: int
+    objective: SloResult | None
+    servers: list[object]
 
 
 @dataclass(frozen=True, slots=True)
 class Evidence:
-    """A Run that is over. `history` and `samples` (of the gauge with this name) are asked for only where a goal needs them.
+    """A finished run. `history` and `samples` (by gauge name) are evaluated only if a goal needs them.
 
-    document: the set-up as it was played. journal: the Actions done by hand. answer: the bug that the player named, "" for none.
+    document: the scenario as it was run. journal: the manual actions. answer: the planted bug that the player identified, or "".
     """
 
     document: ScenarioDocument
     journal: tuple[Action, ...]
-    summary: Mapping[str, Any]
+    summary: Mapping[str, object]
     samples: Callable[[str], Sequence[Sample]]
     history: Callable[[], History]
     answer: str = ""
 
+    @property
+    def results(self) -> RunSummary:
+        """The summary with the types of its fields."""
+        return cast(RunSummary, self.summary)
 
-def played(document: ScenarioDocument, journal: Iterable[Action] = (), answer: str = "") -> Evidence:
-    """Play the whole Run here; needs no service."""
+
+def run_locally(document: ScenarioDocument, journal: Iterable[Action] = (), answer: str = "") -> Evidence:
+    """Run the scenario to its end in this process. Needs no database or worker."""
     journal = tuple(journal)
-    playing = prepare(document, journal=journal)
-    protocol = document.facts.kernel == "actors"
-    tables = [segment.tables["samples"] for segment in playing.segments()]
+    run = prepare(document, journal=journal)
+    has_history = document.facts.kernel == "actors"
+    tables = [segment.tables["samples"] for segment in run.segments()]
 
     def samples(gauge: str) -> list[Sample]:
         return [sample for table in tables for sample in sampled(table, gauge)]
 
-    return Evidence(document, journal, playing.summary(), samples, lambda: of_rows(playing.told if protocol else ()), answer)
+    return Evidence(document, journal, run.summary(), samples, lambda: of_rows(run.told if has_history else ()), answer)
 
 
-def sampled(table: Mapping[str, Any], gauge: str) -> list[Sample]:
-    """What a table of samples tells of a gauge."""
+def sampled(table: Mapping[str, NDArray[np.int64] | NDArray[np.float64]], gauge: str) -> list[Sample]:
+    """The samples of one gauge in a segment's sample table."""
     return [(int(at_ns), float(value)) for at_ns, value in zip(table["t_ns"], table[gauge], strict=True)]

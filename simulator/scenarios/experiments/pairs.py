@@ -1,87 +1,83 @@
-"""Lines of Cells through a grid, and by how much the Cells of one line differ on the same seeds, whatever was measured.
-
-DIFF: {"difference" (b minus a), "half" (95 %), "count", "p", "significant" (Holm over the pairs of this line and measure, 5 %),
-"lower": "a" | "b" | None}
-"""
+"""Paired differences between the cells along one axis of a grid, for any metric."""
 
 from array import array
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from itertools import combinations, product
 from math import comb, prod
-from typing import Any
+from typing import Literal
 
 from simulator.judges.paired import Difference, differences, holm
+from simulator.scenarios.experiments.results import PairedDifference, Plan, Position
 
 Column = Mapping[int, float]
-"""The numbers of one Cell in one measure, by seed."""
+"""The values of one metric in one cell, by seed."""
 
 Pair = tuple[int, int]
 
-PAIRS_AT_MOST, PAIRS_OF_METRICS_AT_MOST = 10_000, 2_000
-"""In a whole grid. Their number is quadratic in the values of an axis, and a pair has three measures or all metrics of its system."""
 
 
 class PackedColumn:
-    """A Column in 16 bytes a seed: a grid may have a million replications."""
+    """A Column stored in 16 bytes per seed, because a grid may have a million replications."""
 
     def __init__(self, column: Column) -> None:
         self._seeds, self._values = tuple(column), array("d", column.values())
 
     def unpacked(self) -> Column:
-        """The Column again."""
+        """The original Column."""
         return dict(zip(self._seeds, self._values, strict=True))
 
 
-def compares_all(sizes: Sequence[int], along: int, of_metrics: bool) -> bool:
-    """Whether a grid with axes of these sizes is small enough to compare every pair of values on the axis `along`."""
-    return prod(sizes) // sizes[along] * comb(sizes[along], 2) <= (PAIRS_OF_METRICS_AT_MOST if of_metrics else PAIRS_AT_MOST)
+def compares_all(sizes: Sequence[int], along: int, max_pairs: int) -> bool:
+    """Whether comparing all pairs along axis `along` of a grid with these axis sizes gives at most `max_pairs` pairs."""
+    return prod(sizes) // sizes[along] * comb(sizes[along], 2) <= max_pairs
 
 
 def pairs_of(count: int, leaders: Iterable[int] | None = None) -> list[Pair]:
-    """All pairs of `count` values, or only those with one of the leaders."""
+    """All pairs of `count` values, or only the pairs that include one of the `leaders`."""
     if leaders is None:
         return list(combinations(range(count), 2))
-    return sorted({(min(one, other), max(one, other)) for one in leaders for other in range(count) if other != one})
+    return sorted({(min(leader, other), max(leader, other)) for leader in leaders for other in range(count) if other != leader})
 
 
-def lines(plan: Mapping[str, Any], along: int) -> Iterator[tuple[list[int | None], list[int]]]:
-    """(indices with None at axis `along`, the numbers of the Cells along it) of every line of Cells."""
+def lines(plan: Plan, along: int) -> Iterator[tuple[Position, list[int]]]:
+    """Yield each line of cells along an axis: (its indices, with None for that axis; its cell numbers)."""
     sizes = [len(axis["values"]) for axis in plan["axes"]]
     for at in product(*(range(size) if number != along else (None,) for number, size in enumerate(sizes))):
         numbers = []
         for index in range(sizes[along]):
             number = 0
-            for size, place in zip(sizes, at, strict=True):
-                number = number * size + (index if place is None else place)
+            for size, fixed in zip(sizes, at, strict=True):
+                number = number * size + (index if fixed is None else fixed)
             numbers.append(number)
         yield list(at), numbers
 
 
-def diffs(columns: Sequence[Column], pairs: Sequence[Pair], widening: float = 1.0) -> list[dict[str, Any] | None]:
-    """The DIFF of each of `pairs`, None where the two have fewer than two seeds in common. Holm's correction counts the other pairs too."""
-    known = [pair for pair in pairs if len(_common(columns, pair)) >= 2]
-    found = dict(zip(known, _paired(columns, known, widening), strict=True))
+def diffs(columns: Sequence[Column], pairs: Sequence[Pair], widening: float = 1.0) -> list[PairedDifference | None]:
+    """The difference of each pair, or None if it has fewer than two seeds in common. Holm correction also counts the untested pairs."""
+    testable = [pair for pair in pairs if len(_common(columns, pair)) >= 2]
+    by_pair = dict(zip(testable, _paired(columns, testable, widening), strict=True))
     untested = comb(len(columns), 2) - len(pairs)
-    meant = dict(zip(known, holm([found[pair].p for pair in known], untested=untested), strict=True))
-    return [_diff(found[pair], meant[pair]) if pair in found else None for pair in pairs]
+    significant = dict(zip(testable, holm([by_pair[pair].p for pair in testable], untested=untested), strict=True))
+    return [_diff(by_pair[pair], significant[pair]) if pair in by_pair else None for pair in pairs]
 
 
 def _common(columns: Sequence[Column], pair: Pair) -> list[int]:
-    """The seeds that both have."""
+    """The seeds for which both cells have a value."""
     other = columns[pair[1]]
     return [seed for seed in columns[pair[0]] if seed in other]
 
 
-def _paired(columns: Sequence[Column], pairs: Sequence[Pair], wide: float) -> list[Difference]:
-    """The Difference of every pair; at once where all have the same seeds, as is usual."""
+def _paired(columns: Sequence[Column], pairs: Sequence[Pair], widening: float) -> list[Difference]:
+    """The paired difference of each pair. Vectorised in the usual case that all pairs have the same seeds."""
     seeds = [_common(columns, pair) for pair in pairs]
-    if pairs and all(one == seeds[0] for one in seeds):
+    if pairs and all(shared == seeds[0] for shared in seeds):
         table = [[column.get(seed, 0.0) for seed in seeds[0]] for column in columns]
-        return differences([table[a] for a, _b in pairs], [table[b] for _a, b in pairs], widening=wide)
-    return [differences([[columns[a][seed] for seed in common]], [[columns[b][seed] for seed in common]], widening=wide)[0]
+        return differences([table[a] for a, _b in pairs], [table[b] for _a, b in pairs], widening=widening)
+    return [differences([[columns[a][seed] for seed in common]], [[columns[b][seed] for seed in common]], widening=widening)[0]
             for (a, b), common in zip(pairs, seeds, strict=True)]
 
 
-def _diff(found: Difference, significant: bool) -> dict[str, Any]:
-    lower = None if not significant else "b" if found.mean < 0 else "a"
-    return {"difference": found.mean, "half": found.half, "count": found.count, "p": found.p, "significant": significant, "lower": lower}
+def _diff(difference: Difference, significant: bool) -> PairedDifference:
+    lower: Literal["a", "b"] | None = None if not significant else "b" if difference.mean < 0 else "a"
+    return {"difference": difference.mean, "half": difference.half, "count": difference.count, "p": difference.p,
+            "significant": significant, "lower": lower}

@@ -1,7 +1,7 @@
-"""The numbers of a part of a Run: what has happened since a Mark, also to requests that had been sent before."""
+"""Metrics for the part of a run after a Mark, including requests that were sent before it."""
 
 from dataclasses import dataclass
-from typing import Any
+from typing import TYPE_CHECKING
 
 import numpy as np
 from numpy.typing import NDArray
@@ -11,24 +11,27 @@ from simulator.systems.load_balancer.judgement import verdict
 from simulator.systems.load_balancer.layout import OK, TOTAL
 from simulator.systems.load_balancer.summary import latency
 
+if TYPE_CHECKING:
+    from simulator.systems.load_balancer.simulation import LoadBalancer
+
 
 @dataclass(frozen=True, slots=True)
 class Mark:
-    """How things stood at a time: how requests had ended, and the cells of the histogram."""
+    """A snapshot of the outcome counters and the latency histogram."""
 
     at_ns: int
     outcomes: NDArray[np.int64]
     latencies: NDArray[np.int64]
 
 
-def mark(run: Any) -> Mark:
-    """How things stand now with a LoadBalancer."""
+def mark(run: "LoadBalancer") -> Mark:
+    """Take a snapshot of a running load balancer."""
     return Mark(run.now_ns, run.state.outcomes[TOTAL].copy(), run.state.histogram.copy())
 
 
-def since(run: Any, before: Mark) -> dict[str, Any]:
-    """What the summary would say of the time since then. The Run must have no warm-up: what is sent in one is in no histogram."""
-    assert run.warm_ns == 0, "every request counts"
+def since(run: "LoadBalancer", before: Mark) -> dict[str, object]:
+    """The summary of the time since `before`. The run must have no warm-up, whose requests are missing from the histogram."""
+    assert run.warm_ns == 0, "the run must have no warm-up"
     counts = run.state.outcomes[TOTAL] - before.outcomes
     stable = verdict(run, before.at_ns).stable
     histogram = Histogram(run.state.histogram - before.latencies, 0, int(run.cells["latency_max"]))
