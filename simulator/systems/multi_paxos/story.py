@@ -1,4 +1,4 @@
-"""What happens in multi-Paxos, in sentences."""
+"""Narration templates for Multi-Paxos events."""
 
 from simulator.engine.narration import ANY, Line
 from simulator.engine.words import N_

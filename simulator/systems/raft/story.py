@@ -1,4 +1,4 @@
-"""What happens in Raft, in sentences."""
+"""Narration templates for Raft events."""
 
 from simulator.engine.narration import ANY, STORED, Line
 from simulator.engine.words import N_

@@ -1,10 +1,10 @@
-"""Apache Kafka 4: partitions of records on several brokers, and a quorum of controllers that decides who leads (KRaft).
+"""Apache Kafka 4: partitioned logs replicated across brokers, with a KRaft controller quorum that elects the partition leaders.
 
-records      batches, logs, epochs             metadata     how leaders and in-sync sets change
-controller/  the quorum and the active one     broker/      leaders, followers, writes, fetches
-clients/     producers and consumers           groups/      who of a group reads what
-feeds        what is fetched, by whomever      quiet        skipped heartbeats, with idle_* and waking
-start        how a run begins                  properties, story, config, messages
+records      batches, logs, leader epochs      metadata     leader election and ISR changes
+controller/  KRaft and the active controller   broker/      leaders, followers, produce and fetch requests
+clients/     the producer, the metadata cache  groups/      consumers, group coordinators, consumer lag
+fetchers     the client side of a fetch        elision      heartbeat elision, with idle_* and resumption
+bootstrap    the initial cluster state         properties, story, config, messages
 """
 
 from simulator.engine.actor import Node
@@ -97,6 +97,6 @@ from simulator.systems.replicated_log.waking import disturb
     check_nodes=False,
 )
 def cast(config: Config) -> dict[str, type[Node]]:
-    """Controllers, brokers, producers, consumers."""
+    """The initial nodes: controllers, brokers, producers and consumers."""
     roles = ((Controller, config.controllers), (Broker, config.brokers), (Producer, config.producers), (Consumer, config.consumers))
     return {f"{role.role}-{number}": role for role, options in roles for number in range(options.count)}

@@ -1,4 +1,4 @@
-"""What can be done to a replicated log besides breaking it."""
+"""Kafka's administrative and client actions, in addition to the generic faults."""
 
 from typing import Any
 
@@ -28,15 +28,15 @@ ACTIONS = (
 
 
 def _active(world: Any) -> Any:
-    """The active controller; ActionRefused where there is none."""
+    """Return the active controller, or raise ActionRefused if there is none."""
     found = next((node for node in world.of("controller") if node.state == "up" and cluster.is_active(node)), None)
     if found is None:
         raise ActionRefused("kind", N_("There is no active controller to perform this action."))
     return found
 
 
-def _known(one: Any, partition: str) -> None:
-    if partition not in one.image.partitions:
+def _known(controller: Any, partition: str) -> None:
+    if partition not in controller.image.partitions:
         raise ActionRefused("params.partition", N_("There is no partition {partition}."), partition=partition)
 
 
@@ -45,22 +45,22 @@ def _elect_preferred(world: Any) -> dict[str, Any]:
 
 
 def _elect_unclean(world: Any, partition: str) -> None:
-    one = _active(world)
-    _known(one, partition)
-    world.own_action(one, "elect_unclean", {"partition": partition})
+    controller = _active(world)
+    _known(controller, partition)
+    world.own_action(controller, "elect_unclean", {"partition": partition})
 
 
 def _reassign(world: Any, partition: str, brokers: str) -> None:
-    one = _active(world)
-    _known(one, partition)
+    controller = _active(world)
+    _known(controller, partition)
     numbers = tuple(dict.fromkeys([int(number) for number in brokers.split(",")]))
     if any([number >= len(world.of("broker")) for number in numbers]):
         raise ActionRefused("params.brokers", N_("brokers must list broker IDs from this run, such as {example}."), example="0,1,2")
-    state = one.image.partitions[partition]
+    state = controller.image.partitions[partition]
     if state.isr and all([number in state.adding and number not in numbers for number in state.isr]):
         sentence = N_("{partition} cannot be reassigned now: that would remove all of its in-sync replicas (brokers {isr}).")
         raise ActionRefused("params.brokers", sentence, partition=partition, isr=", ".join([str(number) for number in state.isr]))
-    world.own_action(one, "reassign", {"partition": partition, "brokers": numbers})
+    world.own_action(controller, "reassign", {"partition": partition, "brokers": numbers})
 
 
 PERFORMS = {"elect_preferred": _elect_preferred, "elect_unclean": _elect_unclean, "reassign": _reassign}

@@ -1,4 +1,4 @@
-"""The Config of a replicated log, and the rules that can be left out."""
+"""The config of the replicated log, and its planted bugs."""
 
 from dataclasses import replace
 from typing import Literal, Self
@@ -40,7 +40,7 @@ class Legs(NetworkOptions, title=N_("Network")):
     records: Delay | None = Field(default=None, title=N_("Fetch response"), description=AS_ANY, json_schema_extra=CHOICE)
 
     def law(self) -> Network:
-        """With the legs' own laws."""
+        """The network model, with the delay distributions of individual message types."""
         legs = {message: drawn(getattr(self, leg)) for leg, message in LEGS.items() if getattr(self, leg) is not None}
         return replace(super().law(), legs=legs)
 

@@ -9,7 +9,7 @@ from simulator.systems.replicated_log.config import Config
 
 NANOSECOND_MS = 1e-6
 RECORDS_PER_EVENT = 10
-"""Writing so many records into a batch takes as long as one event."""
+"""The number of records that cost as much CPU time to batch as one event."""
 PARTITION_BYTES, PARTITION_S = 500, 4e-5
 """For each broker and controller, since all of them keep the metadata of every partition."""
 

@@ -1,4 +1,4 @@
-"""What became of the records that producers wrote: the responses that they got, and what the logs hold."""
+"""Delivery accounting: the responses that producers received, compared with the contents of the logs."""
 
 from collections import Counter
 from collections.abc import Iterator
@@ -15,7 +15,7 @@ RESPONSES = {"ok": "acknowledged", "fail": "refused"}
 
 
 def responses(world: Cluster) -> Counter[str]:
-    """Records by "acknowledged", "refused" and "unanswered". Those that wait count as refused if no attempt can have been stored."""
+    """Record counts for "acknowledged", "refused" and "unanswered". A pending record is refused if no attempt can have been stored."""
     found: Counter[str] = Counter()
     for operation in world.operations:
         if operation.f == "send":
@@ -44,7 +44,7 @@ def lost(world: Cluster) -> int:
 
 
 def stored_twice(world: Cluster) -> int:
-    """Records that a partition has stored more than once, aborted ones left out."""
+    """The number of duplicate records in the partitions, excluding aborted ones."""
     found = 0
     for replica in _replicas(world):
         copies = Counter([name for batch in _ever_held(world, replica) if not is_aborted(replica.ended, batch) for name in parts_of(batch)])
@@ -53,7 +53,7 @@ def stored_twice(world: Cluster) -> int:
 
 
 def stored(world: Cluster) -> tuple[int, int]:
-    """(offsets that the partitions have given out, those of them that are not below the high watermark yet)."""
+    """(the number of offsets assigned in all partitions, the number of those at or above the high watermark)."""
     replicas = _replicas(world)
     return sum([replica.end for replica in replicas]), sum([replica.end - replica.high_watermark for replica in replicas])
 
@@ -63,14 +63,14 @@ def _replicas(world: Cluster) -> list[Replica]:
 
 
 def _ever_held(world: Cluster, replica: Replica) -> list[Batch]:
-    """The batches of records in its log, and those that retention and compaction have removed from it."""
+    """The replica's data batches, including those that retention and compaction have removed."""
     intact = max(replica.start, replica.cleaned)
     batches = [batch for batch in past(world).committed.get(replica.partition, []) if batch.base < intact]
     return [batch for batch in (*batches, *[batch for batch in replica.log if batch.base >= intact]) if batch.kind not in (COMMIT, ABORT)]
 
 
 def _in_flight(world: Cluster) -> Iterator[tuple[str, str]]:
-    """(partition, name) of the records in requests that are on their way or wait at a broker."""
+    """(partition, batch name) for the produce requests that are in flight or queued at a broker."""
     messages = [(event, m) for _at_ns, event, _what, m, _handler in world.heap]
     messages += [(event, m) for broker in world.of("broker") for event, _what, m, _handler in broker.inbox]
     for event, m in messages:
@@ -79,6 +79,6 @@ def _in_flight(world: Cluster) -> Iterator[tuple[str, str]]:
 
 
 def _size(name: str) -> int:
-    """How many records a batch of this name has."""
+    """The number of records in the batch with this name."""
     first, _dash, last = name.partition(".")[2].partition("-")
     return int(last) - int(first) + 1 if last else 1

@@ -1,4 +1,4 @@
-"""What a node fetches: a follower from the leaders of its partitions, a consumer from those of the partitions that it reads."""
+"""The client side of fetching, shared by followers and consumers. A node has one fetcher per leader."""
 
 from collections.abc import Callable
 from dataclasses import dataclass, field
@@ -10,12 +10,15 @@ from simulator.systems.replicated_log.quiet import BACK_OFF_NS, calm
 
 @dataclass(slots=True)
 class Feed:
-    """What is fetched from one leader.
+    """The state of fetching from one leader.
 
-    partitions: all of them. changed: those of which the leader does not know what is wanted; whole: it knows nothing.
-    number: of the last fetch. waits: whether its answer is still to come. refused: partitions that the leader did not give; they are
-    asked for again after a while. timed: whether a timer watches all that. rests: see idle_fetches.py. held: whether a quota
-    lets it wait.
+    partitions: all partitions fetched from it. changed: those to include in the next incremental fetch.
+    delayed: partitions that returned an error; they are retried after a backoff.
+    full: whether the next fetch must be a full fetch.
+    number, sent_ns: the number and the send time of the last fetch. in_flight: whether its response is outstanding.
+    timer_set: whether the timeout timer is set.
+    suspended: see idle_fetches.py.
+    throttled: whether a quota delays the next fetch.
     """
 
     leader: str
@@ -32,7 +35,7 @@ class Feed:
 
 
 def ask(node: Any, feed: Feed, wants: Callable[[Any, str], Wanted], follower: bool, wait_ns: int) -> None:
-    """Fetch from the leader; a fetch that still waits there is replaced."""
+    """Send a fetch. It replaces any fetch that is still parked at the leader."""
     wake(node, feed)
     unwatch(node, feed)
     names = feed.partitions if feed.whole else feed.changed
@@ -46,33 +49,33 @@ def ask(node: Any, feed: Feed, wants: Callable[[Any, str], Wanted], follower: bo
 
 
 def watch(node: Any, feed: Feed, wait_ns: int) -> None:
-    """Have a timer look after the feed: `patience` goes off when its answer should have come."""
+    """Set the `patience` timer for the time at which the response is overdue."""
     feed.timed = True
     node.set_timer("patience", max(0, feed.asked_ns + wait_ns + BACK_OFF_NS - node.cluster.now_ns), feed.leader)
 
 
 def unwatch(node: Any, feed: Feed) -> None:
-    """The last fetch is answered or replaced. The timer stays if refused partitions wait for it."""
+    """Cancel the timer of a completed or replaced fetch, unless delayed partitions need it."""
     if feed.timed and not feed.refused:
         feed.timed = False
         node.cancel_timer("patience", feed.leader)
 
 
 def wake(node: Any, feed: Feed) -> None:
-    """The feed is about to change: its fetch rests no longer."""
+    """Resume a suspended fetch before the fetcher changes."""
     if feed.rests:
         node.cluster.nodes[feed.leader].wake_fetch(node.id)
 
 
 def stir(node: Any, feed: Feed, wait_ns: int) -> None:
-    """Something is about to happen: what was asked in calm may yet be lost."""
+    """Resume the fetch and set its timeout: after an action, a fetch sent on a healthy link can still be lost."""
     wake(node, feed)
     if feed.waits and not feed.timed:
         watch(node, feed, wait_ns)
 
 
 def is_late(feed: Feed) -> bool:
-    """When `patience` goes off: whether the leader is to be asked for everything anew."""
+    """Handle the `patience` timer; return whether a full fetch must be sent."""
     feed.timed = False
     if feed.refused or feed.waits:
         feed.refused, feed.whole = {}, True

@@ -1,4 +1,4 @@
-"""What happened in a run, for promises and numbers: it sees more than any node does."""
+"""History variables for the invariants and metrics: a global view that no node has."""
 
 from collections.abc import Iterable
 from itertools import compress
@@ -11,11 +11,14 @@ from simulator.systems.replicated_log.records import Batch, between, place
 
 
 class Past:
-    """committed: partition -> what all in-sync replicas had at some time, in order. acknowledged: partition -> (offset, the batch's name).
+    """The observed history of partitions and controllers.
 
-    leaders: (partition, epoch) -> who led. shrinks, expansions, elections, unclean: how often in-sync sets have become smaller or larger,
-    and leaders changed, in order or not. lost: whether a new leader lacked what was acknowledged.
-    truncated: records that each broker has cut off since it last started; truncated_ever: all of them together.
+    committed: partition -> every batch that the ISR has replicated, in order.
+    acknowledged: partition -> (offset, batch name).
+    leaders: (partition, epoch) -> its leader. controllers: epoch -> the quorum leader.
+    shrinks, expansions: counts of ISR changes. elections, unclean: counts of all and of unclean leader changes.
+    lost: whether a new leader lacked acknowledged records.
+    truncated: records that each broker has truncated since its last start. truncated_ever: the total for the run.
     """
 
     def __init__(self) -> None:
@@ -30,16 +33,16 @@ class Past:
         self.shrinks = self.expansions = self.elections = self.unclean = 0
 
     def risen(self, broker: BrokerState) -> list[Replica]:
-        """The replicas of a broker whose high watermark has risen since the last time that this was asked."""
+        """The broker's replicas whose high watermark has advanced since the previous call."""
         before, after = self.marks.get(broker.id, {}), broker.high_watermarks
         self.marks[broker.id] = after
         pairs: Iterable[tuple[str, int]] = after.items()
-        if len(before) == len(after):  # as a rule the same partitions in the same order, and a few marks are new
+        if len(before) == len(after):  # usually the same partitions in the same order, with a few new values
             pairs = compress(pairs, map(is_not, after.values(), before.values()))
         return [broker.replicas[name] for name, mark in pairs if name in broker.replicas and mark > before.get(name, 0)]
 
     def changed(self, partitions: dict[str, Partition]) -> list[tuple[str, Partition]]:
-        """The controllers have decided something: the partitions that are not as they were, with their new state."""
+        """Count ISR and leader changes; return the changed partitions with their new state."""
         new = [(name, state) for name, state in partitions.items() if self.states.get(name) is not state]
         for name, state in new:
             before = self.states.get(name)
@@ -54,12 +57,12 @@ class Past:
         return new
 
     def begin_anew(self, replica: Replica) -> None:
-        """A leader that may lack records was elected: what it lacks is lost, and that is known."""
+        """Forget the records that a new leader lacks, after an election that is allowed to lose data."""
         partition = replica.partition
         before = self.committed.get(partition, ())
         self.committed[partition] = [batch for batch in before if batch.base < replica.cleaned or has(replica, batch)]
         known = self.acknowledged.get(partition, [])
-        self.acknowledged[partition] = [one for one in known if one[0] < replica.end]
+        self.acknowledged[partition] = [entry for entry in known if entry[0] < replica.end]
         self.lost = self.lost or len(known) > len(self.acknowledged[partition])
 
 
@@ -71,17 +74,17 @@ def past(world: Any) -> Past:
 
 
 def end_of(batches: list[Batch]) -> int:
-    """The offset after the last of them."""
+    """The offset after the last batch."""
     return batches[-1].base + batches[-1].records if batches else 0
 
 
 def since(replica: Replica, offset: int) -> Iterable[Batch]:
-    """What stands in a replica from `offset` on, up to its high watermark."""
+    """The replica's batches from `offset` up to its high watermark."""
     return between(replica.log, offset, replica.high_watermark, 1 << 60)
 
 
 def has(replica: Replica, batch: Batch) -> bool:
-    """Whether a replica holds these records at their place."""
+    """Whether the replica has this batch at its offset."""
     nth = place(replica.log, batch.base)
     if nth >= len(replica.log):
         return batch.base < replica.start
@@ -91,12 +94,12 @@ def has(replica: Replica, batch: Batch) -> bool:
 
 
 def leading(world: Any, partition: str) -> Replica | None:
-    """The replica that leads a partition, and runs; of several the one with the highest epoch."""
+    """The replica of the partition's running leader; if there are several, the one with the highest epoch."""
     found = [node.replicas[partition] for node in world.of("broker") if partition in node.leads and node.state == "up"]
     return max(found, key=lambda replica: replica.epoch, default=None)
 
 
 def deciding(world: Any) -> Any:
-    """The controller that has decided last, of those that run if any does."""
+    """The controller with the latest metadata: a leader if there is one, then the highest epoch."""
     controllers = [node for node in world.of("controller") if node.partitions]
     return max(controllers, key=lambda node: (node.standing == "leader", node.epoch), default=None)

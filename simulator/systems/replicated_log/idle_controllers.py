@@ -1,4 +1,4 @@
-"""Heartbeats of brokers and empty fetches of controllers: how they rest and wake (see quiet.py)."""
+"""Suspends and resumes broker heartbeats and the controllers' empty fetches (see elision.py)."""
 
 from simulator.engine.clock import MS, ns_from_s
 from simulator.systems.replicated_log.broker.state import BrokerState, broker_id
@@ -11,24 +11,24 @@ LONGEST_WAIT_NS = 500 * MS
 
 
 def wait_ns(controller: ControllerState) -> int:
-    """How long a fetch waits at the leader of the quorum: at most half of the timeout after which its sender starts an election."""
+    """The maximum wait of a fetch at the quorum leader: at most half of the timeout after which its sender starts an election."""
     wait: int = min(LONGEST_WAIT_NS, ns_from_s(controller.options.controllers.fetch_timeout_s) // 2)
     return wait
 
 
 def wake_all(leader: ControllerState) -> None:
-    """Wake every exchange with this controller."""
+    """Resume every exchange with this controller."""
     for voter in [*leader.resting_voters]:
         wake_voter(leader, voter)
     for number in [*leader.resting_brokers]:
         wake_broker(leader.cluster.nodes[broker_id(number)])
 
 
-# The fetches of voters
+# Voter fetches
 
 
 def rest_voter(leader: ControllerState, name: str) -> bool:
-    """Let the waiting fetch of a voter rest if its response would change nothing; whether it rests."""
+    """Suspend a voter's parked fetch if its response would change nothing; return whether it was suspended."""
     voter: ControllerState = leader.cluster.nodes[name]
     election, delays = voter.timers.get(("election", None)), leader.delays
     if delays is None or election is None or not calm(leader, name):
@@ -44,13 +44,13 @@ def rest_voter(leader: ControllerState, name: str) -> bool:
 
 
 def wake_own_fetch(voter: ControllerState) -> None:
-    """Wake the fetch of this voter, if it rests."""
+    """Resume this voter's fetch if it is suspended."""
     if voter.leader is not None:
         wake_voter(voter.cluster.nodes[voter.leader], voter.id)
 
 
 def wake_voter(leader: ControllerState, name: str) -> None:
-    """Advance a resting fetch to now, with the timers of both sides."""
+    """Advance a suspended fetch to the present, and restore the timers of both sides."""
     election_ns = leader.resting_voters.pop(name, None)
     if election_ns is None or leader.delays is None:
         return
@@ -74,11 +74,11 @@ def wake_voter(leader: ControllerState, name: str) -> None:
     leader.watch_voters()
 
 
-# The heartbeats of brokers
+# Broker heartbeats
 
 
 def rest_broker(broker: BrokerState) -> None:
-    """Let the heartbeats of a broker that has nothing to report rest, if their responses would change nothing."""
+    """Suspend an idle broker's heartbeats if their responses would change nothing."""
     leader: ControllerState = broker.cluster.nodes[broker.controller]
     timer, heard_ns, delays = broker.timers.get(("heartbeat", None)), leader.contacts.get(broker.number), broker.delays
     if delays is None or timer is None or heard_ns is None or leader.standing != LEADER or not calm(broker, leader.id):
@@ -94,7 +94,7 @@ def rest_broker(broker: BrokerState) -> None:
 
 
 def wake_broker(broker: BrokerState) -> None:
-    """Advance resting heartbeats to now: the next one is due in its time, and the last one or its response may be in flight."""
+    """Advance suspended heartbeats to the present: schedule the next one, and restore the last one or its response if in flight."""
     leader: ControllerState = broker.cluster.nodes[broker.controller]
     next_ns = leader.resting_brokers.pop(broker.number, None)
     if next_ns is None or broker.delays is None:

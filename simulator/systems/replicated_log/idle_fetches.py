@@ -1,4 +1,4 @@
-"""Fetches of followers and consumers that would be answered empty and repeated: how they rest and wake (see quiet.py)."""
+"""Suspends and resumes the empty fetches of followers and consumers (see elision.py)."""
 
 from simulator.engine.clock import ns_from_ms
 from simulator.systems.replicated_log.broker.state import BrokerState, Session
@@ -8,13 +8,13 @@ from simulator.systems.replicated_log.quiet import in_flight
 
 
 def wait_ns(broker: BrokerState, session: Session) -> int:
-    """How long a fetch of this reader waits."""
+    """The maximum wait of this session's fetches."""
     wait: int = ns_from_ms((broker.options.brokers if session.follower else broker.options.consumers).fetch_wait_ms)
     return wait
 
 
 def rest(broker: BrokerState, session: Session) -> bool:
-    """Let a waiting fetch rest if its reader would only repeat it; whether it rests."""
+    """Suspend a parked fetch if its reader would only repeat it; return whether it was suspended."""
     feed: Feed | None = broker.cluster.nodes[session.reader].feeds.get(broker.id)
     if feed is None or feed.number != session.number or not feed.waits or feed.timed or feed.whole or feed.changed:
         return False
@@ -23,7 +23,7 @@ def rest(broker: BrokerState, session: Session) -> bool:
 
 
 def wake(broker: BrokerState, session: Session) -> None:
-    """Advance a resting fetch to now: it waits at the leader, or its empty response or its repetition is in flight."""
+    """Advance a suspended fetch to the present: it is parked at the leader, or its empty response or the next fetch is in flight."""
     feed, parked_ns, delays = session.resting, session.since_ns, broker.delays
     if feed is None or parked_ns is None or delays is None:
         return
@@ -47,7 +47,7 @@ def wake(broker: BrokerState, session: Session) -> None:
 
 
 def expire_in_time(broker: BrokerState, session: Session) -> None:
-    """Wake the fetch and, if it waits, make sure that a timer ends the waiting."""
+    """Resume the fetch and, if it is parked, make sure that an expiry timer is set."""
     if session.resting is not None:
         wake(broker, session)
     if not session.timed and session.since_ns is not None:

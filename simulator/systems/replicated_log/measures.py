@@ -1,4 +1,4 @@
-"""What is measured, by the names that Kafka's operators know."""
+"""Metrics and gauges, under Kafka's names where they exist."""
 
 from collections.abc import Callable
 from typing import Any
@@ -14,7 +14,7 @@ from simulator.systems.replicated_log.start import least
 
 
 def _counted(world: Any, name: str, counts: Callable[[str, Partition], bool]) -> int | None:
-    """How many partitions count, as the controllers have them; None while no controller knows them."""
+    """Count the partitions in the controller's metadata that match a condition; None while no controller has metadata."""
     found = deciding(world)
     if found is None:
         return None
@@ -25,28 +25,28 @@ def _counted(world: Any, name: str, counts: Callable[[str, Partition], bool]) ->
 
 
 def under_replicated(world: Any) -> int | None:
-    """Partitions of which a replica is not in sync. One that moves does not lack the replicas that it is to have."""
+    """Partitions with an out-of-sync replica. Replicas that a reassignment is adding do not count."""
     return _counted(world, "under_replicated", lambda _partition, state: len(state.isr) < len(state.replicas) - len(state.adding))
 
 
 def under_min_isr(world: Any) -> int | None:
-    """Partitions that refuse writes with acks=all."""
+    """Partitions that reject writes with acks=all."""
     return _counted(world, "under_min_isr", lambda partition, state: len(state.isr) < len(state.replicas)
                     and len(state.isr) < least(world.options, partition, len(state.replicas)))
 
 
 def offline(world: Any) -> int | None:
-    """Partitions that nobody leads."""
+    """Partitions without a leader."""
     return _counted(world, "offline", lambda _partition, state: state.leader is None)
 
 
 def active_controllers(world: Any) -> int:
-    """Controllers that lead and run."""
+    """Running controllers that consider themselves the leader."""
     return sum([node.standing == "leader" and node.state == "up" for node in world.of("controller")])
 
 
 def metrics(world: Any) -> list[tuple[str, str, Any, str]]:
-    """What the summary tells beside the usual."""
+    """The system-specific metrics of the run summary."""
     found, became = past(world), deliveries.responses(world)
     stored, above = deliveries.stored(world)
     overridden = [("idempotence_off", N_("Producers with idempotence disabled (it requires acks=all and at most 5 in-flight requests)"),

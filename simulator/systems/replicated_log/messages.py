@@ -1,13 +1,13 @@
-"""What the nodes of a replicated log say to each other, by the names of Kafka's protocol.
+"""Messages, under the names of the Kafka protocol.
 
-Brokers are known by their numbers, as in Kafka: 2 is the node broker-2.
+Brokers are identified by number, as in Kafka: 2 is the node broker-2.
 """
 
 from typing import NamedTuple
 
 from simulator.systems.replicated_log.records import Batch, Ended
 
-# Why something was refused, as Kafka's protocol has it; "" stands for no error.
+# Kafka's error codes; "" means no error.
 NOT_LEADER = "NOT_LEADER_OR_FOLLOWER"
 NOT_ENOUGH_REPLICAS = "NOT_ENOUGH_REPLICAS"
 OUT_OF_ORDER = "OUT_OF_ORDER_SEQUENCE_NUMBER"
@@ -21,7 +21,7 @@ CONCURRENT = "CONCURRENT_TRANSACTIONS"
 NOT_COORDINATOR = "NOT_COORDINATOR"
 
 
-# Controllers among themselves
+# Between controllers
 
 
 class Entry(NamedTuple):
@@ -134,7 +134,7 @@ class AlterPartitionResponse(NamedTuple):
 
 
 class Leader(NamedTuple):
-    """Who leads a partition, and since which epoch. broker: None where nobody does."""
+    """A partition's leader and leader epoch. broker: None if it has no leader."""
 
     partition: str
     broker: int | None
@@ -167,7 +167,7 @@ class Produce(NamedTuple):
 
 
 class Result(NamedTuple):
-    """What became of a batch: its first offset, or why it was refused, with the leader if another one is known."""
+    """The result for one batch: its base offset or an error, with the new leader if it is known."""
 
     partition: str
     error: str
@@ -184,7 +184,7 @@ class ProduceResponse(NamedTuple):
 
 
 class Wanted(NamedTuple):
-    """From which offset a partition is wanted. epoch: of its leader, last_epoch: of a follower's last record; both -1 of a consumer."""
+    """A partition's fetch offset. epoch: the leader epoch; last_epoch: that of the follower's last record. Consumers send -1 for both."""
 
     partition: str
     offset: int
@@ -204,10 +204,9 @@ class Fetch(NamedTuple):
 
 
 class Fetched(NamedTuple):
-    """What a leader has of a partition. start and high_watermark: from where to where consumers can read.
+    """One partition's part of a fetch response. start, high_watermark: the range that consumers can read.
 
-    cut: (epoch, its end) where the follower's log parts from the leader's. aborted: transactions that do not count, for who reads
-    committed ones.
+    cut: the diverging epoch and its end offset, if the follower's log diverges. aborted: aborted transactions, for read_committed.
     """
 
     partition: str
@@ -230,7 +229,7 @@ class FetchResponse(NamedTuple):
     throttle_ms: float = 0.0
 
 
-# Producers and the coordinators of their transactions
+# Producers and transaction coordinators
 
 
 class InitProducerId(NamedTuple):

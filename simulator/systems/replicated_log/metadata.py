@@ -1,6 +1,6 @@
-"""What controllers decide and brokers learn: who keeps and who leads each partition, and which brokers take part.
+"""Cluster metadata: the replicas and leader of each partition, and the registered brokers.
 
-`reviewed` is the rule by which leaders, in-sync sets and eligible leader replicas change (KIP-966).
+`update_partition` has the rules for changing the leader, the ISR and the eligible leader replicas (KIP-966).
 """
 
 from collections.abc import Callable, Iterable
@@ -13,11 +13,12 @@ Numbers = tuple[int, ...]
 
 
 class Partition(NamedTuple):
-    """A partition as the controllers have it. Brokers are numbers; the first replica is the preferred leader.
+    """A partition's metadata. Brokers are numbers; the first replica is the preferred leader.
 
-    isr: in-sync replicas. elr: eligible leader replicas: not in sync, but without them nothing was acknowledged. last_leader: while
-    nobody leads, who did last. recovering: its leader may lack records. epoch: rises with each change.
-    adding, removing: replicas of a reassignment that is under way.
+    isr: in-sync replicas. elr: eligible leader replicas, which are out of sync but have every acknowledged record.
+    epoch: the partition epoch, bumped on each change.
+    last_leader: the previous leader, while there is none. recovering: whether the leader may lack records.
+    adding, removing: the replicas of a reassignment in progress.
     """
 
     replicas: Numbers
@@ -33,7 +34,7 @@ class Partition(NamedTuple):
 
 
 class Broker(NamedTuple):
-    """A broker as the controllers have it. epoch: of its registration. active: neither fenced nor about to stop."""
+    """A broker's registration. epoch: the broker epoch. active: neither fenced nor shutting down."""
 
     epoch: int
     incarnation: int
@@ -41,118 +42,119 @@ class Broker(NamedTuple):
 
 
 class PartitionChange(NamedTuple):
-    """A partition is like this from now on."""
+    """A metadata record with a partition's new state."""
 
     partition: str
     state: Partition
 
 
 class BrokerChange(NamedTuple):
-    """A broker is like this from now on."""
+    """A metadata record with a broker's new state."""
 
     broker: int
     state: Broker
 
 
 class LeaderChange(NamedTuple):
-    """A controller begins to lead."""
+    """The first metadata record of a controller's epoch."""
 
     controller: str
 
 
 @dataclass(slots=True)
 class Image:
-    """All that the entries so far say. end: the index of the next one."""
+    """The metadata image: the result of replaying the log. end: the offset of the next entry."""
 
     end: int = 0
     partitions: dict[str, Partition] = field(default_factory=dict)
     brokers: dict[int, Broker] = field(default_factory=dict)
 
     def apply(self, entries: Iterable[Entry]) -> dict[str, None]:
-        """Take in entries, of which those known already are passed over; the partitions that changed."""
+        """Apply entries, skipping those already applied; return the changed partitions."""
         changed: dict[str, None] = {}
         for entry in entries:
             if entry.offset != self.end:
                 continue
             self.end += 1
-            for one in entry.changes:
-                if isinstance(one, PartitionChange):
-                    self.partitions[one.partition] = one.state
-                    changed[one.partition] = None
-                elif isinstance(one, BrokerChange):
-                    self.brokers[one.broker] = one.state
+            for change in entry.changes:
+                if isinstance(change, PartitionChange):
+                    self.partitions[change.partition] = change.state
+                    changed[change.partition] = None
+                elif isinstance(change, BrokerChange):
+                    self.brokers[change.broker] = change.state
         return changed
 
     def active(self, broker: int) -> bool:
-        """Whether it may lead, and be in sync."""
+        """Whether the broker may be a leader or an ISR member."""
         known = self.brokers.get(broker)
         return known is not None and known.active
 
     def leader(self, partition: str) -> Leader:
-        """Who leads it."""
+        """The partition's leader and leader epoch."""
         state = self.partitions[partition]
         return Leader(partition, state.leader, state.leader_epoch)
 
 
-# Leaders, in-sync sets, eligible leader replicas
+# Leader election, ISR and ELR
 
 
 class Rules(NamedTuple):
-    """least: min.insync.replicas. eligible: whether there are eligible leader replicas. unclean: whether any living replica may lead."""
+    """Election rules. min_isr: min.insync.replicas. eligible: whether ELR is on. unclean: whether any live replica may be elected."""
 
     least: int
     eligible: bool
     unclean: bool
 
 
-def reviewed(one: Partition, rules: Rules, alive: Callable[[int], bool], isr: Numbers | None = None, struck: Numbers = (),
+def reviewed(partition: Partition, rules: Rules, alive: Callable[[int], bool], isr: Numbers | None = None, struck: Numbers = (),
              preferred: bool = False) -> Partition:
-    """The partition after a change: with a new in-sync set, or after something happened to its brokers.
+    """The partition's state after an ISR change or a change in broker liveness.
 
-    struck: replicas that came back without a clean shutdown, and so may lack records. preferred: whether the first replica is to lead.
+    unclean_restart: replicas that restarted after an unclean shutdown and may lack records.
+    preferred: whether to elect the preferred replica.
     """
-    isr = one.isr if isr is None else isr
+    isr = partition.isr if isr is None else isr
     if rules.eligible:
-        elr = _eligible(one, isr, min(rules.least, len(one.replicas)), struck)
+        elr = _eligible(partition, isr, min(rules.least, len(partition.replicas)), struck)
     else:
-        isr, elr = isr or one.isr, ()  # the last one is never removed
-    leader, clean = _elected(one, isr, elr, alive, rules, preferred)
-    recovering = one.recovering and len(isr) < 2
+        isr, elr = isr or partition.isr, ()  # the last ISR member is never removed
+    leader, clean = _elected(partition, isr, elr, alive, rules, preferred)
+    recovering = partition.recovering and len(isr) < 2
     if leader is not None and leader not in isr:
         isr, elr, recovering = (leader,), tuple(other for other in elr if clean and other != leader), recovering or not clean
-    changed = one._replace(isr=isr, elr=elr, leader=leader, recovering=recovering,
-                           leader_epoch=one.leader_epoch + (leader != one.leader),
-                           last_leader=None if leader is not None else one.last_leader if one.leader is None else one.leader)
-    return one if changed == one else changed._replace(epoch=one.epoch + 1)
+    changed = partition._replace(isr=isr, elr=elr, leader=leader, recovering=recovering,
+                           leader_epoch=partition.leader_epoch + (leader != partition.leader),
+                           last_leader=None if leader is not None else partition.last_leader if partition.leader is None else partition.leader)
+    return partition if changed == partition else changed._replace(epoch=partition.epoch + 1)
 
 
-def moved(one: Partition) -> Partition:
-    """A reassignment ends once all replicas that stay are in sync."""
-    stay = tuple([number for number in one.replicas if number not in one.removing])
-    if not (one.adding or one.removing) or not all([number in one.isr for number in stay]):
-        return one
-    isr = tuple([number for number in one.isr if number in stay])
-    leads = one.leader in stay
-    return one._replace(replicas=stay, isr=isr, adding=(), removing=(), leader=one.leader if leads else isr[0],
-                        leader_epoch=one.leader_epoch + (not leads))
+def moved(partition: Partition) -> Partition:
+    """Complete a reassignment once all target replicas are in sync."""
+    stay = tuple([number for number in partition.replicas if number not in partition.removing])
+    if not (partition.adding or partition.removing) or not all([number in partition.isr for number in stay]):
+        return partition
+    isr = tuple([number for number in partition.isr if number in stay])
+    leads = partition.leader in stay
+    return partition._replace(replicas=stay, isr=isr, adding=(), removing=(), leader=partition.leader if leads else isr[0],
+                        leader_epoch=partition.leader_epoch + (not leads))
 
 
-def _eligible(one: Partition, isr: Numbers, least: int, struck: Numbers) -> Numbers:
-    """While fewer than `least` are in sync, whoever leaves the in-sync set stays eligible, for nothing is acknowledged without them."""
+def _eligible(partition: Partition, isr: Numbers, least: int, struck: Numbers) -> Numbers:
+    """The new ELR. Below min.insync.replicas nothing is acknowledged, so replicas that leave the ISR then stay eligible."""
     if len(isr) >= least:
         return ()
-    return tuple([other for other in one.replicas if other in (*one.elr, *one.isr) and other not in isr and other not in struck])
+    return tuple([other for other in partition.replicas if other in (*partition.elr, *partition.isr) and other not in isr and other not in struck])
 
 
-def _elected(one: Partition, isr: Numbers, elr: Numbers, alive: Callable[[int], bool], rules: Rules,
+def _elected(partition: Partition, isr: Numbers, elr: Numbers, alive: Callable[[int], bool], rules: Rules,
              preferred: bool) -> tuple[int | None, bool]:
-    """(who leads, whether surely nothing is lost): the leader stays if it can; else the first living replica in their order leads."""
-    fit = [other for other in one.replicas if other in (isr or elr) and alive(other)]
+    """Return (leader, whether the election is clean). The leader stays if it can; otherwise the first live candidate is elected."""
+    fit = [other for other in partition.replicas if other in (isr or elr) and alive(other)]
     if fit:
-        stays = one.leader in fit and not (preferred and one.replicas[0] in fit)
-        return (one.leader if stays else fit[0]), True
-    if rules.eligible and not isr and not elr and one.last_leader is not None and alive(one.last_leader):
-        return one.last_leader, False
+        stays = partition.leader in fit and not (preferred and partition.replicas[0] in fit)
+        return (partition.leader if stays else fit[0]), True
+    if rules.eligible and not isr and not elr and partition.last_leader is not None and alive(partition.last_leader):
+        return partition.last_leader, False
     if rules.unclean:
-        return next((other for other in one.replicas if alive(other)), None), False
+        return next((other for other in partition.replicas if alive(other)), None), False
     return None, True

@@ -1,4 +1,4 @@
-"""What nodes say in the log of a run."""
+"""Templates for the notes that nodes write to the event log."""
 
 from simulator.engine.words import N_
 

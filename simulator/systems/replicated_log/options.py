@@ -1,4 +1,4 @@
-"""What can be chosen about topics, brokers, controllers, producers and consumers, with Kafka's defaults and where it states them."""
+"""The options of topics, brokers, controllers and producers, with Kafka's defaults and their sources."""
 
 from typing import Any, Literal
 
@@ -45,7 +45,7 @@ class Topics(Option, title=N_("Topics")):
 
     @property
     def segment_ns(self) -> int:
-        """For how long a segment takes records, as the engine takes it."""
+        """The segment roll time in nanoseconds."""
         return ns_from_s(self.segment_s)
 
 
@@ -79,7 +79,7 @@ class Brokers(Option, title=N_("Brokers")):
 
     @property
     def lag_ns(self) -> int:
-        """The longest lag, as the engine takes it."""
+        """The maximum replica lag time in nanoseconds."""
         return ns_from_s(self.lag_time_max_s)
 
 
@@ -141,15 +141,15 @@ class Producers(Option, title=N_("Producers")):
     @field_validator("acks", mode="before")
     @classmethod
     def _as_kafka_writes_it(cls, acks: object) -> object:
-        """Kafka takes numbers, too: -1 stands for all."""
+        """Accept numbers as Kafka does: -1 means all."""
         return {0: "0", 1: "1", -1: "all"}.get(acks, acks) if type(acks) is int else acks
 
     @property
     def sequenced(self) -> bool:
-        """Whether its batches carry sequence numbers."""
+        """Whether batches carry sequence numbers."""
         return (self.idempotence or self.transaction_ms is not None) and self.acks == "all" and self.in_flight <= REMEMBERED
 
     @property
     def idempotence_overridden(self) -> bool:
-        """Whether idempotence is asked for and other options turn it off."""
+        """Whether idempotence is requested but disabled by other options."""
         return self.idempotence and not self.sequenced

@@ -1,4 +1,4 @@
-"""What must always and what must sometimes be so in a replicated log. Each looks only at what has changed."""
+"""Invariants and coverage checks of the replicated log. Each one examines only the state that has changed."""
 
 from typing import Any
 
@@ -11,11 +11,11 @@ from simulator.systems.replicated_log.records import TRANSACTIONAL, Batch, name,
 from simulator.systems.replicated_log.start import TRANSACTIONS, home, transactional_id
 
 LOOKED_BACK = 64
-"""Batches among which the one before is looked for that the same producer has written."""
+"""The number of recent batches that an invariant searches, such as for a producer's previous batch."""
 
 
 def may_lose(world: Any, partition: str) -> bool:
-    """Whether the rules allow that a new leader lacks records: after an unclean election, or where power cuts go unnoticed."""
+    """Whether a new leader is allowed to lack records: with unclean elections, or with power failures and no ELR."""
     known = past(world).states.get(partition)
     options = world.options
     return options.topics.unclean_election or (known is not None and known.recovering) or (
@@ -86,7 +86,7 @@ def committed_records_are_kept(world: Any) -> Breach | None:
 
 
 def _differs(replica: Replica, known: list[Batch]) -> Batch | None:
-    """A batch that had been committed and that a replica has not, of the last ones below its high watermark."""
+    """The last committed batch below the replica's high watermark, if the replica does not have it."""
     for batch in reversed(known[-LOOKED_BACK:]):
         if batch.base + batch.records <= replica.high_watermark:
             return None if has(replica, batch) else batch
@@ -115,7 +115,7 @@ def acknowledged_records_stay(world: Any) -> Breach | None:
 
 
 def _lacks(replica: Replica, found: Past, partition: str) -> str:
-    """What had been acknowledged last, if it is not there."""
+    """The name of the last acknowledged batch if the replica lacks it, else ""."""
     known = found.acknowledged.get(partition)
     if not known:
         return ""
@@ -130,7 +130,7 @@ def stored_once(world: Any) -> Breach | None:
         return None
     for replica, batch in world.node.appended[1]:
         nth = place(replica.log, batch.base)
-        before = next((one for one in reversed(replica.log[max(0, nth - LOOKED_BACK):nth]) if one.writer == batch.writer), None)
+        before = next((earlier for earlier in reversed(replica.log[max(0, nth - LOOKED_BACK):nth]) if earlier.writer == batch.writer), None)
         if before is not None and before.first + before.records > batch.first:
             return Breach(N_("{node} appended {batch} to {partition} after {before}."), node=world.node.id, batch=name(batch),
                           partition=replica.partition, before=name(before))
@@ -149,19 +149,19 @@ def transactions_end(world: Any) -> Breach | None:
         found = leading(world, home(TRANSACTIONS, id))
         if found is None:
             continue
-        hosts = [one.hosted.get(found.partition) for one in world.of("broker") if one.replicas.get(found.partition) is found]
+        hosts = [broker.hosted.get(found.partition) for broker in world.of("broker") if broker.replicas.get(found.partition) is found]
         host = hosts[0] if hosts and isinstance(hosts[0], Coordinator) else None
         known = host.known.get(id) if host is not None else None
         if host is None or known is None or id in host.busy:
             continue
-        open_there = known.partitions if known.state == ONGOING else host.missing.get(id, ())  # where its marker is still to come
+        open_there = known.partitions if known.state == ONGOING else host.missing.get(id, ())  # no marker has been written there yet
         if replica.partition not in open_there:
             return Breach(N_("{node} appended {batch} to {partition} after its transaction had ended, leaving a hanging transaction."),
                           node=node.id, batch=name(batch), partition=replica.partition)
     return None
 
 
-# What must come about
+# Coverage checks
 
 
 @sometimes(N_("A consumer reads a record."), watch=("read",))

@@ -1,12 +1,13 @@
-"""Heartbeats and empty fetches that carry no news are computed instead of sent.
+"""Heartbeat elision for Kafka: idle heartbeats and empty fetches are computed instead of sent (see engine/heartbeat_elision.py).
 
-Three exchanges repeat while nothing happens: the fetches of followers and consumers (idle_fetches.py), the fetches of controllers and
-the heartbeats of brokers (both in idle_controllers.py). An exchange rests while both nodes and their links are healthy and no timeout
-can expire in it. News or an action wakes it: its timers and its message in flight are restored as if it had never stopped.
-With one constant network delay the history is then the same as with the option `every_heartbeat`. With random delays the skipped
-messages are taken to have a typical delay.
+Three exchanges repeat in an idle cluster: follower and consumer fetches (idle_fetches.py), controller fetches, and broker heartbeats (both
+in idle_controllers.py). An exchange is suspended while both nodes and their links are healthy and none of its timeouts can expire. New
+data or an action resumes it: its timers and its in-flight message are restored as if it had never stopped.
 
-These three files stand in for messages, so they look at both nodes of an exchange.
+With one constant network delay the history is the same as with the option `every_heartbeat`. With random delays, elided messages are
+assumed to have a typical delay.
+
+These modules stand in for messages, so they access both nodes of an exchange.
 """
 
 from heapq import heappush
@@ -19,9 +20,9 @@ from simulator.engine.rows import MESSAGE
 from simulator.parts.options import ConstantDelay, Delay, ExponentialDelay, UniformDelay
 
 BACK_OFF_NS = 1_000_000_000
-"""Kafka's replica.fetch.backoff.ms: how long after the latest time for an answer a fetch is repeated."""
+"""Kafka's replica.fetch.backoff.ms: the time from a fetch's maximum wait to its retry."""
 TAIL = 20
-"""Means after which an exponential delay is taken to be over; two draws in a billion are longer."""
+"""The assumed upper bound of an exponential delay, in multiples of its mean; two draws in a billion exceed it."""
 
 
 class Delays(NamedTuple):
@@ -34,7 +35,7 @@ class Delays(NamedTuple):
 
 
 def delays(options: Any) -> Delays | None:
-    """The delays of skipped messages; None where every message has to be sent."""
+    """The assumed delays of elided messages; None if every message must be sent."""
     network = options.network
     if options.every_heartbeat or network.bandwidth_kb_s is not None or network.reorder:
         return None
@@ -57,7 +58,7 @@ def _typical_and_longest_ms(delay: Delay) -> tuple[float, float]:
 
 
 def reachable(node: Any, other: str) -> bool:
-    """Whether what `node` asks of the other one certainly arrives, and so does the answer."""
+    """Whether a request from `node` to `peer` and its response are certain to arrive."""
     cluster = node.cluster
     there = cluster.nodes[other]
     if there.state != "up" or cluster.armed:
@@ -67,7 +68,7 @@ def reachable(node: Any, other: str) -> bool:
 
 
 def calm(node: Any, other: str) -> bool:
-    """Whether a request of `node` and its response arrive once and on time, so that no timer has to watch them."""
+    """Whether a request from `node` and its response arrive exactly once and on time, so that they need no timeout."""
     if node.delays is None or not reachable(node, other):
         return False
     there = node.cluster.nodes[other]
@@ -79,7 +80,7 @@ def calm(node: Any, other: str) -> bool:
 
 
 def in_flight(sender: Node, receiver: Node, m: tuple[object, ...], arrives_ns: int) -> None:
-    """Put a skipped message on its link: it would have left before now."""
+    """Put an elided message on its link. On a FIFO link, later messages queue behind it."""
     cluster = sender.cluster
     link = cluster.link(sender, receiver.id)
     kind, handler = link.kinds[type(m)]

@@ -1,4 +1,4 @@
-"""Records, and the log of a partition in which they stand: a batch is what is stored, sent and told, and records are reckoned from it."""
+"""Record batches and partition logs. The batch is the unit that is stored, sent and traced; records are derived from it."""
 
 from bisect import bisect_right
 from collections.abc import Sequence
@@ -8,23 +8,25 @@ from typing import Any, NamedTuple
 from simulator.engine.log import Log
 
 NO_PRODUCER = -1
-"""The producer id of batches that carry no sequence numbers."""
+"""The producer ID of batches without sequence numbers."""
 COMMIT, ABORT, TRANSACTIONAL = "commit", "abort", "transactional"
-"""Kinds of batches: the two markers that end a transaction, and records that count only if theirs is committed."""
+"""Batch kinds: the two transaction markers, and transactional records, which count only if their transaction commits."""
 REMEMBERED = 5
-"""Batches of each producer that a partition remembers: from one that is not acknowledged on, a producer sends no more."""
+"""The number of batches per producer that a partition keeps for deduplication, and so the producer's in-flight window."""
 NEAR = 8
-"""Batches at the end of a log that are looked at one by one: most readers are there."""
+"""The number of batches at the log's end that are scanned linearly: most readers are there."""
 
 
 class Batch(NamedTuple):
-    """Records with the offsets from `base` on.
+    """A record batch with offsets from `base` on.
 
-    epoch: of the leader that appended them. producer, producer_epoch, sequence: by which a repeated batch is known; `sequence` is that of
-    the first record. writer, first: which producer's records they are, and the number of the first one among those that it has written to
-    this partition. time_ns: when the first was written. kind: see above, "" of plain records. value: what the record of an internal topic
-    says; of a batch that took others in while it waited, the numbers of their first records. kept: the offsets that compaction has left,
-    None where it has taken none.
+    epoch: the leader epoch in which it was appended.
+    producer, producer_epoch, sequence: identify duplicates; `sequence` is that of the first record.
+    writer, first: the producer's number, and the number of the first record among those it has written to this partition.
+    time_ns: when the first record was written.
+    kind: see above; "" for plain records.
+    value: the payload in an internal topic; for a batch merged from several, the numbers of their first records.
+    kept: the offsets that remain after compaction; None if it has removed none.
     """
 
     base: int
@@ -42,7 +44,7 @@ class Batch(NamedTuple):
 
 
 class Ended(NamedTuple):
-    """A transaction that has ended: a producer's records from `first` on, up to the marker at `last`."""
+    """A completed transaction: a producer's records from offset `first` up to the marker at `last`."""
 
     producer: int
     first: int
@@ -59,22 +61,22 @@ def is_aborted(ended: Sequence[Ended], batch: Batch) -> bool:
 
 
 made = partial(tuple.__new__, Batch)
-"""A Batch of all its fields, in half the time."""
+"""Builds a Batch from all its fields in half the time of the constructor."""
 
 
 def placed(batch: Batch, base: int, epoch: int) -> Batch:
-    """The batch as a leader appends it."""
+    """The batch with the base offset and leader epoch that the leader assigns."""
     return made((base, epoch, *batch[2:]))
 
 
 def name(batch: Batch) -> str:
-    """By which name a batch is known in histories: its producer and the numbers of its records, such as 0.17-26."""
+    """The batch's name in histories: its producer and its record numbers, such as 0.17-26."""
     last = f"-{batch.first + batch.records - 1}" if batch.records > 1 else ""
     return f"{batch.writer}.{batch.first}{last}"
 
 
 def parts_of(batch: Batch) -> list[str]:
-    """The names of the batches that it was written as."""
+    """The names of the original batches that were merged into this one."""
     if not batch.value:
         return [name(batch)]
     ends = (*batch.value[1:], batch.first + batch.records)
@@ -82,13 +84,13 @@ def parts_of(batch: Batch) -> list[str]:
 
 
 def parts_at(batch: Batch) -> tuple[tuple[int, str], ...]:
-    """(offset, name) of each of them."""
+    """(offset, name) of each original batch that was merged into this one."""
     firsts = batch.value or (batch.first,)
     return tuple([(batch.base + first - batch.first, part) for first, part in zip(firsts, parts_of(batch), strict=True)])
 
 
 def stands(log: Log, offset: int, called: str) -> bool:
-    """Whether the records of this name stand at this offset."""
+    """Whether the batch with this name is at this offset."""
     nth = place(log, offset)
     batch = log[nth] if nth < len(log) else None
     writer, _dot, numbers = called.partition(".")
@@ -97,7 +99,7 @@ def stands(log: Log, offset: int, called: str) -> bool:
 
 
 def place(log: Log, offset: int) -> int:
-    """The place of the first batch that has a record from `offset` on; len(log) where there is none."""
+    """The index of the first batch with a record at or after `offset`; len(log) if there is none."""
     size = len(log)
     for nth in range(size - 1, max(-1, size - 1 - NEAR), -1):
         batch = log[nth]
@@ -110,7 +112,7 @@ def place(log: Log, offset: int) -> int:
 
 
 def between(log: Log, offset: int, until: int, most: int) -> tuple[Batch, ...]:
-    """The batches with records from `offset` on that end at `until` at the latest: as many as have `most` records, but one at least."""
+    """The batches from `offset` that end at or before `until`: up to `most` records, but at least one batch."""
     found: list[Batch] = []
     records = 0
     for nth in range(place(log, offset), len(log)):
@@ -122,21 +124,21 @@ def between(log: Log, offset: int, until: int, most: int) -> tuple[Batch, ...]:
     return tuple(found)
 
 
-# Epochs: since which offset each leader appends (KIP-101)
+# The leader epoch cache (KIP-101)
 
 Epochs = tuple[tuple[int, int], ...]
-"""(epoch, its first offset), in order."""
+"""(epoch, start offset), in order."""
 
 
 def begun(epochs: Epochs, epoch: int, offset: int) -> Epochs:
-    """With an epoch that begins at `offset`; one in which nothing was appended is forgotten."""
+    """Add an epoch that starts at `offset`, dropping any epoch in which nothing was appended."""
     if epochs and epochs[-1][0] >= epoch:
         return epochs
-    return (*(one for one in epochs if one[1] < offset), (epoch, offset))
+    return (*(entry for entry in epochs if entry[1] < offset), (epoch, offset))
 
 
 def end_of(epochs: Epochs, epoch: int, end: int) -> tuple[int, int]:
-    """(the largest epoch up to `epoch`, where it ends) in a log that ends at `end`; (-1, 0) where there is none."""
+    """(the largest epoch up to `epoch`, its end offset) in a log that ends at `end`; (-1, 0) if there is none."""
     for nth in range(len(epochs) - 1, -1, -1):
         if epochs[nth][0] <= epoch:
             return epochs[nth][0], epochs[nth + 1][1] if nth + 1 < len(epochs) else end
@@ -144,7 +146,7 @@ def end_of(epochs: Epochs, epoch: int, end: int) -> tuple[int, int]:
 
 
 def parts(epochs: Epochs, end: int, last_epoch: int, offset: int) -> tuple[int, int] | None:
-    """At a leader: where a follower's log parts from its own, if the follower has records up to `offset`, the last of `last_epoch`."""
+    """On the leader: (epoch, end offset) if a follower's log, which ends at `offset` in `last_epoch`, diverges; else None."""
     if offset == 0 or last_epoch < 0:
         return None
     epoch, its_end = end_of(epochs, last_epoch, end)
@@ -152,9 +154,9 @@ def parts(epochs: Epochs, end: int, last_epoch: int, offset: int) -> tuple[int, 
 
 
 def cut_at(epochs: Epochs, end: int, answer: tuple[int, int]) -> int:
-    """At a follower: to where it cuts its log, when its leader answers that this epoch ended there.
+    """On the follower: the offset to truncate to, given the leader's diverging epoch and its end offset.
 
-    A follower that has not that epoch cuts to the end of its next smaller one; its next fetch asks again.
+    A follower that lacks this epoch truncates to the end of its next lower one, and its next fetch repeats the check.
     """
     epoch, its_end = answer
     own, own_end = end_of(epochs, epoch, end)
@@ -162,5 +164,5 @@ def cut_at(epochs: Epochs, end: int, answer: tuple[int, int]) -> int:
 
 
 def last_epoch(log: Log) -> int:
-    """The epoch of the last record; -1 where there is none."""
+    """The epoch of the last record; -1 for an empty log."""
     return log[-1].epoch if log else -1

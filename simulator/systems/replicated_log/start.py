@@ -1,4 +1,4 @@
-"""How a run begins: with a cluster that has been there for a while."""
+"""The initial state of a run: an established cluster with its topics, replica assignment and leaders."""
 
 from functools import lru_cache
 from typing import Any
@@ -7,13 +7,13 @@ from simulator.systems.replicated_log.messages import Entry, Leader
 from simulator.systems.replicated_log.metadata import Broker, BrokerChange, Partition, PartitionChange
 
 TRANSACTIONS = "__transaction_state"
-"""The internal topic of the coordinators of transactions."""
+"""The internal topic of the transaction coordinators."""
 OFFSETS = "__consumer_offsets"
-"""That of the coordinators of groups."""
+"""The internal topic of the group coordinators."""
 INTERNAL_PARTITIONS, INTERNAL_REPLICAS, INTERNAL_LEAST = 50, 3, 2
-"""transaction.state.log.num.partitions, .replication.factor, .min.isr, offsets.topic.* alike; fewer brokers have fewer replicas."""
+"""transaction.state.log.num.partitions, .replication.factor and .min.isr; offsets.topic.* alike. Fewer brokers mean fewer replicas."""
 JOINERS = 5
-"""Producers that may join a run with transactional ids of their own."""
+"""The number of producers that can be added to a run with their own transactional IDs."""
 
 
 def names(options: Any) -> tuple[str, ...]:
@@ -23,7 +23,7 @@ def names(options: Any) -> tuple[str, ...]:
 
 
 def internal(options: Any) -> tuple[str, ...]:
-    """The partitions of internal topics that somebody uses; Kafka has fifty of each."""
+    """The partitions of internal topics that are in use; Kafka has fifty of each."""
     own = options.producers
     ids = (1 if own.one_transactional_id else own.count + JOINERS) if own.transaction_ms is not None else 0
     groups = 0 if options.consumers.protocol == "none" else options.consumers.groups
@@ -32,21 +32,21 @@ def internal(options: Any) -> tuple[str, ...]:
 
 
 def transactional_id(number: int) -> str:
-    """The id under which the transactions of this producer go on after it."""
+    """The transactional ID of the producer with this number."""
     return f"writer-{number}"
 
 
 def group_id(number: int) -> str:
-    """The name of this group of consumers."""
+    """The name of the consumer group with this number."""
     return f"group-{number}"
 
 
 def home(topic: str, id: str) -> str:
-    """The internal partition that holds what is known of `id`: by the hash that Java has for texts."""
+    """The partition of an internal topic that stores `id`, by Java's String.hashCode."""
     hashed = 0
     for sign in id:
         hashed = (31 * hashed + ord(sign)) & 0xFFFFFFFF
-    hashed = 0 if hashed == 1 << 31 else min(hashed, (1 << 32) - hashed)  # without its sign
+    hashed = 0 if hashed == 1 << 31 else min(hashed, (1 << 32) - hashed)  # the absolute value
     return f"{topic}-{hashed % INTERNAL_PARTITIONS}"
 
 
@@ -56,7 +56,7 @@ def least(options: Any, partition: str, replicas: int) -> int:
 
 
 def replicas(options: Any, place: int) -> tuple[int, ...]:
-    """The brokers of the partition at this place among all: as they were given by hand, else in turn."""
+    """The replicas of the partition with this index: the manual assignment if there is one, else round-robin."""
     by_hand = [part for part in options.topics.placement.split(";") if part]
     if by_hand:
         return tuple([int(number) for number in by_hand[place % len(by_hand)].split(",")])
@@ -65,7 +65,7 @@ def replicas(options: Any, place: int) -> tuple[int, ...]:
 
 @lru_cache(maxsize=8)
 def first_entries(options: Any) -> tuple[Entry, ...]:
-    """The metadata log at the beginning: all brokers are registered, and all partitions there with everybody in sync."""
+    """The initial metadata log: all brokers are registered, and all partitions exist with a full ISR."""
     brokers = [BrokerChange(number, Broker(0, 0, True)) for number in range(options.brokers.count)]
     partitions = []
     for place, name in enumerate(names(options)):
@@ -78,6 +78,6 @@ def first_entries(options: Any) -> tuple[Entry, ...]:
 
 
 def first_leaders(options: Any) -> dict[str, Leader]:
-    """Who leads each partition at the beginning."""
-    changes = [one for one in first_entries(options)[0].changes if isinstance(one, PartitionChange)]
-    return {one.partition: Leader(one.partition, one.state.leader, 0) for one in changes}
+    """The initial leader of each partition."""
+    changes = [change for change in first_entries(options)[0].changes if isinstance(change, PartitionChange)]
+    return {change.partition: Leader(change.partition, change.state.leader, 0) for change in changes}

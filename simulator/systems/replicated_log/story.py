@@ -1,4 +1,4 @@
-"""In which words "Why?" tells of what happens in a replicated log."""
+"""Narration templates for the replicated log's events."""
 
 from simulator.engine.narration import ANY, STARTS, STORED, Line
 from simulator.engine.words import N_

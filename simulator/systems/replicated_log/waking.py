@@ -1,15 +1,15 @@
-"""Before an action or a shutdown, every skipped exchange is woken (see quiet.py)."""
+"""Resumes every suspended exchange before an action or a shutdown (see elision.py)."""
 
 from simulator.engine.actor import Node
 from simulator.engine.cluster import Cluster
 from simulator.systems.replicated_log.broker.serving import watch
 
 SKIPPED_TIMERS = ("election", "expire", "heartbeat", "patience", "resign", "sessions", "waited")
-"""Timers that are not set while their exchange rests."""
+"""Timers that are not set while their exchange is suspended."""
 
 
 def disturb(cluster: Cluster) -> None:
-    """Fetches come first, in the order of their arrival: timers that are due at the same instant keep that order."""
+    """Resume all exchanges. Fetches come first, in arrival order, so that timers due at the same instant keep that order."""
     running = [node for node in cluster.ordered if node.state in ("up", "paused")]
     fetches = [(node, session) for node in running if node.role == "broker" for session in node.sessions.values()]
     for broker, session in sorted(fetches, key=lambda pair: pair[1].event):
@@ -22,7 +22,7 @@ def disturb(cluster: Cluster) -> None:
 
 
 def _set_again(node: Node) -> None:
-    """After a pause, timers fire in the order in which they were set. That order must not depend on which exchanges have rested."""
+    """Set the timers again in a fixed order. After a pause they fire in that order, which must not depend on elision."""
     now_ns = node.clock()
     for timer, key in sorted([(timer, key) for key, timer in node.timers.items() if key[0] in SKIPPED_TIMERS and timer.due_ns > now_ns]):
         node.set_timer(key[0], timer.due_ns - now_ns, key[1])

@@ -1,4 +1,4 @@
-"""What happens in a replicated store, in sentences."""
+"""Narration templates for the replicated store's events."""
 
 from simulator.engine.narration import ANY, Line
 from simulator.engine.words import N_

@@ -1,4 +1,4 @@
-"""The memory and CPU time that nodes and the files at the start need."""
+"""The memory and CPU time that the nodes and the initial files need."""
 
 from collections.abc import Iterator
 
@@ -38,6 +38,6 @@ def costs(config: Config, _duration_ns: int, _inputs: object) -> Iterator[Cost]:
 
 
 def _pieces(config: Config, piece_mb: float) -> float:
-    """Blocks or chunks of all files at the start."""
+    """The number of blocks or chunks in the initial files."""
     sizes = (drawn_mb(config.size, (place + 0.5) / QUANTILES) for place in range(QUANTILES))
     return float(config.files * sum(-(-mb // piece_mb) for mb in sizes) / QUANTILES)

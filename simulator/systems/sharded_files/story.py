@@ -1,4 +1,4 @@
-"""What happens to sharded files, in sentences: HDFS, then GFS, then hashed shards."""
+"""Narration templates for HDFS, GFS and hashed shards, in that order."""
 
 from simulator.engine.narration import ANY, Line
 from simulator.engine.words import N_

@@ -1,4 +1,4 @@
-"""Options with which a run of transactions cannot end."""
+"""Detects options with which a run would never advance."""
 
 from collections.abc import Iterator
 

@@ -1,4 +1,4 @@
-"""What happens in atomic commit, in sentences."""
+"""Narration templates for atomic commit events."""
 
 from simulator.engine.narration import ANY, STARTS, STORED, Line
 from simulator.engine.words import N_

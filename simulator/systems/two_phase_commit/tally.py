@@ -20,11 +20,11 @@ class Intervals:
         self.count = self.total_ns = self.longest_ns = 0
 
     def start(self, node: str, txn: str) -> None:
-        """A period begins now. One that a crash cut short is forgotten."""
+        """Start a period. One that a crash cut short is discarded."""
         self._since_ns[node, txn] = self._world.now_ns
 
     def resume(self, node: str, txn: str) -> None:
-        """A period continues after a restart, or begins now if it had ended."""
+        """Continue a period after a restart, or start one if it had ended."""
         self._since_ns.setdefault((node, txn), self._world.now_ns)
 
     def age_ns(self, node: str, txn: str) -> int:
@@ -32,21 +32,23 @@ class Intervals:
         return self._world.now_ns - self._since_ns.get((node, txn), self._world.now_ns)
 
     def end(self, node: str, txn: str) -> None:
-        """The period ends now, if it had begun."""
+        """End the period, if it has started."""
         if (node, txn) in self._since_ns:
             spent_ns = self._world.now_ns - self._since_ns.pop((node, txn))
             self.count, self.total_ns, self.longest_ns = self.count + 1, self.total_ns + spent_ns, max(self.longest_ns, spent_ns)
 
     @property
     def mean_ms(self) -> float | None:
-        """Of the periods that have ended; None if none has."""
+        """The mean length of the completed periods; None if there are none."""
         return self.total_ns / self.count / MS if self.count else None
 
 
 class Tally:
-    """begun: transactions that coordinators have accepted. decisions: the first decision about each. branches: those that have ended.
+    """The transactions of a run.
 
-    transaction_of, request_of: a client's request and the transaction that executes it.
+    begun: the number that coordinators have accepted. branches: the number of completed branches.
+    decisions: the first decision on each transaction.
+    transaction_of, request_of: map a client's request to the transaction that executes it, and back.
     """
 
     def __init__(self, world: Cluster) -> None:
@@ -58,12 +60,12 @@ class Tally:
         self.voting, self.doubt, self.lock_wait = Intervals(world), Intervals(world), Intervals(world)
 
     def begin(self, txn: str, request: int) -> None:
-        """A coordinator has accepted a client's request as transaction `txn`."""
+        """Record that a coordinator has accepted a client's request as transaction `txn`."""
         self.begun += 1
         self.transaction_of[request], self.request_of[txn] = txn, request
 
     def decide(self, txn: str, decision: str) -> None:
-        """A coordinator announces `decision`, or a participant that has voted yes learns it."""
+        """Record that a coordinator has announced `decision`, or that a prepared participant has learned it."""
         self.decisions.setdefault(txn, decision)
 
     def outcomes(self) -> tuple[int, int, int]:

@@ -1,1 +1,1 @@
-"""Brokers: node.py says which file has which rule."""
+"""The broker. See node.py for a map of the modules."""

@@ -1,4 +1,4 @@
-"""Old records: whole segments that go when their time is over, and compaction, which keeps the last record of each key."""
+"""Log retention, which deletes whole segments, and log compaction, which keeps the last record of each key."""
 
 from functools import lru_cache
 
@@ -11,7 +11,7 @@ from simulator.systems.replicated_log.records import Batch, place
 
 
 def on_retention_timeout(broker: BrokerState) -> None:
-    """Look for old segments in all partitions."""
+    """Apply retention to every partition outside the internal topics."""
     for replica in broker.replicas.values():
         if not replica.partition.startswith("__"):
             retain(broker, replica)
@@ -20,9 +20,9 @@ def on_retention_timeout(broker: BrokerState) -> None:
 
 
 def retain(broker: BrokerState, replica: Replica) -> None:
-    """The oldest segments go while they are too old, or the log is too large without them; never what is not replicated.
+    """Delete the oldest segments while they exceed the time or size limit, but never records above the high watermark.
 
-    The newest one goes only when its last record is too old.
+    The active segment is deleted only when its last record has expired.
     """
     topics, old_ns = broker.options.topics, broker.cluster.now_ns - ns_from_s(broker.options.topics.retention_s)
     size = sum([segment.size for segment in replica.segments])
@@ -44,12 +44,12 @@ def retain(broker: BrokerState, replica: Replica) -> None:
 
 @lru_cache(maxsize=65_536)
 def key_of(writer: int, partition: str, number: int, keys: int) -> int:
-    """The key of a record: which of the partition's it is follows from its number."""
+    """The key of a record, derived from its number: an index among the partition's keys."""
     return bits(writer * 1_000_003 + sum([ord(sign) * 31 ** place for place, sign in enumerate(partition)]) & MASK, number) % keys
 
 
 def on_clean_timeout(broker: BrokerState) -> None:
-    """Compact the logs of which enough is dirty."""
+    """Compact every log that has reached the minimum dirty ratio."""
     for replica in broker.replicas.values():
         if not replica.partition.startswith("__"):
             clean(broker, replica)
@@ -58,7 +58,7 @@ def on_clean_timeout(broker: BrokerState) -> None:
 
 
 def clean(broker: BrokerState, replica: Replica) -> None:
-    """Of the closed segments, keep the last record of each key; delete markers go after a while. Offsets never change."""
+    """Keep only the last record of each key in the closed segments, and drop expired tombstones. Offsets never change."""
     if len(replica.segments) < 2:
         return
     until = min(replica.segments[-1].base, replica.high_watermark)
@@ -85,7 +85,7 @@ def clean(broker: BrokerState, replica: Replica) -> None:
 
 
 def is_delete(batch: Batch, offset: int, share: float) -> bool:
-    """Whether a record says that its key is gone."""
+    """Whether the record is a tombstone, which marks its key as deleted."""
     return bits(batch.writer + 7, batch.first + offset - batch.base) % 1_000_000 < share * 1_000_000
 
 

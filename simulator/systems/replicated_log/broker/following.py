@@ -1,4 +1,4 @@
-"""A follower: it fetches from the leaders of its partitions, and cuts its log where it parts from theirs."""
+"""Replication by fetch: a follower fetches from its partitions' leaders and truncates its log where it diverges from theirs."""
 
 from simulator.engine.clock import ns_from_ms
 from simulator.systems.replicated_log import feeds
@@ -15,25 +15,25 @@ from simulator.systems.replicated_log.records import cut_at, last_epoch
 TWIN = "cuts_to_its_high_watermark"
 
 
-# At the leader
+# Leader side
 
 
 def on_fetch(broker: BrokerState, m: Fetch, src: str) -> None:
-    """Somebody wants records. A follower says by it what it has, and so the high watermark may rise."""
+    """Serve a fetch. A follower's fetch offsets acknowledge the earlier records, which may advance the high watermark."""
     known = broker.sessions.get(src)
     if known is not None and known.resting is not None:
         expire_in_time(broker, known)
     if known is not None and m.number <= known.number:
-        return  # a later one has overtaken it
+        return  # overtaken by a later fetch
     session = enlist(broker, src, m.follower, m.whole)
-    if session is None or not (m.whole or m.after == session.number):  # the one before was lost, and what it said
+    if session is None or not (m.whole or m.after == session.number):  # the previous incremental fetch was lost
         return broker.send(src, FetchResponse(m.number, False, ()))
     unpark(broker, session)
     session.number, session.heard_ns, session.event = m.number, broker.cluster.now_ns, broker.cluster.event
     number = int(src.rpartition("-")[2]) if m.follower else -1
-    for one in m.wanted:
-        if want(broker, session, one) and m.follower:
-            heard(broker, broker.replicas[one.partition], number, one.offset)
+    for position in m.wanted:
+        if want(broker, session, position) and m.follower:
+            heard(broker, broker.replicas[position.partition], number, position.offset)
     if session.news:
         answer(broker, session)
     else:
@@ -41,11 +41,11 @@ def on_fetch(broker: BrokerState, m: Fetch, src: str) -> None:
     settle(broker)
 
 
-# At the follower
+# Follower side
 
 
 def follow(broker: BrokerState, replica: Replica, state: Partition) -> None:
-    """Fetch the partition from its leader, or from nobody while there is none."""
+    """Move the partition to its leader's fetcher, or stop fetching it while it has no leader."""
     leader = None if state.leader is None else broker_id(state.leader)
     if replica.high_watermark < replica.end and leader is not None and broker.lacks(TWIN):
         _cut(broker, replica, replica.high_watermark)
@@ -67,7 +67,7 @@ def _cut(broker: BrokerState, replica: Replica, offset: int) -> None:
 
 
 def fetch(broker: BrokerState, feed: Feed) -> None:
-    """Ask a leader for what follows."""
+    """Send the next fetch to a leader."""
     if feed.partitions:
         feeds.ask(broker, feed, _wants, True, _wait_ns(broker))
 
@@ -82,7 +82,7 @@ def _wait_ns(broker: BrokerState) -> int:
 
 
 def on_fetch_response(broker: BrokerState, m: FetchResponse, src: str) -> None:
-    """Records of the leader, and how far all in-sync replicas have them."""
+    """Append the leader's records and adopt its high watermark."""
     feed = broker.feeds.get(src)
     if feed is None or m.number != feed.number or not feed.waits:
         return
@@ -90,34 +90,34 @@ def on_fetch_response(broker: BrokerState, m: FetchResponse, src: str) -> None:
     feeds.unwatch(broker, feed)
     feed.waits = False
     feed.whole = feed.whole or not m.known
-    for one in m.partitions:
-        _take(broker, feed, one)
+    for fetched in m.partitions:
+        _take(broker, feed, fetched)
     fetch(broker, feed)
     settle(broker)
 
 
-def _take(broker: BrokerState, feed: Feed, one: Fetched) -> None:
-    replica = broker.replicas.get(one.partition)
-    if replica is None or one.partition not in feed.partitions:
+def _take(broker: BrokerState, feed: Feed, fetched: Fetched) -> None:
+    replica = broker.replicas.get(fetched.partition)
+    if replica is None or fetched.partition not in feed.partitions:
         return
-    if one.error or one.epoch != replica.epoch:
-        feed.refused[one.partition] = None
+    if fetched.error or fetched.epoch != replica.epoch:
+        feed.refused[fetched.partition] = None
         return
-    if one.cut is not None:
-        _cut(broker, replica, one.cut[1] if broker.options.faulty == TWIN else cut_at(replica.epochs, replica.end, one.cut))
-        feed.changed[one.partition] = None
-    elif one.batches:
-        forget(broker, replica, one.start)
-        store(broker, replica, one.batches)
-        feed.changed[one.partition] = None
-    mark = min(one.high_watermark, replica.end)
-    if mark > replica.high_watermark and one.cut is None:
+    if fetched.cut is not None:
+        _cut(broker, replica, fetched.cut[1] if broker.options.faulty == TWIN else cut_at(replica.epochs, replica.end, fetched.cut))
+        feed.changed[fetched.partition] = None
+    elif fetched.batches:
+        forget(broker, replica, fetched.start)
+        store(broker, replica, fetched.batches)
+        feed.changed[fetched.partition] = None
+    mark = min(fetched.high_watermark, replica.end)
+    if mark > replica.high_watermark and fetched.cut is None:
         replica.high_watermark = mark
-        broker.changed[one.partition] = None
+        broker.changed[fetched.partition] = None
 
 
 def on_patience_timeout(broker: BrokerState, leader: str) -> None:
-    """The answer of a leader should have come."""
+    """Retry a fetch whose response is overdue."""
     feed = broker.feeds[leader]
     if feeds.is_late(feed):
         fetch(broker, feed)

@@ -1,4 +1,4 @@
-"""Coordinators: each works at the leader of the internal partition in which its state stands, and moves with it."""
+"""The coordinator runtime: a coordinator runs on the leader of the internal partition that stores its state, and moves with it."""
 
 from collections.abc import Callable
 from typing import Any
@@ -10,14 +10,14 @@ from simulator.systems.replicated_log.records import NO_PRODUCER, Batch
 
 
 def begin(broker: BrokerState, replica: Replica) -> None:
-    """The broker leads this partition now."""
+    """Load the partition's coordinator when this broker becomes its leader."""
     for host in broker.hosts:
         if replica.partition.startswith(f"{host.topic}-"):
             broker.hosted[replica.partition] = host.begin(broker, replica.partition, [batch.value for batch in replica.log])
 
 
 def end(broker: BrokerState, replica: Replica) -> None:
-    """It does not lead it any more."""
+    """Unload the partition's coordinator when this broker loses leadership."""
     if replica.partition in broker.hosted:
         state = broker.hosted.pop(replica.partition)
         for host in broker.hosts:
@@ -26,7 +26,7 @@ def end(broker: BrokerState, replica: Replica) -> None:
 
 
 def write(broker: BrokerState, partition: str, value: Any, done: Callable[[str], None]) -> None:
-    """Write a record of a coordinator: done("") is called once all in-sync replicas have it, done(why not) where it does not count."""
+    """Append a coordinator record. Calls done("") once the ISR has replicated it, or done(error) if it is not known to be committed."""
     replica = broker.replicas.get(partition)
     if replica is None or replica.led is None:
         return done(NOT_LEADER)

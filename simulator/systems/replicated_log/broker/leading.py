@@ -1,4 +1,4 @@
-"""A leader: how far its followers are, who is in sync, and up to where consumers may read."""
+"""The partition leader: follower progress, the high watermark and ISR changes."""
 
 from collections.abc import Callable
 
@@ -13,7 +13,7 @@ from simulator.systems.replicated_log.start import least
 
 
 def lead(broker: BrokerState, replica: Replica, state: Partition) -> None:
-    """Begin to lead the partition. Of the others it knows nothing yet; those in sync have time to fetch."""
+    """Take over leadership. Follower offsets are still unknown; followers in the ISR get the full lag time to fetch."""
     replica.led = Led(state.leader_epoch, replica.end, state)
     meet(broker, replica, state)
     replica.epochs = begun(replica.epochs, state.leader_epoch, replica.end)
@@ -24,7 +24,7 @@ def lead(broker: BrokerState, replica: Replica, state: Partition) -> None:
 
 
 def meet(broker: BrokerState, replica: Replica, state: Partition) -> None:
-    """Take in how the controllers have stored the partition, which may have new replicas."""
+    """Apply the partition state that the controllers have committed, which may add replicas."""
     led, now = replica.led, broker.cluster.now_ns
     assert led is not None, "only a leader has followers"
     led.state, led.asked = state, None if led.asked == state.isr else led.asked
@@ -35,7 +35,7 @@ def meet(broker: BrokerState, replica: Replica, state: Partition) -> None:
 
 
 def resign(broker: BrokerState, replica: Replica) -> None:
-    """Somebody else leads now, or nobody: whoever waits is told so."""
+    """Give up leadership, and fail waiting fetches and produce requests with NOT_LEADER."""
     led, replica.led = replica.led, None
     if led is None:
         return
@@ -43,12 +43,12 @@ def resign(broker: BrokerState, replica: Replica) -> None:
     for session in broker.sessions.values():
         if replica.partition in session.wanted:
             tell(broker, session, replica.partition)
-    for one in led.waiting:
-        one.done(NOT_LEADER)
+    for delayed in led.waiting:
+        delayed.done(NOT_LEADER)
 
 
 def append(broker: BrokerState, replica: Replica, batch: Batch) -> int:
-    """Append a batch as the leader; its first offset."""
+    """Append a batch as the leader and return its base offset."""
     led = replica.led
     assert led is not None, "only a leader appends"
     base, event = replica.end, broker.cluster.event
@@ -60,13 +60,13 @@ def append(broker: BrokerState, replica: Replica, batch: Batch) -> int:
         if session is None or replica.partition not in session.wanted:
             continue
         tell(broker, session, replica.partition)
-        if follower.end == base:  # it had all that there was when it last fetched
+        if follower.end == base:  # it was fully caught up at its last fetch
             follower.caught_ns = max(follower.caught_ns, session.heard_ns)
     return base
 
 
 def when_replicated(replica: Replica, offset: int, done: Callable[[str], None]) -> None:
-    """Have `done` called once all in-sync replicas have everything below `offset`."""
+    """Call `done` once the ISR has replicated everything below `offset`."""
     assert replica.led is not None, "only a leader waits for followers"
     if replica.high_watermark >= offset:
         return done("")
@@ -74,7 +74,7 @@ def when_replicated(replica: Replica, offset: int, done: Callable[[str], None]) 
 
 
 def heard(broker: BrokerState, replica: Replica, number: int, offset: int) -> None:
-    """A follower fetches from `offset` on: it has everything below."""
+    """Record a follower's fetch offset: the follower has every record below it."""
     led, now = replica.led, broker.cluster.now_ns
     follower = led.followers.get(number) if led is not None else None
     if led is None or follower is None:
@@ -90,11 +90,11 @@ def heard(broker: BrokerState, replica: Replica, number: int, offset: int) -> No
         propose(broker, replica, tuple([other for other in led.state.replicas if other in led.state.isr or other == number]))
 
 
-# The high watermark
+# High watermark
 
 
 def advance(broker: BrokerState, replica: Replica) -> None:
-    """The high watermark is the lowest end among the in-sync replicas; it stands still while there are too few of them."""
+    """Raise the high watermark to the lowest log end offset in the ISR. It does not advance below min.insync.replicas."""
     led = replica.led
     assert led is not None, "only a leader knows the followers"
     if len(led.state.isr) >= led.least:
@@ -107,7 +107,7 @@ def advance(broker: BrokerState, replica: Replica) -> None:
 
 
 def counted(broker: BrokerState, replica: Replica) -> tuple[int, ...]:
-    """The replicas that must have a record: the stored in-sync set, and whoever is about to join it."""
+    """The replicas that must have a record: the committed ISR plus any replica that is being added to it."""
     led = replica.led
     assert led is not None, "only a leader counts"
     isr, asked = led.state.isr, led.asked
@@ -125,7 +125,7 @@ def _end(broker: BrokerState, replica: Replica, number: int) -> int:
 
 
 def _answer(broker: BrokerState, replica: Replica) -> None:
-    """Whoever waits for records that all in-sync replicas have now is told so."""
+    """Complete the delayed acknowledgements whose records are now replicated."""
     led = replica.led
     assert led is not None, "only a leader is waited for"
     reached = replica.high_watermark
@@ -137,29 +137,29 @@ def _answer(broker: BrokerState, replica: Replica) -> None:
         led.waiting.popleft().done("")
 
 
-# The in-sync set
+# ISR changes
 
 
 def propose(broker: BrokerState, replica: Replica, isr: tuple[int, ...]) -> None:
-    """Ask the controllers for another in-sync set, one at a time."""
+    """Request an ISR change from the controller. Only one change is in flight at a time."""
     led = replica.led
     if led is None or led.asked is not None or isr == led.state.isr:
         return
-    wake_broker(broker)  # heartbeats repeat the request
+    wake_broker(broker)  # heartbeats resend the request
     led.asked = isr
     ask_again(broker, replica)
     advance(broker, replica)
 
 
 def ask_again(broker: BrokerState, replica: Replica) -> None:
-    """Send, perhaps once more, what the controllers have not answered."""
+    """Send or resend the pending ISR change, if there is one."""
     led = replica.led
     if led is not None and led.asked is not None:
         broker.send(broker.controller, AlterPartition(broker.number, replica.partition, led.epoch, led.state.epoch, led.asked))
 
 
 def on_alter_partition_response(broker: BrokerState, m: AlterPartitionResponse, src: str) -> None:
-    """The controllers have stored the in-sync set, or refuse it."""
+    """Apply the committed ISR change, or discard it if the controller rejected it."""
     replica = broker.replicas.get(m.partition)
     led = replica.led if replica is not None else None
     if replica is None or led is None or led.asked is None:
@@ -172,7 +172,7 @@ def on_alter_partition_response(broker: BrokerState, m: AlterPartitionResponse, 
 
 
 def on_isr_timeout(broker: BrokerState) -> None:
-    """Who has not caught up for too long leaves the in-sync set."""
+    """Remove followers from the ISR that have not caught up within replica.lag.time.max.ms."""
     lag_ns, now = broker.options.brokers.lag_ns, broker.cluster.now_ns
     for replica in broker.replicas.values():
         led = replica.led

@@ -1,4 +1,4 @@
-"""A broker and the controllers: registration, heartbeats, the metadata that it learns, a shutdown in order."""
+"""The broker lifecycle: registration, heartbeats, metadata updates and controlled shutdown."""
 
 from simulator.engine.clock import ns_from_s
 from simulator.systems.replicated_log import notes
@@ -24,16 +24,16 @@ from simulator.systems.replicated_log.messages import (
 from simulator.systems.replicated_log.waking import disturb
 
 STOPPED = "stopped"
-"""The point at which a broker has shut down in order."""
+"""The crash point that a broker reaches at the end of a controlled shutdown."""
 
 
 def register(broker: BrokerState) -> None:
-    """Ask the controllers to be let in; the next heartbeat asks again."""
+    """Send a registration request. The heartbeat timer retries it."""
     broker.send(broker.controller, BrokerRegistration(broker.number, broker.incarnation, broker.clean))
 
 
 def on_broker_registration_response(broker: BrokerState, m: BrokerRegistrationResponse, src: str) -> None:
-    """It is registered, and learns what has happened."""
+    """Complete the registration and start fetching metadata."""
     _found(broker, src, m.error, m.controller)
     if m.error or broker.standing != "starting":
         return
@@ -42,7 +42,7 @@ def on_broker_registration_response(broker: BrokerState, m: BrokerRegistrationRe
 
 
 def on_heartbeat_timeout(broker: BrokerState) -> None:
-    """It is still there. A controller that did not answer the last time may be gone: the next one is asked."""
+    """Send a heartbeat. If the previous one got no response, try the next controller."""
     if not broker.heard:
         _turn(broker)
     broker.heard = False
@@ -52,21 +52,21 @@ def on_heartbeat_timeout(broker: BrokerState) -> None:
         beat(broker)
     for replica in broker.replicas.values():
         ask_again(broker, replica)
-    for feed, partitions in _left_out(broker):  # a leader lets a follower back into the in-sync set when it fetches
+    for feed, partitions in _left_out(broker):  # a leader adds a follower back to the ISR only on a fetch
         feed.changed.update(dict.fromkeys(partitions))
         fetch(broker, feed)
     broker.set_timer("heartbeat", ns_from_s(broker.options.brokers.heartbeat_s))
 
 
 def _left_out(broker: BrokerState) -> list[tuple[Feed, list[str]]]:
-    """The partitions in whose in-sync set this broker is not, by the leader from which it fetches them."""
+    """The partitions whose ISR lacks this broker, grouped by fetcher."""
     known = broker.image.partitions
     found = [(feed, [name for name in feed.partitions if broker.number not in known[name].isr]) for feed in broker.feeds.values()]
     return [(feed, partitions) for feed, partitions in found if partitions]
 
 
 def _content(broker: BrokerState) -> bool:
-    """Whether its heartbeats have nothing to do but to say that it is there."""
+    """Whether the broker's heartbeats would do nothing but prove liveness."""
     if broker.standing != "running" or not broker.image.active(broker.number):
         return False
     asks = any([replica.led is not None and replica.led.asked is not None for replica in broker.replicas.values()])
@@ -79,7 +79,7 @@ def beat(broker: BrokerState) -> None:
 
 
 def on_broker_heartbeat_response(broker: BrokerState, m: BrokerHeartbeatResponse, src: str) -> None:
-    """The active controller knows of it; where it has newer metadata, that is fetched."""
+    """Re-register, shut down or fetch newer metadata, as the response requires."""
     _found(broker, src, m.error, m.controller)
     if m.error == STALE_BROKER:
         broker.standing = "starting"
@@ -95,7 +95,7 @@ def on_broker_heartbeat_response(broker: BrokerState, m: BrokerHeartbeatResponse
 
 
 def _found(broker: BrokerState, src: str, error: str, controller: str | None) -> None:
-    """Whether this was the active controller, and if not, which one may be."""
+    """Record a response from the controller, and follow its hint if it is not the active one."""
     wake_broker(broker)
     if src != broker.controller:
         return
@@ -111,11 +111,11 @@ def _turn(broker: BrokerState) -> None:
     broker.controller = controllers[(controllers.index(broker.controller) + 1) % len(controllers)]
 
 
-# A shutdown in order
+# Controlled shutdown
 
 
 def do_shut_down(broker: BrokerState) -> None:
-    """It asks the controllers to give its partitions other leaders first."""
+    """Start a controlled shutdown: the controller first moves this broker's leaderships elsewhere."""
     if broker.standing == "running":
         broker.standing = "leaving"
         beat(broker)
@@ -132,24 +132,24 @@ def _stop(broker: BrokerState) -> None:
 
 
 def fetch_metadata(broker: BrokerState) -> None:
-    """Ask for the metadata that follow."""
+    """Fetch the next entries of the metadata log."""
     broker.send(broker.controller, FetchMetadata(-1, broker.image.end, -1, False))
 
 
 def on_fetch_metadata_response(broker: BrokerState, m: FetchMetadataResponse, src: str) -> None:
-    """Take in what the controllers have decided, and wait for what follows."""
+    """Apply committed metadata entries and fetch again."""
     if m.leader != src or broker.standing == "starting":
         return
     wake_broker(broker)
     learn(broker, broker.image.apply(m.entries))
     fetch_metadata(broker)
     if not broker.image.active(broker.number) and broker.image.end > broker.registration:
-        beat(broker)  # it has caught up, and may be let in
+        beat(broker)  # it has caught up and can be unfenced
     settle(broker)
 
 
 def learn(broker: BrokerState, changed: dict[str, None]) -> None:
-    """Lead and follow as the metadata say."""
+    """Become leader or follower of the changed partitions, according to the metadata image."""
     for partition in changed:
         state = broker.image.partitions[partition]
         replica = broker.replicas.get(partition)
@@ -182,7 +182,7 @@ def learn(broker: BrokerState, changed: dict[str, None]) -> None:
 
 
 def _drop(broker: BrokerState, replica: Replica) -> None:
-    """The partition has been moved elsewhere."""
+    """Delete a replica that has been reassigned to another broker."""
     hosting.end(broker, replica)
     resign(broker, replica)
     state = broker.image.partitions[replica.partition]
@@ -195,6 +195,6 @@ def _drop(broker: BrokerState, replica: Replica) -> None:
 
 
 def on_metadata(broker: BrokerState, m: Metadata, src: str) -> None:
-    """Tell a client who leads which partition, if it knows."""
+    """Return the partition leaders to a client, unless the broker is still starting."""
     if broker.standing != "starting":
         broker.send(src, MetadataResponse(tuple([broker.image.leader(partition) for partition in broker.image.partitions])))

@@ -1,10 +1,10 @@
-"""A broker, put together: what it does when, each handler a function of the file that has its rule.
+"""The broker node. Its handlers are functions in these modules:
 
-state        all fields in one place              membership   registration, heartbeats, metadata, shutdown
-replicas     logs on the disk, repeated batches   leading      followers, in-sync set, high watermark
-producing    writes                               following    fetches of followers, cut logs
-serving      how fetches are answered and wait    transacting  the coordinator of transactions
-hosting      coordinators and their partitions    cleaning     retention and compaction
+state            all fields                             lifecycle                registration, heartbeats, metadata, shutdown
+local_log        on-disk logs, deduplication            leader                   follower progress, ISR, high watermark
+produce          produce requests                       replica_fetcher          replication, log truncation
+fetch_sessions   fetch responses, delayed fetches       transaction_coordinator  transactions
+log_cleaner      retention, compaction                  coordinator_runtime      loading and unloading coordinators
 """
 
 from simulator.engine.clock import ns_from_ms, ns_from_s
@@ -18,7 +18,7 @@ from simulator.systems.replicated_log.start import first_entries
 
 
 class Broker(BrokerState):
-    """Leads some partitions and follows the leaders of others."""
+    """Leads some partitions and replicates others from their leaders."""
 
     hosts = (transacting.HOST, coordinator.HOST)
 
@@ -54,7 +54,7 @@ class Broker(BrokerState):
     do_shut_down = membership.do_shut_down
 
     def on_start(self) -> None:
-        """At the beginning of a run the cluster has been there for a while: everybody is registered, and all replicas are in sync."""
+        """Start as part of an established cluster: all brokers are registered and all replicas are in sync."""
         self.directory = 1
         self.persist()
         self.standing, self.registration, self.clean = "running", 0, False
@@ -65,7 +65,7 @@ class Broker(BrokerState):
         serving.settle(self)
 
     def on_restart(self) -> None:
-        """It must be registered again before it takes part."""
+        """Recover the logs and register again before serving requests."""
         if not self.directory:
             self.directory = 1
             self.persist()
@@ -78,7 +78,7 @@ class Broker(BrokerState):
         serving.settle(self)
 
     def _tend(self) -> None:
-        """What it looks after now and then."""
+        """Start the periodic ISR check and log cleanup."""
         self.set_timer("isr", self.options.brokers.lag_ns // 2)
         if self.options.topics.cleanup == "delete":
             self.set_timer("retention", ns_from_s(self.options.brokers.cleanup_s))
@@ -86,10 +86,10 @@ class Broker(BrokerState):
             self.set_timer("clean", ns_from_s(self.options.brokers.cleaner_s))
 
     def wake_fetch(self, reader: str) -> None:
-        """The resting fetch of this reader goes on: see idle_fetches.py."""
+        """Resume this reader's suspended fetch (see idle_fetches.py)."""
         expire_in_time(self, self.sessions[reader])
 
     def stir(self) -> None:
-        """Something is about to happen: what rests is watched again."""
+        """Resume suspended fetches and set their timeouts, because an action is about to be applied."""
         for feed in self.feeds.values():
             feeds.stir(self, feed, ns_from_ms(self.options.brokers.fetch_wait_ms))

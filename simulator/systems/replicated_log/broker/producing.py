@@ -1,4 +1,4 @@
-"""Records that producers write to the partitions which a broker leads."""
+"""Produce requests: validation, append and acknowledgement."""
 
 from functools import partial
 
@@ -18,11 +18,11 @@ from simulator.systems.replicated_log.messages import (
 )
 
 ALL = -1
-"""The `acks` of a request that wants all in-sync replicas."""
+"""The value of `acks` that requires all in-sync replicas."""
 
 
 class Answer:
-    """The answer to a request: it leaves when the last of its batches has got its result."""
+    """A produce response that is sent once every batch of the request has a result."""
 
     __slots__ = ("broker", "missing", "number", "producer", "results", "throttle_ms")
 
@@ -32,7 +32,7 @@ class Answer:
         self.results: list[Result] = []
 
     def tell(self, partition: str, base: int, error: str) -> None:
-        """What became of a batch."""
+        """Record the result of one batch."""
         known = self.broker.image.partitions.get(partition)
         leader = self.broker.image.leader(partition) if error == NOT_LEADER and known else None
         self.results.append(Result(partition, error, base, leader))
@@ -42,34 +42,34 @@ class Answer:
 
 
 def on_produce(broker: BrokerState, m: Produce, src: str) -> None:
-    """Append what can be appended, and answer as soon as enough replicas have it."""
-    throttle_ms = throttled(broker, src, [one.batch.records for one in m.batches], broker.options.brokers.produce_quota_kb_s)
+    """Append the valid batches, and respond once they are replicated as `acks` requires."""
+    throttle_ms = throttled(broker, src, [written.batch.records for written in m.batches], broker.options.brokers.produce_quota_kb_s)
     answer = Answer(broker, src, m, throttle_ms) if m.acks else None
-    for one in m.batches:
-        error, base = take(broker, one, m.acks)
+    for written in m.batches:
+        error, base = take(broker, written, m.acks)
         if answer is None:
             if error == NOT_LEADER:  # Kafka closes the connection, which makes the producer refresh its metadata
                 on_metadata(broker, Metadata(), src)
             continue
         if error or m.acks != ALL:
-            answer.tell(one.partition, base, error)
+            answer.tell(written.partition, base, error)
         else:
-            when_replicated(broker.replicas[one.partition], base + one.batch.records, partial(answer.tell, one.partition, base))
+            when_replicated(broker.replicas[written.partition], base + written.batch.records, partial(answer.tell, written.partition, base))
     settle(broker)
 
 
-def take(broker: BrokerState, one: Written, acks: int) -> tuple[str, int]:
-    """(why a batch is refused or "", its first offset): the checks of a leader, then the append; a repeated batch is not appended again."""
-    replica = broker.replicas.get(one.partition)
+def take(broker: BrokerState, written: Written, acks: int) -> tuple[str, int]:
+    """Validate and append a batch; return (error or "", base offset). A duplicate is not appended again."""
+    replica = broker.replicas.get(written.partition)
     led = replica.led if replica is not None else None
     if replica is None or led is None:
         return NOT_LEADER, -1
     if acks == ALL and len(led.state.isr) < led.least:
         return NOT_ENOUGH_REPLICAS, -1
-    error, base = verdict(replica.remembered.get(one.batch.producer), one.batch)
+    error, base = verdict(replica.remembered.get(written.batch.producer), written.batch)
     if error or base >= 0:
         return error, base
-    base = append(broker, replica, one.batch)
+    base = append(broker, replica, written.batch)
     if len(led.state.isr) == 1:
         advance(broker, replica)
     return "", base

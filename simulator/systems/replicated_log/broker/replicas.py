@@ -1,4 +1,4 @@
-"""What is on a broker's disk: appending to the log of a partition, cutting it, and what a partition remembers of its producers."""
+"""A replica's on-disk state: appending, truncation, and the producer state used for deduplication."""
 
 from collections.abc import Sequence
 
@@ -8,7 +8,7 @@ from simulator.systems.replicated_log.records import ABORT, COMMIT, NO_PRODUCER,
 
 
 def store(broker: BrokerState, replica: Replica, batches: Sequence[Batch]) -> None:
-    """Append batches, which follow what is there."""
+    """Append batches at the log end offset."""
     flush_ns = broker.cluster.setup.flush_ns or 1
     flushed_at = broker.cluster.now_ns // flush_ns
     if flushed_at != replica.flushed_at:
@@ -25,7 +25,7 @@ def store(broker: BrokerState, replica: Replica, batches: Sequence[Batch]) -> No
 
 
 def _roll(broker: BrokerState, replica: Replica, batch: Batch) -> None:
-    """Note in which segment a batch stands: the newest takes it unless it is full, or too old."""
+    """Add the batch to the active segment, or roll a new segment if that one is full or too old."""
     topics, size = broker.options.topics, batch.records * broker.options.producers.record_bytes
     last = replica.segments[-1] if replica.segments else None
     if last is None or last.size + size > topics.segment_bytes or batch.time_ns - last.since_ns > topics.segment_ns:
@@ -35,7 +35,7 @@ def _roll(broker: BrokerState, replica: Replica, batch: Batch) -> None:
 
 
 def forget(broker: BrokerState, replica: Replica, start: int) -> None:
-    """The log begins at `start` from now on."""
+    """Raise the log start offset to `start` and delete the records below it."""
     if start > replica.start:
         replica.start = start
         replica.log = replica.log.part(place(replica.log, start), len(replica.log))
@@ -48,7 +48,7 @@ def forget(broker: BrokerState, replica: Replica, start: int) -> None:
 
 
 def cut(broker: BrokerState, replica: Replica, offset: int) -> tuple[Batch, ...]:
-    """Forget what stands from `offset` on; what that was."""
+    """Truncate the log at `offset` and return the removed batches."""
     offset = max(offset, replica.start)
     if offset >= replica.end:
         return ()
@@ -58,8 +58,8 @@ def cut(broker: BrokerState, replica: Replica, offset: int) -> tuple[Batch, ...]
     replica.log = replica.log.part(0, left)
     replica.end = offset
     replica.high_watermark, replica.flushed = min(replica.high_watermark, offset), min(replica.flushed, offset)
-    replica.epochs = tuple([one for one in replica.epochs if one[1] < offset])
-    replica.segments = [one for one in replica.segments if one.base < offset]
+    replica.epochs = tuple([entry for entry in replica.epochs if entry[1] < offset])
+    replica.segments = [segment for segment in replica.segments if segment.base < offset]
     replica.remembered, replica.open, replica.ended = {}, {}, []
     for batch in replica.log:
         if batch.producer != NO_PRODUCER:
@@ -69,7 +69,7 @@ def cut(broker: BrokerState, replica: Replica, offset: int) -> tuple[Batch, ...]
 
 
 def lose_power(broker: BrokerState) -> None:
-    """After a power cut: what the operating system had not written is gone."""
+    """Discard the data that the operating system had not flushed before a power failure."""
     flushed_at = broker.cluster.now_ns // (broker.cluster.setup.flush_ns or 1)
     for replica in broker.replicas.values():
         if replica.flushed_at == flushed_at:
@@ -80,7 +80,7 @@ def lose_power(broker: BrokerState) -> None:
 
 
 def verdict(known: Remembered | None, batch: Batch) -> tuple[str, int]:
-    """(why a producer's batch is refused or "", the offset at which it is already stored or -1)."""
+    """Check a batch's producer epoch and sequence; return (error or "", base offset if it is a duplicate, else -1)."""
     if batch.producer == NO_PRODUCER or known is None:
         return "", -1
     if batch.producer_epoch < known.epoch:
@@ -95,7 +95,7 @@ def verdict(known: Remembered | None, batch: Batch) -> tuple[str, int]:
 
 
 def remembered(known: Remembered | None, batch: Batch) -> Remembered:
-    """What a partition remembers of a producer once it has stored this batch."""
+    """The producer's state entry after this batch has been appended."""
     before = known.batches if known is not None and known.epoch == batch.producer_epoch else ()
     if batch.kind in (COMMIT, ABORT):
         return Remembered(batch.producer_epoch, before)
@@ -103,7 +103,7 @@ def remembered(known: Remembered | None, batch: Batch) -> Remembered:
 
 
 def note(replica: Replica, batch: Batch) -> None:
-    """Remember a producer's batch, and which of its transactions is open."""
+    """Update the producer state and the open transactions for an appended batch."""
     replica.remembered[batch.producer] = remembered(replica.remembered.get(batch.producer), batch)
     if batch.kind == TRANSACTIONAL:
         replica.open.setdefault(batch.producer, batch.base)
@@ -114,10 +114,10 @@ def note(replica: Replica, batch: Batch) -> None:
 
 
 def stable(replica: Replica) -> int:
-    """The last stable offset: up to there all transactions have ended, and all in-sync replicas have it."""
+    """The last stable offset (LSO): below it, every record is replicated and every transaction is decided."""
     mark = min([replica.high_watermark, *replica.open.values()])
-    for one in reversed(replica.ended):
-        if one.last < replica.high_watermark:
+    for transaction in reversed(replica.ended):
+        if transaction.last < replica.high_watermark:
             break
-        mark = min(mark, one.first)
+        mark = min(mark, transaction.first)
     return mark

@@ -1,4 +1,4 @@
-"""Fetches that come to a leader: what they want, what they are told, and how they wait while there is nothing to tell."""
+"""The leader's side of fetching: fetch sessions, responses, quotas, and delayed fetches that wait for data."""
 
 from simulator.engine.clock import MS, S
 from simulator.systems.replicated_log.broker.replicas import stable
@@ -9,11 +9,11 @@ from simulator.systems.replicated_log.quiet import calm
 from simulator.systems.replicated_log.records import Ended, between, parts
 
 FETCHED_BYTES = 1_048_576
-"""At most so much of a partition is fetched at a time, but one batch at least: replica.fetch.max.bytes, max.partition.fetch.bytes."""
+"""The fetch size limit per partition (replica.fetch.max.bytes, max.partition.fetch.bytes). At least one batch is always returned."""
 
 
 def tell(broker: BrokerState, session: Session, partition: str) -> None:
-    """There is news of a partition for this reader."""
+    """Mark the partition as having data or an error for this session."""
     wake(broker, session)
     session.news[partition] = None
     if session.since_ns is not None:
@@ -21,7 +21,7 @@ def tell(broker: BrokerState, session: Session, partition: str) -> None:
 
 
 def risen(broker: BrokerState, replica: Replica) -> None:
-    """The high watermark has risen: consumers can read on, and followers hear of it with their next records, or after a while."""
+    """Wake consumers after the high watermark has advanced. Followers learn it with their next records or when their fetch expires."""
     led, partition = replica.led, replica.partition
     assert led is not None, "only a leader raises it"
     for session in led.readers.values():
@@ -35,7 +35,7 @@ def risen(broker: BrokerState, replica: Replica) -> None:
 
 
 def settle(broker: BrokerState) -> None:
-    """At the end of a handler: answer the fetches that have waited for what happened, and show what has changed."""
+    """Respond to the delayed fetches that are now ready, and publish the traced fields. Call it at the end of a handler."""
     while broker.woken:
         woken, broker.woken = broker.woken, {}
         for reader in woken:
@@ -43,11 +43,11 @@ def settle(broker: BrokerState) -> None:
     broker.show()
 
 
-# What a fetch wants
+# Fetch requests
 
 
 def enlist(broker: BrokerState, reader: str, follower: bool, whole: bool) -> Session | None:
-    """The reader's session; None where it counts on one that is not known here."""
+    """Return the reader's session, which a full fetch creates or resets. None for an incremental fetch without a session."""
     session = broker.sessions.get(reader)
     if session is None and whole:
         session = broker.sessions[reader] = Session(reader, follower)
@@ -56,25 +56,25 @@ def enlist(broker: BrokerState, reader: str, follower: bool, whole: bool) -> Ses
     return session
 
 
-def want(broker: BrokerState, session: Session, one: Wanted) -> bool:
-    """Note from where a reader wants a partition; whether that is a place of this leader's log."""
-    replica = broker.replicas.get(one.partition)
+def want(broker: BrokerState, session: Session, position: Wanted) -> bool:
+    """Record a reader's fetch offset for a partition; return whether it is valid in this leader's log."""
+    replica = broker.replicas.get(position.partition)
     led = replica.led if replica is not None else None
-    session.wanted[one.partition] = one.offset
-    if replica is None or led is None or one.epoch not in (-1, led.epoch):
-        return _say(session, Fetched(one.partition, NOT_LEADER, led.epoch if led else -1, (), 0, 0))
+    session.wanted[position.partition] = position.offset
+    if replica is None or led is None or position.epoch not in (-1, led.epoch):
+        return _say(session, Fetched(position.partition, NOT_LEADER, led.epoch if led else -1, (), 0, 0))
     if session.follower:
-        cut = parts(replica.epochs, replica.end, one.last_epoch, one.offset)
-        if cut is None and one.offset > replica.end:
+        cut = parts(replica.epochs, replica.end, position.last_epoch, position.offset)
+        if cut is None and position.offset > replica.end:
             cut = led.epoch, replica.end
         if cut is not None:
-            return _say(session, Fetched(one.partition, "", led.epoch, (), replica.start, replica.high_watermark, cut))
+            return _say(session, Fetched(position.partition, "", led.epoch, (), replica.start, replica.high_watermark, cut))
     else:
         led.readers[session.reader] = session
-        if not replica.start <= one.offset <= replica.end:
-            return _say(session, Fetched(one.partition, OUT_OF_RANGE, led.epoch, (), replica.start, replica.high_watermark))
-    if one.offset < _readable(broker, replica, session):
-        session.news[one.partition] = None
+        if not replica.start <= position.offset <= replica.end:
+            return _say(session, Fetched(position.partition, OUT_OF_RANGE, led.epoch, (), replica.start, replica.high_watermark))
+    if position.offset < _readable(broker, replica, session):
+        session.news[position.partition] = None
     return True
 
 
@@ -85,24 +85,24 @@ def _say(session: Session, told: Fetched) -> bool:
 
 
 def _readable(broker: BrokerState, replica: Replica, session: Session) -> int:
-    """Up to where the reader may read: followers everything, consumers what all in-sync replicas have, and perhaps only what is decided."""
+    """The reader's upper bound: the log end for followers; for consumers the high watermark, or the LSO with read_committed."""
     if session.follower:
         return replica.end
     return stable(replica) if broker.options.consumers.isolation == "read_committed" else replica.high_watermark
 
 
-# What it is told
+# Fetch responses
 
 
 def answer(broker: BrokerState, session: Session) -> None:
-    """Answer the reader's fetch with all that is news to it."""
+    """Respond to the session's fetch with every partition that has changed."""
     names = {**session.news, **session.risen}
     found = tuple([session.told.pop(name) if name in session.told else _read(broker, session, name) for name in names])
     session.news, session.risen = {}, {}
     unpark(broker, session)
     throttle_ms, quota = 0.0, broker.options.brokers.fetch_quota_kb_s
     if quota is not None and not session.follower:
-        throttle_ms = throttled(broker, session.reader, [batch.records for one in found for batch in one.batches], quota)
+        throttle_ms = throttled(broker, session.reader, [batch.records for fetched in found for batch in fetched.batches], quota)
     broker.send(session.reader, FetchResponse(session.number, True, found, throttle_ms))
 
 
@@ -111,7 +111,7 @@ def _read(broker: BrokerState, session: Session, partition: str) -> Fetched:
     if replica is None or replica.led is None:
         return Fetched(partition, NOT_LEADER, -1, (), 0, 0)
     offset, until = session.wanted[partition], _readable(broker, replica, session)
-    if offset < replica.start and not session.follower:  # retention has overtaken a fetch that waited
+    if offset < replica.start and not session.follower:  # retention deleted the offset while the fetch was parked
         return Fetched(partition, OUT_OF_RANGE, replica.led.epoch, (), replica.start, replica.high_watermark)
     quota_kb_s = None if session.follower else broker.options.brokers.fetch_quota_kb_s
     size = FETCHED_BYTES if quota_kb_s is None else min(FETCHED_BYTES, round(quota_kb_s * 1000))
@@ -119,12 +119,12 @@ def _read(broker: BrokerState, session: Session, partition: str) -> Fetched:
     batches = between(replica.log, offset, until, most) if offset < until else ()
     aborted: tuple[Ended, ...] = ()
     if batches and replica.ended and not session.follower and broker.options.consumers.isolation == "read_committed":
-        aborted = tuple([one for one in replica.ended if one.aborted and one.last >= offset and one.first < until])
+        aborted = tuple([txn for txn in replica.ended if txn.aborted and txn.last >= offset and txn.first < until])
     return Fetched(partition, "", replica.led.epoch, batches, replica.start, replica.high_watermark, None, aborted)
 
 
 def throttled(broker: BrokerState, client: str, records: list[int], quota_kb_s: float | None) -> float:
-    """How long a client is to wait in ms, for it has had more than its quota allows; a second's worth is free."""
+    """Charge the records to the client's quota and return its throttle time. A burst of one second's quota is free."""
     if quota_kb_s is None:
         return 0.0
     now = broker.cluster.now_ns
@@ -133,11 +133,11 @@ def throttled(broker: BrokerState, client: str, records: list[int], quota_kb_s: 
     return max(0, broker.metered[client] - now - S) / MS
 
 
-# Waiting
+# Delayed fetches
 
 
 def park(broker: BrokerState, session: Session) -> None:
-    """There is nothing to tell: the fetch waits."""
+    """Delay a fetch that has nothing to return."""
     session.since_ns = broker.cluster.now_ns
     if not calm(broker, session.reader):
         watch(broker, session)
@@ -146,7 +146,7 @@ def park(broker: BrokerState, session: Session) -> None:
 
 
 def unpark(broker: BrokerState, session: Session) -> None:
-    """The fetch waits no longer. While all is calm its timer is left for the next one, which saves setting one for each."""
+    """End the delay. On a healthy link the timer stays set for the next fetch, which saves setting one per fetch."""
     wake(broker, session)
     session.since_ns = None
     if session.exact:
@@ -155,7 +155,7 @@ def unpark(broker: BrokerState, session: Session) -> None:
 
 
 def watch(broker: BrokerState, session: Session) -> None:
-    """From now on the session has a timer only while its fetch waits, due when the waiting ends."""
+    """Replace a leftover timer: the session gets a timer only if its fetch is parked, due exactly when the wait ends."""
     if session.timed and not session.exact:
         session.timed = False
         broker.cancel_timer("expire", session.reader)
@@ -164,7 +164,7 @@ def watch(broker: BrokerState, session: Session) -> None:
 
 
 def on_expire_timeout(broker: BrokerState, reader: str) -> None:
-    """A fetch has waited long enough, unless it is a newer one."""
+    """Complete a fetch at its maximum wait time, unless the timer is left over from an earlier fetch."""
     session = broker.sessions[reader]
     exact, session.timed, session.exact = session.exact, False, False
     if session.since_ns is None or session.resting is not None:

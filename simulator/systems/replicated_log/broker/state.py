@@ -1,4 +1,4 @@
-"""The state of a broker, all in one place: its replicas, what it knows of followers and readers, and what it fetches itself."""
+"""The state of a broker: its replicas, its followers and fetch sessions as a leader, and its fetchers as a follower."""
 
 from collections import deque
 from collections.abc import Callable
@@ -15,11 +15,11 @@ from simulator.systems.replicated_log.quiet import Delays, delays
 from simulator.systems.replicated_log.records import Batch, Ended, Epochs
 
 SHOWN, SHOWN_LEAST = 300, 2
-"""Batches that are shown of all logs of a broker together, and at least of each."""
+"""The number of batches in the trace: for all logs of a broker together, and the minimum per log."""
 
 
 class Remembered(NamedTuple):
-    """What a partition knows of an idempotent producer: (first sequence, last sequence, first offset) of its last batches."""
+    """A partition's state for one idempotent producer. batches: (first sequence, last sequence, base offset) of its latest batches."""
 
     epoch: int
     batches: tuple[tuple[int, int, int], ...]
@@ -27,9 +27,10 @@ class Remembered(NamedTuple):
 
 @dataclass(slots=True)
 class Follower:
-    """What a leader knows of a follower: it has everything below `end`.
+    """A leader's view of a follower, which has every record below `end`.
 
-    caught_ns: when it last had all that there was. asked_ns, asked_end: when it last fetched, and where the leader's log ended then.
+    caught_up_ns: when it was last fully caught up.
+    last_fetch_ns, last_fetch_leader_end: the time of its last fetch, and the leader's log end offset at that time.
     """
 
     end: int = 0
@@ -39,7 +40,7 @@ class Follower:
 
 
 class Waiting(NamedTuple):
-    """Somebody wants to know when the high watermark has reached `offset`: done("") is called then, or done(why not)."""
+    """A callback for when the high watermark reaches `offset`: done(""), or done(error) if leadership is lost first."""
 
     offset: int
     done: Callable[[str], None]
@@ -47,10 +48,14 @@ class Waiting(NamedTuple):
 
 @dataclass(slots=True)
 class Led:
-    """What only the leader of a partition keeps. began: where its log ended when it began to lead.
+    """The state that only a partition's leader has.
 
-    state: as the controllers have stored it. asked: a new in-sync set that they have been asked for. least: min.insync.replicas, at most
-    the number of replicas. waiting: in the order of their offsets. readers: sessions of consumers that want the partition.
+    epoch_start: the log end offset when it became leader.
+    state: the partition state that the controllers have committed.
+    min_isr: min.insync.replicas, capped at the number of replicas.
+    pending_isr: an ISR change that is not committed yet.
+    waiting: delayed acknowledgements, in offset order.
+    readers: the sessions of consumers that fetch the partition.
     """
 
     epoch: int
@@ -65,7 +70,7 @@ class Led:
 
 @dataclass(slots=True)
 class Segment:
-    """A part of a log that goes as a whole: from which offset on, with records written from `since_ns` until `until_ns`."""
+    """A log segment, the unit of deletion. It starts at offset `base` and has records written from `since_ns` to `until_ns`."""
 
     base: int
     since_ns: int
@@ -74,10 +79,10 @@ class Segment:
 
 
 class Host(NamedTuple):
-    """A kind of coordinator: it works at the leader of the internal partition in which its state is written down.
+    """A kind of coordinator. It runs on the leader of a partition of the internal topic that stores its state.
 
-    begin: begin(broker, partition, values) gives its state when the broker begins to lead; `values` are all that was written there, oldest
-    first. end: end(broker, partition, state) when it leads no longer, or None.
+    load(broker, partition, values) returns its state when the broker becomes leader; `values` are the partition's records, oldest first.
+    unload(broker, state), if given, is called when the broker loses leadership.
     """
 
     topic: str
@@ -87,14 +92,18 @@ class Host(NamedTuple):
 
 @dataclass(slots=True)
 class Replica:
-    """A partition on one broker. What is in the first paragraph is on its disk and outlives a crash.
+    """One broker's replica of a partition. The first group of fields is on disk and survives a crash.
 
-    log: its batches, from `start` to `end`. epochs: since which offset each leader appends. remembered: by producer id.
-    high_watermark: up to where all in-sync replicas have it, as far as this one knows. open: producer id -> the first offset of its
-    transaction; ended: those that have. cleaned: up to where the log is compacted. flushed, flushed_at: what the operating system had
-    written when it last did.
+    log: the batches from offset `start` to `end`.
+    high_watermark: as far as this broker knows it.
+    epochs: the leader epoch cache.
+    producer_states: by producer ID.
+    open: producer ID -> first offset of its open transaction. ended: completed transactions.
+    cleaned: the offset up to which the log is compacted.
+    flushed, flushed_at: the log end offset at the operating system's last flush, and the number of that flush interval.
 
-    led: at the leader. leader, epoch: of the partition, as this broker knows.
+    leadership: set only on the leader.
+    leader, epoch: the partition's leader and leader epoch, as known to this broker.
     """
 
     partition: str
@@ -118,13 +127,15 @@ class Replica:
 
 @dataclass(slots=True)
 class Session:
-    """Who fetches from this broker, and what: a fetch session (KIP-227).
+    """The fetch session of one follower or consumer (KIP-227).
 
-    wanted: partition -> the offset from which it is wanted. news: partitions of which there is something to be told, and of `risen` only a
-    high watermark; told: what is to be said of some of them in place of records.
-    since_ns: from when on its last fetch has been waiting for news; None: it has been answered. timed: whether a timer looks after that;
-    exact: whether that timer is due when the waiting ends, and is not left from an earlier fetch. heard_ns, event: of its last fetch.
-    resting: the reader's side while the fetch rests (idle_fetches.py).
+    offsets: partition -> fetch offset.
+    ready: partitions with records or an error to return. new_watermarks: those with only a new high watermark.
+    overrides: errors and diverging epochs to return instead of records.
+    since_ns: when the current fetch was parked; None once it has been completed.
+    timer_set: whether an expiry timer is set. exact: whether it is due when the wait ends, rather than left from an earlier fetch.
+    event, last_fetch_ns: the event and the time of the last fetch.
+    suspended: the reader's fetcher while the fetch is suspended (see idle_fetches.py).
     """
 
     reader: str
@@ -144,18 +155,23 @@ class Session:
 
 HIDDEN = ("appended", "changed", "clean", "controller", "delays", "feeds", "heard", "hosted", "image", "incarnation", "issued", "metered",
           "number", "replicas", "sessions", "severed", "stored_offsets", "woken")
-"""What it reckons with and nobody is shown."""
+"""Working state: kept in slots, so it is not traced."""
 
 
 class BrokerState(Node):
-    """standing: "starting", "running", "leaving". registration: the epoch under which the controllers know it.
+    """The fields of a broker. These are traced:
 
-    leads: partition -> epoch, of those that it leads. logs: partition -> the last batches of its log; high_watermarks: the same. truncated:
-    records that it has cut off so far. groups: those that it coordinates, by name. directory: 1 once there is
-    something on its disk. log_starts: the first offset of each log whose head is deleted. offsets: group -> partition -> committed offset.
+    standing: "starting", "running" or "leaving".
+    registration: its broker epoch.
+    directory: 1 once its log directory exists.
+    truncated: the number of records truncated so far.
+    leads: partition -> leader epoch, for the partitions that it leads.
+    groups: the consumer groups that it coordinates, by name.
+    logs, high_watermarks: partition -> the last batches of the log, and its high watermark.
+    log_starts: the log start offsets that are above 0.
+    offsets: group -> partition -> committed offset.
 
-    What is reckoned with is in slots: replicas, which outlive a crash, and what is derived from messages. `show` brings the fields up to
-    date.
+    Working state is in slots: the replicas, which survive a crash, and state derived from messages. `publish` updates the traced fields.
     """
 
     role = "broker"
@@ -163,43 +179,43 @@ class BrokerState(Node):
     __slots__ = HIDDEN
 
     hosts: tuple[Host, ...] = ()
-    """The coordinators that can work here."""
+    """The kinds of coordinator that can run on a broker."""
     number: int
     controller: str
-    """The controller that it turns to."""
+    """The controller that it believes to be active."""
     delays: Delays | None
-    """Of skipped messages: see quiet.py."""
+    """The assumed delays of elided messages (see elision.py)."""
     heard: bool
-    """Whether that one has answered the last heartbeat."""
+    """Whether the controller responded to the last heartbeat."""
     image: Image
     """The committed metadata."""
     replicas: dict[str, Replica]
     feeds: dict[str, Feed]
-    """What it fetches, by the leader's id."""
+    """The replica fetchers, by the leader's node ID."""
     hosted: dict[str, Any]
-    """The state of each coordinator that works here, by its partition."""
+    """The state of each loaded coordinator, by partition."""
     sessions: dict[str, Session]
-    """Who fetches from it."""
+    """Fetch sessions, by the reader's node ID."""
     woken: dict[str, None]
-    """Readers whose fetches wait and for whom there is news now."""
+    """Readers whose parked fetches can now be completed."""
     appended: tuple[int, tuple[tuple[Replica, Batch], ...]]
-    """The last event in which it appended as a leader, and what: for the promises."""
+    """(event, batches) of its last append as a leader. Read by the invariants."""
     severed: tuple[int, tuple[tuple[Replica, tuple[Batch, ...]], ...]]
-    """The last event in which it cut logs as a follower, and what went."""
+    """(event, removed batches) of its last truncation as a follower. Read by the invariants."""
     changed: dict[str, None]
-    """Partitions whose fields are to be shown."""
+    """Partitions whose traced fields are out of date."""
     stored_offsets: dict[str, dict[str, int]]
-    """`offsets`, as the disk keeps them."""
+    """The on-disk copy of `offsets`."""
     incarnation: int
     clean: bool
-    """Whether it shut down in order."""
+    """Whether its last shutdown was clean."""
     metered: dict[str, int]
-    """Until when the quota of each client is used up."""
+    """Client -> the time until which its quota is used up."""
     issued: int
-    """How many producer ids it has given out."""
+    """The number of producer IDs that it has issued."""
 
     def begin(self) -> None:
-        """What is on the disk, and nothing else."""
+        """Reset all volatile state and keep only the data on disk."""
         self.number = int(self.id.rpartition("-")[2])
         if not hasattr(self, "replicas"):
             self.incarnation, self.clean, self.issued, self.replicas, self.stored_offsets = 0, True, 0, {}, {}
@@ -221,12 +237,12 @@ class BrokerState(Node):
         self.offsets = self.stored_offsets
 
     def tail(self, log: Log) -> Log:
-        """What people see of a log: its last batches, so that a long run has no long pictures."""
+        """The last batches of a log. Only these are traced, so that snapshots stay small in a long run."""
         most = max(SHOWN_LEAST, SHOWN // max(1, len(self.replicas)))
         return log if len(log) <= most else log.part(len(log) - most, len(log))
 
     def show(self) -> None:
-        """Bring the fields that people see up to date with the replicas that changed."""
+        """Update the traced fields from the replicas that have changed."""
         changed, self.changed = self.changed, {}
         if not changed:
             return
@@ -242,5 +258,5 @@ class BrokerState(Node):
 
 @cache
 def broker_id(number: int) -> str:
-    """The node that brokers and controllers know by this number."""
+    """The node ID of the broker with this number."""
     return f"broker-{number}"

@@ -1,1 +1,1 @@
-"""Those who write and those who read."""
+"""The producer, and the metadata cache that it shares with the consumer."""

@@ -1,4 +1,4 @@
-"""Clients know who leads each partition; where that has changed, they ask a broker, one after the other."""
+"""A client's cache of partition leaders. It is refreshed from the brokers in round-robin order."""
 
 from collections.abc import Iterable
 from typing import Any
@@ -10,78 +10,78 @@ from simulator.systems.replicated_log.quiet import Delays, delays
 from simulator.systems.replicated_log.start import first_leaders
 
 BACK_OFF_NS, LONGEST_NS = 100 * MS, 1000 * MS
-"""Kafka's retry.backoff.ms and retry.backoff.max.ms: the pause between two attempts doubles from the one to the other."""
+"""Kafka's retry.backoff.ms and retry.backoff.max.ms: the backoff doubles from the first up to the second."""
 METADATA_MAX_AGE_NS = 300 * S
 """Kafka's metadata.max.age.ms: a producer refreshes metadata of this age even if nothing has failed."""
 
 HIDDEN = ("delays", "leaderless", "leaders", "number", "refreshed_ns", "seeking", "turn")
-"""What it reckons with and nobody is shown."""
+"""Working state: kept in slots, so it is not traced."""
 
 
 class Client(Node):
-    """Who writes or reads. `found` is called when it has learnt who leads."""
+    """The base class of producers and consumers."""
 
     __slots__ = HIDDEN
 
     number: int
     delays: Delays | None
-    """Of skipped messages: see quiet.py."""
+    """The assumed delays of elided messages (see elision.py)."""
     leaders: dict[str, Leader]
     leaderless: dict[str, None]
     """The partitions of `leaders` that have no leader."""
     refreshed_ns: int
     """When it last received metadata."""
     seeking: int
-    """How often it has asked in vain; 0: it is not looking for anybody."""
+    """The number of the current refresh attempt; 0 if no refresh is in progress."""
     turn: int
 
     def begin(self) -> None:
-        """At the beginning of a run the first replicas lead."""
+        """Start with the initial metadata, in which the preferred replicas lead."""
         self.number = int(self.id.rpartition("-")[2])
         self.leaders, self.delays = first_leaders(self.options), delays(self.options)
         self.leaderless, self.refreshed_ns = {}, self.cluster.now_ns
         self.seeking, self.turn = 0, self.number
 
     def found(self) -> None:
-        """It may go on."""
+        """Continue after a metadata response."""
         raise NotImplementedError
 
 
 def learn(client: Client, leaders: Iterable[Leader]) -> None:
-    """Take in who leads; a lower epoch is old news."""
-    for one in leaders:
-        known = client.leaders.get(one.partition)
-        if known is None or one.epoch >= known.epoch:
-            client.leaders[one.partition] = one
-            if one.broker is None:
-                client.leaderless[one.partition] = None
+    """Update the cache, ignoring entries with a stale leader epoch."""
+    for leader in leaders:
+        known = client.leaders.get(leader.partition)
+        if known is None or leader.epoch >= known.epoch:
+            client.leaders[leader.partition] = leader
+            if leader.broker is None:
+                client.leaderless[leader.partition] = None
             else:
-                client.leaderless.pop(one.partition, None)
+                client.leaderless.pop(leader.partition, None)
 
 
 def seek(client: Client) -> None:
-    """Ask soon who leads, if that is not under way."""
+    """Schedule a metadata refresh unless one is in progress."""
     if not client.seeking:
         client.seeking = 1
         client.set_timer("refresh", BACK_OFF_NS)
 
 
 def ask(client: Client, m: Any) -> None:
-    """Send a question to the next broker."""
+    """Send a request to the next broker in round-robin order."""
     brokers = client.roster["broker"]
     client.turn += 1
     client.send(brokers[client.turn % len(brokers)], m)
 
 
 def on_refresh_timeout(client: Client) -> None:
-    """Ask the next broker, and go on until one answers."""
+    """Request metadata from the next broker, with exponential backoff until one responds."""
     ask(client, Metadata())
     client.seeking += 1
     client.set_timer("refresh", min(LONGEST_NS, BACK_OFF_NS << client.seeking))
 
 
 def on_metadata_response(client: Client, m: MetadataResponse, src: str) -> None:
-    """Somebody knows."""
+    """Update the cache and end the refresh."""
     learn(client, m.leaders)
     client.seeking, client.refreshed_ns = 0, client.cluster.now_ns
     client.cancel_timer("refresh")

@@ -1,4 +1,4 @@
-"""The state of a producer, all in one place."""
+"""The state of a producer, and its record accumulator."""
 
 from collections import deque
 from collections.abc import Callable
@@ -15,15 +15,18 @@ from simulator.systems.replicated_log.start import transactional_id
 HIDDEN = ("busy", "committed", "demanded", "epoch", "failed", "flying", "gathered", "joined", "met", "muted", "next_ns", "numbers",
           "pace", "partitioner", "phase", "producer_id", "queues", "request", "sent", "sequences", "transactional_id", "uncertain",
           "under_way", "watched", "writer")
-"""What it reckons with and nobody is shown."""
+"""Working state: kept in slots, so it is not traced."""
 
 
 @dataclass(slots=True)
 class Outgoing:
-    """A batch on its way. batch: its sequence is -1 until it is sent for the first time. nth: of the batches sent to the partition.
+    """A batch that has not completed yet.
 
-    operations: of the clients' history, each with the place of its first record in the batch. doubt: whether it may be stored although
-    nobody has said so. error: why it was last refused.
+    batch: its sequence is -1 until the first attempt.
+    operations: the client operations in it, each with the index of its first record in the batch.
+    maybe_stored: whether an attempt may have been appended without an acknowledgement.
+    error: the error of the last rejected attempt.
+    nth: its ordinal among the batches sent to the partition.
     """
 
     partition: str
@@ -37,7 +40,7 @@ class Outgoing:
 
 @dataclass(slots=True)
 class Request:
-    """A Produce that waits for its answer."""
+    """An in-flight produce request."""
 
     leader: str
     batches: dict[str, Outgoing]
@@ -45,37 +48,39 @@ class Request:
 
 
 class ProducerState(Client):
-    """standing: "writing", or "fenced". written: records so far; acknowledged, refused, unknown: how many of them ended so.
+    """The fields of a producer.
 
-    What it reckons with is in slots. Of these, `numbers` outlives a crash: its records go on being different.
+    standing: "writing" or "fenced". written: the number of records so far; acknowledged, refused, unknown: their outcomes.
+
+    Working state is in slots. Of those, `numbers` survives a crash, so that record numbers stay unique.
     """
 
     role = "producer"
     __slots__ = HIDDEN
 
     pace: Callable[[Any], int] | None
-    """The law of the time between two records."""
+    """The distribution of the time between records."""
     next_ns: int
     gathered: list[Outgoing]
-    """Batches that wait for more records."""
+    """Batches that are waiting for more records (linger.ms)."""
     queues: dict[str, deque[Outgoing]]
-    """By partition, what waits to be sent, in order."""
+    """Batches that are ready to send, by partition and in order."""
     flying: dict[int, Request]
     busy: dict[str, int]
-    """Requests under way to each leader."""
+    """The number of in-flight requests per leader."""
     under_way: dict[str, dict[int, None]]
-    """Batches under way to each partition, by their numbers."""
+    """The ordinals of the in-flight batches per partition."""
     sent: dict[str, int]
-    """How many batches were sent to each partition."""
+    """The number of batches sent per partition."""
     muted: dict[str, int]
-    """Partitions and leaders that are left alone for a while, and until when."""
+    """Partition or leader -> the end of its backoff or throttle time."""
     writer: int
-    """By which number its records are known; another instance of the same program has the same."""
+    """Identifies its records in the history. Instances that share a transactional ID share it."""
     numbers: dict[str, int]
-    """How many records it has written to each partition."""
+    """The number of records written per partition."""
     producer_id: int | None
     met: dict[str, None]
-    """Partitions that know it: to others the first batch goes alone, for any sequence number would do."""
+    """Partitions that have acknowledged a batch. The first batch is sent alone, because a new partition accepts any sequence number."""
     sequences: dict[str, tuple[int, int]]
     """partition -> (producer epoch, next sequence number)."""
 
@@ -84,17 +89,17 @@ class ProducerState(Client):
     epoch: int
     phase: str
     demanded: Any
-    """What its coordinator was last asked for and has not answered."""
+    """The request to the transaction coordinator that has not succeeded yet."""
     joined: dict[str, None]
-    """Partitions that the transaction writes to."""
+    """The partitions that have been added to the transaction."""
     uncertain: list[tuple[Outgoing, int | None]]
-    """What is acknowledged and counts only with a commit."""
+    """Completed batches whose outcome depends on the transaction's, each with its base offset."""
     committed: dict[str, int]
     """`numbers` after the last commit."""
     failed: bool
 
     def begin(self) -> None:
-        """Nothing is on its way."""
+        """Start with no batches and no requests."""
         super().begin()
         own = self.options.producers
         if not hasattr(self, "numbers"):
@@ -113,30 +118,30 @@ class ProducerState(Client):
         self.written = self.acknowledged = self.refused = self.unknown = 0
 
     def go_on(self) -> None:
-        """Send what can be sent."""
+        """Send all batches that are ready."""
         raise NotImplementedError
 
     def next_record(self) -> None:
-        """The next record comes in its time."""
+        """Schedule the next record."""
         if self.pace is not None:
             self.next_ns = self.cluster.now_ns + self.pace(self.dice)
             self.set_timer("record", self.next_ns - self.cluster.now_ns)
 
-    def conclude(self, one: Outgoing, outcome: str, base: int | None) -> None:
-        """It is known, or never will be, what became of a batch."""
-        count = one.batch.records
+    def conclude(self, pending: Outgoing, outcome: str, base: int | None) -> None:
+        """Record a batch's final outcome, which may be unknown, in the counters and the history."""
+        count = pending.batch.records
         if outcome == "ok":
             self.acknowledged += count
         elif outcome == "fail":
             self.refused += count
         else:
             self.unknown += count
-        for operation, place in one.operations:
+        for operation, place in pending.operations:
             self.complete(operation, outcome, None if base is None else base + place)
 
 
 def opened(producer: ProducerState, partition: str, count: int) -> Outgoing:
-    """A new batch: an operation of the history begins."""
+    """Create a batch and invoke its operation in the history."""
     first = producer.numbers.get(partition, 0)
     producer.numbers[partition] = first + count
     producer.written += count
@@ -144,13 +149,13 @@ def opened(producer: ProducerState, partition: str, count: int) -> Outgoing:
     return Outgoing(partition, batch, ((producer.invoke("send", partition, name(batch)), 0),))
 
 
-def line_up(producer: ProducerState, one: Outgoing) -> None:
-    """A batch waits to be sent; one that waits already takes its records, if it was never sent and has room."""
-    queue = producer.queues.setdefault(one.partition, deque())
+def line_up(producer: ProducerState, pending: Outgoing) -> None:
+    """Queue a batch. It is merged into the last queued batch if that one has room and has never been sent."""
+    queue = producer.queues.setdefault(pending.partition, deque())
     last = queue[-1] if queue else None
-    if last is None or last.attempts or last.batch.records + one.batch.records > producer.partitioner.capacity:
-        return queue.append(one)
+    if last is None or last.attempts or last.batch.records + pending.batch.records > producer.partitioner.capacity:
+        return queue.append(pending)
     place = last.batch.records
-    last.operations = (*last.operations, *[(operation, place + at) for operation, at in one.operations])
-    firsts = (*(last.batch.value or (last.batch.first,)), one.batch.first)
-    last.batch = last.batch._replace(records=place + one.batch.records, value=firsts)
+    last.operations = (*last.operations, *[(operation, place + at) for operation, at in pending.operations])
+    firsts = (*(last.batch.value or (last.batch.first,)), pending.batch.first)
+    last.batch = last.batch._replace(records=place + pending.batch.records, value=firsts)

@@ -1,4 +1,4 @@
-"""Which partition a record goes to. Records without a key avoid partitions that, as far as the producer knows, have no leader."""
+"""Partitioners. Records without a key avoid partitions that have no leader in the producer's metadata."""
 
 from functools import lru_cache
 from typing import Any
@@ -14,7 +14,7 @@ def by_key(partitions: int, keys: int) -> tuple[int, ...]:
 
 
 class Partitioner:
-    """The strategy of one producer. capacity: how many records a batch holds."""
+    """The partitioner of one producer. capacity: the number of records per batch."""
 
     __slots__ = ("_keys", "_law", "_names", "_partitions", "_place", "_turn", "_used", "capacity")
 
@@ -26,7 +26,7 @@ class Partitioner:
         self._place, self._turn, self._used = -1, -1, 0
 
     def choose(self, producer: Any, records: int) -> str:
-        """Where the next record goes, or so many together."""
+        """Choose one partition for the next `records` records."""
         if self._law == "sticky":
             stranded = producer.leaderless and self._names[self._place] in producer.leaderless and self._available(producer, self._place)
             if self._place < 0 or self._used >= self.capacity or stranded:

@@ -1,7 +1,7 @@
-"""A producer, put together: it gathers records into batches, sends them to the leaders, and repeats what was not acknowledged.
+"""The producer node: it accumulates records into batches, sends them to the leaders, and retries unacknowledged ones.
 
-outgoing   its state                 sending       requests, answers, what is repeated
-directory  who leads                 transactions  how they begin and end
+producer_state  all fields              sender               requests, responses, retries
+metadata_cache  partition leaders       transaction_manager  beginning and ending transactions
 """
 
 from typing import Any
@@ -17,10 +17,10 @@ from simulator.systems.replicated_log.messages import InitProducerId, ProduceRes
 
 
 class Producer(ProducerState):
-    """Writes records, by itself or when an Action says so."""
+    """Writes records on its own schedule, or when an action tells it to."""
 
     def on_start(self) -> None:
-        """It gets a number, and the first record comes after a while."""
+        """Request a producer ID and schedule the first record."""
         own = self.options.producers
         if own.idempotence_overridden:
             self.note(notes.IDEMPOTENCE_OFF, node=self.id, acks=own.acks, in_flight=own.in_flight)
@@ -40,7 +40,7 @@ class Producer(ProducerState):
     on_transaction_timeout = transactions.on_transaction_timeout
 
     def on_record_timeout(self) -> None:
-        """A record comes; it goes together with those that come while its batch waits."""
+        """Produce a record, batched with all those that arrive within the linger time."""
         now = self.next_ns = self.cluster.now_ns
         ready_ns = gather(self, now + ns_from_ms(self.options.producers.linger_ms))
         if self.gathered:
@@ -48,23 +48,23 @@ class Producer(ProducerState):
             self.set_timer("linger", ready_ns - now)
 
     def on_linger_timeout(self) -> None:
-        """The batches are sent, and the next record comes in its time."""
+        """Send the lingering batches and schedule the next record."""
         gathered, self.gathered = self.gathered, []
-        for one in gathered:
-            line_up(self, one)
+        for pending in gathered:
+            line_up(self, pending)
         if self.next_ns < NEVER:
             self.set_timer("record", max(0, self.next_ns - self.cluster.now_ns))
         self.go_on()
 
     def go_on(self) -> None:
-        """Send what can be sent."""
+        """Send all batches that are ready, and end the transaction if it is due."""
         sending.drain(self)
         transactions.end(self)
 
     found = go_on
 
     def on_produce_response(self, m: ProduceResponse, src: str) -> None:
-        """What became of the batches of a request."""
+        """Complete or retry each batch of the request."""
         request = sending.landed(self, m.number)
         if request is None:
             return
@@ -76,12 +76,12 @@ class Producer(ProducerState):
         self.go_on()
 
     def on_again_timeout(self) -> None:
-        """What was refused for the moment is tried again."""
+        """Retry after a backoff."""
         transactions.repeat(self)
         self.go_on()
 
     def on_patience_timeout(self) -> None:
-        """Requests without an answer are repeated, and records that took too long are given up."""
+        """Retry timed-out requests and expire batches that have exceeded the delivery timeout."""
         self.watched = False
         if self.producer_id is None and self.transactional_id is None:
             ask(self, InitProducerId(None))
@@ -92,17 +92,17 @@ class Producer(ProducerState):
         sending.watch(self)
 
     def stir(self) -> None:
-        """Something is about to happen: it may be that a broker dies, and its connections with it."""
+        """Check the connections shortly after an action, which may crash a broker."""
         if self.flying:
             self.set_timer("connection", sending.CLOSED_NS)
 
     def on_connection_timeout(self) -> None:
-        """A process that has died closes its connections; a power cut or a cut network does not."""
+        """Detect closed connections. A process crash closes them; a power failure or a network partition does not."""
         sending.disconnect(self)
         self.go_on()
 
     def do_send(self, records: int, partition: str) -> dict[str, Any]:
-        """An Action: so many records at once, to one partition."""
+        """The `send` action: write `records` records to one partition at once."""
         if self.standing == "fenced" or self.phase == transactions.ENDING:
             raise ActionRefused("target", N_("{target} cannot send records right now."), target=self.id)
         to = partition if partition in self.leaders else self.partitioner.choose(self, records)
@@ -115,7 +115,7 @@ class Producer(ProducerState):
 
 
 def gather(producer: Producer, until_ns: int) -> int:
-    """Put the records that come until then into batches; when these are ready: then, or as soon as one is full."""
+    """Batch the records that arrive up to `until_ns`. Return when they are ready: at `until_ns`, or as soon as a batch is full."""
     records: dict[str, int] = {}
     choose, most, pace, dice = producer.partitioner.choose, producer.partitioner.capacity, producer.pace, producer.dice
     assert pace is not None, "a record has come by itself"

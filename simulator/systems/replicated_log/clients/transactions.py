@@ -1,4 +1,4 @@
-"""A producer's transactions: its coordinator knows the partitions before they are written to, and decides how each one ends."""
+"""The producer's side of transactions: it adds partitions before writing to them, then requests a commit or an abort."""
 
 from typing import Any
 
@@ -20,17 +20,17 @@ from simulator.systems.replicated_log.messages import (
 from simulator.systems.replicated_log.start import TRANSACTIONS, home
 
 OPEN, ENDING = "open", "ending"
-"""The phases of a transaction; "" between two."""
+"""The phases of a transaction; the phase is "" between transactions."""
 
 
 def demand(producer: ProducerState, m: Any) -> None:
-    """Ask the coordinator for something; one thing at a time, and until it is answered."""
+    """Send a request to the coordinator. Only one is pending at a time, and it is retried until it succeeds."""
     producer.demanded = m
     repeat(producer)
 
 
 def repeat(producer: ProducerState) -> None:
-    """Ask it again."""
+    """Send the pending request, if there is one."""
     if producer.demanded is None:
         return
     leader = producer.leaders[home(TRANSACTIONS, producer.demanded.id)].broker
@@ -40,7 +40,7 @@ def repeat(producer: ProducerState) -> None:
 
 
 def _settled(producer: ProducerState, error: str, kind: type) -> bool:
-    """Whether the coordinator has done what was demanded last."""
+    """Handle a coordinator response; return whether it completes the pending request."""
     if not isinstance(producer.demanded, kind) or producer.standing == "fenced":
         return False
     if error == FENCED:
@@ -56,7 +56,7 @@ def _settled(producer: ProducerState, error: str, kind: type) -> bool:
 
 
 def on_init_producer_id_response(producer: ProducerState, m: InitProducerIdResponse, src: str) -> None:
-    """Partitions will know its batches again. With a transactional id it goes on where the last committed transaction had ended."""
+    """Store the producer ID. A transactional producer continues after the last committed transaction of its ID."""
     if producer.transactional_id is None:
         if producer.producer_id is None:
             producer.producer_id = m.producer
@@ -69,13 +69,13 @@ def on_init_producer_id_response(producer: ProducerState, m: InitProducerIdRespo
 
 
 def join(producer: ProducerState, partitions: dict[str, None]) -> None:
-    """The transaction is about to write there."""
+    """Add partitions to the transaction before writing to them."""
     if partitions and producer.demanded is None and producer.transactional_id is not None:
         demand(producer, AddPartitionsToTxn(producer.transactional_id, producer.epoch, tuple(partitions)))
 
 
 def on_add_partitions_to_txn_response(producer: ProducerState, m: AddPartitionsToTxnResponse, src: str) -> None:
-    """Now it may write there."""
+    """Release the batches that were waiting for these partitions."""
     asked = producer.demanded
     if _settled(producer, m.error, AddPartitionsToTxn):
         producer.joined |= dict.fromkeys(asked.partitions)
@@ -83,21 +83,21 @@ def on_add_partitions_to_txn_response(producer: ProducerState, m: AddPartitionsT
 
 
 def begin(producer: ProducerState) -> None:
-    """The first record of a transaction."""
+    """Begin a transaction at its first record."""
     if producer.transactional_id is not None and not producer.phase:
         producer.phase = OPEN
         producer.set_timer("transaction", ns_from_ms(producer.options.producers.transaction_ms))
 
 
 def on_transaction_timeout(producer: ProducerState) -> None:
-    """It takes no more records."""
+    """Stop adding records to the transaction."""
     producer.phase, producer.next_ns = ENDING, NEVER
     producer.cancel_timer("record")
     end(producer)
 
 
 def end(producer: ProducerState) -> None:
-    """Once all its records are acknowledged the transaction can be decided."""
+    """Request the commit or abort once all of the transaction's batches have completed."""
     waits = producer.gathered or producer.queues or producer.flying or producer.demanded
     if producer.phase != ENDING or waits or producer.transactional_id is None:
         return
@@ -106,7 +106,7 @@ def end(producer: ProducerState) -> None:
 
 
 def on_end_txn_response(producer: ProducerState, m: EndTxnResponse, src: str) -> None:
-    """It is decided; what was aborted is written again."""
+    """Complete the transaction's batches. Aborted records are written again in the next transaction."""
     asked = producer.demanded
     if not _settled(producer, m.error, EndTxn):
         return
@@ -118,22 +118,22 @@ def on_end_txn_response(producer: ProducerState, m: EndTxnResponse, src: str) ->
     else:
         producer.numbers = dict(producer.committed)
     uncertain, producer.uncertain = producer.uncertain, []
-    for one, base in uncertain:
-        producer.conclude(one, "ok" if asked.commit else "fail", base)
+    for pending, base in uncertain:
+        producer.conclude(pending, "ok" if asked.commit else "fail", base)
     producer.next_record()
 
 
 def fence(producer: ProducerState) -> None:
-    """Another producer has taken its place: it stops for good."""
+    """Stop permanently, because another producer has taken over the transactional ID."""
     asked = producer.demanded
     outcome = "info" if isinstance(asked, EndTxn) and asked.commit else "fail"
-    left = [one for one, _base in producer.uncertain] + producer.gathered
-    left += [one for request in producer.flying.values() for one in request.batches.values()]
-    left += [one for queue in producer.queues.values() for one in queue]
+    left = [pending for pending, _base in producer.uncertain] + producer.gathered
+    left += [pending for request in producer.flying.values() for pending in request.batches.values()]
+    left += [pending for queue in producer.queues.values() for pending in queue]
     producer.uncertain, producer.gathered, producer.flying, producer.queues = [], [], {}, {}
     producer.demanded, producer.standing, producer.next_ns = None, "fenced", NEVER
-    for one in left:
-        producer.conclude(one, outcome, None)
+    for pending in left:
+        producer.conclude(pending, outcome, None)
     for timer in ("record", "linger", "transaction", "again", "patience"):
         producer.cancel_timer(timer)
     producer.note(notes.FENCED, node=producer.id)

@@ -1,1 +1,1 @@
-"""Controllers: their own log, and the active one that decides about brokers and partitions."""
+"""The KRaft controllers: the metadata quorum and the active controller."""

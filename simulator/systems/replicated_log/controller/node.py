@@ -1,4 +1,4 @@
-"""A controller, put together: each handler is a function of the file that has its rule."""
+"""The controller node. Its handlers are functions in quorum.py and cluster.py."""
 
 from simulator.engine.clock import ns_from_s
 from simulator.systems.replicated_log.controller import cluster, quorum
@@ -7,7 +7,7 @@ from simulator.systems.replicated_log.idle_controllers import wake_all
 
 
 class Controller(ControllerState):
-    """One of the quorum (quorum.py); the active one decides about brokers and partitions (cluster.py)."""
+    """A member of the metadata quorum (quorum.py). The active one manages brokers and partitions (cluster.py)."""
 
     on_vote = quorum.on_vote
     on_vote_response = quorum.on_vote_response
@@ -33,7 +33,7 @@ class Controller(ControllerState):
     do_reassign = cluster.reassign
 
     def on_start(self) -> None:
-        """The first one leads from the beginning."""
+        """Start with the first controller as the leader."""
         self.voter = True
         self.persist()
         first = self.roster["controller"][0]
@@ -43,6 +43,6 @@ class Controller(ControllerState):
             quorum.follow(self, self.epoch, first)
 
     def on_restart(self) -> None:
-        """It learns who leads."""
+        """Restart as a follower that does not know the leader."""
         self.persist()
         self.set_timer("election", int(ns_from_s(self.options.controllers.fetch_timeout_s) * (1 + self.uniform())))

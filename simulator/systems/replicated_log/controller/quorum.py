@@ -1,4 +1,4 @@
-"""The controllers' own log: elections, and followers that fetch (KRaft: KIP-595, KIP-996)."""
+"""The metadata quorum: elections with pre-vote, and pull-based log replication (KRaft: KIP-595, KIP-996)."""
 
 from simulator.engine.clock import ns_from_s
 from simulator.engine.log import Log
@@ -18,214 +18,214 @@ from simulator.systems.replicated_log.metadata import Image, LeaderChange
 # Elections
 
 
-def follow(one: ControllerState, epoch: int, leader: str | None) -> None:
-    """Be a follower in `epoch`, of this leader if it is known."""
-    wake_own_fetch(one)
-    wake_all(one)
-    if epoch > one.epoch:
-        one.epoch, one.voted_for = epoch, None
-        one.persist("epoch", "voted_for")
-    if leader == one.id:  # it led before it lost its disk, and the others have not noticed yet
+def follow(controller_state: ControllerState, epoch: int, leader: str | None) -> None:
+    """Become a follower in `epoch`. `leader` is None if it is unknown."""
+    wake_own_fetch(controller_state)
+    wake_all(controller_state)
+    if epoch > controller_state.epoch:
+        controller_state.epoch, controller_state.voted_for = epoch, None
+        controller_state.persist("epoch", "voted_for")
+    if leader == controller_state.id:  # it was the leader before losing its disk, and the others have not noticed
         leader = None
-    parked = one.parked
-    one.standing, one.leader = FOLLOWER, leader
-    one.due.clear()
-    one.parked = {}
+    parked = controller_state.parked
+    controller_state.standing, controller_state.leader = FOLLOWER, leader
+    controller_state.due.clear()
+    controller_state.parked = {}
     for src, (end, _voter) in parked.items():
-        one.send(src, FetchMetadataResponse(one.epoch, leader, end, (), 0, None))
-    await_leader(one)
-    fetch(one)
+        controller_state.send(src, FetchMetadataResponse(controller_state.epoch, leader, end, (), 0, None))
+    await_leader(controller_state)
+    fetch(controller_state)
 
 
-def await_leader(one: ControllerState) -> None:
-    """Stand for election unless the leader is heard of in time."""
-    one.set_timer("election", ns_from_s(one.options.controllers.fetch_timeout_s))
+def await_leader(controller_state: ControllerState) -> None:
+    """Reset the election timer to the fetch timeout."""
+    controller_state.set_timer("election", ns_from_s(controller_state.options.controllers.fetch_timeout_s))
 
 
-def on_election_timeout(one: ControllerState) -> None:
-    """Nothing was heard of a leader, or the last election brought none: ask whether this one would be elected."""
-    one.set_timer("election", int(ns_from_s(one.options.controllers.election_timeout_s) * (1 + one.uniform())))
-    if not one.voter:  # it has lost its disk, and with it its votes
-        return _ask_somebody(one)
-    one.standing = PROSPECTIVE
-    one.leader = None
-    one.votes = {one.id: None}
-    _campaign(one, one.epoch + 1)
+def on_election_timeout(controller_state: ControllerState) -> None:
+    """Start a pre-vote: the leader is silent, or the last election had no winner."""
+    controller_state.set_timer("election", int(ns_from_s(controller_state.options.controllers.election_timeout_s) * (1 + controller_state.uniform())))
+    if not controller_state.voter:  # it has lost its disk, and with it the record of its votes
+        return _ask_somebody(controller_state)
+    controller_state.standing = PROSPECTIVE
+    controller_state.leader = None
+    controller_state.votes = {controller_state.id: None}
+    _campaign(controller_state, controller_state.epoch + 1)
 
 
-def _ask_somebody(one: ControllerState) -> None:
-    others = [other for other in one.roster["controller"] if other != one.id]
+def _ask_somebody(controller_state: ControllerState) -> None:
+    others = [other for other in controller_state.roster["controller"] if other != controller_state.id]
     if others:
-        one.send(others[one.below(len(others))], FetchMetadata(one.epoch, len(one.records), one.last()[0], False))
+        controller_state.send(others[controller_state.below(len(others))], FetchMetadata(controller_state.epoch, len(controller_state.records), controller_state.last()[0], False))
 
 
-def _campaign(one: ControllerState, epoch: int) -> None:
-    if len(one.votes) >= majority(len(one.roster["controller"])):
-        return _won(one)
-    last_epoch, end = one.last()
-    others = [other for other in one.roster["controller"] if other != one.id]
-    one.broadcast(Vote(epoch, last_epoch, end, one.standing == PROSPECTIVE), others)
+def _campaign(controller_state: ControllerState, epoch: int) -> None:
+    if len(controller_state.votes) >= majority(len(controller_state.roster["controller"])):
+        return _won(controller_state)
+    last_epoch, end = controller_state.last()
+    others = [other for other in controller_state.roster["controller"] if other != controller_state.id]
+    controller_state.broadcast(Vote(epoch, last_epoch, end, controller_state.standing == PROSPECTIVE), others)
 
 
-def on_vote(one: ControllerState, m: Vote, src: str) -> None:
-    """Vote for a controller whose log is as new as this one's: once an epoch, and only where no leader is known."""
-    newer = (m.last_epoch, m.end) >= one.last()
+def on_vote(controller_state: ControllerState, m: Vote, src: str) -> None:
+    """Grant a vote if the candidate's log is at least as up to date: once per epoch, and only if no leader is known."""
+    newer = (m.last_epoch, m.end) >= controller_state.last()
     if m.pre:
-        if one.standing == LEADER:  # who comes back does not know that
-            return one.send(src, BeginQuorumEpoch(one.epoch))
-        granted = one.voter and newer and m.epoch > one.epoch and one.leader is None
-        return one.send(src, VoteResponse(m.epoch, granted, True))
-    if m.epoch > one.epoch:
-        follow(one, m.epoch, None)
-    granted = one.voter and newer and m.epoch == one.epoch and one.leader is None and one.voted_for in (None, src)
-    if granted and one.voted_for is None:
-        one.voted_for = src
-        one.persist("epoch", "voted_for")
-    one.send(src, VoteResponse(m.epoch if granted else one.epoch, granted, False))
+        if controller_state.standing == LEADER:  # a restarted controller does not know the leader
+            return controller_state.send(src, BeginQuorumEpoch(controller_state.epoch))
+        granted = controller_state.voter and newer and m.epoch > controller_state.epoch and controller_state.leader is None
+        return controller_state.send(src, VoteResponse(m.epoch, granted, True))
+    if m.epoch > controller_state.epoch:
+        follow(controller_state, m.epoch, None)
+    granted = controller_state.voter and newer and m.epoch == controller_state.epoch and controller_state.leader is None and controller_state.voted_for in (None, src)
+    if granted and controller_state.voted_for is None:
+        controller_state.voted_for = src
+        controller_state.persist("epoch", "voted_for")
+    controller_state.send(src, VoteResponse(m.epoch if granted else controller_state.epoch, granted, False))
 
 
-def on_vote_response(one: ControllerState, m: VoteResponse, src: str) -> None:
-    """With a majority it stands for election, and with another one it leads."""
-    if m.epoch > one.epoch and not m.pre:
-        return follow(one, m.epoch, None)
-    asked = one.epoch + 1 if one.standing == PROSPECTIVE else one.epoch
-    if one.standing not in (PROSPECTIVE, CANDIDATE) or m.pre != (one.standing == PROSPECTIVE) or m.epoch != asked or not m.granted:
+def on_vote_response(controller_state: ControllerState, m: VoteResponse, src: str) -> None:
+    """Count a vote. A majority of pre-votes starts the election, and a majority of votes wins it."""
+    if m.epoch > controller_state.epoch and not m.pre:
+        return follow(controller_state, m.epoch, None)
+    asked = controller_state.epoch + 1 if controller_state.standing == PROSPECTIVE else controller_state.epoch
+    if controller_state.standing not in (PROSPECTIVE, CANDIDATE) or m.pre != (controller_state.standing == PROSPECTIVE) or m.epoch != asked or not m.granted:
         return
-    one.votes = {**one.votes, src: None}
-    if len(one.votes) >= majority(len(one.roster["controller"])):
-        _won(one)
+    controller_state.votes = {**controller_state.votes, src: None}
+    if len(controller_state.votes) >= majority(len(controller_state.roster["controller"])):
+        _won(controller_state)
 
 
-def _won(one: ControllerState) -> None:
-    if one.standing == CANDIDATE:
-        return lead(one)
-    one.standing, one.epoch, one.voted_for, one.votes = CANDIDATE, one.epoch + 1, one.id, {one.id: None}
-    one.persist("epoch", "voted_for")
-    _campaign(one, one.epoch)
+def _won(controller_state: ControllerState) -> None:
+    if controller_state.standing == CANDIDATE:
+        return lead(controller_state)
+    controller_state.standing, controller_state.epoch, controller_state.voted_for, controller_state.votes = CANDIDATE, controller_state.epoch + 1, controller_state.id, {controller_state.id: None}
+    controller_state.persist("epoch", "voted_for")
+    _campaign(controller_state, controller_state.epoch)
 
 
-def lead(one: ControllerState) -> None:
-    """Lead the epoch: everything in this log will be committed with its first entry."""
-    now, others = one.cluster.now_ns, [other for other in one.roster["controller"] if other != one.id]
-    one.standing = LEADER
-    one.leader = one.id
-    one.parked = {}
-    one.ends, one.heard = {}, dict.fromkeys(others, now)
-    one.image = Image()
-    one.image.apply(one.records)
-    one.began, one.stored = len(one.records), 0
-    one.cancel_timer("election")
-    watch_voters(one)
-    append(one, (LeaderChange(one.id),))
-    one.due.append((len(one.records), one.activate))
-    one.broadcast(BeginQuorumEpoch(one.epoch), others)
+def lead(controller_state: ControllerState) -> None:
+    """Become the leader. Committing the epoch's first entry commits all earlier entries."""
+    now, others = controller_state.cluster.now_ns, [other for other in controller_state.roster["controller"] if other != controller_state.id]
+    controller_state.standing = LEADER
+    controller_state.leader = controller_state.id
+    controller_state.parked = {}
+    controller_state.ends, controller_state.heard = {}, dict.fromkeys(others, now)
+    controller_state.image = Image()
+    controller_state.image.apply(controller_state.records)
+    controller_state.began, controller_state.stored = len(controller_state.records), 0
+    controller_state.cancel_timer("election")
+    watch_voters(controller_state)
+    append(controller_state, (LeaderChange(controller_state.id),))
+    controller_state.due.append((len(controller_state.records), controller_state.activate))
+    controller_state.broadcast(BeginQuorumEpoch(controller_state.epoch), others)
 
 
-def on_begin_quorum_epoch(one: ControllerState, m: BeginQuorumEpoch, src: str) -> None:
-    """Somebody leads this epoch."""
-    if m.epoch > one.epoch or (m.epoch == one.epoch and one.leader is None):
-        follow(one, m.epoch, src)
+def on_begin_quorum_epoch(controller_state: ControllerState, m: BeginQuorumEpoch, src: str) -> None:
+    """Follow the announced leader."""
+    if m.epoch > controller_state.epoch or (m.epoch == controller_state.epoch and controller_state.leader is None):
+        follow(controller_state, m.epoch, src)
 
 
-def _patience_ns(one: ControllerState) -> int:
-    return round(1.5 * ns_from_s(one.options.controllers.fetch_timeout_s))
+def _patience_ns(controller_state: ControllerState) -> int:
+    return round(1.5 * ns_from_s(controller_state.options.controllers.fetch_timeout_s))
 
 
-def on_resign_timeout(one: ControllerState) -> None:
-    """A leader from which no majority has fetched for a while steps down."""
-    if one.standing != LEADER:
+def on_resign_timeout(controller_state: ControllerState) -> None:
+    """Check quorum: step down if no majority has fetched recently."""
+    if controller_state.standing != LEADER:
         return
-    for voter in [*one.resting_voters]:
-        wake_voter(one, voter)
-    if _majority_heard_ns(one) + _patience_ns(one) <= one.cluster.now_ns:
-        return follow(one, one.epoch, None)
-    watch_voters(one)
+    for voter in [*controller_state.resting_voters]:
+        wake_voter(controller_state, voter)
+    if _majority_heard_ns(controller_state) + _patience_ns(controller_state) <= controller_state.cluster.now_ns:
+        return follow(controller_state, controller_state.epoch, None)
+    watch_voters(controller_state)
 
 
-def watch_voters(one: ControllerState) -> None:
-    """Look again when a majority may have been silent for too long."""
-    if 1 + len(one.resting_voters) >= majority(len(one.roster["controller"])):
-        return one.cancel_timer("resign")
-    one.set_timer("resign", max(0, _majority_heard_ns(one) + _patience_ns(one) - one.cluster.now_ns))
+def watch_voters(controller_state: ControllerState) -> None:
+    """Set the timer for the next quorum check."""
+    if 1 + len(controller_state.resting_voters) >= majority(len(controller_state.roster["controller"])):
+        return controller_state.cancel_timer("resign")
+    controller_state.set_timer("resign", max(0, _majority_heard_ns(controller_state) + _patience_ns(controller_state) - controller_state.cluster.now_ns))
 
 
-def _majority_heard_ns(one: ControllerState) -> int:
-    heard: list[int] = sorted((one.cluster.now_ns, *one.heard.values()), reverse=True)
-    return heard[majority(len(one.roster["controller"])) - 1]
+def _majority_heard_ns(controller_state: ControllerState) -> int:
+    heard: list[int] = sorted((controller_state.cluster.now_ns, *controller_state.heard.values()), reverse=True)
+    return heard[majority(len(controller_state.roster["controller"])) - 1]
 
 
-# The log
+# Log replication
 
 
-def append(one: ControllerState, changes: tuple[object, ...]) -> None:
-    """A new entry, as the leader."""
-    wake_all(one)
-    entry = Entry(one.epoch, len(one.records), changes)
-    one.records = one.records.plus([entry])
-    one.image.apply((entry,))
-    one.persist("records", then="stored")
-    for src, (end, voter) in list(one.parked.items()):
+def append(controller_state: ControllerState, changes: tuple[object, ...]) -> None:
+    """Append an entry as the leader."""
+    wake_all(controller_state)
+    entry = Entry(controller_state.epoch, len(controller_state.records), changes)
+    controller_state.records = controller_state.records.plus([entry])
+    controller_state.image.apply((entry,))
+    controller_state.persist("records", then="stored")
+    for src, (end, voter) in list(controller_state.parked.items()):
         if voter:
-            _answer(one, src, end, voter)
+            _answer(controller_state, src, end, voter)
 
 
-def on_stored(one: ControllerState) -> None:
-    """Its own disk has the log."""
-    if one.standing == LEADER:
-        one.stored = len(one.disk.holds["records"])
-        commit(one)
+def on_stored(controller_state: ControllerState) -> None:
+    """Count the leader's own disk write towards the majority."""
+    if controller_state.standing == LEADER:
+        controller_state.stored = len(controller_state.disk.holds["records"])
+        commit(controller_state)
 
 
-def commit(one: ControllerState) -> None:
-    """What a majority has is committed, if the last of it is of this epoch: then brokers learn it."""
-    voters = one.roster["controller"]
-    ends = sorted([one.stored if voter == one.id else one.ends.get(voter, 0) for voter in voters], reverse=True)
+def commit(controller_state: ControllerState) -> None:
+    """Commit up to the last entry that a majority has, if it is of the current epoch, and send it to the brokers."""
+    voters = controller_state.roster["controller"]
+    ends = sorted([controller_state.stored if voter == controller_state.id else controller_state.ends.get(voter, 0) for voter in voters], reverse=True)
     mark = ends[majority(len(voters)) - 1]
-    if mark <= one.committed or one.records[mark - 1].epoch != one.epoch:
+    if mark <= controller_state.committed or controller_state.records[mark - 1].epoch != controller_state.epoch:
         return
-    wake_all(one)
-    one.committed = mark
-    for src, (end, voter) in list(one.parked.items()):
-        if not voter and end < mark:  # a voter learns it when its fetch has waited long enough
-            _answer(one, src, end, voter)
-    while one.due and one.due[0][0] <= one.committed:
-        one.due.popleft()[1]()
+    wake_all(controller_state)
+    controller_state.committed = mark
+    for src, (end, voter) in list(controller_state.parked.items()):
+        if not voter and end < mark:  # a voter learns of the commit when its fetch expires
+            _answer(controller_state, src, end, voter)
+    while controller_state.due and controller_state.due[0][0] <= controller_state.committed:
+        controller_state.due.popleft()[1]()
 
 
-def fetch(one: ControllerState) -> None:
-    """Ask the leader for what follows."""
-    if one.leader is not None:
-        one.send(one.leader, FetchMetadata(one.epoch, len(one.records), one.last()[0], one.voter))
+def fetch(controller_state: ControllerState) -> None:
+    """Fetch the next entries from the leader."""
+    if controller_state.leader is not None:
+        controller_state.send(controller_state.leader, FetchMetadata(controller_state.epoch, len(controller_state.records), controller_state.last()[0], controller_state.voter))
 
 
-def on_fetch_metadata(one: ControllerState, m: FetchMetadata, src: str) -> None:
-    """Somebody wants the log: a voter says by it what it has. Without news the fetch waits."""
-    wake_voter(one, src)
-    if m.epoch > one.epoch:
-        follow(one, m.epoch, None)
-    if one.standing != LEADER or (m.voter and m.epoch < one.epoch):
-        return one.send(src, FetchMetadataResponse(one.epoch, one.leader, m.end, (), 0, None))
+def on_fetch_metadata(controller_state: ControllerState, m: FetchMetadata, src: str) -> None:
+    """Serve a metadata fetch, or park it if there is nothing new. A voter's fetch offset acknowledges the earlier entries."""
+    wake_voter(controller_state, src)
+    if m.epoch > controller_state.epoch:
+        follow(controller_state, m.epoch, None)
+    if controller_state.standing != LEADER or (m.voter and m.epoch < controller_state.epoch):
+        return controller_state.send(src, FetchMetadataResponse(controller_state.epoch, controller_state.leader, m.end, (), 0, None))
     if m.last_epoch >= 0:
-        cut = parts_at(one.records, m.end, m.last_epoch)
+        cut = parts_at(controller_state.records, m.end, m.last_epoch)
         if cut is not None:
-            return one.send(src, FetchMetadataResponse(one.epoch, one.id, m.end, (), one.committed, cut))
+            return controller_state.send(src, FetchMetadataResponse(controller_state.epoch, controller_state.id, m.end, (), controller_state.committed, cut))
     if m.voter:
-        one.heard[src], one.ends[src] = one.cluster.now_ns, m.end
-        watch_voters(one)
-        commit(one)
-    if m.end < (len(one.records) if m.voter else one.committed):
-        return _answer(one, src, m.end, m.voter)
-    one.parked[src] = m.end, m.voter
-    if src not in one.roster["controller"]:
+        controller_state.heard[src], controller_state.ends[src] = controller_state.cluster.now_ns, m.end
+        watch_voters(controller_state)
+        commit(controller_state)
+    if m.end < (len(controller_state.records) if m.voter else controller_state.committed):
+        return _answer(controller_state, src, m.end, m.voter)
+    controller_state.parked[src] = m.end, m.voter
+    if src not in controller_state.roster["controller"]:
         return
-    if m.voter and rest_voter(one, src):
-        one.cancel_timer("waited", src)
-        return watch_voters(one)
-    one.set_timer("waited", wait_ns(one), src)
+    if m.voter and rest_voter(controller_state, src):
+        controller_state.cancel_timer("waited", src)
+        return watch_voters(controller_state)
+    controller_state.set_timer("waited", wait_ns(controller_state), src)
 
 
 def parts_at(records: Log, end: int, last_epoch: int) -> int | None:
-    """Where a log that ends at `end`, with an entry of `last_epoch`, parts from this one; None where it is the beginning of this one."""
+    """The offset at which a log of length `end`, with a last entry of `last_epoch`, diverges from `records`; None for a prefix."""
     if end <= len(records) and (end == 0 or records[end - 1].epoch == last_epoch):
         return None
     cut = min(end - 1, len(records))
@@ -234,31 +234,31 @@ def parts_at(records: Log, end: int, last_epoch: int) -> int | None:
     return cut
 
 
-def _answer(one: ControllerState, src: str, end: int, voter: bool) -> None:
-    one.parked.pop(src, None)
-    one.cancel_timer("waited", src)
-    until = len(one.records) if voter else one.committed
-    one.send(src, FetchMetadataResponse(one.epoch, one.id, end, one.records[end:until], one.committed, None))
+def _answer(controller_state: ControllerState, src: str, end: int, voter: bool) -> None:
+    controller_state.parked.pop(src, None)
+    controller_state.cancel_timer("waited", src)
+    until = len(controller_state.records) if voter else controller_state.committed
+    controller_state.send(src, FetchMetadataResponse(controller_state.epoch, controller_state.id, end, controller_state.records[end:until], controller_state.committed, None))
 
 
-def on_waited_timeout(one: ControllerState, src: str) -> None:
-    """A voter's fetch is answered after a while all the same: so it knows that its leader is there."""
-    if src in one.parked:
-        _answer(one, src, *one.parked[src])
+def on_waited_timeout(controller_state: ControllerState, src: str) -> None:
+    """Complete a voter's parked fetch with an empty response, which proves that the leader is alive."""
+    if src in controller_state.parked:
+        _answer(controller_state, src, *controller_state.parked[src])
 
 
-def on_fetch_metadata_response(one: ControllerState, m: FetchMetadataResponse, src: str) -> None:
-    """Take over the leader's entries; what parts from its log goes."""
-    wake_own_fetch(one)
-    if m.epoch < one.epoch or one.standing == LEADER:
+def on_fetch_metadata_response(controller_state: ControllerState, m: FetchMetadataResponse, src: str) -> None:
+    """Append the leader's entries, or truncate the diverging suffix."""
+    wake_own_fetch(controller_state)
+    if m.epoch < controller_state.epoch or controller_state.standing == LEADER:
         return
-    if m.epoch > one.epoch or (m.leader is not None and m.leader != one.leader):
-        return follow(one, m.epoch, m.leader)
-    await_leader(one)
+    if m.epoch > controller_state.epoch or (m.leader is not None and m.leader != controller_state.leader):
+        return follow(controller_state, m.epoch, m.leader)
+    await_leader(controller_state)
     if m.leader != src:
         return
-    if m.end == len(one.records) and (m.cut is not None or m.entries):
-        one.records = one.records.part(0, m.cut) if m.cut is not None else one.records.plus(m.entries)
-        one.persist("records")
-    one.committed = max(one.committed, min(m.committed, len(one.records)))
-    fetch(one)
+    if m.end == len(controller_state.records) and (m.cut is not None or m.entries):
+        controller_state.records = controller_state.records.part(0, m.cut) if m.cut is not None else controller_state.records.plus(m.entries)
+        controller_state.persist("records")
+    controller_state.committed = max(controller_state.committed, min(m.committed, len(controller_state.records)))
+    fetch(controller_state)

@@ -1,4 +1,4 @@
-"""The state of a controller, all in one place: its part in the quorum, and what the active one knows of brokers."""
+"""The state of a controller: its role in the quorum, and the active controller's view of the brokers."""
 
 from collections import deque
 from collections.abc import Callable
@@ -11,17 +11,19 @@ from simulator.systems.replicated_log.quiet import Delays, delays
 from simulator.systems.replicated_log.start import first_entries
 
 FOLLOWER, PROSPECTIVE, CANDIDATE, LEADER = "follower", "prospective", "candidate", "leader"
-"""What a controller can be; a prospective one asks whether it would be elected."""
+"""The roles of a controller. A prospective controller is running a pre-vote."""
 
 HIDDEN = ("began", "contacts", "delays", "due", "ends", "heard", "image", "parked", "resting_brokers", "resting_voters", "stored", "votes")
-"""What it reckons with and nobody is shown."""
+"""Working state: kept in slots, so it is not traced."""
 
 
 class ControllerState(Node):
-    """standing: see above. records: the metadata log; `committed` of its entries are on the disks of a majority. voter: False once it has
-    lost its disk.
+    """The fields of a controller.
 
-    partitions, brokers: at the active controller all that the log says; at others what they last knew when they were active.
+    standing: its role.
+    records: the metadata log. committed: the number of entries that a majority has stored.
+    voter: False once it has lost its disk.
+    partitions, brokers: the metadata image on the active controller; on others, the image from when they were last active.
     """
 
     role = "controller"
@@ -31,31 +33,31 @@ class ControllerState(Node):
     leader: str | None
     voted_for: str | None
     image: Image
-    """What the whole log says, at the leader: also what is not committed yet."""
+    """The result of replaying the log. On the leader it includes uncommitted entries."""
     began: int
-    """The index of the first entry of its own epoch; once that is committed, it is the active controller."""
+    """The offset of its epoch's first entry. Once that is committed, the leader is the active controller."""
     ends: dict[str, int]
-    """How far each voter has the log."""
+    """The log end offset of each voter."""
     heard: dict[str, int]
-    """When each voter last fetched."""
+    """The time of each voter's last fetch."""
     stored: int
-    """How much of its log is on its own disk."""
+    """The number of entries on its own disk."""
     parked: dict[str, tuple[int, bool]]
-    """Whose fetches wait: node -> (from where on, whether it votes)."""
+    """Parked fetches: node -> (fetch offset, whether it is a voter)."""
     delays: Delays | None
-    """Of skipped messages: see quiet.py."""
+    """The assumed delays of elided messages (see elision.py)."""
     resting_voters: dict[str, int]
-    """Voters whose fetches rest, with the time at which their election timer was due."""
+    """Voters whose fetches are suspended, with the time at which their election timer was due."""
     resting_brokers: dict[int, int]
-    """Brokers whose heartbeats rest, with the time of the first skipped one."""
+    """Brokers whose heartbeats are suspended, with the time of the first skipped one."""
     votes: dict[str, None]
     due: deque[tuple[int, Callable[[], None]]]
-    """What is to be done once so many entries are committed."""
+    """(offset, callback): callbacks to run once the log is committed up to the offset."""
     contacts: dict[int, int]
-    """When the active controller last heard of each broker."""
+    """The time of each broker's last contact with the active controller."""
 
     def begin(self) -> None:
-        """At the beginning of a run controller-0 leads epoch 1."""
+        """Start in epoch 1, which controller-0 leads at the beginning of a run."""
         first = first_entries(self.options)
         self.standing, self.epoch, self.voted_for = FOLLOWER, 1, None
         self.leader = None
@@ -68,19 +70,19 @@ class ControllerState(Node):
         self.ends, self.heard, self.parked, self.votes, self.contacts = {}, {}, {}, {}, {}
 
     def activate(self) -> None:
-        """Its own epoch has begun for good: what it decides from now on counts."""
+        """Become the active controller, once the epoch's first entry is committed."""
         raise NotImplementedError
 
     def watch_voters(self) -> None:
-        """Set the timer by which a leader without a majority steps down."""
+        """Set the timer at which a leader without a majority steps down."""
         raise NotImplementedError
 
     def watch_brokers(self) -> None:
-        """Set the timer by which the next silent broker is fenced."""
+        """Set the timer at which the next silent broker is fenced."""
         raise NotImplementedError
 
     def last(self) -> tuple[int, int]:
-        """(epoch of the last entry, how many there are): the larger, the newer the log."""
+        """(epoch of the last entry, log length). A larger pair means a more up-to-date log."""
         records: Log = self.records
         last: Entry = records[-1]
         return last.epoch, len(records)

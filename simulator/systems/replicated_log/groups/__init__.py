@@ -1,4 +1,1 @@
-"""Consumer groups: who reads which partition, and how far each group has come.
-
-assignors    who gets what                        messages     what members and coordinators say
-"""
+"""Consumer groups: the consumer, the group coordinator with both rebalance protocols, the assignors, and consumer lag."""

@@ -1,8 +1,7 @@
-"""Who reads which partition: the assignors of consumer groups, each a plain function (members, topics) -> assignment.
+"""Partition assignors, each a pure function (members, topics) -> assignment.
 
-In the classic protocol one member computes it, by range_, round_robin, sticky or cooperative_sticky (KIP-54, KIP-429). In the new
-one the coordinator does, by uniform or sticky_range (KIP-848). Members take their turns in the order of their names. A partition is
-called "<topic>-<number>".
+In the classic protocol the group leader runs range_, round_robin, sticky or cooperative_sticky (KIP-54, KIP-429). In the new protocol the
+coordinator runs uniform or sticky_range (KIP-848). Members are processed in name order. Partitions are named "<topic>-<number>".
 """
 
 from collections import Counter, deque
@@ -12,7 +11,7 @@ from typing import NamedTuple
 
 
 class Subscription(NamedTuple):
-    """What a member wants to read, and which partitions it held in which generation of the group."""
+    """A member's subscribed topics, and the partitions that it owned in `generation`."""
 
     topics: tuple[str, ...]
     owned: tuple[str, ...] = ()
@@ -21,14 +20,14 @@ class Subscription(NamedTuple):
 
 Members = Mapping[str, Subscription]
 Topics = Mapping[str, int]
-"""Topic -> how many partitions it has."""
+"""Topic -> partition count."""
 Assignment = dict[str, tuple[str, ...]]
 Assignor = Callable[[Members, Topics], Assignment]
 Shares = dict[str, list[str]]
 
 
 def range_(members: Members, topics: Topics) -> Assignment:
-    """Each topic by itself is cut into runs of neighbours; where that does not come out even, the first members get one more."""
+    """Split each topic into contiguous ranges. If the split is uneven, the first members get one extra partition."""
     shares = _nothing(members)
     for topic in sorted(topics):
         _fill(shares, _readers(members, topic), partitions_of(topic, topics[topic]), {})
@@ -36,7 +35,7 @@ def range_(members: Members, topics: Topics) -> Assignment:
 
 
 def round_robin(members: Members, topics: Topics) -> Assignment:
-    """The partitions of all topics are dealt like cards; a member that does not read a topic is passed over."""
+    """Assign the partitions of all topics in turn, skipping members that do not subscribe to the topic."""
     shares = _nothing(members)
     turns = cycle(shares)
     for topic in sorted(topics):
@@ -47,7 +46,7 @@ def round_robin(members: Members, topics: Topics) -> Assignment:
 
 
 def sticky(members: Members, topics: Topics) -> Assignment:
-    """Everybody keeps what they hold. What is free goes to whoever has least, and then no more moves than makes the shares even."""
+    """Keep current assignments, give free partitions to the least loaded members, then move only as many as balance requires."""
     shares = kept(members, topics)
     held = {partition for share in shares.values() for partition in share}
     for topic in sorted(topics):
@@ -62,14 +61,14 @@ def sticky(members: Members, topics: Topics) -> Assignment:
 
 
 def cooperative_sticky(members: Members, topics: Topics) -> Assignment:
-    """The same, but what somebody else still holds is given to nobody yet: a second rebalance hands it out."""
+    """Like sticky, but a partition that another member still owns stays unassigned until a second rebalance."""
     held = Counter(partition for member in members.values() for partition in dict.fromkeys(member.owned))
     return {member: tuple(partition for partition in share if held[partition] == (partition in members[member].owned))
             for member, share in sticky(members, topics).items()}
 
 
 def uniform(members: Members, topics: Topics) -> Assignment:
-    """All partitions are one pile: everybody keeps what they hold up to an even share, and the others are filled up in turn."""
+    """Balance over all topics together: members keep their partitions up to an even share, and the rest fill the gaps in order."""
     if len({frozenset(member.topics) for member in members.values()}) > 1:
         return sticky(members, topics)
     shares = _nothing(members)
@@ -79,7 +78,7 @@ def uniform(members: Members, topics: Topics) -> Assignment:
 
 
 def sticky_range(members: Members, topics: Topics) -> Assignment:
-    """Each topic by itself, as by range_, but everybody keeps what they hold up to an even share."""
+    """Balance each topic separately, like range_, but members keep their partitions up to an even share."""
     shares, held = _nothing(members), kept(members, topics)
     for topic in sorted(topics):
         _fill(shares, _readers(members, topic), partitions_of(topic, topics[topic]), held)
@@ -97,7 +96,7 @@ def partitions_of(topic: str, count: int) -> list[str]:
 
 
 def kept(members: Members, topics: Topics) -> Shares:
-    """What each member may keep of what it held: what it still reads, nobody else claims, and the newest generation gave it (KIP-792)."""
+    """The partitions that each member may keep: still subscribed, claimed by no other member, and from the newest generation (KIP-792)."""
     newest = max((member.generation for member in members.values()), default=-1)
     current = {name: member for name, member in sorted(members.items()) if member.generation == newest}
     claims = Counter(partition for member in current.values() for partition in dict.fromkeys(member.owned))
@@ -109,7 +108,7 @@ def kept(members: Members, topics: Topics) -> Shares:
 
 
 def taken(before: Mapping[str, Iterable[str]], after: Mapping[str, Iterable[str]]) -> int:
-    """How many partitions were taken from members that are still there: for each one a reader had to stop."""
+    """The number of partitions revoked from members that remain in the group. Each one interrupts a consumer."""
     return sum(len(set(share) - set(after[member])) for member, share in before.items() if member in after)
 
 
@@ -126,7 +125,7 @@ def _readers(members: Members, topic: str) -> list[str]:
 
 
 def _fill(shares: Shares, readers: Sequence[str], partitions: Sequence[str], held: Mapping[str, Sequence[str]]) -> None:
-    """Give `readers` even shares of `partitions`, in runs. What one has `held` stays with it, and so does the one more than others."""
+    """Give `readers` even, contiguous shares of `partitions`. Members keep the partitions in `held`, including an extra one."""
     if not readers:
         return
     pile = set(partitions)
@@ -143,9 +142,9 @@ def _fill(shares: Shares, readers: Sequence[str], partitions: Sequence[str], hel
 
 
 def _evened(shares: Shares, readers_of: Mapping[str, Sequence[str]]) -> bool:
-    """Whether one more partition could go from a member with many to one with at least two fewer; then it has.
+    """Move one partition towards a member that has at least two fewer; return whether a move was possible.
 
-    Where the two read no topic in common, it goes by way of others, each of whom passes one of their own on.
+    If the two members share no topic, the move is a chain in which each intermediate member passes on one of its partitions.
     """
     for giver in sorted(shares, key=lambda member: -len(shares[member])):
         came = _ways(giver, shares, readers_of)
@@ -161,7 +160,7 @@ def _evened(shares: Shares, readers_of: Mapping[str, Sequence[str]]) -> bool:
 
 
 def _ways(giver: str, shares: Shares, readers_of: Mapping[str, Sequence[str]]) -> dict[str, tuple[str, str]]:
-    """Member -> (who could pass it a partition, which), for all that a partition can reach from `giver`, the shortest ways first."""
+    """Breadth-first search from `giver`: reachable member -> (previous member, the partition it could pass on)."""
     came = {giver: ("", "")}
     waiting = deque([giver])
     while waiting and len(came) < len(shares):

@@ -1,6 +1,6 @@
-"""The coordinator's side of the classic protocol (KIP-62): rounds in which all members join, and one of them assigns the partitions.
+"""The coordinator's side of the classic protocol (KIP-62): all members rejoin in a rebalance, and the leader assigns the partitions.
 
-A request is a function (group, message, node, now_ns) -> Outcome. `expired` does what is due without one, and `due_ns` says when.
+Each request is a pure function (group, message, node, now_ns) -> Outcome. `expired` handles timeouts, and `due_ns` gives the next one.
 """
 
 from typing import Any, NamedTuple
@@ -14,9 +14,10 @@ JOIN, SYNC = "JoinGroup", "SyncGroup"
 
 
 class Member(NamedTuple):
-    """node: whom to answer. number: of its last question; waits_for: which one that was, until it is answered.
+    """A member of a classic group.
 
-    heard_ns: when it was last heard of. partitions: what it was given last.
+    node: where to send responses. number: the number of its last request. waits_for: that request's type, until the response is sent.
+    heard_ns: the time of its last contact. partitions: its last assignment.
     """
 
     node: str
@@ -30,10 +31,12 @@ class Member(NamedTuple):
 
 
 class ClassicGroup(NamedTuple):
-    """members: in the order in which they came. leader: the member that assigns the partitions.
+    """A group that uses the classic protocol.
 
-    until_ns: how long it waits for those that have not joined, or not asked for their partitions. forming_ns: how much longer a new
-    group may wait for others, None where it is not new; newcomers: whether somebody has come since it last began to wait.
+    members: in join order. leader: the member that assigns the partitions.
+    until_ns: the deadline for members that have not sent JoinGroup or SyncGroup.
+    forming_ns: the time by which a new group may still extend its initial delay; None if the group is not new.
+    newcomers: whether a member has joined since the last extension.
     """
 
     phase: str = EMPTY
@@ -49,7 +52,7 @@ Result = Outcome[ClassicGroup]
 
 
 def join(group: ClassicGroup, m: say.JoinGroup, node: str, now_ns: int, settings: Settings) -> Result:
-    """A member comes, or comes back as it was asked to. Nobody is answered before all are here."""
+    """Handle a join or rejoin. Responses are held back until all members have joined."""
     known = group.members.get(m.member)
     if known is None and m.subscription.generation >= 0:
         return Outcome(group, ((node, say.JoinGroupResponse(say.UNKNOWN_MEMBER_ID, m.number)),))
@@ -72,7 +75,7 @@ def join(group: ClassicGroup, m: say.JoinGroup, node: str, now_ns: int, settings
 
 
 def sync(group: ClassicGroup, m: say.SyncGroup, node: str, now_ns: int) -> Result:
-    """A member asks for its partitions. All get theirs when the leader has said who gets which."""
+    """Handle a request for an assignment. All responses are sent once the leader has supplied the assignment."""
     error = refusal(group, m)
     if not error and group.phase == PREPARING:
         error = say.REBALANCE_IN_PROGRESS
@@ -94,7 +97,7 @@ def sync(group: ClassicGroup, m: say.SyncGroup, node: str, now_ns: int) -> Resul
 
 
 def heartbeat(group: ClassicGroup, m: say.Heartbeat, node: str, now_ns: int) -> Result:
-    """A member is alive; it hears whether it has to join again."""
+    """Renew the member's session, and report whether it must rejoin."""
     error = refusal(group, m)
     if not error:
         group = _heard(group, m.member, now_ns)
@@ -103,39 +106,39 @@ def heartbeat(group: ClassicGroup, m: say.Heartbeat, node: str, now_ns: int) -> 
 
 
 def leave(group: ClassicGroup, m: say.LeaveGroup, now_ns: int) -> Result:
-    """A member goes, and the others share what it had."""
+    """Remove the member and rebalance."""
     return _without(group, (m.member,), now_ns) if m.member in group.members else Outcome(group)
 
 
 def expired(group: ClassicGroup, now_ns: int, settings: Settings) -> Result:
-    """Members that were silent for too long are out, and nobody waits any longer for those that do not come."""
+    """Remove members whose sessions have expired, and enforce the rebalance deadline."""
     silent = tuple(name for name, member in group.members.items() if not member.waits_for and member.heard_ns + member.session_ns <= now_ns)
     return (_without(group, silent, now_ns) if silent else Outcome(group)).then(lambda rest: _waited(rest, now_ns, settings))
 
 
 def due_ns(group: ClassicGroup) -> int | None:
-    """When something is due without a request."""
+    """The time of the next timeout."""
     due = [member.heard_ns + member.session_ns for member in group.members.values() if not member.waits_for]
     return min([*due, group.until_ns] if group.phase in (PREPARING, COMPLETING) else due, default=None)
 
 
 def refusal(group: ClassicGroup, m: say.SyncGroup | say.Heartbeat | say.OffsetCommit) -> str:
-    """Why the group does not listen to who sent this; "" where it does."""
+    """The error for an unknown member or a stale generation; "" if the request is valid."""
     if m.member not in group.members:
         return say.UNKNOWN_MEMBER_ID
     return say.NONE if m.generation == group.generation else say.ILLEGAL_GENERATION
 
 
 def awakened(group: ClassicGroup, now_ns: int) -> ClassicGroup:
-    """The group as a new coordinator finds it in the offsets partition: everybody has a whole session to say that they are there."""
+    """The group after a new coordinator has loaded it: every member gets a full session timeout."""
     return group._replace(members={name: member._replace(heard_ns=now_ns) for name, member in group.members.items()})
 
 
-# How a round goes
+# Rebalancing
 
 
 def _prepared(group: ClassicGroup, now_ns: int) -> Result:
-    """All have to join again. Who waits for partitions of the old generation gets none."""
+    """Start a rebalance. Pending SyncGroup requests of the old generation fail."""
     answers = tuple((member.node, say.SyncGroupResponse(say.REBALANCE_IN_PROGRESS, member.number))
                     for member in group.members.values() if member.waits_for == SYNC)
     group = _answered(group, SYNC)._replace(phase=PREPARING, until_ns=now_ns + _longest(group), newcomers=False)
@@ -148,7 +151,7 @@ def _completed_if_all_joined(group: ClassicGroup, now_ns: int) -> Result:
 
 
 def _completed(group: ClassicGroup, now_ns: int) -> Result:
-    """The next generation are those that have joined."""
+    """Form the next generation from the members that have joined."""
     generation = group.generation + 1
     joined = {name: member._replace(waits_for="", heard_ns=now_ns) for name, member in group.members.items() if member.waits_for == JOIN}
     if not joined:
@@ -159,14 +162,14 @@ def _completed(group: ClassicGroup, now_ns: int) -> Result:
 
 
 def _invited(group: ClassicGroup, name: str) -> tuple[str, say.JoinGroupResponse]:
-    """What a member is told of its generation; only the leader needs to know who wants what."""
+    """A member's JoinGroup response. Only the leader receives the subscriptions."""
     wanted = tuple((other, member.subscription) for other, member in group.members.items()) if name == group.leader else ()
     member = group.members[name]
     return member.node, say.JoinGroupResponse(say.NONE, member.number, group.generation, group.leader, wanted)
 
 
 def _waited(group: ClassicGroup, now_ns: int, settings: Settings) -> Result:
-    """The time to join is over, or the time to ask for partitions. A new group waits once more, if somebody came in the meantime."""
+    """Handle the JoinGroup or SyncGroup deadline. A new group extends it if a member has joined in the meantime."""
     if group.phase not in (PREPARING, COMPLETING) or now_ns < group.until_ns:
         return Outcome(group)
     if group.phase == COMPLETING:
@@ -178,7 +181,7 @@ def _waited(group: ClassicGroup, now_ns: int, settings: Settings) -> Result:
 
 
 def _without(group: ClassicGroup, gone: tuple[str, ...], now_ns: int) -> Result:
-    """The others go on in a new generation."""
+    """Remove members; the others continue in a new generation."""
     group = group._replace(members={name: member for name, member in group.members.items() if name not in gone})
     if group.phase == PREPARING:
         return Outcome(group) if group.forming_ns is not None else _completed_if_all_joined(group, now_ns)

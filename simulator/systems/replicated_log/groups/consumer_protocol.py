@@ -1,6 +1,6 @@
-"""The coordinator's side of the new protocol (KIP-848): it decides who should have what, and each member gets there at its own pace.
+"""The coordinator's side of the new protocol (KIP-848): it computes a target assignment, and each member converges independently.
 
-Nobody gets a partition before its old owner has confirmed that it gave it up, and nobody else has to stop.
+A partition is assigned only after its previous owner has acknowledged revoking it. Other members are not interrupted.
 """
 
 from collections.abc import Callable
@@ -14,9 +14,11 @@ EMPTY, RECONCILING, STABLE = "Empty", "Reconciling", "Stable"
 
 
 class Member(NamedTuple):
-    """node: whom to answer. number: of its last question. epoch: the last one for which it has given up what it had to.
+    """A member of a group that uses the new protocol.
 
-    assigned: what it may read. revoking: what it has to give up, and has not confirmed; after `revoke_by_ns` nobody waits for that.
+    node: where to send responses. number: the number of its last request.
+    epoch: the last group epoch whose revocations it has completed.
+    assigned: the partitions it may read. revoking: unacknowledged revocations; it is removed if they are pending at `revoke_by_ns`.
     """
 
     node: str
@@ -31,7 +33,7 @@ class Member(NamedTuple):
 
 
 class ConsumerGroup(NamedTuple):
-    """epoch: rises with each change of its members or topics. target: who should have what in the end."""
+    """A group that uses the new protocol. epoch: bumped on each change of members or topics. target: the target assignment."""
 
     epoch: int = 0
     members: dict[str, Member] = {}
@@ -40,7 +42,7 @@ class ConsumerGroup(NamedTuple):
 
     @property
     def phase(self) -> str:
-        """As operators know it."""
+        """The group state, as Kafka's tools report it."""
         if not self.members:
             return EMPTY
         there = all(member.epoch == self.epoch and set(member.assigned) == set(self.target[name]) for name, member in self.members.items())
@@ -51,15 +53,15 @@ Result = Outcome[ConsumerGroup]
 
 
 def no_rule_is_missing() -> bool:
-    """Partitions are handed over as they should be."""
+    """The default for `too_early`: the planted bug is off."""
     return False
 
 
 def heartbeat(group: ConsumerGroup, m: say.ConsumerGroupHeartbeat, node: str, now_ns: int, topics: Topics, settings: Settings,
               too_early: Callable[[], bool] = no_rule_is_missing) -> Result:
-    """A member comes, goes, or says what it holds, and hears what it should hold now.
+    """Handle a join, a leave or a report of owned partitions, and respond with the member's current assignment.
 
-    too_early: asked where somebody else still holds what a member should get; if so, it gets it all the same.
+    too_early: the planted bug. It is called for a partition that another member still owns; if true, the partition is assigned anyway.
     """
     known = group.members.get(m.member)
     if m.epoch == say.LEAVING:
@@ -82,9 +84,9 @@ def heartbeat(group: ConsumerGroup, m: say.ConsumerGroupHeartbeat, node: str, no
 
 
 def refusal(known: Member | None, m: say.ConsumerGroupHeartbeat) -> str:
-    """Why the member has to give up everything and come anew; "" where it has not.
+    """The error that makes the member drop its partitions and rejoin; "" if the heartbeat is valid.
 
-    One that is an epoch behind has missed an answer. That is no harm as long as it holds nothing that it should not.
+    A member with an older epoch has missed a response. That is harmless if it owns only partitions that are assigned to it.
     """
     if known is None:
         return say.NONE if m.epoch == say.JOINING else say.UNKNOWN_MEMBER_ID
@@ -93,17 +95,17 @@ def refusal(known: Member | None, m: say.ConsumerGroupHeartbeat) -> str:
 
 
 def expired(group: ConsumerGroup, now_ns: int, settings: Settings) -> Result:
-    """Members that were silent for too long are out, and so are those that do not give up what they should."""
+    """Remove members whose session or revocation deadline has expired."""
     return _without(group, tuple(name for name, member in group.members.items() if _due_ns(member, settings) <= now_ns), settings)
 
 
 def due_ns(group: ConsumerGroup, settings: Settings) -> int | None:
-    """When something is due without a request."""
+    """The time of the next timeout."""
     return min((_due_ns(member, settings) for member in group.members.values()), default=None)
 
 
 def awakened(group: ConsumerGroup, now_ns: int) -> ConsumerGroup:
-    """The group as a new coordinator finds it in the offsets partition: everybody has their whole time once more."""
+    """The group after a new coordinator has loaded it: all sessions and revocation deadlines restart."""
     return group._replace(members={name: member._replace(heard_ns=now_ns, revoke_by_ns=now_ns + member.poll_limit_ns)
                                    for name, member in group.members.items()})
 
@@ -119,13 +121,13 @@ def _without(group: ConsumerGroup, gone: tuple[str, ...], settings: Settings) ->
 
 
 def _aimed(group: ConsumerGroup, settings: Settings) -> ConsumerGroup:
-    """The next epoch, and who should have what in it."""
+    """Bump the group epoch and compute the new target assignment."""
     members = {name: Subscription(member.topics, group.target.get(name, ())) for name, member in group.members.items()}
     return group._replace(epoch=group.epoch + 1, target=NEW[settings.assignor](members, dict(group.topics)) if members else {})
 
 
 def _reconciled(group: ConsumerGroup, name: str, owned: tuple[str, ...], now_ns: int, too_early: Callable[[], bool]) -> Member:
-    """The member one step nearer to its target: first it gives up, then it moves to the new epoch and gets what is free."""
+    """Move the member one step towards its target: first revoke, then advance to the new epoch and acquire free partitions."""
     member, target = group.members[name], group.target[name]
     if set(member.revoking) & set(owned):
         return member
@@ -133,6 +135,6 @@ def _reconciled(group: ConsumerGroup, name: str, owned: tuple[str, ...], now_ns:
     revoking = tuple(partition for partition in member.assigned if partition not in target)
     if set(revoking) & set(owned):
         return member._replace(assigned=kept, revoking=revoking, revoke_by_ns=now_ns + member.poll_limit_ns)
-    held = {partition for other, one in group.members.items() if other != name for partition in one.assigned + one.revoking}
+    held = {partition for other, peer in group.members.items() if other != name for partition in peer.assigned + peer.revoking}
     new = tuple(partition for partition in target if partition not in kept and (partition not in held or too_early()))
     return member._replace(epoch=group.epoch, assigned=kept + new, revoking=(), revoke_by_ns=0)

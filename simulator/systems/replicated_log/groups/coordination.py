@@ -1,4 +1,4 @@
-"""What the coordinators of both protocols share: what is set at the broker, and what comes of a request."""
+"""Types shared by both group protocols: the coordinator's settings and the outcome of a request."""
 
 from collections.abc import Callable
 from typing import Any, Generic, NamedTuple, TypeVar
@@ -7,7 +7,7 @@ Group = TypeVar("Group")
 
 
 class Settings(NamedTuple):
-    """first_wait_ns: how long a new group of the classic protocol waits for more members. The others are for the new protocol."""
+    """Coordinator settings. first_wait_ns: the classic protocol's initial rebalance delay. The others apply to the new protocol."""
 
     first_wait_ns: int
     session_ns: int
@@ -15,13 +15,13 @@ class Settings(NamedTuple):
 
 
 class Outcome(NamedTuple, Generic[Group]):
-    """The group as it is from then on. answers: (node, message) in order; stored: whether they leave only when the group is replicated."""
+    """The new group state and the (node, response) pairs to send. stored: whether the state must be replicated before they are sent."""
 
     group: Group
     answers: tuple[tuple[str, Any], ...] = ()
     stored: bool = False
 
     def then(self, step: Callable[[Group], "Outcome[Group]"]) -> "Outcome[Group]":
-        """Both, one after the other."""
+        """Apply `step` to the resulting group and combine both outcomes."""
         following = step(self.group)
         return Outcome(following.group, self.answers + following.answers, self.stored or following.stored)

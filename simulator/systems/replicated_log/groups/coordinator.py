@@ -1,6 +1,6 @@
-"""A broker that leads an offsets partition coordinates the groups that are kept there.
+"""The group coordinator: the leader of a partition of the offsets topic coordinates the groups stored in it.
 
-What the rules of a protocol answer leaves when all that was written before is replicated. So another broker can take over at any time.
+A response is sent only after all earlier writes are replicated, so another broker can take over at any time.
 """
 
 from collections.abc import Callable
@@ -22,7 +22,7 @@ Group = ClassicGroup | ConsumerGroup
 
 
 class Committed(NamedTuple):
-    """Up to where a group has come. member, number: who said so, and with which of its questions."""
+    """A committed offset. member, number: the member and the request that committed it."""
 
     offset: int
     member: str
@@ -30,21 +30,21 @@ class Committed(NamedTuple):
 
 
 class GroupRecord(NamedTuple):
-    """A record of the offsets partition: how a group stands. Its dicts are written as tuples of their items."""
+    """A record of the offsets topic with a group's state, whose dicts are stored as tuples of items."""
 
     group: str
     state: Any
 
 
 class OffsetsRecord(NamedTuple):
-    """Another one: (partition, up to where the group has come) of some partitions."""
+    """A record of the offsets topic with a group's committed offsets, by partition."""
 
     group: str
     offsets: tuple[tuple[str, Committed], ...]
 
 
 class Standing(NamedTuple):
-    """How a group stands, for people. generation: or its epoch. members: who has which partitions."""
+    """The traced summary of a group. generation: the generation or group epoch. members: member -> assigned partitions."""
 
     phase: str
     generation: int
@@ -53,7 +53,7 @@ class Standing(NamedTuple):
 
 @dataclass(slots=True)
 class Coordinated:
-    """The groups of one offsets partition, and how far each has come. due_ns: when a timer looks after a group."""
+    """The groups and committed offsets of one partition of the offsets topic. due_ns: when each group's timer is due."""
 
     partition: str
     groups: dict[str, Any] = field(default_factory=dict)
@@ -61,11 +61,11 @@ class Coordinated:
     due_ns: dict[str, int] = field(default_factory=dict)
 
 
-# Taking over, and stepping back
+# Loading and unloading
 
 
 def begin(broker: Any, partition: str, values: list[Any]) -> Coordinated:
-    """The broker leads the partition from now on: all that is known of its groups stands there."""
+    """Rebuild the groups and their offsets by replaying the partition."""
     found = Coordinated(partition)
     for value in values:
         if isinstance(value, GroupRecord):
@@ -80,7 +80,7 @@ def begin(broker: Any, partition: str, values: list[Any]) -> Coordinated:
 
 
 def end(broker: Any, partition: str, found: Coordinated) -> None:
-    """It does not lead any more: another one coordinates these groups, and who waits for an answer has to ask there."""
+    """Drop the groups after losing leadership, and fail pending requests with NOT_COORDINATOR."""
     broker.groups = {name: group for name, group in broker.groups.items() if name not in found.groups}
     for group in found.groups.values():
         for member in group.members.values() if isinstance(group, ClassicGroup) else ():
@@ -96,28 +96,28 @@ HOST = Host(OFFSETS, begin, end)
 
 
 def on_join_group(broker: Any, m: say.JoinGroup, src: str) -> None:
-    """A member of the classic protocol comes, or comes back."""
+    """Classic protocol: a member joins or rejoins."""
     settings = broker.options.coordinators.settings()
     _ask(broker, m, src, ClassicGroup(), lambda group, now_ns: classic_protocol.join(group, m, src, now_ns, settings))
 
 
 def on_sync_group(broker: Any, m: say.SyncGroup, src: str) -> None:
-    """It wants its partitions."""
+    """Classic protocol: a member requests its assignment."""
     _ask(broker, m, src, ClassicGroup(), lambda group, now_ns: classic_protocol.sync(group, m, src, now_ns))
 
 
 def on_heartbeat(broker: Any, m: say.Heartbeat, src: str) -> None:
-    """It is alive."""
+    """Classic protocol: a member renews its session."""
     _ask(broker, m, src, ClassicGroup(), lambda group, now_ns: classic_protocol.heartbeat(group, m, src, now_ns))
 
 
 def on_leave_group(broker: Any, m: say.LeaveGroup, src: str) -> None:
-    """It goes."""
+    """Classic protocol: a member leaves."""
     _ask(broker, m, src, ClassicGroup(), lambda group, now_ns: classic_protocol.leave(group, m, now_ns))
 
 
 def on_consumer_group_heartbeat(broker: Any, m: say.ConsumerGroupHeartbeat, src: str) -> None:
-    """A member of the new protocol comes, goes or is alive."""
+    """New protocol: a member joins, leaves or renews its session."""
     options = broker.options
     topics = {f"t{number}": options.topics.partitions for number in range(options.topics.count)}
     _ask(broker, m, src, ConsumerGroup(), lambda group, now_ns: consumer_protocol.heartbeat(
@@ -125,7 +125,7 @@ def on_consumer_group_heartbeat(broker: Any, m: say.ConsumerGroupHeartbeat, src:
 
 
 def on_offset_commit(broker: Any, m: say.OffsetCommit, src: str) -> None:
-    """A member has come so far. It is told so when that is replicated."""
+    """Store a member's offsets, and respond once they are replicated."""
     found = _coordinated(broker, m, src)
     if found is None:
         return
@@ -143,7 +143,7 @@ def on_offset_commit(broker: Any, m: say.OffsetCommit, src: str) -> None:
 
 
 def on_offset_fetch(broker: Any, m: say.OffsetFetch, src: str) -> None:
-    """A member wants to know from where to read on."""
+    """Return the group's committed offsets."""
     found = _coordinated(broker, m, src)
     if found is not None:
         known = found.offsets.get(m.group, {})
@@ -152,7 +152,7 @@ def on_offset_fetch(broker: Any, m: say.OffsetFetch, src: str) -> None:
 
 
 def on_group_timeout(broker: Any, name: str) -> None:
-    """Perhaps a member has been silent for too long, or was waited for long enough."""
+    """Handle expired sessions and rebalance deadlines."""
     found = broker.hosted.get(home(OFFSETS, name))
     if found is None or name not in found.groups:
         return
@@ -161,11 +161,11 @@ def on_group_timeout(broker: Any, name: str) -> None:
     _carry_out(broker, found, name, _rules(group).expired(group, now_ns, settings))
 
 
-# How they are carried out
+# Applying outcomes
 
 
 def _coordinated(broker: Any, m: Any, src: str) -> Coordinated | None:
-    """Where the group is kept, if this broker coordinates it; else who asked has to look elsewhere."""
+    """The shard that holds the request's group. If this broker is not the coordinator, respond with NOT_COORDINATOR."""
     found: Coordinated | None = broker.hosted.get(home(OFFSETS, m.group))
     if found is None and type(m) in say.ANSWERS:
         broker.send(src, say.ANSWERS[type(m)](say.NOT_COORDINATOR, m.number))
@@ -187,10 +187,10 @@ def _carry_out(broker: Any, found: Coordinated, name: str, outcome: Outcome[Any]
 
 
 def _keep(broker: Any, found: Coordinated, name: str, group: Any) -> None:
-    """Remember the group, show how it stands, and have a timer look after it."""
+    """Store the group, update its traced summary and schedule its next timeout."""
     found.groups[name] = group
     classic = isinstance(group, ClassicGroup)
-    members = {member: one.partitions if classic else one.assigned for member, one in group.members.items()}
+    members = {member: entry.partitions if classic else entry.assigned for member, entry in group.members.items()}
     standing = Standing(group.phase, group.generation if classic else group.epoch, members)
     if broker.groups.get(name) != standing:
         broker.groups = {**broker.groups, name: standing}
@@ -201,13 +201,13 @@ def _keep(broker: Any, found: Coordinated, name: str, group: Any) -> None:
 
 
 def _show_offsets(broker: Any, found: Coordinated, name: str) -> None:
-    """The broker goes on showing them when it no longer coordinates the group, and after a restart, for they are on its disk."""
+    """Update the traced offsets. They are on disk, so they remain after the broker loses the group or restarts."""
     offsets = {partition: committed.offset for partition, committed in found.offsets[name].items()}
     broker.offsets = broker.stored_offsets = {**broker.offsets, name: offsets}
 
 
 def _tell(broker: Any, found: Coordinated, answers: tuple[tuple[str, Any], ...]) -> None:
-    """Answer when all that was written so far is replicated."""
+    """Send the responses once all earlier writes are replicated."""
     def done(error: str) -> None:
         for node, answer in answers:
             broker.send(node, type(answer)(say.NOT_COORDINATOR, answer.number) if error else answer)
@@ -218,7 +218,7 @@ def _tell(broker: Any, found: Coordinated, answers: tuple[tuple[str, Any], ...])
 
 
 def _told(_error: str) -> None:
-    """Who must know that something is written waits by `_tell`."""
+    """The callback of a write. It does nothing, because `_respond` waits for replication."""
 
 
 def _rules(group: Group) -> Any:
@@ -226,7 +226,7 @@ def _rules(group: Group) -> Any:
 
 
 def _frozen(group: Any) -> Any:
-    """The group as it can stand in a record: nothing that could be changed."""
+    """An immutable copy of the group, to be stored in a record."""
     return group._replace(**{name: tuple(value.items()) for name, value in group._asdict().items() if isinstance(value, dict)})
 
 
@@ -235,7 +235,7 @@ def _thawed(group: Any) -> Any:
 
 
 def _refusal(group: Group | None, m: say.OffsetCommit) -> str:
-    """Why a commit is not taken: only members of the current generation say how far the group has come."""
+    """The error for a commit; only members of the current generation may commit."""
     if group is None:
         return say.UNKNOWN_MEMBER_ID
     if isinstance(group, ClassicGroup):

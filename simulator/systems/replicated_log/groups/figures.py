@@ -1,4 +1,4 @@
-"""The figures of consumer groups that are derived from the lag. All are None in a run without a group."""
+"""Consumer group metrics derived from the lag. All are None in a run without a group."""
 
 from bisect import bisect_right
 from collections import Counter
@@ -20,13 +20,13 @@ FILTERED, COMPACTED = "filtered", "compacted_unread"
 BEHIND_NS = S
 """A consumer keeps up while its oldest unprocessed record is younger than this."""
 STALLED_S = 2
-"""An idle consumer with lag has stalled if the lag has not fallen in so many seconds."""
+"""An idle consumer with lag has stalled if the lag has not fallen for this many seconds."""
 _BASE = itemgetter(0)
 Value = TypeVar("Value")
 
 
 def _cached(figure: Callable[[Cluster, Lag], Value]) -> Callable[[Cluster], Value | None]:
-    """Compute a figure once per change of the lag and whole second: gauges are read after nearly every event."""
+    """Compute a metric once per change of the lag and whole second: gauges are read after nearly every event."""
 
     @wraps(figure)
     def read(world: Cluster) -> Value | None:
@@ -61,7 +61,7 @@ def unassigned(_world: Cluster, known: Lag) -> int:
 
 @_cached
 def _oldest_ns(world: Cluster, known: Lag) -> dict[Place, int]:
-    """Where there is lag: when the oldest record in it was written."""
+    """The write time of the oldest unprocessed record, for each group and partition with lag."""
     found: dict[Place, int] = {}
     for place, lag in known.lags.items():
         if lag:
@@ -79,7 +79,7 @@ def age_s(world: Cluster) -> float | None:
 
 @_cached
 def gone_in_s(world: Cluster, known: Lag) -> float | None:
-    """When the consumer that needs longest will have caught up at the recent pace. 0 only without lag; None unless the lag falls."""
+    """The time until the slowest consumer catches up at the recent rate. 0 only without lag; None unless the lag is falling."""
     if not known.total:
         return 0.0
     oldest, second_ns = _oldest_ns(world) or {}, world.now_ns // S * S
@@ -100,7 +100,7 @@ def gone_in_s(world: Cluster, known: Lag) -> float | None:
 
 
 def _is_blocked(world: Cluster, known: Lag, place: Place) -> bool:
-    """Whether some of the lag cannot be fetched: no leader runs, or the consumer has reached an open transaction."""
+    """Whether some of the lag cannot be fetched: no leader is running, or the consumer has reached an open transaction."""
     log, at = known.spans[place[1]], known.positions[place]
     replica = log.broker.replicas.get(place[1])
     if replica is None or not log.led or log.broker.state != "up":
@@ -109,14 +109,14 @@ def _is_blocked(world: Cluster, known: Lag, place: Place) -> bool:
 
 
 def _has_stalled(world: Cluster, known: Lag, places: list[Place]) -> bool:
-    """Whether their lag has not fallen of late, whatever it did before."""
+    """Whether the lag of these partitions has not fallen in the last STALLED_S seconds."""
     per_s = known.pace.per_s(world.now_ns, STALLED_S)
     return sum([per_s.get(place, 0.0) for place in places]) <= 0
 
 
 @_cached
 def _losses(world: Cluster, known: Lag) -> Counter[str]:
-    """Only a log that has lost its head or a second offset reset can lose records, so most places need no look."""
+    """Count lost records. Only retention or a later offset reset can lose any, so most partitions are skipped."""
     places = [place for place, outcomes in known.outcomes.items()
               if known.spans[place[1]].start or (outcomes.jumps and (len(outcomes.jumps) > 2 or outcomes.jumps[1].outcome == SKIPPED
                                                                      or outcomes.jumps[0].end))]
@@ -130,13 +130,13 @@ def deleted(world: Cluster) -> int | None:
 
 
 def skipped(world: Cluster) -> int | None:
-    """Records that an offset reset left out after the group had begun, although the log had them."""
+    """Records that were in the log but skipped by an offset reset after the group had started."""
     losses = _losses(world)
     return None if losses is None else losses[SKIPPED]
 
 
 def outcomes(world: Cluster) -> Counter[str]:
-    """How many offsets have each outcome, summed over groups and partitions."""
+    """The number of offsets with each outcome, summed over groups and partitions."""
     known = followed(world)
     found = _count(world, known, list(known.outcomes), ())
     found[COMPACTED] = sum([place.compacted for place in known.outcomes.values()])

@@ -1,6 +1,7 @@
-"""What happened to the groups of a run: who read which partition, how far each group has worked, and for how long nobody read.
+"""History variables of consumer groups: partition ownership, processing progress, and time without a consumer.
 
-Properties ask it after each event that changed a consumer, and the summary at the end. It sees more than any coordinator does.
+Properties update them after each event that changes a consumer, and the summary reads them. They are a global view that no coordinator
+has.
 """
 
 from collections import Counter
@@ -18,13 +19,15 @@ Place = tuple[str, str]
 
 @dataclass(slots=True)
 class Past:
-    """owners: who read a partition last. readers: all who ever did. done: up to where a group has worked.
+    """The observed history of all groups.
 
-    idle_since: since when nobody reads a partition.
-    counts: "moves": how often a partition went to another consumer; "again": records worked on again.
-    unread_ns: for how long partitions had no reader, all together.
-    stopped_since, stopped_ns: of consumers that had partitions and have none, although they run. missed: (group, partition, the first
-    batch) that a group has passed over last. worked: what each consumer has last worked on; has: its partitions, None while it is down.
+    owners: the last owner of each partition. readers: all consumers that ever owned one.
+    done: the offset up to which each group has processed.
+    counts: "moves" (ownership changes) and "again" (reprocessed records).
+    idle_since: when each unowned partition lost its owner. unread_ns: the total time without an owner.
+    stopped_since, stopped_ns: the same for running consumers that have lost all their partitions.
+    processed: each consumer's last completed tasks. owned: its partitions; None while it is down.
+    missed: (group, partition, first batch) of the last records that a group skipped.
     """
 
     owners: dict[Place, str] = field(default_factory=dict)
@@ -41,7 +44,7 @@ class Past:
 
 
 def past(world: Any) -> Past:
-    """What is known of this run."""
+    """The group history of this run."""
     known: Past | None = world.ghost.get("groups")
     if known is None:
         known = world.ghost["groups"] = Past()
@@ -53,7 +56,7 @@ def past(world: Any) -> Past:
 
 
 def look(world: Any, node: Any) -> bool:
-    """Take note of what has changed at a consumer; whether its partitions may have."""
+    """Record a consumer's changes; return whether its partitions may have changed."""
     known = past(world)
     if node.done is not known.worked.get(node.id):
         known.worked[node.id] = node.done
@@ -80,13 +83,13 @@ def _has_worked(world: Any, known: Past, node: Any) -> None:
 
 
 def _began(world: Any, place: Place) -> int:
-    """Where a group began to read because nobody knew a place: at the end, if it is told to."""
+    """The offset at which a reset made the group start: the log end with auto.offset.reset=latest."""
     group, partition = place
     return max([consumer.jumps.get(partition, 0) for consumer in world.of("consumer") if consumer.group == group])
 
 
 def _passed(world: Any, partition: str, start: int, end: int) -> list[Batch]:
-    """What stands between two offsets and counts for a consumer."""
+    """The batches between two offsets that a consumer should have delivered."""
     replica = leading(world, partition)
     found: list[Batch] = []
     if replica is None or may_lose(world, partition):
@@ -98,7 +101,7 @@ def _passed(world: Any, partition: str, start: int, end: int) -> list[Batch]:
 
 
 def _owns(world: Any, known: Past, node: Any) -> None:
-    """It has other partitions than before, or came or went."""
+    """Record that a consumer's assignment has changed, or that it has stopped or restarted."""
     now, up = world.now_ns, world.up(node.id)
     has = node.owned if up else ()
     for partition in has:

@@ -1,4 +1,4 @@
-"""Follows the lag of all groups event by event: its peak, when that was worked off, and what became of the records."""
+"""Tracks the lag of all groups event by event: its peak, the time to clear it, and the outcome of every record."""
 
 from typing import NamedTuple
 
@@ -13,13 +13,13 @@ from simulator.systems.replicated_log.start import group_id, names
 
 WATCHED = ("high_watermarks", "log_starts", "leads", "offsets", "groups", "positions", "fetch_positions", "committed", "resets", "read",
            "standing", "health")
-"""The fields after whose change `Lag.follow` must be called."""
+"""The fields after whose change `LagTracker.follow` must be called."""
 REST = 0.02
-"""A lag is worked off when so little of its peak is left: some records are always on their way."""
+"""The lag counts as cleared at this fraction of its peak, because some records are always in flight."""
 
 
 class Seen(NamedTuple):
-    """What was last seen of a node: its offsets by partition, and whatever else the lag depends on."""
+    """The last observed state of a node: its offsets by partition, and the other fields that the lag depends on."""
 
     offsets: dict[str, int]
     fetched: dict[str, int]
@@ -31,10 +31,13 @@ UNSEEN = Seen({}, {}, None, ())
 
 
 class Lag:
-    """spans, positions, lags: see positions.py. total: their sum. highest: the highest high watermark that each partition has had.
+    """The lag of all groups.
 
-    worked_off_s: from the peak until processing had removed all but REST of it; None until then. read: records processed, repeats included.
-    revision: rises with every change.
+    spans, positions, lags: see positions.py. total: the sum of the lags.
+    highest: the highest high watermark that each partition has had.
+    worked_off_s: the time from the peak until processing had reduced it to the fraction CLEARED; None until then.
+    read: records processed, repeats included.
+    revision: increases with every change.
     """
 
     def __init__(self, world: Cluster) -> None:
@@ -57,7 +60,7 @@ class Lag:
             self._add_member(consumer)
 
     def follow(self, node: BrokerState | ConsumerState) -> None:
-        """One of the WATCHED fields of the node has changed."""
+        """Update the lag after a WATCHED field of the node has changed."""
         self.pace.advance(self._world.now_ns)
         if isinstance(node, BrokerState):
             self._follow_broker(node)
@@ -82,7 +85,7 @@ class Lag:
             self.members[consumer.group].append(consumer)
 
     def _update(self, place: Place, worked: bool = False) -> None:
-        """`_removed` counts the lag that has gone since the peak by other means than processing."""
+        """Recompute one lag. `_removed` counts the lag that has gone since the peak by other means than processing."""
         change = lag(self.spans[place[1]], self.positions[place]) - self.lags[place]
         self.lags[place] += change
         self.total += change
@@ -150,7 +153,7 @@ class Lag:
             self.pace.polls[consumer.id] = Poll(*consumer.work_ns, offsets)
 
     def _record(self, consumer: ConsumerState, positions: dict[str, int]) -> dict[str, int]:
-        """Enter the resets and finished tasks of this event into the outcomes; the offset reached in each partition that was processed."""
+        """Add this event's resets and finished tasks to the outcomes; return the offset reached in each processed partition."""
         done, jumped = self._events.get(consumer.id, (None, None))
         self._events[consumer.id] = consumer.done, consumer.jumped
         for reset in consumer.jumped if consumer.jumped is not jumped else ():
@@ -167,7 +170,7 @@ class Lag:
 
 
 def followed(world: Cluster) -> Lag:
-    """The lag of this run."""
+    """The lag tracker of this run."""
     known: Lag | None = world.ghost.get("lag")
     if known is None:
         known = world.ghost["lag"] = Lag(world)

@@ -1,4 +1,4 @@
-"""What is measured of groups, under the names that operators know it by where they have one."""
+"""Consumer group metrics, under Kafka's names where they exist."""
 
 from collections.abc import Callable
 from math import nan
@@ -24,11 +24,11 @@ OUTCOMES = {
     figures.FILTERED: N_("Transaction markers and aborted records filtered out by consumers"),
     "processed": N_("Records processed, counted once per group"),
 }
-"""With the lag they add up to the records below the high watermarks, times the number of groups."""
+"""Together with the lag, these add up to the records below the high watermarks times the number of groups."""
 
 
 def metrics(world: Any) -> list[tuple[str, str, Any, str]]:
-    """What the summary tells of groups."""
+    """The group metrics of the run summary."""
     known, lag, now = past(world), followed(world), world.now_ns
     outcomes = figures.outcomes(world)
     possible = {figures.COMPACTED: world.options.topics.cleanup == "compact", figures.FILTERED: world.options.producers.transaction_ms}
@@ -65,7 +65,7 @@ MEASURES = (
 
 
 def gauge(figure: Callable[[Any], float | None]) -> Callable[[Any], float]:
-    """NaN where the figure is unknown."""
+    """Wrap a metric as a gauge, which is NaN while the value is unknown."""
     return lambda world: nan if (value := figure(world)) is None else value
 
 

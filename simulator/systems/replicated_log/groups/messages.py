@@ -1,7 +1,7 @@
-"""What members of consumer groups and their coordinators say to each other, under Kafka's names.
+"""Messages between group members and their coordinator, under Kafka's names.
 
-number: counts what a member asks, and answers repeat it. So what arrives late or twice is passed over, as by Kafka's ordered
-connections.
+number: a correlation ID, which increases with each request of a member and is echoed in the response. Late and duplicate messages are
+ignored, which stands in for Kafka's ordered connections.
 """
 
 from typing import NamedTuple
@@ -17,7 +17,7 @@ STALE_MEMBER_EPOCH = "STALE_MEMBER_EPOCH"
 NOT_COORDINATOR = "NOT_COORDINATOR"
 
 JOINING, LEAVING = 0, -1
-"""Epochs by which a member of the new protocol says that it comes, or goes."""
+"""The member epochs that signal a join and a leave in the new protocol."""
 
 Shares = tuple[tuple[str, tuple[str, ...]], ...]
 """(member, its partitions) of each member."""
@@ -150,4 +150,4 @@ MESSAGES = (JoinGroup, JoinGroupResponse, SyncGroup, SyncGroupResponse, Heartbea
 ANSWERS: dict[type, type] = {JoinGroup: JoinGroupResponse, SyncGroup: SyncGroupResponse, Heartbeat: HeartbeatResponse,
                              ConsumerGroupHeartbeat: ConsumerGroupHeartbeatResponse, OffsetCommit: OffsetCommitResponse,
                              OffsetFetch: OffsetFetchResponse}
-"""Question -> its answer."""
+"""Request type -> response type."""

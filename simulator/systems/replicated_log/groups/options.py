@@ -1,4 +1,4 @@
-"""The options of consumers, of their groups, and of the brokers that coordinate these."""
+"""The options of consumers, consumer groups and group coordinators."""
 
 from typing import Literal
 
@@ -66,10 +66,10 @@ class Coordinators(Option, title=N_("Group coordinators")):
         labels={"uniform": N_("uniform"), "range": N_("range")})
 
     def settings(self) -> Settings:
-        """The same for the coordinators' rules."""
+        """These options in the form that the group protocols use."""
         return Settings(ns_from_s(self.first_wait_s), ns_from_s(self.session_s), self.assignor)
 
 
 def cooperative(consumers: Consumers) -> bool:
-    """Whether members go on reading what they keep while the group shares anew."""
+    """Whether members keep consuming their retained partitions during a rebalance."""
     return consumers.protocol == "consumer" or consumers.assignor == "cooperative_sticky"

@@ -1,4 +1,4 @@
-"""What became of the records of one partition for one group: every offset below the high watermark is lag or has one outcome."""
+"""The outcomes of one partition's records for one group: every offset below the high watermark is lag or has one outcome."""
 
 from collections.abc import Iterator
 from dataclasses import dataclass, field
@@ -20,10 +20,11 @@ class Range(NamedTuple):
 
 @dataclass(slots=True)
 class Outcomes:
-    """processed: disjoint and in order. jumps: what offset resets have left out, oldest first.
+    """The outcomes of one group in one partition.
 
+    processed: disjoint ranges, in order. jumps: ranges skipped by offset resets, oldest first.
     compacted: offsets in `processed` whose records compaction had removed. repeated: records that were processed again.
-    leader: the epoch of the newest leader and the offset at which it began; records of older epochs above that are gone.
+    leader: the newest leader epoch and its start offset; records of older epochs above that offset are gone.
     """
 
     processed: list[Range] = field(default_factory=list)
@@ -33,7 +34,7 @@ class Outcomes:
     leader: tuple[int, int] = (0, 0)
 
     def process(self, task: Task, first: int) -> None:
-        """A consumer has finished the task, and with it the offsets from `first` on that hold nothing for it."""
+        """Record a finished task, together with the preceding offsets from `first` on that hold nothing for the consumer."""
         if task.batch.epoch < self.leader[0] and task.batch.base >= self.leader[1]:
             return
         kept = task.batch.kept
@@ -49,13 +50,13 @@ class Outcomes:
         self.processed = sorted([*[other for other in self.processed if other not in touched], merged])
 
     def reset(self, reset: Reset) -> None:
-        """auto.offset.reset has moved a consumer. The first reset of a group that had no position is where it begins."""
+        """Record an offset reset. The first reset of a group without a position is its starting point."""
         outcome = SKIPPED if self.jumps or self.processed or reset.before >= 0 else SKIPPED_AT_START
         first = reset.before if 0 <= reset.before <= reset.after else 0
         self.jumps += [Range(first, reset.log_start, DELETED), Range(max(first, reset.log_start), reset.after, outcome)]
 
     def truncate(self, epoch: int, end: int) -> None:
-        """A leader has begun whose log ends at `end`: higher offsets will be given to other records."""
+        """Record a new leader whose log ends at `end`: higher offsets will be reused for other records."""
         self.leader = epoch, end
         self.processed = [Range(other.start, min(other.end, end)) for other in self.processed if other.start < end]
 

@@ -1,4 +1,4 @@
-"""How fast lag falls through processing. Offset resets and retention lower it too, but they are not work and do not count here."""
+"""The rate at which processing reduces the lag. Offset resets and retention reduce it too, but are not counted."""
 
 from dataclasses import dataclass, field
 from typing import NamedTuple
@@ -8,11 +8,11 @@ from simulator.engine.clock import S
 Place = tuple[str, str]
 """(group, partition)."""
 WINDOW_S = 10
-"""The pace is that of the last so many whole seconds."""
+"""The rate is averaged over this many whole seconds."""
 
 
 class Poll(NamedTuple):
-    """The offsets that a consumer is processing, by place, and when it began and will have finished."""
+    """A poll in progress: its start and end time, and the number of offsets per group and partition."""
 
     began_ns: int
     due_ns: int
@@ -21,7 +21,9 @@ class Poll(NamedTuple):
 
 @dataclass(slots=True)
 class Pace:
-    """balance: by how much processing has lowered the lag, less what has been added to it. polls: by consumer.
+    """A sliding window over the net progress of all groups.
+
+    balance: lag removed by processing, minus lag added. polls: the polls in progress, by consumer.
 
     A poll counts in proportion to its elapsed time. Otherwise a consumer that is too slow would seem to catch up after each long poll.
     """
@@ -32,14 +34,14 @@ class Pace:
     _seconds: dict[int, dict[Place, float]] = field(default_factory=lambda: {0: {}})
 
     def advance(self, now_ns: int) -> None:
-        """Keep the balance of the whole seconds up to now. Call it before `balance` or `polls` change."""
+        """Sample the balance at each whole second up to now. Call it before `balance` or `polls` change."""
         second = now_ns // S
         if second > self._second:
             self._seconds = {past: self._at(past) for past in range(max(0, second - WINDOW_S), second + 1)}
             self._second = second
 
     def per_s(self, now_ns: int, window_s: int = WINDOW_S) -> dict[Place, float]:
-        """By how many records a second the lag has fallen; negative where it has grown."""
+        """The decrease of the lag in records per second; negative where it has grown."""
         second = now_ns // S
         span_s = min(second, window_s)
         before = self._at(second - span_s)

@@ -14,7 +14,7 @@ RUNNING = ("up", "paused")
 
 
 class Span(NamedTuple):
-    """The log start offset and the high watermark of a partition at `broker`. led: whether that broker runs and leads it."""
+    """The log start offset and the high watermark of a partition on `broker`. has_leader: whether that broker is its running leader."""
 
     start: int
     end: int
@@ -31,7 +31,7 @@ class Position(NamedTuple):
 
 
 def span(brokers: Sequence[BrokerState], partition: str) -> Span:
-    """As the newest leader has it; if that one is down, as the replica with the highest high watermark last had it."""
+    """The partition's span on its newest leader; if that one is down, on the replica with the highest high watermark."""
     source = max(brokers, key=lambda broker: broker.leads.get(partition, -1))
     led = partition in source.leads and source.state in RUNNING
     if not led:
@@ -40,9 +40,9 @@ def span(brokers: Sequence[BrokerState], partition: str) -> Span:
 
 
 def position(members: Sequence[ConsumerState], coordinators: Sequence[BrokerState] | None, group: str, partition: str) -> Position:
-    """That of the partition's owner; without one the committed offset, else the offset of the last reset, else 0.
+    """The position of the partition's owner; without one the committed offset, else the offset of the last reset, else 0.
 
-    coordinators: all brokers; None where consumers have no group protocol and store their offsets themselves.
+    coordinators: all brokers; None if consumers use no group protocol and store their offsets themselves.
     """
     owner, offset = None, -1
     for member in members:

@@ -1,4 +1,4 @@
-"""What must always and what must sometimes be so in a group of consumers."""
+"""Invariants and coverage checks of consumer groups."""
 
 from typing import Any
 
@@ -41,7 +41,7 @@ def partition_has_one_owner(world: Any) -> Breach | None:
 
 
 def _members(world: Any, consumer: Any) -> tuple[str, ...]:
-    """Who is in its group, as the newest coordinator knows it: one that was cut off and given up may not have noticed."""
+    """The group's members according to the newest coordinator. A member that was removed during a partition may not know it yet."""
     leaders = [broker for broker in world.of("broker") if consumer.home in broker.hosted and world.up(broker.id)]
     if not leaders:
         return ()

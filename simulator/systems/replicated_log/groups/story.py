@@ -1,4 +1,4 @@
-"""In which words "Why?" tells of what happens in groups of consumers."""
+"""Narration templates for consumer group events."""
 
 from simulator.engine.narration import ANY, Line
 from simulator.engine.words import N_

@@ -1,6 +1,6 @@
-"""Transactions over several keys: each replica has keys of its own, and two-phase commit makes one of what they do.
+"""Multi-key transactions: keys are sharded across the replicas, and two-phase commit makes their writes atomic.
 
-How a client reads, locks or snapshots, and how it is committed stands in the folder transactions.
+Reads, locks, snapshots and the commit protocol are in the package `transactions`.
 """
 
 from typing import Literal
@@ -25,7 +25,7 @@ class Transactional(Option, title=N_("Transactions")):
         "read_committed": N_("read committed")}, source="H. Berenson et al., A Critique of ANSI SQL Isolation Levels, SIGMOD 1995",
         about=N_("How much concurrent transactions can see of each other. Weaker levels cause less blocking and fewer aborts."))
     workload: Literal["registers", "lists", "transfers", "on_call"] = quantity(
-        "registers", N_("Workload"), labels={key: one.title for key, one in WORKLOADS.items()})
+        "registers", N_("Workload"), labels={key: workload.title for key, workload in WORKLOADS.items()})
     retries: int = quantity(10, N_("Retries"), ge=0, le=1000, about=N_("How many times a client retries an aborted transaction."))
     retry_ms: float = quantity(10.0, N_("Mean retry delay"), "ms", ge=0.01, le=3_600_000)
     idle_ms: float = quantity(500.0, N_("Idle lock timeout"), "ms", ge=1, le=3_600_000, source=SPANNER, about=N_(
@@ -50,4 +50,4 @@ class Transactional(Option, title=N_("Transactions")):
     },
 )
 class TransactionalReplica(Shard):
-    """Its keys are on no other replica."""
+    """A shard. Its keys are not replicated."""

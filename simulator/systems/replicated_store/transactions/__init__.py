@@ -1,6 +1,6 @@
-"""Transactions over several replicas, each of which has keys of its own.
+"""Transactions across replicas, each of which is one shard.
 
-workloads    what clients want                transactor   the client that reads, then has it committed
+workloads    transaction generators           transactor   the client: reads, then requests the commit
 coordinator  two-phase commit                 shard        reads, locks and votes of one replica
-oracle       gives times, for snapshots       isolation    whether the isolation level is kept
+oracle       the timestamp oracle             isolation    online detection of isolation anomalies
 """

@@ -1,7 +1,7 @@
-"""Two-phase commit as the replica sees it that a client turned to: it asks for votes, decides, and tells until all have heard.
+"""The two-phase commit coordinator, on the replica that the client contacted: it collects votes, decides and announces the decision.
 
-J. Gray, Notes on data base operating systems, 1978; what it does not know of is aborted (C. Mohan, B. Lindsay, R. Obermarck,
-Transaction management in the R* distributed database management system, ACM TODS 11(4), 1986: presumed abort).
+J. Gray, Notes on data base operating systems, 1978. Unknown transactions are presumed aborted (C. Mohan, B. Lindsay, R. Obermarck,
+Transaction management in the R* distributed database management system, ACM TODS 11(4), 1986).
 """
 
 from typing import NamedTuple
@@ -14,7 +14,7 @@ from simulator.systems.replicated_store.transactions.transactor import owner
 
 
 class Open(NamedTuple):
-    """A transaction that is not decided. waits_for: shards whose vote is missing; none once it waits for the time of its commit."""
+    """An undecided transaction. waits_for: shards that have not voted; empty while it waits for its commit timestamp."""
 
     txn: Txn
     shards: tuple[str, ...]
@@ -22,7 +22,7 @@ class Open(NamedTuple):
 
 
 class Committed(NamedTuple):
-    """One that is committed, at the time `at`. waits_for: shards that may not have heard it."""
+    """A transaction that committed at timestamp `at`. waits_for: shards that have not acknowledged the decision."""
 
     txn: Txn
     at: int
@@ -30,20 +30,21 @@ class Committed(NamedTuple):
 
 
 class Coordinator(Replica):
-    """undecided, committed: transactions by their number; the decision is the write of `committed` to the disk.
+    """The coordinator's part of a replica.
 
-    _submitted: client -> its last transaction that was submitted here, so that no copy of a message repeats one.
+    undecided, committed: transactions by number. Writing `committed` to disk is the commit point.
+    _submitted: client -> its last transaction submitted here, used to drop duplicate messages.
     """
 
     def begin(self) -> None:
-        """It coordinates nothing."""
+        """Start with no transactions."""
         super().begin()
         self.undecided: dict[int, Open] = {}
         self.committed: dict[int, Committed] = {}
         self._submitted: dict[str, int] = {}
 
     def on_restart(self) -> None:
-        """What is committed must be told; of all else nobody knows here any more, so it is aborted."""
+        """Resend logged commit decisions. All other transactions are forgotten, and so presumed aborted."""
         super().on_restart()
         for number in self.committed:
             self._tell(number)
@@ -51,90 +52,90 @@ class Coordinator(Replica):
     # Phase 1
 
     def on_submit(self, m: Submit, src: str) -> None:
-        """Ask each shard that it read from or writes to."""
+        """Send a prepare request to each shard that the transaction read or writes."""
         number = m.txn.number
         if number <= self._submitted.get(m.txn.client, -1):
             return
         self._submitted = {**self._submitted, m.txn.client: number}
         self.persist("_submitted")
         replicas = self.roster["replica"]
-        shards = tuple(dict.fromkeys(owner(key, replicas) for key in (*(key for key, _tag in m.reads), *(one.key for one in m.writes))))
-        if self.options.replication.isolation != "serializable":  # what was read holds no locks
-            shards = tuple(dict.fromkeys(owner(one.key, replicas) for one in m.writes))
+        shards = tuple(dict.fromkeys(owner(key, replicas) for key in (*(key for key, _tag in m.reads), *(write.key for write in m.writes))))
+        if self.options.replication.isolation != "serializable":  # reads hold no locks
+            shards = tuple(dict.fromkeys(owner(write.key, replicas) for write in m.writes))
         self.undecided = {**self.undecided, number: Open(m.txn, shards, shards)}
         for shard in shards:
-            reads = tuple(one for one in m.reads if owner(one[0], replicas) == shard)
-            self.send(shard, CanCommit(m.txn, m.at, reads, tuple(one for one in m.writes if owner(one.key, replicas) == shard)))
+            reads = tuple(read for read in m.reads if owner(read[0], replicas) == shard)
+            self.send(shard, CanCommit(m.txn, m.at, reads, tuple(write for write in m.writes if owner(write.key, replicas) == shard)))
         self.set_timer("vote", ns_from_ms(self.options.replication.vote_timeout_ms), number)
 
     def on_vote(self, m: Vote, src: str) -> None:
-        """One no is enough to abort. When all have said yes, the time of the commit is still to be had."""
-        one = self.undecided.get(m.number)
-        if one is None or src not in one.waits_for:
+        """Abort on any no vote. After the last yes vote, request the commit timestamp."""
+        entry = self.undecided.get(m.number)
+        if entry is None or src not in entry.waits_for:
             return
         if not m.yes:
             return self._abort(m.number)
-        one = one._replace(waits_for=tuple(shard for shard in one.waits_for if shard != src))
-        self.undecided = {**self.undecided, m.number: one}
-        if not one.waits_for:
+        entry = entry._replace(waits_for=tuple(shard for shard in entry.waits_for if shard != src))
+        self.undecided = {**self.undecided, m.number: entry}
+        if not entry.waits_for:
             self.reach("all_voted_yes")
             self.send("oracle-0", AskTime(m.number))
 
     def on_vote_timeout(self, number: int) -> None:
-        """A vote or the time is missing: until it is decided, it can be aborted."""
+        """Abort an undecided transaction whose votes or timestamp are overdue."""
         if number in self.undecided:
             self._abort(number)
 
     def _abort(self, number: int) -> None:
         self.cancel_timer("vote", number)
-        one = self.undecided[number]
+        entry = self.undecided[number]
         self.undecided = {other: open_ for other, open_ in self.undecided.items() if other != number}
-        self.broadcast(Decide(one.txn, None), one.shards)
-        self.send(one.txn.client, Answer(number, False))
+        self.broadcast(Decide(entry.txn, None), entry.shards)
+        self.send(entry.txn.client, Answer(number, False))
 
     # The decision, and phase 2
 
     def on_time(self, m: Time, src: str) -> None:
-        """Write it down: from then on it is committed."""
-        one = self.undecided.get(m.number)
-        if one is None or one.waits_for:
+        """Log the commit decision, which is the commit point."""
+        entry = self.undecided.get(m.number)
+        if entry is None or entry.waits_for:
             return
         self.cancel_timer("vote", m.number)
         self.undecided = {other: open_ for other, open_ in self.undecided.items() if other != m.number}
-        self.committed = {**self.committed, m.number: Committed(one.txn, m.at, one.shards)}
+        self.committed = {**self.committed, m.number: Committed(entry.txn, m.at, entry.shards)}
         self.persist("committed", then="decision_kept", about=m.number)
 
     def on_decision_kept(self, number: int) -> None:
-        """The client can know, and the shards must."""
-        one = self.committed[number]
+        """Announce the durable decision to the client and the shards."""
+        entry = self.committed[number]
         self.reach("decision_logged")
-        self.send(one.txn.client, Answer(number, True, tag=Tag(one.at, one.txn.client, number)))
+        self.send(entry.txn.client, Answer(number, True, tag=Tag(entry.at, entry.txn.client, number)))
         self._tell(number)
 
     def _tell(self, number: int) -> None:
-        one = self.committed[number]
-        self.broadcast(Decide(one.txn, one.at), one.waits_for)
+        entry = self.committed[number]
+        self.broadcast(Decide(entry.txn, entry.at), entry.waits_for)
         self.set_timer("resend", ns_from_ms(self.options.replication.doubt_ms), number)
 
     def on_resend_timeout(self, number: int) -> None:
-        """Some have not said that they know."""
+        """Resend the decision to the shards that have not acknowledged it."""
         if number in self.committed:
             self._tell(number)
 
     def on_decided(self, m: Decided, src: str) -> None:
-        """When all know it, it can be forgotten."""
-        one = self.committed.get(m.number)
-        if one is None:
+        """Forget the transaction once all shards have acknowledged it."""
+        entry = self.committed.get(m.number)
+        if entry is None:
             return
-        one = one._replace(waits_for=tuple(shard for shard in one.waits_for if shard != src))
-        self.committed = {**self.committed, m.number: one}
-        if not one.waits_for:
+        entry = entry._replace(waits_for=tuple(shard for shard in entry.waits_for if shard != src))
+        self.committed = {**self.committed, m.number: entry}
+        if not entry.waits_for:
             self.cancel_timer("resend", m.number)
             self.committed = {number: other for number, other in self.committed.items() if number != m.number}
             self.persist("committed", force=False)
 
     def on_doubt(self, m: Doubt, src: str) -> None:
-        """Tell what was decided; what is not known here was aborted."""
-        one = self.committed.get(m.txn.number)
+        """Return the decision to an in-doubt shard. An unknown transaction is presumed aborted."""
+        entry = self.committed.get(m.txn.number)
         if m.txn.number not in self.undecided:
-            self.send(src, Decide(m.txn, None if one is None else one.at))
+            self.send(src, Decide(m.txn, None if entry is None else entry.at))

@@ -1,7 +1,7 @@
-"""Whether transactions notice more of each other than their isolation level allows, looked at as each of them ends.
+"""Detects isolation anomalies online, as each transaction ends, by searching for cycles in the dependency graph.
 
-A. Adya, Weak Consistency: A Generalized Theory and Optimistic Implementations for Distributed Transactions, 1999. The run knows the
-order of all versions, so who comes before whom is known, too. judges/transactions says the same of a history alone, afterwards.
+A. Adya, Weak Consistency: A Generalized Theory and Optimistic Implementations for Distributed Transactions, 1999. The simulation knows the
+version order, so the graph is exact. judges/transactions does the same check offline, from the history alone.
 """
 
 from bisect import bisect_right, insort
@@ -27,7 +27,7 @@ MEANINGS = {
 
 
 class Link(NamedTuple):
-    """`source` came before whoever is next: that one overwrote a key, read it, or overwrote what `source` had read."""
+    """An edge from `source` to a transaction that overwrote its write (ww), read it (wr), or overwrote its read (rw)."""
 
     source: int
     kind: str
@@ -35,26 +35,28 @@ class Link(NamedTuple):
 
 
 State = tuple[int, bool, bool]
-"""Where a search is: at this transaction, whether it began with a read that was overwritten, and whether it has just followed one."""
+"""A search state: (transaction, whether the path began with an rw edge, whether its last edge was rw)."""
 Came = dict[State, tuple[State, Link] | None]
 
 
 class Noticed(NamedTuple):
-    """Something that transactions noticed of each other. name: one of MEANINGS."""
+    """An anomaly and the transactions involved. name: a key of MEANINGS."""
 
     name: str
     transactions: tuple[int, ...]
 
     def breach(self) -> Breach:
-        """As a broken promise."""
+        """The anomaly as an invariant violation."""
         return Breach(MEANINGS[self.name], transactions=", ".join(f"T{number}" for number in self.transactions))
 
 
 class Watch:
-    """versions: key -> tags of its committed versions, in their order. read, wrote: transaction -> key -> tag.
+    """The dependency graph of a run.
 
-    readers: (key, tag) -> who read it; readers_of: the same by writer. counts: how often each of MEANINGS was noticed, allowed or
-    not. latest: what the last transaction that ended brought to light; broken: the same, where its level forbids it.
+    versions: key -> the tags of its committed versions, in order. read, wrote: transaction -> key -> tag.
+    readers: (key, tag) -> the transactions that read it. readers_of: the same by writer.
+    counts: anomalies by name, whether or not the isolation level allows them.
+    latest: the anomaly that the last transaction revealed. broken: the same, if the isolation level forbids it.
     """
 
     def __init__(self, isolation: str):
@@ -70,7 +72,7 @@ class Watch:
         self._step: tuple[int, str | None] | None = None
 
     def look(self, world: Any) -> None:
-        """Take note of the transaction that has just ended; several properties ask about one."""
+        """Add the transaction that has just ended. Idempotent, because several properties call it for the same operation."""
         operation = world.operation
         step = (operation.id, operation.outcome)
         if self._step == step:
@@ -79,7 +81,7 @@ class Watch:
         if operation.outcome == "ok":
             node = world.nodes[operation.client]
             read = {key: version.tag for key, version in node._saw.items()}
-            self._ended(world, operation.id, read, [one.key for one in node._writes], node._committed)
+            self._ended(world, operation.id, read, [write.key for write in node._writes], node._committed)
         elif operation.outcome == "fail":
             self._aborted_read(operation.id, self.readers_of.get(operation.id, []))
 
@@ -94,18 +96,18 @@ class Watch:
             self.readers_of.setdefault(seen.number, []).append(number)
             if world.operations[seen.number].outcome == "fail":
                 return self._aborted_read(seen.number, [number])
-            if seen.counter and seen.number not in self.wrote:  # its end is unknown, but now it is known that all its writes are there
+            if seen.counter and seen.number not in self.wrote:  # its outcome was unknown, but this read proves that it committed
                 new[seen.number] = True
                 for f, written, _value in world.operations[seen.number].value:
                     if f != READ:
                         self._know(written, seen)
         self.read[number] = {key: seen for key, seen in read.items() if seen.counter or seen == NEVER_WRITTEN}
-        for one in new:
-            circle = self._circle(one, "serializable")
+        for start in new:
+            circle = self._circle(start, "serializable")
             if circle:
                 self.latest = Noticed(_name(circle), tuple(link.source for link in circle))
                 self.counts[self.latest.name] += 1
-            forbidden = circle if self.isolation == "serializable" else circle and self._circle(one, self.isolation)
+            forbidden = circle if self.isolation == "serializable" else circle and self._circle(start, self.isolation)
             if forbidden:
                 self.broken = Noticed(_name(forbidden), tuple(link.source for link in forbidden))
 
@@ -115,14 +117,14 @@ class Watch:
             self.counts["aborted_read"] += 1
 
     def _know(self, key: str, tag: Tag) -> None:
-        """A version is committed."""
+        """Record a committed version."""
         wrote = self.wrote.setdefault(tag.number, {})
         if key not in wrote:
             wrote[key] = tag
             insort(self.versions.setdefault(key, []), tag)
 
     def _later(self, number: int) -> Iterator[tuple[int, Link]]:
-        """Who must come after a transaction, and why."""
+        """The outgoing edges of a transaction, each with its target."""
         for key, tag in self.wrote.get(number, {}).items():
             for reader in self.readers.get((key, tag), ()):
                 yield reader, Link(number, WR, key)
@@ -140,9 +142,9 @@ class Watch:
         return tags[place].number if place < len(tags) else None
 
     def _circle(self, start: int, isolation: str) -> list[Link]:
-        """The shortest circle through a transaction that the level forbids; empty where there is none.
+        """The shortest cycle through a transaction that the isolation level forbids; empty if there is none.
 
-        Read committed forbids those without a read that was overwritten, snapshot isolation those without two in a row.
+        Read committed forbids cycles without an rw edge; snapshot isolation forbids those without two consecutive rw edges.
         """
         first = (start, False, False)
         came: Came = {first: None}
@@ -179,11 +181,11 @@ def _name(circle: list[Link]) -> str:
         return "circle"
     if kinds.count(RW) == 1:
         return "lost_update" if len({link.key for link in circle}) == 1 and len(circle) == 2 and WW in kinds else "read_skew"
-    return "write_skew" if any(one == after == RW for one, after in zip(kinds, kinds[1:] + kinds[:1], strict=True)) else "long_fork"
+    return "write_skew" if any(kind == after == RW for kind, after in zip(kinds, kinds[1:] + kinds[:1], strict=True)) else "long_fork"
 
 
 def watch(world: Any) -> Watch:
-    """What was noticed in this run so far, up to date with the operation that has just begun or ended."""
+    """The run's dependency graph, updated with the operation that has just started or ended."""
     found: Watch = world.ghost.setdefault("isolation", None) or Watch(world.options.replication.isolation)
     world.ghost["isolation"] = found
     if world.operation is not None:

@@ -1,4 +1,4 @@
-"""What clients, replicas and the oracle say to each other for transactions."""
+"""The messages of transactions, between clients, replicas and the timestamp oracle."""
 
 from typing import NamedTuple
 
@@ -6,7 +6,7 @@ from simulator.systems.replicated_store.messages import Tag, Version
 
 
 class Txn(NamedTuple):
-    """A transaction. age: the time at which it was first tried, so the smaller one is the older. number: in the history."""
+    """A transaction. age: the timestamp of its first attempt, so a smaller value is older. number: its operation in the history."""
 
     age: int
     number: int
@@ -14,12 +14,12 @@ class Txn(NamedTuple):
 
     @property
     def name(self) -> str:
-        """As the judges of histories call it."""
+        """The name that the history checkers use."""
         return f"T{self.number}"
 
 
 class Written(NamedTuple):
-    """What a transaction writes: f is "w" for a register and "append" for a list."""
+    """A transaction's write: f is "w" for a register and "append" for a list."""
 
     f: str
     key: str

@@ -1,4 +1,4 @@
-"""Gives times that only rise, so that snapshots and commits have an order.
+"""The timestamp oracle: strictly increasing timestamps order snapshots and commits.
 
 D. Peng, F. Dabek, Large-scale Incremental Processing Using Distributed Transactions and Notifications, OSDI 2010, section 2.3.
 """
@@ -7,25 +7,25 @@ from simulator.engine.actor import Node
 from simulator.systems.replicated_store.transactions.messages import AskTime, Time
 
 RESERVED = 1000
-"""So many times are set aside with each write to the disk."""
+"""The number of timestamps reserved by each disk write."""
 
 
 class Oracle(Node):
-    """latest: the last time that it gave. reserved: up to where it may give times; after a crash it goes on from there."""
+    """Issues timestamps. latest: the last one issued. reserved: the end of the reserved range, where it continues after a crash."""
 
     role = "oracle"
     durable = ("reserved",)
 
     def begin(self) -> None:
-        """No time has been given."""
+        """Start with no timestamps issued."""
         self.latest, self.reserved = 0, 0
 
     def on_restart(self) -> None:
-        """Nobody knows which of the reserved times were given."""
+        """Skip the reserved range, since any timestamp in it may have been issued."""
         self.latest = self.reserved
 
     def on_ask_time(self, m: AskTime, src: str) -> None:
-        """The next one."""
+        """Issue the next timestamp."""
         self.latest += 1
         if self.latest > self.reserved:
             self.reserved = self.latest + RESERVED

@@ -1,9 +1,9 @@
-"""One replica's share of the keys: it reads, locks, votes, and does as it is told.
+"""A shard, the participant in two-phase commit: it serves reads, holds locks, votes and applies decisions.
 
-Serializable: strict two-phase locking (K. Eswaran et al., The Notions of Consistency and Predicate Locks, CACM 19(11), 1976). No
-deadlocks: only the older of two transactions waits, the younger one gives way (D. Rosenkrantz, R. Stearns, P. Lewis, System Level
-Concurrency Control for Distributed Database Systems, ACM TODS 3(2), 1978: wait-die). Snapshot isolation: H. Berenson et al., A
-Critique of ANSI SQL Isolation Levels, SIGMOD 1995; over several nodes as in D. Peng, F. Dabek, OSDI 2010.
+Serializable: strict two-phase locking (K. Eswaran et al., The Notions of Consistency and Predicate Locks, CACM 19(11), 1976). Wait-die
+prevents deadlocks: an older transaction waits, a younger one aborts (D. Rosenkrantz, R. Stearns, P. Lewis, System Level Concurrency
+Control for Distributed Database Systems, ACM TODS 3(2), 1978). Snapshot isolation: H. Berenson et al., A Critique of ANSI SQL Isolation
+Levels, SIGMOD 1995; distributed as in D. Peng, F. Dabek, OSDI 2010.
 """
 
 from collections.abc import Iterable, Mapping
@@ -18,11 +18,11 @@ from simulator.systems.replicated_store.transactions.workloads import APPEND
 
 T = TypeVar("T")
 OLDER = 8
-"""So many older versions of a key are kept for snapshots."""
+"""The number of old versions per key that are kept for snapshots."""
 
 
 class Part(NamedTuple):
-    """This shard's part of a transaction that is to be committed."""
+    """This shard's part of a transaction that is being committed."""
 
     txn: Txn
     coordinator: str
@@ -31,18 +31,21 @@ class Part(NamedTuple):
 
 
 class Shard(Coordinator):
-    """store: key -> its newest Version. locks, waiting: as in parts/locks.py, by the names of transactions.
+    """The participant's part of a replica.
 
-    prepared: parts with a yes, which is a promise: they keep their locks until the decision is known.
-    _older: key -> versions before the newest, where there are snapshots. _asked: parts that wait for locks before the vote.
-    _peeks: reads that wait for a decision. _over: client -> its last transaction that was decided here; what is late and comes
-    from one up to that is no news. _known: the transactions that hold locks or wait, by name.
+    store: key -> its newest Version. locks, waiting: as in parts/locks.py, by transaction name.
+    prepared: transactions that it has voted yes on; they keep their locks until the decision is known.
+    _older: key -> earlier versions, under snapshot isolation.
+    _asked: transactions that are waiting for locks before the vote.
+    _peeks: reads that are waiting for a decision.
+    _over: client -> its last transaction decided here; late messages of this or an earlier one are ignored.
+    _known: the transactions that hold or wait for locks, by name.
     """
 
     durable = ("store", "_older", "prepared", "committed", "_submitted")
 
     def begin(self) -> None:
-        """No locks, no promises."""
+        """Start with no locks and no prepared transactions."""
         super().begin()
         self._older: dict[str, tuple[Version, ...]] = {}
         self.locks: dict[str, Lock] = {}
@@ -54,25 +57,25 @@ class Shard(Coordinator):
         self._known: dict[str, Txn] = {}
 
     def on_restart(self) -> None:
-        """What is in doubt takes its locks again."""
+        """Reacquire the locks of in-doubt transactions."""
         super().on_restart()
         for name, part in self.prepared.items():
             self._known = {**self._known, name: part.txn}
             for key in part.reads:
                 self.locks = granted(self.locks, name, key, False)
-            for one in part.writes:
-                self.locks = granted(self.locks, name, one.key, True)
+            for write in part.writes:
+                self.locks = granted(self.locks, name, write.key, True)
             self._wait_for_decision(name)
 
     @property
     def isolation(self) -> str:
-        """The level that is promised."""
+        """The configured isolation level."""
         return str(self.options.replication.isolation)
 
     # Reads
 
     def on_peek(self, m: Peek, src: str) -> None:
-        """Under a lock, from a snapshot, or what is committed now."""
+        """Serve a read: under a lock, from a snapshot, or from the latest committed version."""
         if self._is_over(m.txn):
             return
         if self.isolation == "serializable":
@@ -88,40 +91,40 @@ class Shard(Coordinator):
 
     def _show(self, txn: Txn, key: str) -> None:
         version = self.held(key)
-        undecided = [(part.txn, one) for part in self.prepared.values() for one in part.writes if one.key == key]
+        undecided = [(part.txn, write) for part in self.prepared.values() for write in part.writes if write.key == key]
         if undecided and self.lacks("reads_before_the_decision"):
             writer, write = undecided[0]
             version = self._version(write, Tag(0, writer.client, writer.number))
         self.send(txn.client, Peeked(txn.number, key, version, True))
 
     def _show_snapshot(self, m: Peek) -> None:
-        """The newest version that is not later than the snapshot; what is about to be committed may be, so that must be waited for."""
+        """Return the newest version in the snapshot. A prepared write may commit into the snapshot, so the read waits for its decision."""
         if (m.key in self.locks or self.held(m.key).tag.counter > m.at) and self.lacks("reads_the_latest"):
             return self._show(m.txn, m.key)
         if m.key in self.locks:
-            self._peeks = (*(one for one in self._peeks if one != m), m)
+            self._peeks = (*(peek for peek in self._peeks if peek != m), m)
             return
         older = self._older.get(m.key, ())
-        found = next((one for one in (self.held(m.key), *reversed(older)) if one.tag.counter <= m.at), None)
+        found = next((version for version in (self.held(m.key), *reversed(older)) if version.tag.counter <= m.at), None)
         self.send(m.txn.client, Peeked(m.txn.number, m.key, found or NOTHING, found is not None or len(older) < OLDER))
 
     # Locks
 
     def _lock(self, txn: Txn, key: str, write: bool) -> bool:
-        """Whether the transaction has the lock now. Otherwise it waits, or gives way where it is not the oldest."""
+        """Try to acquire a lock; return whether it is held. Otherwise the transaction waits, or aborts if it is not the oldest."""
         lock, name = self.locks.get(key), txn.name
         self._known = {**self._known, name: txn}
         mine = lock is not None and name in lock.holders
         if lock is not None and mine and (lock.write or not write):
             return True
-        others = tuple(one for one in lock.holders if one != name) if lock is not None else ()
+        others = tuple(holder for holder in lock.holders if holder != name) if lock is not None else ()
         if not others if mine else free(self.locks, self.waiting, key, write):
             self.locks = granted(self.locks, name, key, write)
             if not write:
                 self.set_timer("idle", ns_from_ms(self.options.replication.idle_ms), name)
             return True
-        before = () if mine else tuple(one for one, wanted in self.waiting.items() if wanted.key == key)
-        if self.isolation == "snapshot" or any(self._known[str(one)] < txn for one in (*others, *before)):
+        before = () if mine else tuple(waiter for waiter, wanted in self.waiting.items() if wanted.key == key)
+        if self.isolation == "snapshot" or any(self._known[str(other)] < txn for other in (*others, *before)):
             self._give_way(txn, key)
             return False
         wants = {name: Waiting(key, write, self.clock())}
@@ -135,7 +138,7 @@ class Shard(Coordinator):
             self.send(txn.client, Peeked(txn.number, key, NOTHING, False))
 
     def _release(self, txn: Txn) -> None:
-        """Let go of all that a transaction holds or waits for; others go on."""
+        """Release a transaction's locks and lock requests, and serve the waiters."""
         name = txn.name
         self.cancel_timer("idle", name)
         self._asked, self.waiting, self._known = without(self._asked, name), without(self.waiting, name), without(self._known, name)
@@ -152,20 +155,20 @@ class Shard(Coordinator):
             else:
                 self.set_timer("idle", ns_from_ms(self.options.replication.idle_ms), name)
                 self._show(self._known[name], wanted.key)
-        ready = [one for one in self._peeks if one.key not in self.locks]
-        self._peeks = tuple(one for one in self._peeks if one.key in self.locks)
-        for one in ready:
-            self._show_snapshot(one)
+        ready = [peek for peek in self._peeks if peek.key not in self.locks]
+        self._peeks = tuple(peek for peek in self._peeks if peek.key in self.locks)
+        for peek in ready:
+            self._show_snapshot(peek)
 
     def on_idle_timeout(self, name: str) -> None:
-        """Nobody has asked for a vote for long: its client may be gone. A transaction without its locks is not committed."""
+        """Release the locks of an idle transaction, whose client may have failed. Without its locks it cannot commit."""
         if name not in self._asked and name not in self.prepared:
             self._release(self._known[name])
 
     # The vote
 
     def on_can_commit(self, m: CanCommit, src: str) -> None:
-        """Where nothing speaks against it, take the locks for its writes."""
+        """Validate the transaction and acquire its write locks."""
         if m.txn.name in self.prepared:
             return self.send(src, Vote(m.txn.number, True))
         if m.txn.name in self._asked:
@@ -176,10 +179,10 @@ class Shard(Coordinator):
         self._take_locks(m.txn)
 
     def _is_valid(self, m: CanCommit) -> bool:
-        """Whether it still has the locks of what it read; under snapshot isolation, whether it is the first to replace what it writes."""
+        """Whether it still holds its read locks; under snapshot isolation, whether it passes the first-committer-wins check."""
         if self.isolation == "serializable":
             return all(key in self.locks and m.txn.name in self.locks[key].holders and self.held(key).tag == tag for key, tag in m.reads)
-        is_first = self.isolation != "snapshot" or all(self.held(one.key).tag.counter <= m.at for one in m.writes)
+        is_first = self.isolation != "snapshot" or all(self.held(write.key).tag.counter <= m.at for write in m.writes)
         return is_first or self.lacks("commits_without_checking")
 
     def _refuse(self, txn: Txn, coordinator: str) -> None:
@@ -187,10 +190,10 @@ class Shard(Coordinator):
         self._release(txn)
 
     def _take_locks(self, txn: Txn) -> None:
-        """One after the other; with the last one it votes yes, and can do nothing but wait from then on."""
+        """Acquire the write locks in order, then vote yes. From then on the shard can only wait for the decision."""
         part = self._asked[txn.name]
-        for one in part.writes:
-            if not self._lock(txn, one.key, True):
+        for write in part.writes:
+            if not self._lock(txn, write.key, True):
                 return
         self.cancel_timer("idle", txn.name)
         self._asked = without(self._asked, txn.name)
@@ -207,14 +210,14 @@ class Shard(Coordinator):
         self.set_timer("doubt", ns_from_ms(self.options.replication.doubt_ms), name)
 
     def on_doubt_timeout(self, name: str) -> None:
-        """It has promised to commit and may not decide alone."""
+        """Query the coordinator: after a yes vote the shard may not decide alone."""
         if name in self.prepared:
             part = self.prepared[name]
             self.send(part.coordinator, Doubt(part.txn))
             self._wait_for_decision(name)
 
     def on_decide(self, m: Decide, src: str) -> None:
-        """Write what was promised, or drop it; only now its locks are free."""
+        """Apply or discard the prepared writes, and only then release the locks."""
         part = self.prepared.get(m.txn.name)
         if part is not None:
             self.cancel_timer("doubt", m.txn.name)
@@ -228,22 +231,22 @@ class Shard(Coordinator):
             self.send(src, Decided(m.txn.number))
 
     def _install(self, writes: Iterable[Written], tag: Tag) -> None:
-        for one in writes:
-            before = self.held(one.key)
+        for write in writes:
+            before = self.held(write.key)
             if tag <= before.tag:
-                continue  # a copy of an old message had it prepared once more
+                continue  # a duplicate message prepared it again
             if self.isolation == "snapshot":
-                self._older = {**self._older, one.key: (*self._older.get(one.key, ()), before)[-OLDER:]}
-            self.store = {**self.store, one.key: self._version(one, tag)}
+                self._older = {**self._older, write.key: (*self._older.get(write.key, ()), before)[-OLDER:]}
+            self.store = {**self.store, write.key: self._version(write, tag)}
 
-    def _version(self, one: Written, tag: Tag) -> Version:
-        """What a write makes of what is there."""
-        if one.f != APPEND:
-            return Version(one.value, tag)
-        before = self.held(one.key).value
-        return Version((*before, one.value) if isinstance(before, tuple) else (one.value,), tag)
+    def _version(self, write: Written, tag: Tag) -> Version:
+        """The version that results from applying a write."""
+        if write.f != APPEND:
+            return Version(write.value, tag)
+        before = self.held(write.key).value
+        return Version((*before, write.value) if isinstance(before, tuple) else (write.value,), tag)
 
 
 def without(of_transactions: Mapping[str, T], name: str) -> dict[str, T]:
-    """All but one."""
-    return {other: one for other, one in of_transactions.items() if other != name}
+    """A copy of the mapping without `name`."""
+    return {other: value for other, value in of_transactions.items() if other != name}

@@ -1,4 +1,4 @@
-"""The client of transactions: it takes a time, reads key by key, and has a replica commit what it writes."""
+"""The transaction client: it gets a timestamp, reads key by key, and submits its writes to a coordinator."""
 
 from typing import Any
 
@@ -10,19 +10,20 @@ from simulator.systems.replicated_store.transactions.workloads import APPEND, RE
 
 
 def owner(key: str, replicas: tuple[str, ...]) -> str:
-    """The replica that has the key."""
+    """The replica that stores the key."""
     return replicas[place_of(key) % len(replicas)]
 
 
 class Transactor(Client):
-    """phase: "time", "read", then "commit". tries: how often the same was tried in vain.
+    """A client that runs transactions.
 
-    _txn, _at: the transaction under way, and the time of its snapshot. _saw: key -> the Version that it read. _writes: what it
-    asked to be written; _committed: the tag of that.
+    phase: "time", "read", then "commit". tries: the number of failed attempts of the current transaction.
+    _txn, _at: the current transaction and its snapshot timestamp.
+    _saw: key -> the Version read. _writes: the submitted writes. _committed: their tag.
     """
 
     def begin(self) -> None:
-        """Nothing is under way."""
+        """Start with no transaction."""
         super().begin()
         self.phase, self.tries, self._at = "", 0, 0
         self._txn: Txn | None = None
@@ -35,11 +36,11 @@ class Transactor(Client):
 
     @property
     def workload(self) -> Workload:
-        """What it wants, from time to time."""
+        """The configured workload."""
         return WORKLOADS[self.options.replication.workload]
 
     def on_think_timeout(self) -> None:
-        """The next transaction; from `write_until_s` on it only reads."""
+        """Start the next transaction. After `write_until_s` it is read-only."""
         if self.current is not None:
             return
         steps, until_s = self.workload.draw(self), self.options.write_until_s
@@ -49,7 +50,7 @@ class Transactor(Client):
         self._try(steps)
 
     def on_retry_timeout(self) -> None:
-        """The same again, with new values; it keeps its age, so that it comes to be the oldest some day."""
+        """Retry the transaction with new values. It keeps its age, so it eventually becomes the oldest."""
         if self.current is None:
             self._try(self._steps)
 
@@ -60,25 +61,25 @@ class Transactor(Client):
         super().ask("txn", None, self._planned)
 
     def ask(self, f: str, key: str | None, value: str | None) -> None:
-        """A read or write given by hand is a transaction of its own."""
+        """Run a manual read or write as a transaction of its own."""
         self.cancel_timer("retry")
         self.tries, self._age = 0, None
         self._try((Step(READ if f == "read" else APPEND if self.workload.lists else WRITE, key or "", value or ""),))
 
     @property
     def number(self) -> int:
-        """That of the transaction under way; -1 where there is none."""
+        """The number of the current transaction; -1 if there is none."""
         return -1 if self.current is None else self.current.number
 
-    # Time, then reads
+    # Timestamp and reads
 
     def carry_out(self) -> None:
-        """What time is it?"""
+        """Request the start timestamp."""
         self.phase, self._txn, self._saw, self._writes, self._committed = "time", None, {}, (), NEVER_WRITTEN
         self.send("oracle-0", AskTime(self.number))
 
     def on_time(self, m: Time, src: str) -> None:
-        """Now it can begin."""
+        """Begin the read phase."""
         if m.number != self.number or self.phase != "time":
             return
         self._age = m.at if self._age is None else self._age
@@ -86,7 +87,7 @@ class Transactor(Client):
         self._go_on()
 
     def _go_on(self) -> None:
-        """The next read, or the commit."""
+        """Send the next read, or request the commit."""
         key = next((step.key for step in self._steps if step.f == READ and step.key not in self._saw), None)
         if self._txn is None:
             return
@@ -94,18 +95,18 @@ class Transactor(Client):
             return self.send(owner(key, self.roster["replica"]), Peek(self._txn, key, self._at))
         self._writes = self._wanted()
         if not self._writes and self.options.replication.isolation != "serializable":
-            return self._over(NEVER_WRITTEN)  # nobody holds anything for it
+            return self._over(NEVER_WRITTEN)  # no shard holds locks for it
         self.phase = "commit"
         self.send(self.home, Submit(self._txn, self._at, tuple((key, version.tag) for key, version in self._saw.items()), self._writes))
 
     def _wanted(self) -> tuple[Written, ...]:
-        """Its writes, as far as what it read allows them; one that was given by hand is always done."""
+        """The planned writes that the values read allow. A manual write is always included."""
         values = {key: version.value for key, version in self._saw.items()}
         done = self.workload.writes(self._steps, values) if values else self._steps
         return tuple(Written(*told) for step, told in zip(self._steps, self._planned, strict=True) if step.f != READ and step in done)
 
     def on_peeked(self, m: Peeked, src: str) -> None:
-        """What it read; or it must give way, and let others go on."""
+        """Record the value read, or abort after a conflict."""
         if m.number != self.number or self.phase != "read" or m.key in self._saw:
             return
         if not m.ok:
@@ -113,10 +114,10 @@ class Transactor(Client):
         self._saw = {**self._saw, m.key: m.version}
         self._go_on()
 
-    # The end
+    # Completion
 
     def on_answer(self, m: Answer, src: str) -> None:
-        """It is committed, or aborted."""
+        """Finish a committed transaction, or retry an aborted one."""
         if m.number != self.number or self.phase != "commit":
             return
         if m.ok:
@@ -130,7 +131,7 @@ class Transactor(Client):
         self.finish("ok", (*told, *map(tuple, self._writes)))
 
     def on_give_up_timeout(self) -> None:
-        """No answer in time: nobody knows whether it committed, if it was to commit already."""
+        """Handle the client timeout. If the commit was already requested, the outcome is unknown."""
         if self.current is not None and self.phase != "commit":
             self._give_up()
         elif self.current is not None:
@@ -138,7 +139,7 @@ class Transactor(Client):
             self.finish("info")
 
     def _give_up(self) -> None:
-        """Let go of what is held for it, and try again."""
+        """Abort the transaction, release its locks and retry."""
         if self._txn is not None:
             keys = [step.key for step in self._steps if step.f == READ]
             self.broadcast(Decide(self._txn, None), dict.fromkeys(owner(key, self.roster["replica"]) for key in keys))
@@ -149,12 +150,12 @@ class Transactor(Client):
         self.finish("fail")
 
     def finish(self, outcome: str, result: object = None, tag: Tag | None = None, epoch: int | None = None, copies: int = 1) -> None:
-        """Nothing is under way any more."""
+        """End the current attempt."""
         self.phase = ""
         super().finish(outcome, result, tag, epoch, copies)
 
     def think(self) -> None:
-        """After an abort the same soon, for some times."""
+        """Schedule a retry after an abort, up to the retry limit; otherwise the next transaction."""
         if 0 < self.tries <= self.options.replication.retries and not self.waiting:
             self.set_timer("retry", int(self.exponential(ns_from_ms(self.options.replication.retry_ms))))
         else:

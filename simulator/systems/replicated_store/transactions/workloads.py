@@ -1,4 +1,4 @@
-"""What clients want of transactions: first they read, then they write what was planned, unless what they read forbids it."""
+"""Transaction workloads. A transaction reads first, then performs those planned writes that the values read allow."""
 
 import re
 from collections.abc import Callable, Mapping, Sequence
@@ -9,16 +9,16 @@ from simulator.systems.replicated_store.client import LETTERS
 
 READ, WRITE, APPEND = "r", "w", "append"
 MOST = 3
-"""Keys of a transaction."""
+"""The maximum number of keys in a transaction."""
 OPENING, MOVED = 100, 40
-"""What is on an account at first, and what a transfer moves."""
+"""The opening balance of an account, and the amount of a transfer."""
 AMOUNT = re.compile(r"[+-]?\d+(?= |$)")
 BOOK = 24
-"""A list is followed by a new one after about so many transactions a key, so that none grows for ever."""
+"""A list key is replaced after about this many transactions per key, so that lists stay short."""
 
 
 class Step(NamedTuple):
-    """One read or write. value: what it writes, but for the mark that makes each written value unique."""
+    """A read or a write. value: the value to write, without the suffix that makes it unique."""
 
     f: str
     key: str
@@ -26,8 +26,13 @@ class Step(NamedTuple):
 
 
 class Workload(NamedTuple):
-    """title: for menus. draw(node): the steps of one transaction, reads first. writes(steps, seen): those of its writes that it does
-    after it has seen these values. lists: whether keys are lists."""
+    """A workload.
+
+    title: its label in menus.
+    draw(node): the steps of one transaction, reads first.
+    writes(steps, seen): the writes to perform, given the values read.
+    lists: whether the values are lists.
+    """
 
     title: str
     draw: Callable[[Any], tuple[Step, ...]]
@@ -36,12 +41,12 @@ class Workload(NamedTuple):
 
 
 def named(place: int) -> str:
-    """The name of a key."""
+    """The name of the key with this index."""
     return LETTERS[place] if place < len(LETTERS) else f"k{place}"
 
 
 def place_of(key: str) -> int:
-    """The place of a key among all; whatever list it is, in the order in which they follow each other."""
+    """The index of a key. All successive lists of a key have the same index."""
     key = key.partition("-")[0]
     if len(key) == 1 and key in LETTERS:
         return LETTERS.index(key)
@@ -53,7 +58,7 @@ def _all(steps: Sequence[Step], _seen: Mapping[str, Any]) -> tuple[Step, ...]:
 
 
 def _drawn(node: Any, least: int, most: int, among: int) -> list[int]:
-    """Places of some keys, each once."""
+    """Draw between `least` and `most` distinct key indexes."""
     count = min(among, least + node.below(most - least + 1))
     found: list[int] = []
     while len(found) < count:
@@ -64,13 +69,13 @@ def _drawn(node: Any, least: int, most: int, among: int) -> list[int]:
 
 
 def _book(node: Any, place: int) -> str:
-    """The list that is in use now."""
+    """The name of the current list for a key index."""
     number = len(node.cluster.operations) // (BOOK * max(2, node.options.keys))
     return f"{named(place)}-{number}" if number else named(place)
 
 
 def _registers(node: Any) -> tuple[Step, ...]:
-    """Read some registers, and replace what is in some of them."""
+    """Read some registers and overwrite some of them."""
     keys = [named(place) for place in _drawn(node, 1, MOST, node.options.keys)]
     return (*(Step(READ, key) for key in keys), *(Step(WRITE, key) for key in keys if node.uniform() >= node.options.read_share))
 
@@ -88,19 +93,19 @@ def _lists(node: Any) -> tuple[Step, ...]:
 
 
 def _on_call(node: Any) -> tuple[Step, ...]:
-    """One of two doctors wants to go, or to come back."""
+    """One doctor of a pair requests to go off call or back on call."""
     pair = 2 * node.below(max(1, node.options.keys // 2))
     doctors = named(pair), named(pair + 1)
     return (*(Step(READ, doctor) for doctor in doctors), Step(WRITE, doctors[node.below(2)], ("off", "on")[node.below(2)]))
 
 
 def on_call(value: str | None) -> bool:
-    """Whether a doctor is; at first all are."""
+    """Whether a doctor is on call; initially all are."""
     return value is None or value.startswith("on")
 
 
 def _somebody_stays(steps: Sequence[Step], seen: Mapping[str, Any]) -> tuple[Step, ...]:
-    """Who is on call may go only if the other one is, too."""
+    """Allow a doctor to go off call only if both are on call."""
     wanted = steps[-1]
     if wanted.f == READ:
         return ()
@@ -109,18 +114,18 @@ def _somebody_stays(steps: Sequence[Step], seen: Mapping[str, Any]) -> tuple[Ste
 
 
 def _transfers(node: Any) -> tuple[Step, ...]:
-    """Move money from one account to another. An account is the list of what came and went."""
+    """Transfer money between two accounts. An account is a list of credits and debits."""
     source, target = (_book(node, place) for place in _drawn(node, 2, 2, max(2, node.options.keys)))
     return Step(READ, source), Step(READ, target), Step(APPEND, source, f"-{MOVED}"), Step(APPEND, target, f"+{MOVED}")
 
 
 def balance(moves: Sequence[str] | None) -> int:
-    """What is on an account. What was written by hand counts if it is a number."""
-    return OPENING + sum(int(found[0]) for one in moves or () if (found := AMOUNT.match(one)))
+    """The balance of an account. A manually written value counts if it is a number."""
+    return OPENING + sum(int(found[0]) for move in moves or () if (found := AMOUNT.match(move)))
 
 
 def _covered(steps: Sequence[Step], seen: Mapping[str, Any]) -> tuple[Step, ...]:
-    """Only what is there can be moved."""
+    """Allow the transfer only if the source account covers it."""
     return _all(steps, seen) if balance(seen[steps[0].key]) >= MOVED else ()
 
 

@@ -1,4 +1,4 @@
-"""How many blocks lacked replicas at worst and for how long, across crashes and failovers of the NameNode."""
+"""The peak and the duration of under-replication, across NameNode crashes and failovers."""
 
 from __future__ import annotations
 
@@ -12,8 +12,10 @@ if TYPE_CHECKING:
 
 @dataclass(slots=True)
 class Health:
-    """peak: of under-replicated blocks. since_ns: since when blocks are under-replicated or lost, None if none is.
+    """The under-replication history of a run.
 
+    peak: the highest number of under-replicated blocks.
+    since_ns: the start of the current period with under-replicated or lost blocks; None if there are none.
     longest_ns: the longest such period that has ended.
     """
 
@@ -23,13 +25,13 @@ class Health:
 
 
 def health(world: Cluster) -> Health:
-    """Of this run."""
+    """The under-replication history of this run."""
     found: Health = world.ghost.setdefault("health", Health())
     return found
 
 
 def observe(name_node: NameNode) -> None:
-    """Note the counts of a NameNode. A standby does not count, nor does one in safe mode; of two active ones, the first does."""
+    """Record a NameNode's counts. Standbys and NameNodes in safe mode are ignored; of two active ones, the first counts."""
     if not name_node.active or name_node.safe_mode or _first_active(name_node) is not name_node:
         return
     state, now_ns = health(name_node.cluster), name_node.cluster.now_ns
@@ -41,5 +43,5 @@ def observe(name_node: NameNode) -> None:
 
 
 def _first_active(name_node: NameNode) -> object:
-    """While the cluster is being built, the NameNode is not one of its nodes yet."""
+    """The first running active NameNode. Defaults to `name_node`, which is not yet listed while the cluster is being built."""
     return next((node for node in name_node.cluster.of("name_node") if vars(node)["active"] and node.state == "up"), name_node)

@@ -1,1 +1,1 @@
-"""The consumer: its state, its loop, and what it does as a member of a group."""
+"""The consumer. See node.py for a map of the modules."""

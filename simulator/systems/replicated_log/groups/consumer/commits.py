@@ -1,4 +1,4 @@
-"""How far a consumer has come: what it tells its group, and what the group tells it of partitions that are new to it."""
+"""Offset commits, and fetching the committed offsets of newly assigned partitions."""
 
 from simulator.engine.clock import ns_from_s
 from simulator.systems.replicated_log.groups import messages as say
@@ -10,7 +10,7 @@ TWIN = "commits_before_the_work"
 
 
 def commit(consumer: ConsumerState) -> None:
-    """Commit up to where it has worked. Where the commit comes before the work, what it is about to work on counts as done."""
+    """Commit the processed offsets. If commits precede processing, the polled records are included."""
     consumer.commit_ns = consumer.cluster.now_ns + ns_from_s(consumer.options.consumers.commit_s)
     places = _places(consumer)
     if consumer.tasks and not consumer.orphaned and (consumer.options.consumers.commit == "before" or consumer.lacks(TWIN)):
@@ -26,7 +26,7 @@ def commit(consumer: ConsumerState) -> None:
 
 
 def commit_in_time(consumer: ConsumerState) -> None:
-    """With each poll: commit if it is time to. While there is nothing to work on, a timer polls again for that."""
+    """Auto-commit on a poll if the interval has passed. An idle consumer sets a timer instead."""
     if consumer.cluster.now_ns >= consumer.commit_ns:
         commit(consumer)
     elif not consumer.tasks and not consumer.storing and _places(consumer) != consumer.said:
@@ -35,7 +35,7 @@ def commit_in_time(consumer: ConsumerState) -> None:
 
 
 def on_commit_timeout(consumer: ConsumerState) -> None:
-    """It is time. While it works, the next poll sees to it."""
+    """Auto-commit while idle. A busy consumer commits on its next poll."""
     consumer.storing = False
     if not consumer.tasks:
         commit(consumer)
@@ -46,14 +46,14 @@ def _places(consumer: ConsumerState) -> dict[str, int]:
 
 
 def locate(consumer: ConsumerState) -> None:
-    """Ask from where to read the partitions of which it does not know that."""
+    """Request the committed offsets of owned partitions that have no position yet."""
     new = tuple(partition for partition in consumer.owned if partition not in consumer.positions)
     if new:
         ask(consumer, say.OffsetFetch(consumer.group, consumer.member, 0, consumer.generation, new))
 
 
 def on_offset_fetch_response(consumer: ConsumerState, m: say.OffsetFetchResponse, src: str) -> None:
-    """It begins where the last owner has committed; where nobody has, as `reset` says."""
+    """Start at the committed offsets. Partitions without one fall back to auto.offset.reset."""
     question = answered(consumer, say.OffsetFetch, m)
     if question is not None:
         known = dict(m.offsets)

@@ -1,4 +1,4 @@
-"""What a consumer fetches: the records of its partitions, from their leaders."""
+"""The consumer's fetching: positions, buffered records and offset resets."""
 
 from collections import deque
 
@@ -12,7 +12,7 @@ from simulator.systems.replicated_log.records import ABORT, COMMIT, Batch, Ended
 
 
 def assign(consumer: ConsumerState, positions: dict[str, int]) -> None:
-    """Read these partitions from these offsets on, and no others; -1: there is none yet. What it has fetched of them already is kept."""
+    """Fetch exactly these partitions from these offsets; -1 means no offset yet. Buffers of unchanged positions are kept."""
     for partition in [*consumer.fetched]:
         if positions.get(partition) != consumer.positions.get(partition):
             del consumer.fetched[partition]
@@ -35,12 +35,12 @@ def _show(consumer: ConsumerState) -> None:
 
 
 def _go_on_at(consumer: ConsumerState, partition: str, offset: int) -> None:
-    """Have the history say that the next records are read from there, wherever the last ones were."""
+    """Record a seek in the history, so that the checker expects the next read at this offset."""
     consumer.complete(consumer.invoke("seek", partition, offset), "ok", None)
 
 
 def distribute(consumer: ConsumerState) -> None:
-    """Each partition is fetched from its leader."""
+    """Assign each partition to its leader's fetcher."""
     wanted: dict[str, dict[str, None]] = {}
     for partition in consumer.fetched:
         number = consumer.leaders[partition].broker
@@ -57,7 +57,7 @@ def distribute(consumer: ConsumerState) -> None:
 
 
 def fetch(consumer: ConsumerState) -> None:
-    """Ask each leader of whose partitions nothing is left to be worked on."""
+    """Fetch from each leader for whose partitions no records are buffered."""
     for feed in consumer.feeds.values():
         busy = feed.waits or feed.held or any([partition in consumer.buffers for partition in feed.partitions])
         if feed.partitions and not busy:
@@ -65,7 +65,7 @@ def fetch(consumer: ConsumerState) -> None:
 
 
 def on_fetch_response(consumer: ConsumerState, m: FetchResponse, src: str) -> bool:
-    """Take in what a leader has; whether the answer is still wanted."""
+    """Buffer the fetched records; return False if the response is stale."""
     feed = consumer.feeds.get(src)
     if feed is None or m.number != feed.number or not feed.waits:
         return False
@@ -75,25 +75,25 @@ def on_fetch_response(consumer: ConsumerState, m: FetchResponse, src: str) -> bo
     if m.throttle_ms:
         feed.held = True
         consumer.set_timer("throttle", round(m.throttle_ms * MS), src)
-    own = [one for one in m.partitions if one.partition in feed.partitions]
-    resets = [_reset(consumer, feed, one) for one in own if one.error == OUT_OF_RANGE]
+    own = [fetched for fetched in m.partitions if fetched.partition in feed.partitions]
+    resets = [_reset(consumer, feed, fetched) for fetched in own if fetched.error == OUT_OF_RANGE]
     if any(resets):
         consumer.jumped, consumer.resets = tuple([reset for reset in resets if reset]), dict(consumer.jumps)
-    for one in own:
-        if one.error != OUT_OF_RANGE:
-            _take(consumer, feed, one)
+    for fetched in own:
+        if fetched.error != OUT_OF_RANGE:
+            _take(consumer, feed, fetched)
     _show(consumer)
     return True
 
 
 def on_throttle_timeout(consumer: ConsumerState, leader: str) -> None:
-    """It has waited as long as its quota wants."""
+    """Fetch again after the throttle time."""
     consumer.feeds[leader].held = False
     fetch(consumer)
 
 
 def on_patience_timeout(consumer: ConsumerState, leader: str) -> None:
-    """The answer of a leader should have come; perhaps another one leads now."""
+    """Retry an overdue fetch and refresh the metadata, because the leader may have changed."""
     feed = consumer.feeds.get(leader)
     if feed is not None and feeds.is_late(feed):
         feeds.ask(consumer, feed, _wants, False, _wait_ns(consumer))
@@ -101,7 +101,7 @@ def on_patience_timeout(consumer: ConsumerState, leader: str) -> None:
 
 
 def stir(consumer: ConsumerState) -> None:
-    """Something is about to happen: fetches that rest are watched again."""
+    """Resume suspended fetches and set their timeouts, because an action is about to be applied."""
     for feed in consumer.feeds.values():
         feeds.stir(consumer, feed, _wait_ns(consumer))
 
@@ -114,37 +114,37 @@ def _wants(consumer: ConsumerState, partition: str) -> Wanted:
     return Wanted(partition, consumer.fetched[partition])
 
 
-def _reset(consumer: ConsumerState, feed: Feed, one: Fetched) -> Reset | None:
-    """The offset is not in the log: go on as auto.offset.reset says. That is done in a poll, so records in hand are finished first."""
-    partition = one.partition
+def _reset(consumer: ConsumerState, feed: Feed, fetched: Fetched) -> Reset | None:
+    """Apply auto.offset.reset to an out-of-range offset. This happens in a poll, so records in progress are finished first."""
+    partition = fetched.partition
     feed.changed[partition] = None
     if any([task.partition == partition for task in consumer.tasks]):
         consumer.buffers.setdefault(partition, deque())  # holds the next fetch back until the next poll
         return None
-    offset = one.start if consumer.options.consumers.reset == "earliest" else one.high_watermark
-    reset = Reset(partition, consumer.fetched[partition], offset, one.start)
+    offset = fetched.start if consumer.options.consumers.reset == "earliest" else fetched.high_watermark
+    reset = Reset(partition, consumer.fetched[partition], offset, fetched.start)
     _go_on_at(consumer, partition, offset)
     consumer.positions = {**consumer.positions, partition: offset}
     consumer.fetched[partition] = consumer.jumps[partition] = offset
     return reset
 
 
-def _take(consumer: ConsumerState, feed: Feed, one: Fetched) -> None:
-    partition = one.partition
-    if one.error:
+def _take(consumer: ConsumerState, feed: Feed, fetched: Fetched) -> None:
+    partition = fetched.partition
+    if fetched.error:
         feed.refused[partition] = None
         seek(consumer)
-    elif one.batches:
+    elif fetched.batches:
         offset = consumer.fetched[partition]
         buffer = consumer.buffers.setdefault(partition, deque())
-        for batch in one.batches:
-            buffer.append((batch, max(offset, batch.base) if _counts(batch, one.aborted) else batch.base + batch.records))
-        consumer.fetched[partition], feed.changed[partition] = one.batches[-1].base + one.batches[-1].records, None
-    if not one.error:
-        consumer.ends[partition] = one.high_watermark
+        for batch in fetched.batches:
+            buffer.append((batch, max(offset, batch.base) if _counts(batch, fetched.aborted) else batch.base + batch.records))
+        consumer.fetched[partition], feed.changed[partition] = fetched.batches[-1].base + fetched.batches[-1].records, None
+    if not fetched.error:
+        consumer.ends[partition] = fetched.high_watermark
 
 
 def _counts(batch: Batch, aborted: tuple[Ended, ...]) -> bool:
-    """Whether there are records in it for a consumer: markers are none, nor is what was aborted."""
+    """Whether the consumer delivers the batch: it drops transaction markers and aborted records."""
     return batch.kind not in (COMMIT, ABORT) and not any([
-        one.producer == batch.producer and one.first <= batch.base <= one.last for one in aborted])
+        txn.producer == batch.producer and txn.first <= batch.base <= txn.last for txn in aborted])

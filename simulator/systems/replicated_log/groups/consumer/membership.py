@@ -1,6 +1,6 @@
-"""A consumer as a member of its group: what it does between two polls because others come and go, and what while it works.
+"""The consumer's side of group membership: rebalances between polls, and heartbeats in the background.
 
-joins by the classic protocol: JoinGroup, SyncGroup, Heartbeat. By the new one a heartbeat says and asks everything.
+The classic protocol uses JoinGroup, SyncGroup and Heartbeat. The new protocol uses only ConsumerGroupHeartbeat.
 """
 
 from simulator.engine.clock import ns_from_s
@@ -13,12 +13,12 @@ from simulator.systems.replicated_log.groups.consumer.questions import answered,
 from simulator.systems.replicated_log.groups.consumer.state import OUT, ConsumerState
 
 GONE = (say.UNKNOWN_MEMBER_ID, say.ILLEGAL_GENERATION, say.FENCED_MEMBER_EPOCH)
-"""Errors after which a member holds nothing, and has to come anew."""
+"""Errors after which a member has lost its partitions and must rejoin."""
 HANDS_OVER_EARLY = "hands_partitions_over_early"
 
 
 def settled(consumer: ConsumerState) -> bool:
-    """Do what the group wants, between two polls; whether that is done, and it may go on with records."""
+    """Carry out pending revocations, assignments and rejoins between polls; return whether the consumer may process records."""
     classic, rounds = _is_classic(consumer), 0
     while not consumer.handover:
         rounds += 1
@@ -26,7 +26,7 @@ def settled(consumer: ConsumerState) -> bool:
         if consumer.wanted is not None:
             gone = tuple(partition for partition in consumer.owned if partition not in consumer.wanted)
             if gone:
-                consumer.owes_join = consumer.owes_join or classic  # the next round hands them out
+                consumer.owes_join = consumer.owes_join or classic  # the next rebalance reassigns them
                 _give_up(consumer, gone)
             else:
                 _take(consumer)
@@ -40,7 +40,7 @@ def settled(consumer: ConsumerState) -> bool:
 
 
 def _take(consumer: ConsumerState) -> None:
-    """Take what is new, and confirm what was given up."""
+    """Take ownership of new partitions and acknowledge revoked ones."""
     wanted, consumer.wanted = consumer.wanted or (), None
     if set(wanted) != set(consumer.owned):
         consumer.owned = wanted
@@ -52,7 +52,7 @@ def _take(consumer: ConsumerState) -> None:
 
 
 def _give_up(consumer: ConsumerState, partitions: tuple[str, ...]) -> None:
-    """Others go on where it has committed, so it does that first."""
+    """Start revoking partitions. Their offsets are committed first, because the next owner continues from there."""
     consumer.handover, consumer.said = partitions, {}
     if any(consumer.positions.get(partition, -1) > consumer.committed.get(partition, -1) for partition in partitions):
         commit(consumer)
@@ -61,14 +61,14 @@ def _give_up(consumer: ConsumerState, partitions: tuple[str, ...]) -> None:
 
 
 def release(consumer: ConsumerState) -> None:
-    """They are no longer its own."""
+    """Finish revoking partitions."""
     gone, consumer.handover = consumer.handover, ()
     consumer.owned = tuple(partition for partition in consumer.owned if partition not in gone)
     assign(consumer, {partition: offset for partition, offset in consumer.positions.items() if partition not in gone})
 
 
 def lose(consumer: ConsumerState) -> None:
-    """The group has gone on without it, or it has left: others have its partitions now. It comes anew when it polls."""
+    """Drop all partitions after leaving or being removed from the group. The consumer rejoins on its next poll."""
     consumer.orphaned, consumer.said = consumer.orphaned or bool(consumer.tasks), {}
     consumer.asked, consumer.wanted, consumer.handover, consumer.reported = {}, None, (), ()
     consumer.owned, consumer.generation, consumer.owes_join = (), -1, True
@@ -78,7 +78,7 @@ def lose(consumer: ConsumerState) -> None:
 
 
 def join(consumer: ConsumerState) -> None:
-    """Ask to be in the next generation, or for a first epoch."""
+    """Request to join the next generation, or request a first member epoch."""
     consumer.owes_join = False
     if not consumer.member:
         consumer.lives += 1
@@ -93,7 +93,7 @@ def join(consumer: ConsumerState) -> None:
 
 
 def leave(consumer: ConsumerState) -> None:
-    """It has not polled for too long: it leaves, although it still works."""
+    """Leave the group after exceeding max.poll.interval.ms. Processing continues."""
     consumer.note(N_("{node} has exceeded max.poll.interval.ms while processing records and leaves its group."), node=consumer.id)
     if _is_classic(consumer):
         tell(consumer, say.LeaveGroup(consumer.group, consumer.member))
@@ -107,7 +107,7 @@ def leave(consumer: ConsumerState) -> None:
 
 
 def on_beat_timeout(consumer: ConsumerState) -> None:
-    """It is alive, whatever it works on."""
+    """Send a heartbeat, whether or not the consumer is processing records."""
     classic = _is_classic(consumer)
     watch(consumer)
     if not classic and consumer.generation >= 0:
@@ -118,26 +118,26 @@ def on_beat_timeout(consumer: ConsumerState) -> None:
 
 
 def heartbeat_ns(consumer: ConsumerState) -> int:
-    """The time between two heartbeats: in the new protocol the brokers say it."""
+    """The heartbeat interval. In the new protocol it is a broker setting."""
     return ns_from_s((consumer.options.consumers if _is_classic(consumer) else consumer.options.coordinators).heartbeat_s)
 
 
 def beat(consumer: ConsumerState, epoch: int | None = None) -> None:
-    """A heartbeat of the new protocol. It names what it holds, and also what it may take before the answer comes."""
+    """Send a heartbeat of the new protocol. It lists the owned partitions and those that may be acquired before the response."""
     consumer.reported = tuple(dict.fromkeys((*consumer.owned, *(consumer.wanted or ()))))
     epoch = max(consumer.generation, say.JOINING) if epoch is None else epoch
     ask(consumer, say.ConsumerGroupHeartbeat(consumer.group, consumer.member, 0, epoch, tuple(_topics(consumer)), consumer.reported,
                                              ns_from_s(consumer.options.consumers.poll_limit_s)))
 
 
-# Answers; each says whether there may be something to do before the next records
+# Responses. Each handler returns whether the consumer must poll, because membership work may be pending.
 
 
 def on_heartbeat_response(consumer: ConsumerState, m: say.HeartbeatResponse) -> bool:
-    """It goes on, or has to join again."""
+    """Schedule a rejoin if the heartbeat failed."""
     question = answered(consumer, say.Heartbeat, m)
     if question is None or not m.error or question.generation != consumer.generation:
-        return False  # or it has got on since it asked
+        return False  # includes responses for an earlier generation
     if m.error in GONE:
         lose(consumer)
     elif say.JoinGroup not in consumer.asked:
@@ -146,7 +146,7 @@ def on_heartbeat_response(consumer: ConsumerState, m: say.HeartbeatResponse) -> 
 
 
 def on_join_group_response(consumer: ConsumerState, m: say.JoinGroupResponse) -> bool:
-    """Everybody is here. The leader says who gets what, the others ask for it."""
+    """Send SyncGroup for the new generation. The group leader computes and includes the assignment."""
     if answered(consumer, say.JoinGroup, m) is None:
         return False
     if m.error:
@@ -167,7 +167,7 @@ def on_join_group_response(consumer: ConsumerState, m: say.JoinGroupResponse) ->
 
 
 def on_sync_group_response(consumer: ConsumerState, m: say.SyncGroupResponse) -> bool:
-    """Its partitions, or another round has begun."""
+    """Accept the assignment, or rejoin if another rebalance has started."""
     if answered(consumer, say.SyncGroup, m) is None:
         return False
     if m.error in GONE:
@@ -180,7 +180,7 @@ def on_sync_group_response(consumer: ConsumerState, m: say.SyncGroupResponse) ->
 
 
 def on_consumer_group_heartbeat_response(consumer: ConsumerState, m: say.ConsumerGroupHeartbeatResponse) -> bool:
-    """The partitions that it should have now."""
+    """Accept the member epoch and the current assignment."""
     if answered(consumer, say.ConsumerGroupHeartbeat, m) is None:
         return False
     if m.error:
@@ -195,14 +195,14 @@ def on_consumer_group_heartbeat_response(consumer: ConsumerState, m: say.Consume
 
 
 def on_offset_commit_response(consumer: ConsumerState, m: say.OffsetCommitResponse) -> bool:
-    """How far it has come is known, and what it gives up can go to others."""
+    """Record the committed offsets and finish a pending revocation."""
     question = answered(consumer, say.OffsetCommit, m)
     if question is None:
         return False
     if m.error:
         consumer.said = {}
     if m.error and question.generation != consumer.generation:
-        commit(consumer)  # it has got on since it asked
+        commit(consumer)  # the generation has changed since the request
         return False
     if m.error in GONE:
         lose(consumer)

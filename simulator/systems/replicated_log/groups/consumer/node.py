@@ -1,8 +1,8 @@
-"""A consumer, put together: what it does when, each handler a function of the file that has its rule.
+"""The consumer node. Its handlers are functions in these modules:
 
-state        all fields in one place               fetches      records from the leaders
-polls        the loop: poll, work, poll again      commits      how far it has come
-membership   its group: joins, heartbeats, moves   questions    what the coordinator has not answered
+state        all fields                            fetches      fetching from the leaders
+polls        the poll loop                         commits      offset commits
+membership   joins, heartbeats, rebalances         requests     pending requests to the group coordinator
 """
 
 from typing import Any
@@ -17,7 +17,7 @@ from simulator.systems.replicated_log.start import names
 
 
 def _then_poll(step: Any) -> Any:
-    """A handler that polls where there is something to do."""
+    """Wrap a response handler so that the consumer polls if it returns True."""
 
     def handler(consumer: "Consumer", m: Any, src: str) -> None:
         if step(consumer, m):
@@ -28,7 +28,7 @@ def _then_poll(step: Any) -> Any:
 
 
 class Consumer(ConsumerState):
-    """Reads partitions: its fixed share, or what its group gives it."""
+    """Consumes a fixed set of partitions, or those that its group assigns to it."""
 
     on_refresh_timeout = directory.on_refresh_timeout
     on_metadata_response = directory.on_metadata_response
@@ -44,11 +44,11 @@ class Consumer(ConsumerState):
     on_offset_commit_response = _then_poll(membership.on_offset_commit_response)
 
     def on_start(self) -> None:
-        """Its share of the partitions, from their beginning; or it joins its group."""
+        """Read the fixed assignment from offset 0, or join the group."""
         self._come(0)
 
     def on_restart(self) -> None:
-        """Without a group it goes on where it had committed, or begins as `reset` says."""
+        """Without a group, continue from the committed offsets or apply auto.offset.reset."""
         self._come(-1)
 
     def _come(self, without_a_place: int) -> None:
@@ -60,18 +60,18 @@ class Consumer(ConsumerState):
         poll(self)
 
     def found(self) -> None:
-        """It knows who leads."""
+        """Redirect fetches and coordinator requests to the new leaders."""
         fetches.distribute(self)
         fetches.fetch(self)
         repeat(self)
 
     def stir(self) -> None:
-        """Something is about to happen: what rests is watched again."""
+        """Resume suspended fetches. After the action that is about to be applied, responses may be lost."""
         self.doubt = True
         fetches.stir(self)
 
     def on_fetch_response(self, m: FetchResponse, src: str) -> None:
-        """Records come, or it has to look for another leader."""
+        """Buffer the response and poll, or fetch again if it is empty."""
         if not fetches.on_fetch_response(self, m, src):
             return
         if m.partitions:
@@ -80,17 +80,17 @@ class Consumer(ConsumerState):
             fetches.fetch(self)
 
     def on_worked_timeout(self) -> None:
-        """The work on some records is done."""
+        """Finish processing the polled records and poll again."""
         self.cancel_timer("poll_limit")
         finish(self)
         poll(self)
 
     def on_poll_limit_timeout(self) -> None:
-        """It has worked for too long without a poll."""
+        """Leave the group: max.poll.interval.ms has been exceeded."""
         membership.leave(self)
 
 
 def share(consumer: Consumer) -> list[str]:
-    """Its part of all partitions where nobody divides them: each consumer takes every so many-th."""
+    """The partitions of a consumer without a group: all partitions are dealt out round-robin."""
     count = max(1, consumer.options.consumers.count)
     return [partition for place, partition in enumerate(names(consumer.options)) if place % count == consumer.number]

@@ -1,4 +1,4 @@
-"""The loop of a consumer: it polls, works on what it got, and polls again."""
+"""The consumer's poll loop."""
 
 from simulator.engine.clock import ns_from_s
 from simulator.systems.replicated_log.groups.consumer.commits import commit_in_time
@@ -9,7 +9,7 @@ from simulator.systems.replicated_log.records import parts_at
 
 
 def poll(consumer: ConsumerState) -> None:
-    """Unless it is at work: see to the group, take the next records, and begin to work on them."""
+    """Unless records are being processed: handle rebalances, take the next records and start processing them."""
     while not consumer.tasks and settled(consumer) and consumer.buffers:
         _begin(consumer)
     if not consumer.tasks:
@@ -41,7 +41,7 @@ def _begin(consumer: ConsumerState) -> None:
 
 
 def _take(consumer: ConsumerState, partition: str, left: int) -> int:
-    """Take up to `left` records of a partition; how many more may be taken."""
+    """Take up to `left` records from a partition's buffer; return the remaining allowance."""
     buffer = consumer.buffers[partition]
     while buffer and left:
         batch, start = buffer.popleft()
@@ -59,7 +59,7 @@ def _take(consumer: ConsumerState, partition: str, left: int) -> int:
 
 
 def finish(consumer: ConsumerState) -> None:
-    """The records that it took are done with."""
+    """Complete the polled records and advance the positions."""
     tasks, consumer.tasks = consumer.tasks, []
     event, before = consumer.cluster.event, consumer.done
     consumer.done = event, (*(before[1] if before[0] == event else ()), *tasks)

@@ -1,4 +1,4 @@
-"""What a consumer asks the coordinator of its group, and asks again where the answer may be lost."""
+"""The consumer's requests to its group coordinator, and their retries."""
 
 from typing import Any
 
@@ -9,14 +9,14 @@ from simulator.systems.replicated_log.quiet import reachable
 
 
 def ask(consumer: ConsumerState, m: Any) -> None:
-    """Ask the coordinator. Only the answer to the last question of a kind counts."""
-    consumer.counter = max(consumer.counter + 1, consumer.cluster.event)  # never twice the same, not even after a crash
+    """Send a request and track it. Only the response to the latest request of each type is accepted."""
+    consumer.counter = max(consumer.counter + 1, consumer.cluster.event)  # unique, even across crashes
     question = consumer.asked[type(m)] = m._replace(number=consumer.counter)
     tell(consumer, question)
 
 
 def tell(consumer: ConsumerState, m: Any) -> None:
-    """Send something to the coordinator, if there is one; else look for it."""
+    """Send a message to the coordinator, or refresh the metadata if there is none."""
     coordinator = consumer.leaders[consumer.home].broker
     if coordinator is None:
         return seek(consumer)
@@ -24,7 +24,7 @@ def tell(consumer: ConsumerState, m: Any) -> None:
 
 
 def answered(consumer: ConsumerState, kind: type, m: Any) -> Any:
-    """The question that this answers; None where it answers none, or the coordinator has to be found first."""
+    """Remove and return the request that `m` responds to; None if `m` is stale or the coordinator must be rediscovered."""
     question = consumer.asked.get(kind)
     if question is None or question.number != m.number:
         return None
@@ -34,14 +34,14 @@ def answered(consumer: ConsumerState, kind: type, m: Any) -> Any:
 
 
 def repeat(consumer: ConsumerState) -> None:
-    """Ask everything again that was not answered."""
+    """Resend all pending requests."""
     consumer.doubt = False
     for question in [*consumer.asked.values()]:
         ask(consumer, question)
 
 
 def watch(consumer: ConsumerState) -> None:
-    """Look now and then whether answers may be lost, or the coordinator is. That others have to come first is no cause for worry."""
+    """Rediscover the coordinator if it or a response may be lost. A request that only waits for other members is not retried."""
     if consumer.asked and (consumer.doubt or not _is_sound(consumer) or say.Heartbeat in consumer.asked):
         seek(consumer)
 

@@ -1,4 +1,4 @@
-"""The state of a consumer, all in one place: what it reads, what it works on, and how it stands in its group."""
+"""The state of a consumer: its positions, the records in progress, and its group membership."""
 
 from collections import deque
 from typing import Any, NamedTuple
@@ -14,11 +14,11 @@ JOINING, WAITING, WORKING, OUT = "joining", "waiting", "working", "out"
 
 HIDDEN = ("asked", "buffers", "commit_ns", "counter", "done", "doubt", "ends", "feeds", "fetched", "handover", "home", "jumped", "jumps",
           "law", "lives", "orphaned", "owes_join", "reported", "said", "storing", "tasks", "wanted", "work_ns")
-"""What it reckons with and nobody is shown."""
+"""Working state: kept in slots, so it is not traced."""
 
 
 class Task(NamedTuple):
-    """Records of a batch that a consumer works on: with offsets from `start` up to `end`. operation: where these are its last ones."""
+    """The polled records of one batch, from offset `start` to `end`. operation: the history's poll, if these end the batch."""
 
     partition: str
     batch: Batch
@@ -28,7 +28,7 @@ class Task(NamedTuple):
 
     @property
     def records(self) -> int:
-        """How many there are; compaction may have left holes."""
+        """The number of records; compaction may have left gaps."""
         kept = self.batch.kept
         return self.end - self.start if kept is None else sum([self.start <= offset < self.end for offset in kept])
 
@@ -43,13 +43,15 @@ class Reset(NamedTuple):
 
 
 class ConsumerState(Client):
-    """standing: "joining": it has nothing to read before its group has shared; "waiting": for records; "working"; "out": of its group.
+    """The fields of a consumer.
 
-    group, member, generation: who it is there; generation is the epoch in the new protocol, and -1 outside.
-    owned: its partitions. positions: partition -> the next offset that it will work on. committed: where others would go on.
-    read: records that it has worked on. fetch_positions, resets: `fetched` and `jumps` as the trace shows them.
+    standing: "joining" (no assignment yet), "waiting" (for records), "working" or "out" (of its group).
+    group, member, generation: its membership. generation is the member epoch in the new protocol, and -1 outside a group.
+    owned: its partitions. positions: partition -> the next offset to process. committed: the committed offsets.
+    read: the number of records processed.
+    fetch_positions, resets: the traced copies of `fetched` and `reset_offsets`.
 
-    Slots hold what is reckoned with; a crash loses all of it but `lives`.
+    Working state is in slots. A crash loses all of it except `member_serial` and `reset_offsets`.
     """
 
     role = "consumer"
@@ -57,48 +59,48 @@ class ConsumerState(Client):
     __slots__ = HIDDEN
 
     lives: int
-    """How often it has come to its group under a new name."""
+    """The number of member IDs that it has used."""
     home: str
-    """The offsets partition of its group: who leads that one is the coordinator."""
+    """The group's partition of the offsets topic, whose leader is the coordinator."""
     asked: dict[type, Any]
-    """Questions to the coordinator that are not answered, by their kind."""
+    """Requests to the coordinator that await a response, by type."""
     counter: int
     doubt: bool
-    """Whether answers may be lost, so that questions are asked again."""
+    """Whether responses may have been lost, so that pending requests must be resent."""
     wanted: tuple[str, ...] | None
-    """The partitions that it should have, until it has seen to it between two polls."""
+    """A new assignment that has not been applied yet; that happens between polls."""
     reported: tuple[str, ...]
-    """The partitions that it told the coordinator it holds, or will."""
+    """The partitions that it has reported to the coordinator as owned or about to be owned."""
     owes_join: bool
-    """Whether it has to join again, as soon as it polls."""
+    """Whether it must rejoin on the next poll."""
     handover: tuple[str, ...]
-    """Partitions that it gives up as soon as their offsets are committed."""
+    """Partitions that it releases as soon as their offsets are committed."""
     feeds: dict[str, Feed]
     fetched: dict[str, int]
     """Partition -> the next offset to be fetched."""
     buffers: dict[str, deque[tuple[Batch, int]]]
-    """Partition -> (batch, next offset in it) of what was fetched."""
+    """Partition -> fetched batches, each with the next offset to process in it."""
     tasks: list[Task]
     done: tuple[int, tuple[Task, ...]]
-    """The last event in which it had worked, and on what."""
+    """(event, tasks) of the last completed processing."""
     jumps: dict[str, int]
-    """Where it began to read because nobody knew a place. It outlives a crash, for the promises ask for it."""
+    """Partition -> the offset of its last reset. It survives a crash, because the invariants need it."""
     orphaned: bool
-    """Whether the partitions of its tasks are its own no more."""
+    """Whether it has lost the partitions of the records in progress."""
     jumped: tuple[Reset, ...]
     """The offset resets of the last fetch response that had any."""
     work_ns: tuple[int, int]
-    """When it began to work on its tasks, and when it will have finished."""
+    """The start and end time of processing the current tasks."""
     ends: dict[str, int]
-    """Partition -> up to where it knows that it can read."""
+    """Partition -> the last known high watermark."""
     said: dict[str, int]
-    """What it has last committed, or tried to."""
+    """The offsets of the last commit, successful or still pending."""
     storing: bool
-    """Whether a timer will have it commit; the next time is commit_ns."""
+    """Whether a timer is set for the next auto-commit, at commit_ns."""
     commit_ns: int
 
     def begin(self) -> None:
-        """It reads nothing yet."""
+        """Start with no assignment."""
         super().begin()
         options = self.options.consumers
         self.law, self.group = drawn(options.work), group_id(0 if options.protocol == "none" else self.number % options.groups)
