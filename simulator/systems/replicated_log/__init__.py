@@ -14,7 +14,7 @@ from simulator.parts.costs import unknown
 from simulator.systems.replicated_log.actions import ACTIONS, PERFORMS
 from simulator.systems.replicated_log.broker.node import Broker
 from simulator.systems.replicated_log.clients.producer import Producer
-from simulator.systems.replicated_log.config import TWINS, Config
+from simulator.systems.replicated_log.config import PLANTED_BUGS, Config
 from simulator.systems.replicated_log.controller.node import Controller
 from simulator.systems.replicated_log.costs import costs, estimate
 from simulator.systems.replicated_log.groups import messages as group_messages
@@ -24,8 +24,8 @@ from simulator.systems.replicated_log.groups.consumer.node import Consumer
 from simulator.systems.replicated_log.measures import GAUGES, MEASURES, metrics
 from simulator.systems.replicated_log.messages import MESSAGES
 from simulator.systems.replicated_log.properties import PROPERTIES
+from simulator.systems.replicated_log.resumption import resume_all
 from simulator.systems.replicated_log.story import STORY
-from simulator.systems.replicated_log.waking import disturb
 
 
 @actors(
@@ -80,7 +80,7 @@ from simulator.systems.replicated_log.waking import disturb
             "transactions", "markers", "refresh", "record", "linger", "again", "transaction", "worked", "commit", "beat",
             "poll_limit", "group", "throttle", "connection"),
     properties=(*PROPERTIES, *group_properties.PROPERTIES),
-    twins=TWINS,
+    planted_bugs=PLANTED_BUGS,
     hue=("epoch",),
     status=("standing",),
     committed=("committed",),
@@ -92,7 +92,7 @@ from simulator.systems.replicated_log.waking import disturb
     measures=MEASURES,
     joins={"producer": Producer, "consumer": Consumer},
     performs=PERFORMS,
-    disturbed=disturb,
+    disturbed=resume_all,
     timed=("send",),
     check_nodes=False,
 )

@@ -1,10 +1,13 @@
 """Kafka's administrative and client actions, in addition to the generic faults."""
 
-from typing import Any
 
 from simulator.engine.action import ActionRefused, ActionSpec, Param
+from simulator.engine.cluster import Cluster
 from simulator.engine.words import N_
+from simulator.systems.replicated_log.broker.state import BrokerState
+from simulator.systems.replicated_log.config import Config
 from simulator.systems.replicated_log.controller import cluster
+from simulator.systems.replicated_log.controller.state import ControllerState
 
 _UP = ("up",)
 _NOT_UP = N_("{target} is {state} and cannot perform this action.")
@@ -27,34 +30,34 @@ ACTIONS = (
 )
 
 
-def _active(world: Any) -> Any:
+def _active(world: Cluster[Config]) -> ControllerState:
     """Return the active controller, or raise ActionRefused if there is none."""
-    found = next((node for node in world.of("controller") if node.state == "up" and cluster.is_active(node)), None)
+    found = next((node for node in world.of(ControllerState) if node.engine_state == "up" and cluster.is_active(node)), None)
     if found is None:
         raise ActionRefused("kind", N_("There is no active controller to perform this action."))
     return found
 
 
-def _known(controller: Any, partition: str) -> None:
+def _check_partition(controller: ControllerState, partition: str) -> None:
     if partition not in controller.image.partitions:
         raise ActionRefused("params.partition", N_("There is no partition {partition}."), partition=partition)
 
 
-def _elect_preferred(world: Any) -> dict[str, Any]:
+def _elect_preferred(world: Cluster[Config]) -> object:
     return world.own_action(_active(world), "elect_preferred", {})
 
 
-def _elect_unclean(world: Any, partition: str) -> None:
+def _elect_unclean(world: Cluster[Config], partition: str) -> None:
     controller = _active(world)
-    _known(controller, partition)
+    _check_partition(controller, partition)
     world.own_action(controller, "elect_unclean", {"partition": partition})
 
 
-def _reassign(world: Any, partition: str, brokers: str) -> None:
+def _reassign(world: Cluster[Config], partition: str, brokers: str) -> None:
     controller = _active(world)
-    _known(controller, partition)
+    _check_partition(controller, partition)
     numbers = tuple(dict.fromkeys([int(number) for number in brokers.split(",")]))
-    if any([number >= len(world.of("broker")) for number in numbers]):
+    if any([number >= len(world.of(BrokerState)) for number in numbers]):
         raise ActionRefused("params.brokers", N_("brokers must list broker IDs from this run, such as {example}."), example="0,1,2")
     state = controller.image.partitions[partition]
     if state.isr and all([number in state.adding and number not in numbers for number in state.isr]):

@@ -13,9 +13,9 @@ from simulator.systems.replicated_log.messages import Fetch, FetchResponse, Prod
 from simulator.systems.replicated_log.options import CHOICE, Brokers, Controllers, Producers, Topics
 
 LEGS = {"produce": Produce, "acknowledgement": ProduceResponse, "fetch": Fetch, "records": FetchResponse}
-AS_ANY = N_("Empty: the same as for other messages.")
+SAME_AS_OTHERS = N_("Empty: the same as for other messages.")
 
-TWINS = {
+PLANTED_BUGS = {
     "acknowledges_before_the_isr": N_(
         "The leader acknowledges a record once min.insync.replicas replicas have it, instead of waiting for the whole ISR."),
     "isr_used_before_it_is_stored": N_("The leader uses a shrunken ISR before the controllers have committed the change."),
@@ -33,11 +33,11 @@ class Legs(NetworkOptions, title=N_("Network")):
 
     fifo: bool = quantity(True, N_("In order"), source="TCP", about=N_(
         "Whether messages between two nodes are delivered in order, as with TCP."))
-    produce: Delay | None = Field(default=None, title=N_("Produce request"), description=AS_ANY, json_schema_extra=CHOICE)
-    acknowledgement: Delay | None = Field(default=None, title=N_("Produce response"), description=AS_ANY, json_schema_extra=CHOICE)
-    fetch: Delay | None = Field(default=None, title=N_("Fetch request (follower or consumer)"), description=AS_ANY,
+    produce: Delay | None = Field(default=None, title=N_("Produce request"), description=SAME_AS_OTHERS, json_schema_extra=CHOICE)
+    acknowledgement: Delay | None = Field(default=None, title=N_("Produce response"), description=SAME_AS_OTHERS, json_schema_extra=CHOICE)
+    fetch: Delay | None = Field(default=None, title=N_("Fetch request (follower or consumer)"), description=SAME_AS_OTHERS,
                                 json_schema_extra=CHOICE)
-    records: Delay | None = Field(default=None, title=N_("Fetch response"), description=AS_ANY, json_schema_extra=CHOICE)
+    records: Delay | None = Field(default=None, title=N_("Fetch response"), description=SAME_AS_OTHERS, json_schema_extra=CHOICE)
 
     def law(self) -> Network:
         """The network model, with the delay distributions of individual message types."""
@@ -63,7 +63,7 @@ class Config(ActorConfig, title=N_("Replicated log (Kafka)")):
     every_heartbeat: bool = quantity(False, N_("Send every heartbeat"), only_set=True, about=N_(
         "When off, broker heartbeats and empty fetches are computed instead of sent while they carry no new information, which is "
         "faster. With a constant network delay the history is identical."))
-    faulty: Literal["none", *TWINS] = quantity(  # type: ignore[valid-type]
+    faulty: Literal["none", *PLANTED_BUGS] = quantity(  # type: ignore[valid-type]
         "none", N_("Planted bug"), about=N_("Disables one of the protocol's rules."))
 
     @model_validator(mode="after")

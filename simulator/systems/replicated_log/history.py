@@ -3,14 +3,16 @@
 from collections.abc import Iterable
 from itertools import compress
 from operator import is_not
-from typing import Any
 
+from simulator.engine.world import World
 from simulator.systems.replicated_log.broker.state import BrokerState, Replica
+from simulator.systems.replicated_log.config import Config
+from simulator.systems.replicated_log.controller.state import ControllerState
 from simulator.systems.replicated_log.metadata import Partition
-from simulator.systems.replicated_log.records import Batch, between, place
+from simulator.systems.replicated_log.records import Batch, index_of, read_range
 
 
-class Past:
+class History:
     """The observed history of partitions and controllers.
 
     committed: partition -> every batch that the ISR has replicated, in order.
@@ -30,9 +32,12 @@ class Past:
         self.states: dict[str, Partition] = {}
         self.truncated: dict[str, int] = {}
         self.lost, self.truncated_ever = False, 0
-        self.shrinks = self.expansions = self.elections = self.unclean = 0
+        self.shrinks = 0
+        self.expansions = 0
+        self.elections = 0
+        self.unclean = 0
 
-    def risen(self, broker: BrokerState) -> list[Replica]:
+    def advanced(self, broker: BrokerState) -> list[Replica]:
         """The broker's replicas whose high watermark has advanced since the previous call."""
         before, after = self.marks.get(broker.id, {}), broker.high_watermarks
         self.marks[broker.id] = after
@@ -49,14 +54,14 @@ class Past:
             if before is not None and state is not before and state.epoch > before.epoch:
                 self.shrinks += len(state.isr) < len(before.isr)
                 self.expansions += len(state.isr) > len(before.isr)
-                led = state.leader is not None and state.leader_epoch > before.leader_epoch
-                self.elections += led
-                self.unclean += led and state.recovering
+                elected = state.leader is not None and state.leader_epoch > before.leader_epoch
+                self.elections += elected
+                self.unclean += elected and state.recovering
             if before is None or state.epoch >= before.epoch:
                 self.states[name] = state
         return new
 
-    def begin_anew(self, replica: Replica) -> None:
+    def forget_lost(self, replica: Replica) -> None:
         """Forget the records that a new leader lacks, after an election that is allowed to lose data."""
         partition = replica.partition
         before = self.committed.get(partition, ())
@@ -66,9 +71,9 @@ class Past:
         self.lost = self.lost or len(known) > len(self.acknowledged[partition])
 
 
-def past(world: Any) -> Past:
+def history_of(world: World[Config]) -> History:
     """The history of this run."""
-    found: Past = world.ghost.setdefault("past", None) or Past()
+    found: History = world.ghost.setdefault("past", None) or History()
     world.ghost["past"] = found
     return found
 
@@ -80,12 +85,12 @@ def end_of(batches: list[Batch]) -> int:
 
 def since(replica: Replica, offset: int) -> Iterable[Batch]:
     """The replica's batches from `offset` up to its high watermark."""
-    return between(replica.log, offset, replica.high_watermark, 1 << 60)
+    return read_range(replica.log, offset, replica.high_watermark, 1 << 60)
 
 
 def has(replica: Replica, batch: Batch) -> bool:
     """Whether the replica has this batch at its offset."""
-    nth = place(replica.log, batch.base)
+    nth = index_of(replica.log, batch.base)
     if nth >= len(replica.log):
         return batch.base < replica.start
     there = replica.log[nth]
@@ -93,13 +98,13 @@ def has(replica: Replica, batch: Batch) -> bool:
     return same or batch.base < replica.start
 
 
-def leading(world: Any, partition: str) -> Replica | None:
+def leader_replica(world: World[Config], partition: str) -> Replica | None:
     """The replica of the partition's running leader; if there are several, the one with the highest epoch."""
-    found = [node.replicas[partition] for node in world.of("broker") if partition in node.leads and node.state == "up"]
+    found = [node.replicas[partition] for node in world.of(BrokerState) if partition in node.leads and node.engine_state == "up"]
     return max(found, key=lambda replica: replica.epoch, default=None)
 
 
-def deciding(world: Any) -> Any:
+def latest_controller(world: World[Config]) -> ControllerState | None:
     """The controller with the latest metadata: a leader if there is one, then the highest epoch."""
-    controllers = [node for node in world.of("controller") if node.partitions]
+    controllers = [node for node in world.of(ControllerState) if node.partitions]
     return max(controllers, key=lambda node: (node.standing == "leader", node.epoch), default=None)

@@ -1,55 +1,58 @@
 """Suspends and resumes the empty fetches of followers and consumers (see elision.py)."""
 
+from typing import TYPE_CHECKING, cast
+
 from simulator.engine.clock import ns_from_ms
-from simulator.systems.replicated_log.broker.state import BrokerState, Session
-from simulator.systems.replicated_log.feeds import Feed
+from simulator.systems.replicated_log.broker.state import BrokerState, FetchSession
+from simulator.systems.replicated_log.elision import restore_in_flight
 from simulator.systems.replicated_log.messages import Fetch, FetchResponse
-from simulator.systems.replicated_log.quiet import in_flight
+
+if TYPE_CHECKING:
+    from simulator.systems.replicated_log.groups.consumer.state import ConsumerState
 
 
-def wait_ns(broker: BrokerState, session: Session) -> int:
+def wait_ns(broker: BrokerState, session: FetchSession) -> int:
     """The maximum wait of this session's fetches."""
-    wait: int = ns_from_ms((broker.options.brokers if session.follower else broker.options.consumers).fetch_wait_ms)
-    return wait
+    return ns_from_ms((broker.options.brokers if session.follower else broker.options.consumers).fetch_wait_ms)
 
 
-def rest(broker: BrokerState, session: Session) -> bool:
+def suspend(broker: BrokerState, session: FetchSession) -> bool:
     """Suspend a parked fetch if its reader would only repeat it; return whether it was suspended."""
-    feed: Feed | None = broker.cluster.nodes[session.reader].feeds.get(broker.id)
-    if feed is None or feed.number != session.number or not feed.waits or feed.timed or feed.whole or feed.changed:
+    fetcher = cast("BrokerState | ConsumerState", broker.cluster.nodes[session.reader]).fetchers.get(broker.id)
+    if fetcher is None or fetcher.number != session.number or not fetcher.in_flight or fetcher.timer_set or fetcher.full or fetcher.changed:
         return False
-    session.resting, feed.rests = feed, True
+    session.suspended, fetcher.suspended = fetcher, True
     return True
 
 
-def wake(broker: BrokerState, session: Session) -> None:
+def resume(broker: BrokerState, session: FetchSession) -> None:
     """Advance a suspended fetch to the present: it is parked at the leader, or its empty response or the next fetch is in flight."""
-    feed, parked_ns, delays = session.resting, session.since_ns, broker.delays
-    if feed is None or parked_ns is None or delays is None:
+    fetcher, parked_ns, delays = session.suspended, session.since_ns, broker.delays
+    if fetcher is None or parked_ns is None or delays is None:
         return
-    session.resting, feed.rests = None, False
+    session.suspended, fetcher.suspended = None, False
     now, wait = broker.cluster.now_ns, wait_ns(broker, session)
     if now < parked_ns + wait:
         return
     since_ns = now - (now - parked_ns) % (wait + delays.records_ns + delays.fetch_ns)
     if since_ns > parked_ns:
-        session.since_ns = session.heard_ns = since_ns
-        feed.asked_ns = since_ns - delays.fetch_ns
+        session.since_ns = session.last_fetch_ns = since_ns
+        fetcher.sent_ns = since_ns - delays.fetch_ns
     if now < since_ns + wait:
         return
     reader, answered_ns = broker.cluster.nodes[session.reader], since_ns + wait + delays.records_ns
     session.since_ns = None
     if now < answered_ns:
-        in_flight(broker, reader, FetchResponse(session.number, True, ()), answered_ns)
+        restore_in_flight(broker, reader, FetchResponse(session.number, True, ()), answered_ns)
     else:
-        feed.number, feed.asked_ns = feed.number + 1, answered_ns
-        in_flight(reader, broker, Fetch(feed.number, session.number, session.follower, False, ()), answered_ns + delays.fetch_ns)
+        fetcher.number, fetcher.sent_ns = fetcher.number + 1, answered_ns
+        restore_in_flight(reader, broker, Fetch(fetcher.number, session.number, session.follower, False, ()), answered_ns + delays.fetch_ns)
 
 
-def expire_in_time(broker: BrokerState, session: Session) -> None:
+def ensure_expiry_timer(broker: BrokerState, session: FetchSession) -> None:
     """Resume the fetch and, if it is parked, make sure that an expiry timer is set."""
-    if session.resting is not None:
-        wake(broker, session)
-    if not session.timed and session.since_ns is not None:
-        session.timed = True
+    if session.suspended is not None:
+        resume(broker, session)
+    if not session.timer_set and session.since_ns is not None:
+        session.timer_set = True
         broker.set_timer("expire", session.since_ns + wait_ns(broker, session) - broker.cluster.now_ns, session.reader)

@@ -1,21 +1,25 @@
 """Metrics and gauges, under Kafka's names where they exist."""
 
 from collections.abc import Callable
-from typing import Any
 
+from simulator.engine.cluster import Cluster
 from simulator.engine.measure import Measure
 from simulator.engine.words import N_
+from simulator.engine.world import World
 from simulator.systems.replicated_log import deliveries
+from simulator.systems.replicated_log.bootstrap import effective_min_isr
+from simulator.systems.replicated_log.clients.producer_state import ProducerState
+from simulator.systems.replicated_log.config import Config
+from simulator.systems.replicated_log.controller.state import ControllerState
 from simulator.systems.replicated_log.groups import measures as groups
-from simulator.systems.replicated_log.groups.lag import followed
-from simulator.systems.replicated_log.history import deciding, past
+from simulator.systems.replicated_log.groups.lag import lag_tracker
+from simulator.systems.replicated_log.history import history_of, latest_controller
 from simulator.systems.replicated_log.metadata import Partition
-from simulator.systems.replicated_log.start import least
 
 
-def _counted(world: Any, name: str, counts: Callable[[str, Partition], bool]) -> int | None:
+def _counted(world: World[Config], name: str, counts: Callable[[str, Partition], bool]) -> int | None:
     """Count the partitions in the controller's metadata that match a condition; None while no controller has metadata."""
-    found = deciding(world)
+    found = latest_controller(world)
     if found is None:
         return None
     known = world.ghost.get(name)  # gauges are read after nearly every event, and the partitions seldom change
@@ -24,44 +28,45 @@ def _counted(world: Any, name: str, counts: Callable[[str, Partition], bool]) ->
     return int(known[1])
 
 
-def under_replicated(world: Any) -> int | None:
+def under_replicated(world: World[Config]) -> int | None:
     """Partitions with an out-of-sync replica. Replicas that a reassignment is adding do not count."""
     return _counted(world, "under_replicated", lambda _partition, state: len(state.isr) < len(state.replicas) - len(state.adding))
 
 
-def under_min_isr(world: Any) -> int | None:
+def under_min_isr(world: World[Config]) -> int | None:
     """Partitions that reject writes with acks=all."""
     return _counted(world, "under_min_isr", lambda partition, state: len(state.isr) < len(state.replicas)
-                    and len(state.isr) < least(world.options, partition, len(state.replicas)))
+                    and len(state.isr) < effective_min_isr(world.options, partition, len(state.replicas)))
 
 
-def offline(world: Any) -> int | None:
+def offline(world: World[Config]) -> int | None:
     """Partitions without a leader."""
     return _counted(world, "offline", lambda _partition, state: state.leader is None)
 
 
-def active_controllers(world: Any) -> int:
+def active_controllers(world: World[Config]) -> int:
     """Running controllers that consider themselves the leader."""
-    return sum([node.standing == "leader" and node.state == "up" for node in world.of("controller")])
+    return sum([node.standing == "leader" and node.engine_state == "up" for node in world.of(ControllerState)])
 
 
-def metrics(world: Any) -> list[tuple[str, str, Any, str]]:
+def metrics(world: Cluster[Config]) -> list[groups.Metric]:
     """The system-specific metrics of the run summary."""
-    found, became = past(world), deliveries.responses(world)
+    found, responses = history_of(world), deliveries.responses(world)
     stored, above = deliveries.stored(world)
-    overridden = [("idempotence_off", N_("Producers with idempotence disabled (it requires acks=all and at most 5 in-flight requests)"),
-                   len(world.of("producer")), "")] if world.options.producers.idempotence_overridden else []
+    overridden: list[groups.Metric] = [("idempotence_off",
+                                        N_("Producers with idempotence disabled (it requires acks=all and at most 5 in-flight requests)"),
+                   len(world.of(ProducerState)), "")] if world.options.producers.idempotence_overridden else []
     return [
-        ("written", N_("Records written by producers"), became.total(), ""),
-        ("acknowledged", N_("Acknowledged records"), became["acknowledged"], ""),
-        ("refused", N_("Rejected records"), became["refused"], ""),
-        ("unanswered", N_("Records without a response"), became["unanswered"], ""),
+        ("written", N_("Records written by producers"), responses.total(), ""),
+        ("acknowledged", N_("Acknowledged records"), responses["acknowledged"], ""),
+        ("refused", N_("Rejected records"), responses["refused"], ""),
+        ("unanswered", N_("Records without a response"), responses["unanswered"], ""),
         ("lost", N_("Acknowledged records lost"), deliveries.lost(world), ""),
         ("stored_twice", N_("Records stored more than once"), deliveries.stored_twice(world), ""),
         *overridden,
         ("stored", N_("Records appended to the partitions"), stored, ""),
         ("above_high_watermark", N_("Records above the high watermark"), above, ""),
-        ("read", N_("Records processed by consumers"), followed(world).read, ""),
+        ("read", N_("Records processed by consumers"), lag_tracker(world).read, ""),
         ("under_replicated", N_("UnderReplicatedPartitions: a replica is out of sync"), under_replicated(world), ""),
         ("under_min_isr", N_("UnderMinIsrPartitionCount: writes with acks=all are rejected"), under_min_isr(world), ""),
         ("offline", N_("OfflinePartitionsCount: partitions without a leader"), offline(world), ""),

@@ -5,7 +5,7 @@ Brokers are identified by number, as in Kafka: 2 is the node broker-2.
 
 from typing import NamedTuple
 
-from simulator.systems.replicated_log.records import Batch, Ended
+from simulator.systems.replicated_log.records import Batch, CompletedTxn
 
 # Kafka's error codes; "" means no error.
 NOT_LEADER = "NOT_LEADER_OR_FOLLOWER"
@@ -151,7 +151,7 @@ class MetadataResponse(NamedTuple):
     leaders: tuple[Leader, ...]
 
 
-class Written(NamedTuple):
+class PartitionBatch(NamedTuple):
     """A batch for a partition."""
 
     partition: str
@@ -163,7 +163,7 @@ class Produce(NamedTuple):
 
     number: int
     acks: int
-    batches: tuple[Written, ...]
+    batches: tuple[PartitionBatch, ...]
 
 
 class Result(NamedTuple):
@@ -183,7 +183,7 @@ class ProduceResponse(NamedTuple):
     throttle_ms: float = 0.0
 
 
-class Wanted(NamedTuple):
+class FetchPosition(NamedTuple):
     """A partition's fetch offset. epoch: the leader epoch; last_epoch: that of the follower's last record. Consumers send -1 for both."""
 
     partition: str
@@ -200,10 +200,10 @@ class Fetch(NamedTuple):
     after: int
     follower: bool
     whole: bool
-    wanted: tuple[Wanted, ...]
+    wanted: tuple[FetchPosition, ...]
 
 
-class Fetched(NamedTuple):
+class PartitionData(NamedTuple):
     """One partition's part of a fetch response. start, high_watermark: the range that consumers can read.
 
     cut: the diverging epoch and its end offset, if the follower's log diverges. aborted: aborted transactions, for read_committed.
@@ -216,7 +216,7 @@ class Fetched(NamedTuple):
     start: int
     high_watermark: int
     cut: tuple[int, int] | None = None
-    aborted: tuple[Ended, ...] = ()
+    aborted: tuple[CompletedTxn, ...] = ()
 
 
 class FetchResponse(NamedTuple):
@@ -225,7 +225,7 @@ class FetchResponse(NamedTuple):
 
     number: int
     known: bool
-    partitions: tuple[Fetched, ...]
+    partitions: tuple[PartitionData, ...]
     throttle_ms: float = 0.0
 
 

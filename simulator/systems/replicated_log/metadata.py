@@ -101,12 +101,13 @@ class Image:
 class Rules(NamedTuple):
     """Election rules. min_isr: min.insync.replicas. eligible: whether ELR is on. unclean: whether any live replica may be elected."""
 
-    least: int
+    min_isr: int
     eligible: bool
     unclean: bool
 
 
-def reviewed(partition: Partition, rules: Rules, alive: Callable[[int], bool], isr: Numbers | None = None, struck: Numbers = (),
+def update_partition(partition: Partition, rules: Rules, alive: Callable[[int], bool], isr: Numbers | None = None,
+                     unclean_restart: Numbers = (),
              preferred: bool = False) -> Partition:
     """The partition's state after an ISR change or a change in broker liveness.
 
@@ -115,7 +116,7 @@ def reviewed(partition: Partition, rules: Rules, alive: Callable[[int], bool], i
     """
     isr = partition.isr if isr is None else isr
     if rules.eligible:
-        elr = _eligible(partition, isr, min(rules.least, len(partition.replicas)), struck)
+        elr = _eligible(partition, isr, min(rules.min_isr, len(partition.replicas)), unclean_restart)
     else:
         isr, elr = isr or partition.isr, ()  # the last ISR member is never removed
     leader, clean = _elected(partition, isr, elr, alive, rules, preferred)
@@ -124,11 +125,12 @@ def reviewed(partition: Partition, rules: Rules, alive: Callable[[int], bool], i
         isr, elr, recovering = (leader,), tuple(other for other in elr if clean and other != leader), recovering or not clean
     changed = partition._replace(isr=isr, elr=elr, leader=leader, recovering=recovering,
                            leader_epoch=partition.leader_epoch + (leader != partition.leader),
-                           last_leader=None if leader is not None else partition.last_leader if partition.leader is None else partition.leader)
+                           last_leader=None if leader is not None else partition.last_leader if partition.leader is None
+                                 else partition.leader)
     return partition if changed == partition else changed._replace(epoch=partition.epoch + 1)
 
 
-def moved(partition: Partition) -> Partition:
+def complete_reassignment(partition: Partition) -> Partition:
     """Complete a reassignment once all target replicas are in sync."""
     stay = tuple([number for number in partition.replicas if number not in partition.removing])
     if not (partition.adding or partition.removing) or not all([number in partition.isr for number in stay]):
@@ -139,20 +141,21 @@ def moved(partition: Partition) -> Partition:
                         leader_epoch=partition.leader_epoch + (not leads))
 
 
-def _eligible(partition: Partition, isr: Numbers, least: int, struck: Numbers) -> Numbers:
+def _eligible(partition: Partition, isr: Numbers, min_isr: int, unclean_restart: Numbers) -> Numbers:
     """The new ELR. Below min.insync.replicas nothing is acknowledged, so replicas that leave the ISR then stay eligible."""
-    if len(isr) >= least:
+    if len(isr) >= min_isr:
         return ()
-    return tuple([other for other in partition.replicas if other in (*partition.elr, *partition.isr) and other not in isr and other not in struck])
+    return tuple([other
+        for other in partition.replicas if other in (*partition.elr, *partition.isr) and other not in isr and other not in unclean_restart])
 
 
 def _elected(partition: Partition, isr: Numbers, elr: Numbers, alive: Callable[[int], bool], rules: Rules,
              preferred: bool) -> tuple[int | None, bool]:
     """Return (leader, whether the election is clean). The leader stays if it can; otherwise the first live candidate is elected."""
-    fit = [other for other in partition.replicas if other in (isr or elr) and alive(other)]
-    if fit:
-        stays = partition.leader in fit and not (preferred and partition.replicas[0] in fit)
-        return (partition.leader if stays else fit[0]), True
+    candidates = [other for other in partition.replicas if other in (isr or elr) and alive(other)]
+    if candidates:
+        stays = partition.leader in candidates and not (preferred and partition.replicas[0] in candidates)
+        return (partition.leader if stays else candidates[0]), True
     if rules.eligible and not isr and not elr and partition.last_leader is not None and alive(partition.last_leader):
         return partition.last_leader, False
     if rules.unclean:

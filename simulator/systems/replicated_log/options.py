@@ -1,19 +1,20 @@
 """The options of topics, brokers, controllers and producers, with Kafka's defaults and their sources."""
 
-from typing import Any, Literal
+from typing import Literal
 
 from pydantic import Field, field_validator
+from pydantic.config import JsonDict
 
 from simulator.engine.clock import ns_from_s
 from simulator.engine.words import N_
 from simulator.parts.options import CHOSEN, Delay, ExponentialDelay, Option, quantity
-from simulator.systems.replicated_log.records import REMEMBERED
+from simulator.systems.replicated_log.records import RETAINED_BATCHES
 
-PRODUCER, CONSUMER, TOPIC = "ProducerConfig, ", "ConsumerConfig, ", "TopicConfig, "
+PRODUCER, TOPIC = "ProducerConfig, ", "TopicConfig, "
 SERVER, REPLICATION, LOG = "ServerLogConfigs, ", "ReplicationConfigs, ", "LogConfig, "
 QUORUM, KRAFT = "QuorumConfig, ", "KRaftConfigs, "
 PLACEMENT = r"(\d{1,3}(,\d{1,3})*(;\d{1,3}(,\d{1,3})*)*)?"
-CHOICE: Any = {"unit": "", "source": CHOSEN}
+CHOICE: JsonDict = {"unit": "", "source": CHOSEN}
 
 
 class Topics(Option, title=N_("Topics")):
@@ -140,14 +141,14 @@ class Producers(Option, title=N_("Producers")):
 
     @field_validator("acks", mode="before")
     @classmethod
-    def _as_kafka_writes_it(cls, acks: object) -> object:
+    def _accept_numeric_acks(cls, acks: object) -> object:
         """Accept numbers as Kafka does: -1 means all."""
         return {0: "0", 1: "1", -1: "all"}.get(acks, acks) if type(acks) is int else acks
 
     @property
     def sequenced(self) -> bool:
         """Whether batches carry sequence numbers."""
-        return (self.idempotence or self.transaction_ms is not None) and self.acks == "all" and self.in_flight <= REMEMBERED
+        return (self.idempotence or self.transaction_ms is not None) and self.acks == "all" and self.in_flight <= RETAINED_BATCHES
 
     @property
     def idempotence_overridden(self) -> bool:

@@ -3,7 +3,7 @@
 from bisect import bisect_right
 from collections.abc import Sequence
 from functools import partial
-from typing import Any, NamedTuple
+from typing import NamedTuple, cast
 
 from simulator.engine.log import Log
 
@@ -11,9 +11,9 @@ NO_PRODUCER = -1
 """The producer ID of batches without sequence numbers."""
 COMMIT, ABORT, TRANSACTIONAL = "commit", "abort", "transactional"
 """Batch kinds: the two transaction markers, and transactional records, which count only if their transaction commits."""
-REMEMBERED = 5
+RETAINED_BATCHES = 5
 """The number of batches per producer that a partition keeps for deduplication, and so the producer's in-flight window."""
-NEAR = 8
+LINEAR_SCAN = 8
 """The number of batches at the log's end that are scanned linearly: most readers are there."""
 
 
@@ -39,11 +39,11 @@ class Batch(NamedTuple):
     first: int
     time_ns: int
     kind: str = ""
-    value: Any = None
+    value: object = None
     kept: tuple[int, ...] | None = None
 
 
-class Ended(NamedTuple):
+class CompletedTxn(NamedTuple):
     """A completed transaction: a producer's records from offset `first` up to the marker at `last`."""
 
     producer: int
@@ -52,7 +52,7 @@ class Ended(NamedTuple):
     aborted: bool
 
 
-def is_aborted(ended: Sequence[Ended], batch: Batch) -> bool:
+def is_aborted(ended: Sequence[CompletedTxn], batch: Batch) -> bool:
     """Whether the batch belongs to an aborted transaction. `ended` is in the order of the markers."""
     for nth in range(bisect_right(ended, batch.base, key=lambda transaction: transaction.last), len(ended)):
         if ended[nth].producer == batch.producer:
@@ -60,62 +60,68 @@ def is_aborted(ended: Sequence[Ended], batch: Batch) -> bool:
     return False
 
 
-made = partial(tuple.__new__, Batch)
+_new_batch = partial(tuple.__new__, Batch)
 """Builds a Batch from all its fields in half the time of the constructor."""
 
 
-def placed(batch: Batch, base: int, epoch: int) -> Batch:
+def with_offset(batch: Batch, base: int, epoch: int) -> Batch:
     """The batch with the base offset and leader epoch that the leader assigns."""
-    return made((base, epoch, *batch[2:]))
+    return _new_batch((base, epoch, *batch[2:]))
 
 
-def name(batch: Batch) -> str:
+def batch_name(batch: Batch) -> str:
     """The batch's name in histories: its producer and its record numbers, such as 0.17-26."""
     last = f"-{batch.first + batch.records - 1}" if batch.records > 1 else ""
     return f"{batch.writer}.{batch.first}{last}"
 
 
-def parts_of(batch: Batch) -> list[str]:
+def first_numbers(batch: Batch) -> tuple[int, ...]:
+    """The number of the first record of each original batch that was merged into this data batch."""
+    return cast("tuple[int, ...] | None", batch.value) or (batch.first,)
+
+
+def original_names(batch: Batch) -> list[str]:
     """The names of the original batches that were merged into this one."""
     if not batch.value:
-        return [name(batch)]
-    ends = (*batch.value[1:], batch.first + batch.records)
-    return [name(batch._replace(first=first, records=end - first)) for first, end in zip(batch.value, ends, strict=True)]
+        return [batch_name(batch)]
+    firsts = first_numbers(batch)
+    ends = (*firsts[1:], batch.first + batch.records)
+    return [batch_name(batch._replace(first=first, records=end - first)) for first, end in zip(firsts, ends, strict=True)]
 
 
-def parts_at(batch: Batch) -> tuple[tuple[int, str], ...]:
+def original_batches(batch: Batch) -> tuple[tuple[int, str], ...]:
     """(offset, name) of each original batch that was merged into this one."""
-    firsts = batch.value or (batch.first,)
-    return tuple([(batch.base + first - batch.first, part) for first, part in zip(firsts, parts_of(batch), strict=True)])
+    firsts = first_numbers(batch)
+    return tuple([(batch.base + first - batch.first, part) for first, part in zip(firsts, original_names(batch), strict=True)])
 
 
-def stands(log: Log, offset: int, called: str) -> bool:
+def contains(log: Log, offset: int, name: str) -> bool:
     """Whether the batch with this name is at this offset."""
-    nth = place(log, offset)
+    nth = index_of(log, offset)
     batch = log[nth] if nth < len(log) else None
-    writer, _dot, numbers = called.partition(".")
+    writer, _dot, numbers = name.partition(".")
     return batch is not None and batch.base <= offset and (
         batch.writer, batch.first + offset - batch.base) == (int(writer), int(numbers.partition("-")[0]))
 
 
-def place(log: Log, offset: int) -> int:
+def index_of(log: Log, offset: int) -> int:
     """The index of the first batch with a record at or after `offset`; len(log) if there is none."""
     size = len(log)
-    for nth in range(size - 1, max(-1, size - 1 - NEAR), -1):
+    for nth in range(size - 1, max(-1, size - 1 - LINEAR_SCAN), -1):
         batch = log[nth]
         if batch.base <= offset:
             return nth if offset < batch.base + batch.records else nth + 1
-    if size <= NEAR:
+    if size <= LINEAR_SCAN:
         return 0
-    nth = max(0, bisect_right(log, offset, hi=size - NEAR, key=lambda batch: batch.base) - 1)
+    nth = max(0, bisect_right(log, offset, hi=size - LINEAR_SCAN, key=lambda batch: batch.base) - 1)
     return nth if offset < log[nth].base + log[nth].records else nth + 1
 
 
-def between(log: Log, offset: int, until: int, most: int) -> tuple[Batch, ...]:
+def read_range(log: Log, offset: int, until: int, most: int) -> tuple[Batch, ...]:
     """The batches from `offset` that end at or before `until`: up to `most` records, but at least one batch."""
     found: list[Batch] = []
     records = 0
-    for nth in range(place(log, offset), len(log)):
+    for nth in range(index_of(log, offset), len(log)):
         batch = log[nth]
         records += batch.records
         if batch.base + batch.records > until or (found and records > most):
@@ -130,14 +136,14 @@ Epochs = tuple[tuple[int, int], ...]
 """(epoch, start offset), in order."""
 
 
-def begun(epochs: Epochs, epoch: int, offset: int) -> Epochs:
+def with_epoch(epochs: Epochs, epoch: int, offset: int) -> Epochs:
     """Add an epoch that starts at `offset`, dropping any epoch in which nothing was appended."""
     if epochs and epochs[-1][0] >= epoch:
         return epochs
     return (*(entry for entry in epochs if entry[1] < offset), (epoch, offset))
 
 
-def end_of(epochs: Epochs, epoch: int, end: int) -> tuple[int, int]:
+def epoch_end(epochs: Epochs, epoch: int, end: int) -> tuple[int, int]:
     """(the largest epoch up to `epoch`, its end offset) in a log that ends at `end`; (-1, 0) if there is none."""
     for nth in range(len(epochs) - 1, -1, -1):
         if epochs[nth][0] <= epoch:
@@ -145,21 +151,21 @@ def end_of(epochs: Epochs, epoch: int, end: int) -> tuple[int, int]:
     return -1, 0
 
 
-def parts(epochs: Epochs, end: int, last_epoch: int, offset: int) -> tuple[int, int] | None:
+def diverging_epoch(epochs: Epochs, end: int, last_epoch: int, offset: int) -> tuple[int, int] | None:
     """On the leader: (epoch, end offset) if a follower's log, which ends at `offset` in `last_epoch`, diverges; else None."""
     if offset == 0 or last_epoch < 0:
         return None
-    epoch, its_end = end_of(epochs, last_epoch, end)
+    epoch, its_end = epoch_end(epochs, last_epoch, end)
     return None if epoch == last_epoch and its_end >= offset else (epoch, its_end)
 
 
-def cut_at(epochs: Epochs, end: int, answer: tuple[int, int]) -> int:
+def truncation_offset(epochs: Epochs, end: int, diverging: tuple[int, int]) -> int:
     """On the follower: the offset to truncate to, given the leader's diverging epoch and its end offset.
 
     A follower that lacks this epoch truncates to the end of its next lower one, and its next fetch repeats the check.
     """
-    epoch, its_end = answer
-    own, own_end = end_of(epochs, epoch, end)
+    epoch, its_end = diverging
+    own, own_end = epoch_end(epochs, epoch, end)
     return min(its_end, own_end) if own == epoch else own_end
 
 

@@ -8,41 +8,49 @@ log_cleaner      retention, compaction                  coordinator_runtime     
 """
 
 from simulator.engine.clock import ns_from_ms, ns_from_s
-from simulator.systems.replicated_log import feeds
-from simulator.systems.replicated_log.broker import cleaning, following, leading, membership, producing, serving, transacting
-from simulator.systems.replicated_log.broker.replicas import lose_power
+from simulator.systems.replicated_log import fetchers
+from simulator.systems.replicated_log.bootstrap import initial_entries
+from simulator.systems.replicated_log.broker import (
+    fetch_sessions,
+    leader,
+    lifecycle,
+    log_cleaner,
+    produce,
+    replica_fetcher,
+    transaction_coordinator,
+)
+from simulator.systems.replicated_log.broker.local_log import lose_power
 from simulator.systems.replicated_log.broker.state import BrokerState
 from simulator.systems.replicated_log.groups import coordinator
-from simulator.systems.replicated_log.idle_fetches import expire_in_time
-from simulator.systems.replicated_log.start import first_entries
+from simulator.systems.replicated_log.idle_fetches import ensure_expiry_timer
 
 
 class Broker(BrokerState):
     """Leads some partitions and replicates others from their leaders."""
 
-    hosts = (transacting.HOST, coordinator.HOST)
+    coordinator_types = (transaction_coordinator.COORDINATOR_TYPE, coordinator.COORDINATOR_TYPE)
 
-    on_produce = producing.on_produce
-    on_fetch = following.on_fetch
-    on_fetch_response = following.on_fetch_response
-    on_patience_timeout = following.on_patience_timeout
-    on_expire_timeout = serving.on_expire_timeout
-    on_alter_partition_response = leading.on_alter_partition_response
-    on_isr_timeout = leading.on_isr_timeout
-    on_broker_registration_response = membership.on_broker_registration_response
-    on_broker_heartbeat_response = membership.on_broker_heartbeat_response
-    on_heartbeat_timeout = membership.on_heartbeat_timeout
-    on_fetch_metadata_response = membership.on_fetch_metadata_response
-    on_metadata = membership.on_metadata
-    on_init_producer_id = transacting.on_init_producer_id
-    on_add_partitions_to_txn = transacting.on_add_partitions_to_txn
-    on_end_txn = transacting.on_end_txn
-    on_write_txn_markers = transacting.on_write_txn_markers
-    on_write_txn_markers_response = transacting.on_write_txn_markers_response
-    on_transactions_timeout = transacting.on_transactions_timeout
-    on_markers_timeout = transacting.on_markers_timeout
-    on_retention_timeout = cleaning.on_retention_timeout
-    on_clean_timeout = cleaning.on_clean_timeout
+    on_produce = produce.on_produce
+    on_fetch = replica_fetcher.on_fetch
+    on_fetch_response = replica_fetcher.on_fetch_response
+    on_patience_timeout = replica_fetcher.on_patience_timeout
+    on_expire_timeout = fetch_sessions.on_expire_timeout
+    on_alter_partition_response = leader.on_alter_partition_response
+    on_isr_timeout = leader.on_isr_timeout
+    on_broker_registration_response = lifecycle.on_broker_registration_response
+    on_broker_heartbeat_response = lifecycle.on_broker_heartbeat_response
+    on_heartbeat_timeout = lifecycle.on_heartbeat_timeout
+    on_fetch_metadata_response = lifecycle.on_fetch_metadata_response
+    on_metadata = lifecycle.on_metadata
+    on_init_producer_id = transaction_coordinator.on_init_producer_id
+    on_add_partitions_to_txn = transaction_coordinator.on_add_partitions_to_txn
+    on_end_txn = transaction_coordinator.on_end_txn
+    on_write_txn_markers = transaction_coordinator.on_write_txn_markers
+    on_write_txn_markers_response = transaction_coordinator.on_write_txn_markers_response
+    on_transactions_timeout = transaction_coordinator.on_transactions_timeout
+    on_markers_timeout = transaction_coordinator.on_markers_timeout
+    on_retention_timeout = log_cleaner.on_retention_timeout
+    on_clean_timeout = log_cleaner.on_clean_timeout
     on_join_group = coordinator.on_join_group
     on_sync_group = coordinator.on_sync_group
     on_heartbeat = coordinator.on_heartbeat
@@ -51,7 +59,7 @@ class Broker(BrokerState):
     on_offset_commit = coordinator.on_offset_commit
     on_offset_fetch = coordinator.on_offset_fetch
     on_group_timeout = coordinator.on_group_timeout
-    do_shut_down = membership.do_shut_down
+    do_shut_down = lifecycle.do_shut_down
 
     def on_start(self) -> None:
         """Start as part of an established cluster: all brokers are registered and all replicas are in sync."""
@@ -59,10 +67,10 @@ class Broker(BrokerState):
         self.persist()
         self.standing, self.registration, self.clean = "running", 0, False
         self.set_timer("heartbeat", 1 + int(self.uniform() * ns_from_s(self.options.brokers.heartbeat_s)))
-        self._tend()
-        membership.learn(self, self.image.apply(first_entries(self.options)))
-        membership.fetch_metadata(self)
-        serving.settle(self)
+        self._schedule_maintenance()
+        lifecycle.apply_metadata(self, self.image.apply(initial_entries(self.options)))
+        lifecycle.fetch_metadata(self)
+        fetch_sessions.complete_fetches(self)
 
     def on_restart(self) -> None:
         """Recover the logs and register again before serving requests."""
@@ -73,11 +81,11 @@ class Broker(BrokerState):
             lose_power(self)
         self.incarnation += 1
         self.set_timer("heartbeat", ns_from_s(self.options.brokers.heartbeat_s))
-        self._tend()
-        membership.register(self)
-        serving.settle(self)
+        self._schedule_maintenance()
+        lifecycle.register(self)
+        fetch_sessions.complete_fetches(self)
 
-    def _tend(self) -> None:
+    def _schedule_maintenance(self) -> None:
         """Start the periodic ISR check and log cleanup."""
         self.set_timer("isr", self.options.brokers.lag_ns // 2)
         if self.options.topics.cleanup == "delete":
@@ -85,11 +93,11 @@ class Broker(BrokerState):
         else:
             self.set_timer("clean", ns_from_s(self.options.brokers.cleaner_s))
 
-    def wake_fetch(self, reader: str) -> None:
+    def resume_fetch(self, reader: str) -> None:
         """Resume this reader's suspended fetch (see idle_fetches.py)."""
-        expire_in_time(self, self.sessions[reader])
+        ensure_expiry_timer(self, self.sessions[reader])
 
-    def stir(self) -> None:
+    def resume_exchanges(self) -> None:
         """Resume suspended fetches and set their timeouts, because an action is about to be applied."""
-        for feed in self.feeds.values():
-            feeds.stir(self, feed, ns_from_ms(self.options.brokers.fetch_wait_ms))
+        for fetcher in self.fetchers.values():
+            fetchers.resume_with_timeout(self, fetcher, ns_from_ms(self.options.brokers.fetch_wait_ms))

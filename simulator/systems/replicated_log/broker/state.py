@@ -4,21 +4,28 @@ from collections import deque
 from collections.abc import Callable
 from dataclasses import dataclass, field
 from functools import cache
-from typing import Any, NamedTuple
+from typing import TYPE_CHECKING, NamedTuple, TypeAlias
 
 from simulator.engine.actor import Node
 from simulator.engine.log import Log
-from simulator.systems.replicated_log.feeds import Feed
-from simulator.systems.replicated_log.messages import Fetched
+from simulator.systems.replicated_log.config import Config
+from simulator.systems.replicated_log.elision import Delays, delays
+from simulator.systems.replicated_log.fetchers import Fetcher
+from simulator.systems.replicated_log.messages import PartitionData
 from simulator.systems.replicated_log.metadata import Image, Partition
-from simulator.systems.replicated_log.quiet import Delays, delays
-from simulator.systems.replicated_log.records import Batch, Ended, Epochs
+from simulator.systems.replicated_log.records import Batch, CompletedTxn, Epochs
 
-SHOWN, SHOWN_LEAST = 300, 2
+if TYPE_CHECKING:
+    from simulator.systems.replicated_log.broker.transaction_coordinator import Coordinator
+    from simulator.systems.replicated_log.groups.coordinator import CoordinatorShard, GroupSummary
+
+LoadedCoordinator: TypeAlias = "Coordinator | CoordinatorShard"
+
+TRACED_BATCHES, MIN_TRACED_BATCHES = 300, 2
 """The number of batches in the trace: for all logs of a broker together, and the minimum per log."""
 
 
-class Remembered(NamedTuple):
+class ProducerEntry(NamedTuple):
     """A partition's state for one idempotent producer. batches: (first sequence, last sequence, base offset) of its latest batches."""
 
     epoch: int
@@ -34,12 +41,12 @@ class Follower:
     """
 
     end: int = 0
-    caught_ns: int = 0
-    asked_ns: int = 0
-    asked_end: int = 0
+    caught_up_ns: int = 0
+    last_fetch_ns: int = 0
+    last_fetch_leader_end: int = 0
 
 
-class Waiting(NamedTuple):
+class DelayedAck(NamedTuple):
     """A callback for when the high watermark reaches `offset`: done(""), or done(error) if leadership is lost first."""
 
     offset: int
@@ -47,7 +54,7 @@ class Waiting(NamedTuple):
 
 
 @dataclass(slots=True)
-class Led:
+class Leadership:
     """The state that only a partition's leader has.
 
     epoch_start: the log end offset when it became leader.
@@ -59,13 +66,13 @@ class Led:
     """
 
     epoch: int
-    began: int
+    epoch_start: int
     state: Partition
-    least: int = 1
+    min_isr: int = 1
     followers: dict[int, Follower] = field(default_factory=dict)
-    asked: tuple[int, ...] | None = None
-    waiting: deque[Waiting] = field(default_factory=deque)
-    readers: dict[str, "Session"] = field(default_factory=dict)
+    pending_isr: tuple[int, ...] | None = None
+    waiting: deque[DelayedAck] = field(default_factory=deque)
+    readers: dict[str, "FetchSession"] = field(default_factory=dict)
 
 
 @dataclass(slots=True)
@@ -78,7 +85,7 @@ class Segment:
     size: int
 
 
-class Host(NamedTuple):
+class CoordinatorType(NamedTuple):
     """A kind of coordinator. It runs on the leader of a partition of the internal topic that stores its state.
 
     load(broker, partition, values) returns its state when the broker becomes leader; `values` are the partition's records, oldest first.
@@ -86,8 +93,8 @@ class Host(NamedTuple):
     """
 
     topic: str
-    begin: Callable[["BrokerState", str, list[Any]], Any]
-    end: Callable[["BrokerState", str, Any], None] | None = None
+    load: Callable[["BrokerState", str, list[object]], LoadedCoordinator]
+    unload: Callable[["BrokerState", LoadedCoordinator], None] | None = None
 
 
 @dataclass(slots=True)
@@ -112,21 +119,21 @@ class Replica:
     end: int = 0
     high_watermark: int = 0
     epochs: Epochs = ()
-    remembered: dict[int, Remembered] = field(default_factory=dict)
+    producer_states: dict[int, ProducerEntry] = field(default_factory=dict)
     open: dict[int, int] = field(default_factory=dict)
-    ended: list[Ended] = field(default_factory=list)
+    ended: list[CompletedTxn] = field(default_factory=list)
     segments: list[Segment] = field(default_factory=list)
     cleaned: int = 0
     flushed: int = 0
     flushed_at: int = 0
 
-    led: Led | None = None
+    leadership: Leadership | None = None
     leader: int | None = None
     epoch: int = -1
 
 
 @dataclass(slots=True)
-class Session:
+class FetchSession:
     """The fetch session of one follower or consumer (KIP-227).
 
     offsets: partition -> fetch offset.
@@ -141,24 +148,24 @@ class Session:
     reader: str
     follower: bool
     number: int = 0
-    wanted: dict[str, int] = field(default_factory=dict)
-    news: dict[str, None] = field(default_factory=dict)
-    risen: dict[str, None] = field(default_factory=dict)
-    told: dict[str, Fetched] = field(default_factory=dict)
+    offsets: dict[str, int] = field(default_factory=dict)
+    ready: dict[str, None] = field(default_factory=dict)
+    new_watermarks: dict[str, None] = field(default_factory=dict)
+    overrides: dict[str, PartitionData] = field(default_factory=dict)
     since_ns: int | None = None
-    timed: bool = False
+    timer_set: bool = False
     exact: bool = False
     event: int = 0
-    heard_ns: int = 0
-    resting: Feed | None = None
+    last_fetch_ns: int = 0
+    suspended: Fetcher | None = None
 
 
-HIDDEN = ("appended", "changed", "clean", "controller", "delays", "feeds", "heard", "hosted", "image", "incarnation", "issued", "metered",
-          "number", "replicas", "sessions", "severed", "stored_offsets", "woken")
+UNTRACED = ("changed", "clean", "controller", "coordinators", "delays", "fetchers", "heartbeat_acked", "image", "incarnation", "issued",
+            "last_append", "last_truncation", "number", "quota_used_until", "ready_readers", "replicas", "sessions", "stored_offsets")
 """Working state: kept in slots, so it is not traced."""
 
 
-class BrokerState(Node):
+class BrokerState(Node[Config]):
     """The fields of a broker. These are traced:
 
     standing: "starting", "running" or "leaving".
@@ -176,31 +183,31 @@ class BrokerState(Node):
 
     role = "broker"
     durable = ("directory",)
-    __slots__ = HIDDEN
+    __slots__ = UNTRACED
 
-    hosts: tuple[Host, ...] = ()
+    coordinator_types: tuple[CoordinatorType, ...] = ()
     """The kinds of coordinator that can run on a broker."""
     number: int
     controller: str
     """The controller that it believes to be active."""
     delays: Delays | None
     """The assumed delays of elided messages (see elision.py)."""
-    heard: bool
+    heartbeat_acked: bool
     """Whether the controller responded to the last heartbeat."""
     image: Image
     """The committed metadata."""
     replicas: dict[str, Replica]
-    feeds: dict[str, Feed]
+    fetchers: dict[str, Fetcher]
     """The replica fetchers, by the leader's node ID."""
-    hosted: dict[str, Any]
+    coordinators: dict[str, LoadedCoordinator]
     """The state of each loaded coordinator, by partition."""
-    sessions: dict[str, Session]
+    sessions: dict[str, FetchSession]
     """Fetch sessions, by the reader's node ID."""
-    woken: dict[str, None]
+    ready_readers: dict[str, None]
     """Readers whose parked fetches can now be completed."""
-    appended: tuple[int, tuple[tuple[Replica, Batch], ...]]
+    last_append: tuple[int, tuple[tuple[Replica, Batch], ...]]
     """(event, batches) of its last append as a leader. Read by the invariants."""
-    severed: tuple[int, tuple[tuple[Replica, tuple[Batch, ...]], ...]]
+    last_truncation: tuple[int, tuple[tuple[Replica, tuple[Batch, ...]], ...]]
     """(event, removed batches) of its last truncation as a follower. Read by the invariants."""
     changed: dict[str, None]
     """Partitions whose traced fields are out of date."""
@@ -209,7 +216,7 @@ class BrokerState(Node):
     incarnation: int
     clean: bool
     """Whether its last shutdown was clean."""
-    metered: dict[str, int]
+    quota_used_until: dict[str, int]
     """Client -> the time until which its quota is used up."""
     issued: int
     """The number of producer IDs that it has issued."""
@@ -218,19 +225,30 @@ class BrokerState(Node):
         """Reset all volatile state and keep only the data on disk."""
         self.number = int(self.id.rpartition("-")[2])
         if not hasattr(self, "replicas"):
-            self.incarnation, self.clean, self.issued, self.replicas, self.stored_offsets = 0, True, 0, {}, {}
+            self.incarnation = 0
+            self.clean = True
+            self.issued = 0
+            self.replicas = {}
+            self.stored_offsets = {}
         elif not self.disk.holds:
             self.clean, self.replicas, self.stored_offsets = False, {}, {}
         for replica in self.replicas.values():
-            replica.led, replica.leader, replica.epoch = None, None, -1
-        self.standing, self.registration, self.directory, self.truncated = "starting", -1, 0, 0
-        self.image, self.feeds, self.sessions, self.woken, self.changed = Image(), {}, {}, {}, {}
-        self.hosted, self.metered = {}, {}
+            replica.leadership, replica.leader, replica.epoch = None, None, -1
+        self.standing = "starting"
+        self.registration = -1
+        self.directory = 0
+        self.truncated = 0
+        self.image = Image()
+        self.fetchers = {}
+        self.sessions = {}
+        self.ready_readers = {}
+        self.changed = {}
+        self.coordinators, self.quota_used_until = {}, {}
         self.delays = delays(self.options)
-        self.appended = self.severed = -1, ()
-        self.controller, self.heard = self.roster["controller"][0], True
+        self.last_append = self.last_truncation = -1, ()
+        self.controller, self.heartbeat_acked = self.roster["controller"][0], True
         self.leads: dict[str, int] = {}
-        self.groups: dict[str, Any] = {}
+        self.groups: dict[str, GroupSummary] = {}
         self.logs = {name: self.tail(replica.log) for name, replica in self.replicas.items()}
         self.high_watermarks = {name: replica.high_watermark for name, replica in self.replicas.items()}
         self.log_starts = {name: replica.start for name, replica in self.replicas.items() if replica.start}
@@ -238,15 +256,15 @@ class BrokerState(Node):
 
     def tail(self, log: Log) -> Log:
         """The last batches of a log. Only these are traced, so that snapshots stay small in a long run."""
-        most = max(SHOWN_LEAST, SHOWN // max(1, len(self.replicas)))
+        most = max(MIN_TRACED_BATCHES, TRACED_BATCHES // max(1, len(self.replicas)))
         return log if len(log) <= most else log.part(len(log) - most, len(log))
 
-    def show(self) -> None:
+    def publish(self) -> None:
         """Update the traced fields from the replicas that have changed."""
         changed, self.changed = self.changed, {}
         if not changed:
             return
-        replicas: Any = self.replicas
+        replicas = self.replicas
         self.logs = {**self.logs, **{name: self.tail(replicas[name].log) for name in changed}}
         marks = {name: replicas[name].high_watermark for name in changed if self.high_watermarks.get(name) != replicas[name].high_watermark}
         if marks:

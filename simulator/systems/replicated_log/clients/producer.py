@@ -4,15 +4,14 @@ producer_state  all fields              sender               requests, responses
 metadata_cache  partition leaders       transaction_manager  beginning and ending transactions
 """
 
-from typing import Any
 
 from simulator.engine.action import ActionRefused
 from simulator.engine.clock import MS, NEVER, ns_from_ms
 from simulator.engine.words import N_
 from simulator.systems.replicated_log import notes
-from simulator.systems.replicated_log.clients import directory, sending, transactions
-from simulator.systems.replicated_log.clients.directory import ask
-from simulator.systems.replicated_log.clients.outgoing import ProducerState, line_up, opened
+from simulator.systems.replicated_log.clients import metadata_cache, sender, transaction_manager
+from simulator.systems.replicated_log.clients.metadata_cache import send_to_any_broker
+from simulator.systems.replicated_log.clients.producer_state import ProducerState, enqueue, new_batch
 from simulator.systems.replicated_log.messages import InitProducerId, ProduceResponse
 
 
@@ -21,104 +20,107 @@ class Producer(ProducerState):
 
     def on_start(self) -> None:
         """Request a producer ID and schedule the first record."""
-        own = self.options.producers
-        if own.idempotence_overridden:
-            self.note(notes.IDEMPOTENCE_OFF, node=self.id, acks=own.acks, in_flight=own.in_flight)
+        options = self.options.producers
+        if options.idempotence_overridden:
+            self.note(notes.IDEMPOTENCE_OFF, node=self.id, acks=options.acks, in_flight=options.in_flight)
         if self.transactional_id is not None:
-            transactions.demand(self, InitProducerId(self.transactional_id))
+            transaction_manager.request_coordinator(self, InitProducerId(self.transactional_id))
         elif self.producer_id is None:
-            ask(self, InitProducerId(None))
-        sending.watch(self)
+            send_to_any_broker(self, InitProducerId(None))
+        sender.schedule_timeout_check(self)
         if self.transactional_id is None:
             self.next_record()
 
-    on_refresh_timeout = directory.on_refresh_timeout
-    on_metadata_response = directory.on_metadata_response
-    on_init_producer_id_response = transactions.on_init_producer_id_response
-    on_add_partitions_to_txn_response = transactions.on_add_partitions_to_txn_response
-    on_end_txn_response = transactions.on_end_txn_response
-    on_transaction_timeout = transactions.on_transaction_timeout
+    on_refresh_timeout = metadata_cache.on_refresh_timeout
+    on_metadata_response = metadata_cache.on_metadata_response
+    on_init_producer_id_response = transaction_manager.on_init_producer_id_response
+    on_add_partitions_to_txn_response = transaction_manager.on_add_partitions_to_txn_response
+    on_end_txn_response = transaction_manager.on_end_txn_response
+    on_transaction_timeout = transaction_manager.on_transaction_timeout
 
     def on_record_timeout(self) -> None:
         """Produce a record, batched with all those that arrive within the linger time."""
         now = self.next_ns = self.cluster.now_ns
-        ready_ns = gather(self, now + ns_from_ms(self.options.producers.linger_ms))
-        if self.gathered:
-            transactions.begin(self)
+        ready_ns = accumulate(self, now + ns_from_ms(self.options.producers.linger_ms))
+        if self.lingering:
+            transaction_manager.begin(self)
             self.set_timer("linger", ready_ns - now)
 
     def on_linger_timeout(self) -> None:
         """Send the lingering batches and schedule the next record."""
-        gathered, self.gathered = self.gathered, []
-        for pending in gathered:
-            line_up(self, pending)
+        lingering, self.lingering = self.lingering, []
+        for pending in lingering:
+            enqueue(self, pending)
         if self.next_ns < NEVER:
             self.set_timer("record", max(0, self.next_ns - self.cluster.now_ns))
-        self.go_on()
+        self.send_ready()
 
-    def go_on(self) -> None:
+    def send_ready(self) -> None:
         """Send all batches that are ready, and end the transaction if it is due."""
-        sending.drain(self)
-        transactions.end(self)
+        sender.drain(self)
+        transaction_manager.end(self)
 
-    found = go_on
+    leaders_updated = send_ready
 
     def on_produce_response(self, m: ProduceResponse, src: str) -> None:
         """Complete or retry each batch of the request."""
-        request = sending.landed(self, m.number)
+        request = sender.pop_request(self, m.number)
         if request is None:
             return
         if m.throttle_ms:
-            sending.mute(self, request.leader, round(m.throttle_ms * MS))
+            sender.mute(self, request.leader, round(m.throttle_ms * MS))
         for result in m.results:
             if self.standing != "fenced":
-                sending.judge(self, request.batches[result.partition], result)
-        self.go_on()
+                sender.handle_result(self, request.batches[result.partition], result)
+        self.send_ready()
 
     def on_again_timeout(self) -> None:
         """Retry after a backoff."""
-        transactions.repeat(self)
-        self.go_on()
+        transaction_manager.resend(self)
+        self.send_ready()
 
     def on_patience_timeout(self) -> None:
         """Retry timed-out requests and expire batches that have exceeded the delivery timeout."""
-        self.watched = False
+        self.timer_set = False
         if self.producer_id is None and self.transactional_id is None:
-            ask(self, InitProducerId(None))
-        transactions.repeat(self)
-        sending.repeat(self)
-        sending.give_up(self)
-        self.go_on()
-        sending.watch(self)
+            send_to_any_broker(self, InitProducerId(None))
+        transaction_manager.resend(self)
+        sender.expire_requests(self)
+        sender.expire_batches(self)
+        self.send_ready()
+        sender.schedule_timeout_check(self)
 
-    def stir(self) -> None:
+    def resume_exchanges(self) -> None:
         """Check the connections shortly after an action, which may crash a broker."""
-        if self.flying:
-            self.set_timer("connection", sending.CLOSED_NS)
+        if self.in_flight:
+            self.set_timer("connection", sender.CLOSED_NS)
 
     def on_connection_timeout(self) -> None:
         """Detect closed connections. A process crash closes them; a power failure or a network partition does not."""
-        sending.disconnect(self)
-        self.go_on()
+        sender.disconnect(self)
+        self.send_ready()
 
-    def do_send(self, records: int, partition: str) -> dict[str, Any]:
+    def do_send(self, records: int, partition: str) -> dict[str, str]:
         """The `send` action: write `records` records to one partition at once."""
-        if self.standing == "fenced" or self.phase == transactions.ENDING:
+        if self.standing == "fenced" or self.phase == transaction_manager.ENDING:
             raise ActionRefused("target", N_("{target} cannot send records right now."), target=self.id)
         to = partition if partition in self.leaders else self.partitioner.choose(self, records)
         most = self.partitioner.capacity
-        transactions.begin(self)
+        transaction_manager.begin(self)
         for first in range(0, records, most):
-            line_up(self, opened(self, to, min(records - first, most)))
-        self.go_on()
+            enqueue(self, new_batch(self, to, min(records - first, most)))
+        self.send_ready()
         return {"partition": to}
 
 
-def gather(producer: Producer, until_ns: int) -> int:
+def accumulate(producer: Producer, until_ns: int) -> int:
     """Batch the records that arrive up to `until_ns`. Return when they are ready: at `until_ns`, or as soon as a batch is full."""
     records: dict[str, int] = {}
-    choose, most, pace, dice = producer.partitioner.choose, producer.partitioner.capacity, producer.pace, producer.dice
-    assert pace is not None, "a record has come by itself"
+    choose = producer.partitioner.choose
+    most = producer.partitioner.capacity
+    interarrival = producer.interarrival
+    rng = producer.dice
+    assert interarrival is not None, "a record has come by itself"
     limit = producer.options.producers.records
     left = NEVER if limit is None else limit - sum(producer.numbers.values())
     at_ns, ready_ns = producer.next_ns, until_ns
@@ -128,9 +130,9 @@ def gather(producer: Producer, until_ns: int) -> int:
         left -= 1
         if held >= most:
             ready_ns = at_ns
-            at_ns += pace(dice)
+            at_ns += interarrival(rng)
             break
-        at_ns += pace(dice)
+        at_ns += interarrival(rng)
     producer.next_ns = at_ns if left > 0 else NEVER
-    producer.gathered = [opened(producer, partition, count) for partition, count in records.items()]
+    producer.lingering = [new_batch(producer, partition, count) for partition, count in records.items()]
     return ready_ns

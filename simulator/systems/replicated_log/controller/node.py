@@ -3,7 +3,7 @@
 from simulator.engine.clock import ns_from_s
 from simulator.systems.replicated_log.controller import cluster, quorum
 from simulator.systems.replicated_log.controller.state import ControllerState
-from simulator.systems.replicated_log.idle_controllers import wake_all
+from simulator.systems.replicated_log.idle_controllers import resume_controller
 
 
 class Controller(ControllerState):
@@ -24,9 +24,9 @@ class Controller(ControllerState):
     on_balance_timeout = cluster.on_balance_timeout
     on_stored = quorum.on_stored
     activate = cluster.activate
-    watch_voters = quorum.watch_voters
-    watch_brokers = cluster.watch_brokers
-    stir = wake_all
+    schedule_quorum_check = quorum.schedule_quorum_check
+    schedule_session_check = cluster.schedule_session_check
+    resume_exchanges = resume_controller
 
     do_elect_preferred = cluster.do_elect_preferred
     do_elect_unclean = cluster.elect_unclean
@@ -38,9 +38,9 @@ class Controller(ControllerState):
         self.persist()
         first = self.roster["controller"][0]
         if self.id == first:
-            quorum.lead(self)
+            quorum.become_leader(self)
         else:
-            quorum.follow(self, self.epoch, first)
+            quorum.become_follower(self, self.epoch, first)
 
     def on_restart(self) -> None:
         """Restart as a follower that does not know the leader."""

@@ -5,19 +5,24 @@ from collections.abc import Callable
 
 from simulator.engine.actor import Node
 from simulator.engine.log import Log
+from simulator.systems.replicated_log.bootstrap import initial_entries
+from simulator.systems.replicated_log.config import Config
+from simulator.systems.replicated_log.elision import Delays, delays
 from simulator.systems.replicated_log.messages import Entry
 from simulator.systems.replicated_log.metadata import Broker, Image, Partition
-from simulator.systems.replicated_log.quiet import Delays, delays
-from simulator.systems.replicated_log.start import first_entries
 
-FOLLOWER, PROSPECTIVE, CANDIDATE, LEADER = "follower", "prospective", "candidate", "leader"
+FOLLOWER = "follower"
+PROSPECTIVE = "prospective"
+CANDIDATE = "candidate"
+LEADER = "leader"
 """The roles of a controller. A prospective controller is running a pre-vote."""
 
-HIDDEN = ("began", "contacts", "delays", "due", "ends", "heard", "image", "parked", "resting_brokers", "resting_voters", "stored", "votes")
+UNTRACED = ("deferred", "delays", "ends", "epoch_start", "image", "last_contact_ns", "last_fetch_ns", "parked", "stored",
+            "suspended_brokers", "suspended_voters", "votes")
 """Working state: kept in slots, so it is not traced."""
 
 
-class ControllerState(Node):
+class ControllerState(Node[Config]):
     """The fields of a controller.
 
     standing: its role.
@@ -28,17 +33,17 @@ class ControllerState(Node):
 
     role = "controller"
     durable = ("epoch", "voted_for", "records", "voter")
-    __slots__ = HIDDEN
+    __slots__ = UNTRACED
 
     leader: str | None
     voted_for: str | None
     image: Image
     """The result of replaying the log. On the leader it includes uncommitted entries."""
-    began: int
+    epoch_start: int
     """The offset of its epoch's first entry. Once that is committed, the leader is the active controller."""
     ends: dict[str, int]
     """The log end offset of each voter."""
-    heard: dict[str, int]
+    last_fetch_ns: dict[str, int]
     """The time of each voter's last fetch."""
     stored: int
     """The number of entries on its own disk."""
@@ -46,38 +51,42 @@ class ControllerState(Node):
     """Parked fetches: node -> (fetch offset, whether it is a voter)."""
     delays: Delays | None
     """The assumed delays of elided messages (see elision.py)."""
-    resting_voters: dict[str, int]
+    suspended_voters: dict[str, int]
     """Voters whose fetches are suspended, with the time at which their election timer was due."""
-    resting_brokers: dict[int, int]
+    suspended_brokers: dict[int, int]
     """Brokers whose heartbeats are suspended, with the time of the first skipped one."""
     votes: dict[str, None]
-    due: deque[tuple[int, Callable[[], None]]]
+    deferred: deque[tuple[int, Callable[[], None]]]
     """(offset, callback): callbacks to run once the log is committed up to the offset."""
-    contacts: dict[int, int]
+    last_contact_ns: dict[int, int]
     """The time of each broker's last contact with the active controller."""
 
     def begin(self) -> None:
         """Start in epoch 1, which controller-0 leads at the beginning of a run."""
-        first = first_entries(self.options)
+        first = initial_entries(self.options)
         self.standing, self.epoch, self.voted_for = FOLLOWER, 1, None
         self.leader = None
         self.records, self.committed, self.voter = Log(first), len(first), False
         self.partitions: dict[str, Partition] = {}
         self.brokers: dict[int, Broker] = {}
-        self.image, self.due = Image(), deque()
-        self.began = self.stored = 0
-        self.delays, self.resting_voters, self.resting_brokers = delays(self.options), {}, {}
-        self.ends, self.heard, self.parked, self.votes, self.contacts = {}, {}, {}, {}, {}
+        self.image, self.deferred = Image(), deque()
+        self.epoch_start = self.stored = 0
+        self.delays, self.suspended_voters, self.suspended_brokers = delays(self.options), {}, {}
+        self.ends = {}
+        self.last_fetch_ns = {}
+        self.parked = {}
+        self.votes = {}
+        self.last_contact_ns = {}
 
     def activate(self) -> None:
         """Become the active controller, once the epoch's first entry is committed."""
         raise NotImplementedError
 
-    def watch_voters(self) -> None:
+    def schedule_quorum_check(self) -> None:
         """Set the timer at which a leader without a majority steps down."""
         raise NotImplementedError
 
-    def watch_brokers(self) -> None:
+    def schedule_session_check(self) -> None:
         """Set the timer at which the next silent broker is fenced."""
         raise NotImplementedError
 

@@ -28,7 +28,7 @@ Shares = dict[str, list[str]]
 
 def range_(members: Members, topics: Topics) -> Assignment:
     """Split each topic into contiguous ranges. If the split is uneven, the first members get one extra partition."""
-    shares = _nothing(members)
+    shares = _empty(members)
     for topic in sorted(topics):
         _fill(shares, _readers(members, topic), partitions_of(topic, topics[topic]), {})
     return _frozen(shares)
@@ -36,7 +36,7 @@ def range_(members: Members, topics: Topics) -> Assignment:
 
 def round_robin(members: Members, topics: Topics) -> Assignment:
     """Assign the partitions of all topics in turn, skipping members that do not subscribe to the topic."""
-    shares = _nothing(members)
+    shares = _empty(members)
     turns = cycle(shares)
     for topic in sorted(topics):
         if _readers(members, topic):
@@ -55,7 +55,7 @@ def sticky(members: Members, topics: Topics) -> Assignment:
             if partition not in held:
                 shares[min(readers, key=lambda reader: len(shares[reader]))].append(partition)
     readers_of = {partition: _readers(members, topic) for topic, count in topics.items() for partition in partitions_of(topic, count)}
-    while _evened(shares, readers_of):
+    while _move_one(shares, readers_of):
         pass
     return _frozen(shares)
 
@@ -71,15 +71,15 @@ def uniform(members: Members, topics: Topics) -> Assignment:
     """Balance over all topics together: members keep their partitions up to an even share, and the rest fill the gaps in order."""
     if len({frozenset(member.topics) for member in members.values()}) > 1:
         return sticky(members, topics)
-    shares = _nothing(members)
-    pile = [partition for topic in sorted(topics) if _readers(members, topic) for partition in partitions_of(topic, topics[topic])]
-    _fill(shares, sorted(members), pile, kept(members, topics))
+    shares = _empty(members)
+    pool = [partition for topic in sorted(topics) if _readers(members, topic) for partition in partitions_of(topic, topics[topic])]
+    _fill(shares, sorted(members), pool, kept(members, topics))
     return _frozen(shares)
 
 
 def sticky_range(members: Members, topics: Topics) -> Assignment:
     """Balance each topic separately, like range_, but members keep their partitions up to an even share."""
-    shares, held = _nothing(members), kept(members, topics)
+    shares, held = _empty(members), kept(members, topics)
     for topic in sorted(topics):
         _fill(shares, _readers(members, topic), partitions_of(topic, topics[topic]), held)
     return _frozen(shares)
@@ -100,7 +100,7 @@ def kept(members: Members, topics: Topics) -> Shares:
     newest = max((member.generation for member in members.values()), default=-1)
     current = {name: member for name, member in sorted(members.items()) if member.generation == newest}
     claims = Counter(partition for member in current.values() for partition in dict.fromkeys(member.owned))
-    shares = _nothing(members)
+    shares = _empty(members)
     for name, member in current.items():
         wanted = (partition for topic in sorted(set(member.topics) & set(topics)) for partition in partitions_of(topic, topics[topic]))
         shares[name] = [partition for partition in wanted if claims[partition] == 1 and partition in member.owned]
@@ -112,7 +112,7 @@ def taken(before: Mapping[str, Iterable[str]], after: Mapping[str, Iterable[str]
     return sum(len(set(share) - set(after[member])) for member, share in before.items() if member in after)
 
 
-def _nothing(members: Members) -> Shares:
+def _empty(members: Members) -> Shares:
     return {member: [] for member in sorted(members)}
 
 
@@ -128,45 +128,45 @@ def _fill(shares: Shares, readers: Sequence[str], partitions: Sequence[str], hel
     """Give `readers` even, contiguous shares of `partitions`. Members keep the partitions in `held`, including an extra one."""
     if not readers:
         return
-    pile = set(partitions)
-    own = {reader: [partition for partition in held.get(reader, ()) if partition in pile] for reader in readers}
+    pool = set(partitions)
+    own = {reader: [partition for partition in held.get(reader, ()) if partition in pool] for reader in readers}
     least, over = divmod(len(partitions), len(readers))
     larger = set(sorted(readers, key=lambda reader: len(own[reader]) <= least)[:over])
     for reader in readers:
         own[reader] = own[reader][:least + (reader in larger)]
-    spoken_for = {partition for share in own.values() for partition in share}
-    free = iter([partition for partition in partitions if partition not in spoken_for])
+    claimed = {partition for share in own.values() for partition in share}
+    free = iter([partition for partition in partitions if partition not in claimed])
     for reader in readers:
-        lacking = least + (reader in larger) - len(own[reader])
-        shares[reader] += own[reader] + [next(free) for _ in range(lacking)]
+        missing = least + (reader in larger) - len(own[reader])
+        shares[reader] += own[reader] + [next(free) for _ in range(missing)]
 
 
-def _evened(shares: Shares, readers_of: Mapping[str, Sequence[str]]) -> bool:
+def _move_one(shares: Shares, readers_of: Mapping[str, Sequence[str]]) -> bool:
     """Move one partition towards a member that has at least two fewer; return whether a move was possible.
 
     If the two members share no topic, the move is a chain in which each intermediate member passes on one of its partitions.
     """
-    for giver in sorted(shares, key=lambda member: -len(shares[member])):
-        came = _ways(giver, shares, readers_of)
-        taker = min(came, key=lambda member: len(shares[member]))
-        if len(shares[taker]) <= len(shares[giver]) - 2:
-            while taker != giver:
-                before, partition = came[taker]
+    for donor in sorted(shares, key=lambda member: -len(shares[member])):
+        paths = _transfer_paths(donor, shares, readers_of)
+        receiver = min(paths, key=lambda member: len(shares[member]))
+        if len(shares[receiver]) <= len(shares[donor]) - 2:
+            while receiver != donor:
+                before, partition = paths[receiver]
                 shares[before].remove(partition)
-                shares[taker].append(partition)
-                taker = before
+                shares[receiver].append(partition)
+                receiver = before
             return True
     return False
 
 
-def _ways(giver: str, shares: Shares, readers_of: Mapping[str, Sequence[str]]) -> dict[str, tuple[str, str]]:
+def _transfer_paths(donor: str, shares: Shares, readers_of: Mapping[str, Sequence[str]]) -> dict[str, tuple[str, str]]:
     """Breadth-first search from `giver`: reachable member -> (previous member, the partition it could pass on)."""
-    came = {giver: ("", "")}
-    waiting = deque([giver])
-    while waiting and len(came) < len(shares):
+    paths = {donor: ("", "")}
+    waiting = deque([donor])
+    while waiting and len(paths) < len(shares):
         member = waiting.popleft()
         for partition in reversed(shares[member]):
-            new = [reader for reader in readers_of[partition] if reader not in came]
-            came |= dict.fromkeys(new, (member, partition))
+            new = [reader for reader in readers_of[partition] if reader not in paths]
+            paths |= dict.fromkeys(new, (member, partition))
             waiting.extend(new)
-    return came
+    return paths

@@ -3,13 +3,16 @@
 Each request is a pure function (group, message, node, now_ns) -> Outcome. `expired` handles timeouts, and `due_ns` gives the next one.
 """
 
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
-from simulator.systems.replicated_log.groups import messages as say
+from simulator.systems.replicated_log.groups import messages as api
 from simulator.systems.replicated_log.groups.assignors import Subscription
 from simulator.systems.replicated_log.groups.coordination import Outcome, Settings
 
-EMPTY, PREPARING, COMPLETING, STABLE = "Empty", "PreparingRebalance", "CompletingRebalance", "Stable"
+EMPTY = "Empty"
+PREPARING = "PreparingRebalance"
+COMPLETING = "CompletingRebalance"
+STABLE = "Stable"
 JOIN, SYNC = "JoinGroup", "SyncGroup"
 
 
@@ -51,15 +54,15 @@ class ClassicGroup(NamedTuple):
 Result = Outcome[ClassicGroup]
 
 
-def join(group: ClassicGroup, m: say.JoinGroup, node: str, now_ns: int, settings: Settings) -> Result:
+def join(group: ClassicGroup, m: api.JoinGroup, node: str, now_ns: int, settings: Settings) -> Result:
     """Handle a join or rejoin. Responses are held back until all members have joined."""
     known = group.members.get(m.member)
     if known is None and m.subscription.generation >= 0:
-        return Outcome(group, ((node, say.JoinGroupResponse(say.UNKNOWN_MEMBER_ID, m.number)),))
+        return Outcome(group, ((node, api.JoinGroupResponse(api.UNKNOWN_MEMBER_ID, m.number)),))
     if known is not None and m.number <= known.number:
         return Outcome(group)
     member = Member(node, m.subscription, m.session_ns, m.poll_limit_ns, m.number, now_ns, JOIN, known.partitions if known else ())
-    joined = group._replace(members={**group.members, m.member: member})
+    joined = _with_member(group, m.member, member)
     if group.phase == EMPTY:
         longer = max(0, m.poll_limit_ns - settings.first_wait_ns)
         return Outcome(joined._replace(phase=PREPARING, until_ns=now_ns + settings.first_wait_ns, forming_ns=longer))
@@ -67,23 +70,23 @@ def join(group: ClassicGroup, m: say.JoinGroup, node: str, now_ns: int, settings
         if group.forming_ns is None:
             return _completed_if_all_joined(joined, now_ns)
         return Outcome(joined._replace(newcomers=group.newcomers or known is None))
-    answer_was_lost = known is not None and known.subscription == m.subscription
-    if answer_was_lost and (group.phase == COMPLETING or m.member != group.leader):
-        joined = _heard(joined, m.member, now_ns, waits_for="")
-        return Outcome(joined, (_invited(joined, m.member),))
+    response_was_lost = known is not None and known.subscription == m.subscription
+    if response_was_lost and (group.phase == COMPLETING or m.member != group.leader):
+        joined = _with_member(joined, m.member, member._replace(waits_for=""))
+        return Outcome(joined, (_join_response(joined, m.member),))
     return _prepared(joined, now_ns)
 
 
-def sync(group: ClassicGroup, m: say.SyncGroup, node: str, now_ns: int) -> Result:
+def sync(group: ClassicGroup, m: api.SyncGroup, node: str, now_ns: int) -> Result:
     """Handle a request for an assignment. All responses are sent once the leader has supplied the assignment."""
-    error = refusal(group, m)
+    error = validate(group, m)
     if not error and group.phase == PREPARING:
-        error = say.REBALANCE_IN_PROGRESS
+        error = api.REBALANCE_IN_PROGRESS
     if error:
-        return Outcome(group, ((node, say.SyncGroupResponse(error, m.number)),))
+        return Outcome(group, ((node, api.SyncGroupResponse(error, m.number)),))
     if m.number <= group.members[m.member].number:
         return Outcome(group)
-    group = _heard(group, m.member, now_ns, number=m.number, waits_for=SYNC)
+    group = _with_member(group, m.member, group.members[m.member]._replace(heard_ns=now_ns, number=m.number, waits_for=SYNC))
     decided = group.phase == COMPLETING and m.member == group.leader
     if decided:
         shares = dict(m.assignment)
@@ -91,21 +94,21 @@ def sync(group: ClassicGroup, m: say.SyncGroup, node: str, now_ns: int) -> Resul
         group = group._replace(phase=STABLE, members=members)
     if group.phase != STABLE:
         return Outcome(group)
-    answers = tuple((member.node, say.SyncGroupResponse(say.NONE, member.number, member.partitions))
+    responses = tuple((member.node, api.SyncGroupResponse(api.NONE, member.number, member.partitions))
                     for member in group.members.values() if member.waits_for == SYNC)
-    return Outcome(_answered(group, SYNC), answers, stored=decided)
+    return Outcome(_responded(group, SYNC), responses, stored=decided)
 
 
-def heartbeat(group: ClassicGroup, m: say.Heartbeat, node: str, now_ns: int) -> Result:
+def heartbeat(group: ClassicGroup, m: api.Heartbeat, node: str, now_ns: int) -> Result:
     """Renew the member's session, and report whether it must rejoin."""
-    error = refusal(group, m)
+    error = validate(group, m)
     if not error:
-        group = _heard(group, m.member, now_ns)
-        error = say.REBALANCE_IN_PROGRESS if group.phase == PREPARING else say.NONE
-    return Outcome(group, ((node, say.HeartbeatResponse(error, m.number)),))
+        group = _with_member(group, m.member, group.members[m.member]._replace(heard_ns=now_ns))
+        error = api.REBALANCE_IN_PROGRESS if group.phase == PREPARING else api.NONE
+    return Outcome(group, ((node, api.HeartbeatResponse(error, m.number)),))
 
 
-def leave(group: ClassicGroup, m: say.LeaveGroup, now_ns: int) -> Result:
+def leave(group: ClassicGroup, m: api.LeaveGroup, now_ns: int) -> Result:
     """Remove the member and rebalance."""
     return _without(group, (m.member,), now_ns) if m.member in group.members else Outcome(group)
 
@@ -113,7 +116,7 @@ def leave(group: ClassicGroup, m: say.LeaveGroup, now_ns: int) -> Result:
 def expired(group: ClassicGroup, now_ns: int, settings: Settings) -> Result:
     """Remove members whose sessions have expired, and enforce the rebalance deadline."""
     silent = tuple(name for name, member in group.members.items() if not member.waits_for and member.heard_ns + member.session_ns <= now_ns)
-    return (_without(group, silent, now_ns) if silent else Outcome(group)).then(lambda rest: _waited(rest, now_ns, settings))
+    return (_without(group, silent, now_ns) if silent else Outcome(group)).then(lambda rest: _deadline_passed(rest, now_ns, settings))
 
 
 def due_ns(group: ClassicGroup) -> int | None:
@@ -122,14 +125,14 @@ def due_ns(group: ClassicGroup) -> int | None:
     return min([*due, group.until_ns] if group.phase in (PREPARING, COMPLETING) else due, default=None)
 
 
-def refusal(group: ClassicGroup, m: say.SyncGroup | say.Heartbeat | say.OffsetCommit) -> str:
+def validate(group: ClassicGroup, m: api.SyncGroup | api.Heartbeat | api.OffsetCommit) -> str:
     """The error for an unknown member or a stale generation; "" if the request is valid."""
     if m.member not in group.members:
-        return say.UNKNOWN_MEMBER_ID
-    return say.NONE if m.generation == group.generation else say.ILLEGAL_GENERATION
+        return api.UNKNOWN_MEMBER_ID
+    return api.NONE if m.generation == group.generation else api.ILLEGAL_GENERATION
 
 
-def awakened(group: ClassicGroup, now_ns: int) -> ClassicGroup:
+def loaded(group: ClassicGroup, now_ns: int) -> ClassicGroup:
     """The group after a new coordinator has loaded it: every member gets a full session timeout."""
     return group._replace(members={name: member._replace(heard_ns=now_ns) for name, member in group.members.items()})
 
@@ -139,10 +142,10 @@ def awakened(group: ClassicGroup, now_ns: int) -> ClassicGroup:
 
 def _prepared(group: ClassicGroup, now_ns: int) -> Result:
     """Start a rebalance. Pending SyncGroup requests of the old generation fail."""
-    answers = tuple((member.node, say.SyncGroupResponse(say.REBALANCE_IN_PROGRESS, member.number))
+    responses = tuple((member.node, api.SyncGroupResponse(api.REBALANCE_IN_PROGRESS, member.number))
                     for member in group.members.values() if member.waits_for == SYNC)
-    group = _answered(group, SYNC)._replace(phase=PREPARING, until_ns=now_ns + _longest(group), newcomers=False)
-    return Outcome(group, answers).then(lambda waiting: _completed_if_all_joined(waiting, now_ns))
+    group = _responded(group, SYNC)._replace(phase=PREPARING, until_ns=now_ns + _rebalance_timeout_ns(group), newcomers=False)
+    return Outcome(group, responses).then(lambda waiting: _completed_if_all_joined(waiting, now_ns))
 
 
 def _completed_if_all_joined(group: ClassicGroup, now_ns: int) -> Result:
@@ -157,18 +160,18 @@ def _completed(group: ClassicGroup, now_ns: int) -> Result:
     if not joined:
         return Outcome(ClassicGroup(generation=generation), stored=True)
     leader = group.leader if group.leader in joined else next(iter(joined))
-    group = ClassicGroup(COMPLETING, generation, leader, joined, now_ns + _longest(group))
-    return Outcome(group, tuple(_invited(group, name) for name in joined))
+    group = ClassicGroup(COMPLETING, generation, leader, joined, now_ns + _rebalance_timeout_ns(group))
+    return Outcome(group, tuple(_join_response(group, name) for name in joined))
 
 
-def _invited(group: ClassicGroup, name: str) -> tuple[str, say.JoinGroupResponse]:
+def _join_response(group: ClassicGroup, name: str) -> tuple[str, api.JoinGroupResponse]:
     """A member's JoinGroup response. Only the leader receives the subscriptions."""
     wanted = tuple((other, member.subscription) for other, member in group.members.items()) if name == group.leader else ()
     member = group.members[name]
-    return member.node, say.JoinGroupResponse(say.NONE, member.number, group.generation, group.leader, wanted)
+    return member.node, api.JoinGroupResponse(api.NONE, member.number, group.generation, group.leader, wanted)
 
 
-def _waited(group: ClassicGroup, now_ns: int, settings: Settings) -> Result:
+def _deadline_passed(group: ClassicGroup, now_ns: int, settings: Settings) -> Result:
     """Handle the JoinGroup or SyncGroup deadline. A new group extends it if a member has joined in the meantime."""
     if group.phase not in (PREPARING, COMPLETING) or now_ns < group.until_ns:
         return Outcome(group)
@@ -188,14 +191,14 @@ def _without(group: ClassicGroup, gone: tuple[str, ...], now_ns: int) -> Result:
     return _prepared(group, now_ns)
 
 
-def _heard(group: ClassicGroup, name: str, now_ns: int, **more: Any) -> ClassicGroup:
-    return group._replace(members={**group.members, name: group.members[name]._replace(heard_ns=now_ns, **more)})
+def _with_member(group: ClassicGroup, name: str, member: Member) -> ClassicGroup:
+    return group._replace(members={**group.members, name: member})
 
 
-def _answered(group: ClassicGroup, question: str) -> ClassicGroup:
-    members = {name: member._replace(waits_for="") if member.waits_for == question else member for name, member in group.members.items()}
+def _responded(group: ClassicGroup, request: str) -> ClassicGroup:
+    members = {name: member._replace(waits_for="") if member.waits_for == request else member for name, member in group.members.items()}
     return group._replace(members=members)
 
 
-def _longest(group: ClassicGroup) -> int:
+def _rebalance_timeout_ns(group: ClassicGroup) -> int:
     return max((member.poll_limit_ns for member in group.members.values()), default=0)

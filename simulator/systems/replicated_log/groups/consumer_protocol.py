@@ -6,7 +6,7 @@ A partition is assigned only after its previous owner has acknowledged revoking 
 from collections.abc import Callable
 from typing import NamedTuple
 
-from simulator.systems.replicated_log.groups import messages as say
+from simulator.systems.replicated_log.groups import messages as api
 from simulator.systems.replicated_log.groups.assignors import NEW, Assignment, Subscription, Topics
 from simulator.systems.replicated_log.groups.coordination import Outcome, Settings
 
@@ -45,30 +45,31 @@ class ConsumerGroup(NamedTuple):
         """The group state, as Kafka's tools report it."""
         if not self.members:
             return EMPTY
-        there = all(member.epoch == self.epoch and set(member.assigned) == set(self.target[name]) for name, member in self.members.items())
-        return STABLE if there else RECONCILING
+        converged = all(member.epoch == self.epoch and set(member.assigned) == set(self.target[name])
+                        for name, member in self.members.items())
+        return STABLE if converged else RECONCILING
 
 
 Result = Outcome[ConsumerGroup]
 
 
-def no_rule_is_missing() -> bool:
+def never_too_early() -> bool:
     """The default for `too_early`: the planted bug is off."""
     return False
 
 
-def heartbeat(group: ConsumerGroup, m: say.ConsumerGroupHeartbeat, node: str, now_ns: int, topics: Topics, settings: Settings,
-              too_early: Callable[[], bool] = no_rule_is_missing) -> Result:
+def heartbeat(group: ConsumerGroup, m: api.ConsumerGroupHeartbeat, node: str, now_ns: int, topics: Topics, settings: Settings,
+              too_early: Callable[[], bool] = never_too_early) -> Result:
     """Handle a join, a leave or a report of owned partitions, and respond with the member's current assignment.
 
     too_early: the planted bug. It is called for a partition that another member still owns; if true, the partition is assigned anyway.
     """
     known = group.members.get(m.member)
-    if m.epoch == say.LEAVING:
+    if m.epoch == api.LEAVING:
         return _without(group, (m.member,), settings)
-    error = refusal(known, m)
+    error = validate(known, m)
     if error:
-        return Outcome(group, ((node, say.ConsumerGroupHeartbeatResponse(error, m.number)),))
+        return Outcome(group, ((node, api.ConsumerGroupHeartbeatResponse(error, m.number)),))
     if known is not None and m.number <= known.number:
         return Outcome(group)
     member = Member(node, m.topics, m.poll_limit_ns, m.number, now_ns)
@@ -76,22 +77,22 @@ def heartbeat(group: ConsumerGroup, m: say.ConsumerGroupHeartbeat, node: str, no
         member = known._replace(topics=m.topics, number=m.number, heard_ns=now_ns)
     changed = group._replace(members={**group.members, m.member: member}, topics=tuple(sorted(topics.items())))
     if known is None or known.topics != m.topics or changed.topics != group.topics:
-        changed = _aimed(changed, settings)
+        changed = _with_new_target(changed, settings)
     member = _reconciled(changed, m.member, m.owned, now_ns, too_early)
     changed = changed._replace(members={**changed.members, m.member: member})
     stored = known is None or member != known._replace(number=m.number, heard_ns=now_ns)
-    return Outcome(changed, ((node, say.ConsumerGroupHeartbeatResponse(say.NONE, m.number, member.epoch, member.assigned)),), stored)
+    return Outcome(changed, ((node, api.ConsumerGroupHeartbeatResponse(api.NONE, m.number, member.epoch, member.assigned)),), stored)
 
 
-def refusal(known: Member | None, m: say.ConsumerGroupHeartbeat) -> str:
+def validate(known: Member | None, m: api.ConsumerGroupHeartbeat) -> str:
     """The error that makes the member drop its partitions and rejoin; "" if the heartbeat is valid.
 
     A member with an older epoch has missed a response. That is harmless if it owns only partitions that are assigned to it.
     """
     if known is None:
-        return say.NONE if m.epoch == say.JOINING else say.UNKNOWN_MEMBER_ID
+        return api.NONE if m.epoch == api.JOINING else api.UNKNOWN_MEMBER_ID
     behind = m.epoch < known.epoch and set(m.owned) <= set(known.assigned)
-    return say.NONE if m.epoch == known.epoch or behind else say.FENCED_MEMBER_EPOCH
+    return api.NONE if m.epoch == known.epoch or behind else api.FENCED_MEMBER_EPOCH
 
 
 def expired(group: ConsumerGroup, now_ns: int, settings: Settings) -> Result:
@@ -104,7 +105,7 @@ def due_ns(group: ConsumerGroup, settings: Settings) -> int | None:
     return min((_due_ns(member, settings) for member in group.members.values()), default=None)
 
 
-def awakened(group: ConsumerGroup, now_ns: int) -> ConsumerGroup:
+def loaded(group: ConsumerGroup, now_ns: int) -> ConsumerGroup:
     """The group after a new coordinator has loaded it: all sessions and revocation deadlines restart."""
     return group._replace(members={name: member._replace(heard_ns=now_ns, revoke_by_ns=now_ns + member.poll_limit_ns)
                                    for name, member in group.members.items()})
@@ -117,10 +118,11 @@ def _due_ns(member: Member, settings: Settings) -> int:
 
 def _without(group: ConsumerGroup, gone: tuple[str, ...], settings: Settings) -> Result:
     members = {name: member for name, member in group.members.items() if name not in gone}
-    return Outcome(group) if len(members) == len(group.members) else Outcome(_aimed(group._replace(members=members), settings), stored=True)
+    return Outcome(group) if len(members) == len(group.members) else Outcome(_with_new_target(group._replace(members=members), settings),
+                                                                             stored=True)
 
 
-def _aimed(group: ConsumerGroup, settings: Settings) -> ConsumerGroup:
+def _with_new_target(group: ConsumerGroup, settings: Settings) -> ConsumerGroup:
     """Bump the group epoch and compute the new target assignment."""
     members = {name: Subscription(member.topics, group.target.get(name, ())) for name, member in group.members.items()}
     return group._replace(epoch=group.epoch + 1, target=NEW[settings.assignor](members, dict(group.topics)) if members else {})

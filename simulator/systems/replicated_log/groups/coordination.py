@@ -1,7 +1,9 @@
 """Types shared by both group protocols: the coordinator's settings and the outcome of a request."""
 
 from collections.abc import Callable
-from typing import Any, Generic, NamedTuple, TypeVar
+from typing import Generic, NamedTuple, TypeVar
+
+from simulator.systems.replicated_log.groups.messages import Response
 
 Group = TypeVar("Group")
 
@@ -18,10 +20,10 @@ class Outcome(NamedTuple, Generic[Group]):
     """The new group state and the (node, response) pairs to send. stored: whether the state must be replicated before they are sent."""
 
     group: Group
-    answers: tuple[tuple[str, Any], ...] = ()
+    responses: tuple[tuple[str, Response], ...] = ()
     stored: bool = False
 
     def then(self, step: Callable[[Group], "Outcome[Group]"]) -> "Outcome[Group]":
         """Apply `step` to the resulting group and combine both outcomes."""
         following = step(self.group)
-        return Outcome(following.group, self.answers + following.answers, self.stored or following.stored)
+        return Outcome(following.group, self.responses + following.responses, self.stored or following.stored)

@@ -6,19 +6,21 @@ has.
 
 from collections import Counter
 from dataclasses import dataclass, field
-from typing import Any
 
-from simulator.systems.replicated_log.history import leading
+from simulator.engine.world import World
+from simulator.systems.replicated_log.bootstrap import group_id, partition_names
+from simulator.systems.replicated_log.config import Config
+from simulator.systems.replicated_log.groups.consumer.state import ConsumerState, Task
+from simulator.systems.replicated_log.history import leader_replica
 from simulator.systems.replicated_log.properties import may_lose
-from simulator.systems.replicated_log.records import TRANSACTIONAL, Batch, between, is_aborted, name
-from simulator.systems.replicated_log.start import group_id, names
+from simulator.systems.replicated_log.records import TRANSACTIONAL, Batch, batch_name, is_aborted, read_range
 
-Place = tuple[str, str]
+GroupPartition = tuple[str, str]
 """(group, partition)."""
 
 
 @dataclass(slots=True)
-class Past:
+class GroupHistory:
     """The observed history of all groups.
 
     owners: the last owner of each partition. readers: all consumers that ever owned one.
@@ -30,90 +32,90 @@ class Past:
     missed: (group, partition, first batch) of the last records that a group skipped.
     """
 
-    owners: dict[Place, str] = field(default_factory=dict)
+    owners: dict[GroupPartition, str] = field(default_factory=dict)
     readers: dict[str, None] = field(default_factory=dict)
-    done: dict[Place, int] = field(default_factory=dict)
+    done: dict[GroupPartition, int] = field(default_factory=dict)
     counts: Counter[str] = field(default_factory=Counter)
-    idle_since: dict[Place, int] = field(default_factory=dict)
+    idle_since: dict[GroupPartition, int] = field(default_factory=dict)
     unread_ns: int = 0
     stopped_since: dict[str, int] = field(default_factory=dict)
     stopped_ns: dict[str, int] = field(default_factory=dict)
-    worked: dict[str, Any] = field(default_factory=dict)
-    has: dict[str, Any] = field(default_factory=dict)
+    processed: dict[str, tuple[int, tuple[Task, ...]]] = field(default_factory=dict)
+    owned: dict[str, tuple[str, ...] | None] = field(default_factory=dict)
     missed: tuple[str, str, str] | None = None
 
 
-def past(world: Any) -> Past:
+def group_history(world: World[Config]) -> GroupHistory:
     """The group history of this run."""
-    known: Past | None = world.ghost.get("groups")
-    if known is None:
-        known = world.ghost["groups"] = Past()
+    history: GroupHistory | None = world.ghost.get("groups")
+    if history is None:
+        history = world.ghost["groups"] = GroupHistory()
         options = world.options
         if options.consumers.count and options.consumers.protocol != "none":
             groups = [group_id(number) for number in range(options.consumers.groups)]
-            known.idle_since = {(group, partition): 0 for group in groups for partition in names(options)}
-    return known
+            history.idle_since = {(group, partition): 0 for group in groups for partition in partition_names(options)}
+    return history
 
 
-def look(world: Any, node: Any) -> bool:
+def observe(world: World[Config], node: ConsumerState) -> bool:
     """Record a consumer's changes; return whether its partitions may have changed."""
-    known = past(world)
-    if node.done is not known.worked.get(node.id):
-        known.worked[node.id] = node.done
-        _has_worked(world, known, node)
-    has = node.owned if world.up(node.id) else None
-    if known.has.get(node.id, ()) == has:
+    history = group_history(world)
+    if node.done is not history.processed.get(node.id):
+        history.processed[node.id] = node.done
+        _record_processing(world, history, node)
+    owned = node.owned if world.up(node.id) else None
+    if history.owned.get(node.id, ()) == owned:
         return False
-    known.has[node.id] = has
-    _owns(world, known, node)
+    history.owned[node.id] = owned
+    _record_ownership(world, history, node)
     return True
 
 
-def _has_worked(world: Any, known: Past, node: Any) -> None:
+def _record_processing(world: World[Config], history: GroupHistory, node: ConsumerState) -> None:
     for task in node.done[1]:
-        place = node.group, task.partition
-        done = known.done.get(place, 0)
-        known.counts["again"] += max(0, min(done, task.end) - task.start)
-        began = max(done, _began(world, place))
+        key = node.group, task.partition
+        done = history.done.get(key, 0)
+        history.counts["again"] += max(0, min(done, task.end) - task.start)
+        began = max(done, _start_offset(world, key))
         if task.start > began:
-            passed = _passed(world, task.partition, began, task.start)
+            passed = _skipped_batches(world, task.partition, began, task.start)
             if passed:
-                known.missed = *place, name(passed[0])
-        known.done[place] = max(done, task.end)
+                history.missed = *key, batch_name(passed[0])
+        history.done[key] = max(done, task.end)
 
 
-def _began(world: Any, place: Place) -> int:
+def _start_offset(world: World[Config], key: GroupPartition) -> int:
     """The offset at which a reset made the group start: the log end with auto.offset.reset=latest."""
-    group, partition = place
-    return max([consumer.jumps.get(partition, 0) for consumer in world.of("consumer") if consumer.group == group])
+    group, partition = key
+    return max([consumer.reset_offsets.get(partition, 0) for consumer in world.of(ConsumerState) if consumer.group == group])
 
 
-def _passed(world: Any, partition: str, start: int, end: int) -> list[Batch]:
+def _skipped_batches(world: World[Config], partition: str, start: int, end: int) -> list[Batch]:
     """The batches between two offsets that a consumer should have delivered."""
-    replica = leading(world, partition)
+    replica = leader_replica(world, partition)
     found: list[Batch] = []
     if replica is None or may_lose(world, partition):
         return found
-    for batch in between(replica.log, start, end, 1 << 60):
+    for batch in read_range(replica.log, start, end, 1 << 60):
         if not batch.kind or (batch.kind == TRANSACTIONAL and not is_aborted(replica.ended, batch)):
             found.append(batch)
     return found
 
 
-def _owns(world: Any, known: Past, node: Any) -> None:
+def _record_ownership(world: World[Config], history: GroupHistory, node: ConsumerState) -> None:
     """Record that a consumer's assignment has changed, or that it has stopped or restarted."""
     now, up = world.now_ns, world.up(node.id)
-    has = node.owned if up else ()
-    for partition in has:
-        place = node.group, partition
-        known.counts["moves"] += known.owners.get(place, node.id) != node.id
-        known.owners[place] = node.id
-        known.unread_ns += now - known.idle_since.pop(place, now)
-    for place, owner in known.owners.items():
-        if owner == node.id and place[1] not in has:
-            known.idle_since.setdefault(place, now)
-    if has or not up:
-        known.stopped_ns[node.id] = known.stopped_ns.get(node.id, 0) + now - known.stopped_since.pop(node.id, now)
-        known.readers |= dict.fromkeys([node.id] if has else ())
-    elif node.id in known.readers:
-        known.stopped_since.setdefault(node.id, now)
+    owned = node.owned if up else ()
+    for partition in owned:
+        key = node.group, partition
+        history.counts["moves"] += history.owners.get(key, node.id) != node.id
+        history.owners[key] = node.id
+        history.unread_ns += now - history.idle_since.pop(key, now)
+    for key, owner in history.owners.items():
+        if owner == node.id and key[1] not in owned:
+            history.idle_since.setdefault(key, now)
+    if owned or not up:
+        history.stopped_ns[node.id] = history.stopped_ns.get(node.id, 0) + now - history.stopped_since.pop(node.id, now)
+        history.readers |= dict.fromkeys([node.id] if owned else ())
+    elif node.id in history.readers:
+        history.stopped_since.setdefault(node.id, now)

@@ -3,18 +3,19 @@
 from typing import NamedTuple
 
 from simulator.engine.clock import S
-from simulator.engine.cluster import Cluster
+from simulator.engine.world import World
+from simulator.systems.replicated_log.bootstrap import group_id, partition_names
 from simulator.systems.replicated_log.broker.state import BrokerState
+from simulator.systems.replicated_log.config import Config
 from simulator.systems.replicated_log.groups.consumer.state import ConsumerState
+from simulator.systems.replicated_log.groups.drain_rate import DrainRate, GroupPartition, Poll
 from simulator.systems.replicated_log.groups.outcomes import Outcomes
-from simulator.systems.replicated_log.groups.pace import Pace, Place, Poll
 from simulator.systems.replicated_log.groups.positions import Position, Span, lag, position, span
-from simulator.systems.replicated_log.start import group_id, names
 
 WATCHED = ("high_watermarks", "log_starts", "leads", "offsets", "groups", "positions", "fetch_positions", "committed", "resets", "read",
            "standing", "health")
 """The fields after whose change `LagTracker.follow` must be called."""
-REST = 0.02
+CLEARED = 0.02
 """The lag counts as cleared at this fraction of its peak, because some records are always in flight."""
 
 
@@ -30,7 +31,7 @@ class Seen(NamedTuple):
 UNSEEN = Seen({}, {}, None, ())
 
 
-class Lag:
+class LagTracker:
     """The lag of all groups.
 
     spans, positions, lags: see positions.py. total: the sum of the lags.
@@ -40,43 +41,54 @@ class Lag:
     revision: increases with every change.
     """
 
-    def __init__(self, world: Cluster) -> None:
-        self._world, self._brokers = world, world.of("broker")
+    def __init__(self, world: World[Config]) -> None:
+        self._world, self._brokers = world, world.of(BrokerState)
         self._coordinators = None if world.options.consumers.protocol == "none" else self._brokers
         self._seen: dict[str, Seen] = {}
         self._events: dict[str, tuple[object, object]] = {}
-        self.spans = {partition: span(self._brokers, partition) for partition in names(world.options)}
+        self.spans = {partition: span(self._brokers, partition) for partition in partition_names(world.options)}
         self.highest = dict.fromkeys(self.spans, 0)
         self.members: dict[str, list[ConsumerState]] = {}
-        self.positions: dict[Place, Position] = {}
-        self.lags: dict[Place, int] = {}
-        self.outcomes: dict[Place, Outcomes] = {}
-        self.pace = Pace()
-        self.total = self.peak = self.read = self.revision = self._peak_ns = self._removed = 0
+        self.positions: dict[GroupPartition, Position] = {}
+        self.lags: dict[GroupPartition, int] = {}
+        self.outcomes: dict[GroupPartition, Outcomes] = {}
+        self.drain_rate = DrainRate()
+        self.total = 0
+        self.peak = 0
+        self.read = 0
+        self.revision = 0
+        self._peak_ns = 0
+        self._removed = 0
         self.worked_off_s: float | None = None
         for number in range(world.options.consumers.groups if self._coordinators else 0):
             self._add_group(group_id(number))
-        for consumer in world.of("consumer"):
+        for consumer in world.of(ConsumerState):
             self._add_member(consumer)
 
     def follow(self, node: BrokerState | ConsumerState) -> None:
         """Update the lag after a WATCHED field of the node has changed."""
-        self.pace.advance(self._world.now_ns)
+        self.drain_rate.advance(self._world.now_ns)
         if isinstance(node, BrokerState):
             self._follow_broker(node)
         else:
             self._follow_consumer(node)
         if self.total > self.peak:
-            self.peak, self._peak_ns, self._removed, self.worked_off_s = self.total, self._world.now_ns, 0, None
-        elif self.worked_off_s is None and self.peak and self.total + self._removed <= REST * self.peak:
+            self.peak = self.total
+            self._peak_ns = self._world.now_ns
+            self._removed = 0
+            self.worked_off_s = None
+        elif self.worked_off_s is None and self.peak and self.total + self._removed <= CLEARED * self.peak:
             self.worked_off_s = (self._world.now_ns - self._peak_ns) / S
 
     def _add_group(self, group: str) -> None:
         self.members[group] = []
         for partition in self.spans:
-            place = group, partition
-            self.positions[place], self.lags[place], self.outcomes[place], self.pace.balance[place] = Position(0, 0), 0, Outcomes(), 0
-            self._update(place)
+            key = group, partition
+            self.positions[key] = Position(0, 0)
+            self.lags[key] = 0
+            self.outcomes[key] = Outcomes()
+            self.drain_rate.balance[key] = 0
+            self._update(key)
 
     def _add_member(self, consumer: ConsumerState) -> None:
         if consumer.group not in self.members:
@@ -84,36 +96,37 @@ class Lag:
         if consumer not in self.members[consumer.group]:
             self.members[consumer.group].append(consumer)
 
-    def _update(self, place: Place, worked: bool = False) -> None:
+    def _update(self, key: GroupPartition, worked: bool = False) -> None:
         """Recompute one lag. `_removed` counts the lag that has gone since the peak by other means than processing."""
-        change = lag(self.spans[place[1]], self.positions[place]) - self.lags[place]
-        self.lags[place] += change
+        change = lag(self.spans[key[1]], self.positions[key]) - self.lags[key]
+        self.lags[key] += change
         self.total += change
         self.revision += 1
         if change > 0 or worked:
-            self.pace.balance[place] -= change
+            self.drain_rate.balance[key] -= change
         else:
             self._removed -= change
 
-    def _locate(self, place: Place, worked: bool = False) -> None:
-        self.positions[place] = position(self.members[place[0]], self._coordinators, *place)
-        self._update(place, worked)
+    def _locate(self, key: GroupPartition, worked: bool = False) -> None:
+        self.positions[key] = position(self.members[key[0]], self._coordinators, *key)
+        self._update(key, worked)
 
     def _locate_unread(self) -> None:
-        for place in [place for place, at in self.positions.items() if at.reader is None]:
-            self._locate(place)
+        for key in [key for key, at in self.positions.items() if at.reader is None]:
+            self._locate(key)
 
     def _follow_broker(self, broker: BrokerState) -> None:
         before = self._seen.get(broker.id, UNSEEN)
-        now = Seen(broker.high_watermarks, broker.log_starts, (broker.offsets, broker.groups), (broker.state, broker.leads))
+        now = Seen(broker.high_watermarks, broker.log_starts, (broker.offsets, broker.groups), (broker.engine_state, broker.leads))
         self._seen[broker.id] = now
         if now.role != before.role or now.fetched != before.fetched or len(now.offsets) != len(before.offsets):
             for partition in self.spans:
                 self._set_span(partition, span(self._brokers, partition))
-            return self._locate_unread()
+            self._locate_unread()
+            return
         for partition, mark in sorted(now.offsets.items() - before.offsets.items()):
             known = self.spans.get(partition)
-            if known is not None and not known.led:
+            if known is not None and not known.has_leader:
                 self._set_span(partition, span(self._brokers, partition))
             elif known is not None and known.broker is broker:
                 self._set_span(partition, Span(known.start, mark, broker, True))
@@ -123,18 +136,18 @@ class Lag:
     def _set_span(self, partition: str, log: Span) -> None:
         self.spans[partition] = log
         self.highest[partition] = max(self.highest[partition], log.end)
-        replica = log.broker.replicas.get(partition) if log.led else None
+        replica = log.broker.replicas.get(partition) if log.has_leader else None
         for group in self.members:
             outcomes = self.outcomes[group, partition]
-            if replica is not None and replica.led is not None and replica.led.epoch > outcomes.leader[0]:
-                outcomes.truncate(replica.led.epoch, replica.led.began)
+            if replica is not None and replica.leadership is not None and replica.leadership.epoch > outcomes.leader[0]:
+                outcomes.truncate(replica.leadership.epoch, replica.leadership.epoch_start)
             self._update((group, partition))
 
     def _follow_consumer(self, consumer: ConsumerState) -> None:
         before = self._seen.get(consumer.id, UNSEEN)
         if before is UNSEEN:
             self._add_member(consumer)
-        now = self._seen[consumer.id] = Seen(consumer.positions, consumer.fetch_positions, consumer.committed, (consumer.state,))
+        now = self._seen[consumer.id] = Seen(consumer.positions, consumer.fetch_positions, consumer.committed, (consumer.engine_state,))
         worked = self._record(consumer, before.offsets)
         if now.role != before.role or now.offsets.keys() != before.offsets.keys():
             changed = list(self.spans)
@@ -143,20 +156,21 @@ class Lag:
                        if offset != before.offsets[partition] or now.fetched.get(partition) != before.fetched.get(partition)]
         for partition in changed:
             self._locate((consumer.group, partition), partition in worked)
-        self.pace.polls.pop(consumer.id, None)
+        self.drain_rate.polls.pop(consumer.id, None)
         self.revision += 1
-        if consumer.tasks and consumer.state == "up" and not consumer.orphaned and ("poll_limit", None) not in consumer.timers:
-            offsets: dict[Place, int] = {}
+        if consumer.tasks and consumer.engine_state == "up" and not consumer.orphaned and ("poll_limit", None) not in consumer.timers:
+            offsets: dict[GroupPartition, int] = {}
             for task in consumer.tasks:
-                place = consumer.group, task.partition
-                offsets[place] = offsets.get(place, 0) + task.end - task.start
-            self.pace.polls[consumer.id] = Poll(*consumer.work_ns, offsets)
+                key = consumer.group, task.partition
+                offsets[key] = offsets.get(key, 0) + task.end - task.start
+            began_ns, due_ns = consumer.work_ns
+            self.drain_rate.polls[consumer.id] = Poll(began_ns, due_ns, offsets)
 
     def _record(self, consumer: ConsumerState, positions: dict[str, int]) -> dict[str, int]:
         """Add this event's resets and finished tasks to the outcomes; return the offset reached in each processed partition."""
         done, jumped = self._events.get(consumer.id, (None, None))
-        self._events[consumer.id] = consumer.done, consumer.jumped
-        for reset in consumer.jumped if consumer.jumped is not jumped else ():
+        self._events[consumer.id] = consumer.done, consumer.last_resets
+        for reset in consumer.last_resets if consumer.last_resets is not jumped else ():
             self.outcomes[consumer.group, reset.partition].reset(reset)
         reached: dict[str, int] = {}
         compacted = self._world.options.topics.cleanup == "compact"
@@ -169,9 +183,9 @@ class Lag:
         return reached
 
 
-def followed(world: Cluster) -> Lag:
+def lag_tracker(world: World[Config]) -> LagTracker:
     """The lag tracker of this run."""
-    known: Lag | None = world.ghost.get("lag")
+    known: LagTracker | None = world.ghost.get("lag")
     if known is None:
-        known = world.ghost["lag"] = Lag(world)
+        known = world.ghost["lag"] = LagTracker(world)
     return known

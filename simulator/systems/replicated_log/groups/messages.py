@@ -147,7 +147,11 @@ class OffsetFetchResponse(NamedTuple):
 MESSAGES = (JoinGroup, JoinGroupResponse, SyncGroup, SyncGroupResponse, Heartbeat, HeartbeatResponse, LeaveGroup, ConsumerGroupHeartbeat,
             ConsumerGroupHeartbeatResponse, OffsetCommit, OffsetCommitResponse, OffsetFetch, OffsetFetchResponse)
 
-ANSWERS: dict[type, type] = {JoinGroup: JoinGroupResponse, SyncGroup: SyncGroupResponse, Heartbeat: HeartbeatResponse,
-                             ConsumerGroupHeartbeat: ConsumerGroupHeartbeatResponse, OffsetCommit: OffsetCommitResponse,
-                             OffsetFetch: OffsetFetchResponse}
-"""Request type -> response type."""
+Request = JoinGroup | SyncGroup | Heartbeat | ConsumerGroupHeartbeat | OffsetCommit | OffsetFetch
+"""The messages that get a response: all of a member's except LeaveGroup."""
+Response = (JoinGroupResponse | SyncGroupResponse | HeartbeatResponse | ConsumerGroupHeartbeatResponse | OffsetCommitResponse
+            | OffsetFetchResponse)
+
+RESPONSES: dict[type[Request], type[Response]] = {
+    JoinGroup: JoinGroupResponse, SyncGroup: SyncGroupResponse, Heartbeat: HeartbeatResponse,
+    ConsumerGroupHeartbeat: ConsumerGroupHeartbeatResponse, OffsetCommit: OffsetCommitResponse, OffsetFetch: OffsetFetchResponse}

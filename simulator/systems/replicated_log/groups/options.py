@@ -17,7 +17,7 @@ class Consumers(Option, title=N_("Consumers")):
     __doc__ = N_("Consumer settings, processing speed and partition assignment within a group.")
 
     count: int = quantity(1, N_("Consumers"), ge=0, le=1000)
-    protocol: Literal["none", "classic", "consumer"] = quantity("none", N_("Group"), source=CONSUMER + ", group.protocol", labels={
+    protocol: Literal["none", "classic", "consumer"] = quantity("none", N_("Group protocol"), source=CONSUMER + ", group.protocol", labels={
         "none": N_("none: fixed assignment"), "classic": N_("classic protocol"), "consumer": N_("new protocol (KIP-848)")},
         about=N_("The protocol that assigns partitions to consumers. Kafka's default for consumer groups is the classic protocol."))
     groups: int = quantity(1, N_("Groups"), ge=1, le=100, about=N_("Consumers are spread round-robin over the groups. Each group reads "
@@ -44,11 +44,11 @@ class Consumers(Option, title=N_("Consumers")):
     commit_s: float = quantity(5.0, N_("Commit interval"), "s", ge=0, le=86_400, source=CONSUMER + ", auto.commit.interval.ms",
                                about=N_("0: commit on every poll."))
     isolation: Literal["read_uncommitted", "read_committed"] = quantity(
-        "read_uncommitted", N_("Transactions"), source=CONSUMER + ", isolation.level", labels={
+        "read_uncommitted", N_("Isolation level"), source=CONSUMER + ", isolation.level", labels={
             "read_uncommitted": N_("read_uncommitted: all records"), "read_committed": N_("read_committed: committed records only")})
     reset: Literal["latest", "earliest"] = quantity(
-        "latest", N_("With no valid offset, start"), source=CONSUMER + ", auto.offset.reset",
-        labels={"latest": N_("at the end"), "earliest": N_("at the beginning")})
+        "latest", N_("Offset reset"), source=CONSUMER + ", auto.offset.reset",
+        labels={"latest": N_("latest"), "earliest": N_("earliest")})
 
 
 class Coordinators(Option, title=N_("Group coordinators")):

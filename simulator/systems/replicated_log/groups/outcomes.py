@@ -7,7 +7,11 @@ from typing import NamedTuple
 from simulator.systems.replicated_log.groups.consumer.state import Reset, Task
 from simulator.systems.replicated_log.groups.positions import Position, Span
 
-PROCESSED, DELETED, SKIPPED, SKIPPED_AT_START, PASSED_OVER = "processed", "deleted_unread", "skipped", "skipped_at_start", "passed_over"
+PROCESSED = "processed"
+DELETED = "deleted_unread"
+SKIPPED = "skipped"
+SKIPPED_AT_START = "skipped_at_start"
+PASSED_OVER = "passed_over"
 
 
 class Range(NamedTuple):

@@ -19,7 +19,7 @@ class Span(NamedTuple):
     start: int
     end: int
     broker: BrokerState
-    led: bool
+    has_leader: bool
 
 
 class Position(NamedTuple):
@@ -33,10 +33,10 @@ class Position(NamedTuple):
 def span(brokers: Sequence[BrokerState], partition: str) -> Span:
     """The partition's span on its newest leader; if that one is down, on the replica with the highest high watermark."""
     source = max(brokers, key=lambda broker: broker.leads.get(partition, -1))
-    led = partition in source.leads and source.state in RUNNING
-    if not led:
+    has_leader = partition in source.leads and source.engine_state in RUNNING
+    if not has_leader:
         source = max(brokers, key=lambda broker: broker.high_watermarks.get(partition, 0))
-    return Span(source.log_starts.get(partition, 0), source.high_watermarks.get(partition, 0), source, led)
+    return Span(source.log_starts.get(partition, 0), source.high_watermarks.get(partition, 0), source, has_leader)
 
 
 def position(members: Sequence[ConsumerState], coordinators: Sequence[BrokerState] | None, group: str, partition: str) -> Position:
@@ -47,14 +47,14 @@ def position(members: Sequence[ConsumerState], coordinators: Sequence[BrokerStat
     owner, offset = None, -1
     for member in members:
         own = member.positions.get(partition, -1)
-        if own > offset and member.state in RUNNING:
+        if own > offset and member.engine_state in RUNNING:
             owner, offset = member, own
     if owner is not None:
-        return Position(offset, owner.fetch_positions.get(partition, offset), owner.id if owner.state == "up" else None)
+        return Position(offset, owner.fetch_positions.get(partition, offset), owner.id if owner.engine_state == "up" else None)
     if coordinators is None:
         stored = [member.committed for member in members]
     else:
-        active = [broker for broker in coordinators if broker.state == "up" and group in broker.groups]
+        active = [broker for broker in coordinators if broker.engine_state == "up" and group in broker.groups]
         stored = [broker.offsets.get(group, {}) for broker in active or coordinators]
     offset = max([offsets.get(partition, -1) for offsets in stored], default=-1)
     if offset < 0:

@@ -10,6 +10,7 @@ from simulator.engine.clock import ns_from_ms
 from simulator.systems.replicated_store.messages import Answer, Tag
 from simulator.systems.replicated_store.replica import Replica
 from simulator.systems.replicated_store.transactions.messages import AskTime, CanCommit, Decide, Decided, Doubt, Submit, Time, Txn, Vote
+from simulator.systems.replicated_store.transactions.options import Options
 from simulator.systems.replicated_store.transactions.transactor import owner
 
 
@@ -36,6 +37,8 @@ class Coordinator(Replica):
     _submitted: client -> its last transaction submitted here, used to drop duplicate messages.
     """
 
+    options: Options
+
     def begin(self) -> None:
         """Start with no transactions."""
         super().begin()
@@ -47,7 +50,7 @@ class Coordinator(Replica):
         """Resend logged commit decisions. All other transactions are forgotten, and so presumed aborted."""
         super().on_restart()
         for number in self.committed:
-            self._tell(number)
+            self._announce(number)
 
     # Phase 1
 
@@ -74,7 +77,8 @@ class Coordinator(Replica):
         if entry is None or src not in entry.waits_for:
             return
         if not m.yes:
-            return self._abort(m.number)
+            self._abort(m.number)
+            return
         entry = entry._replace(waits_for=tuple(shard for shard in entry.waits_for if shard != src))
         self.undecided = {**self.undecided, m.number: entry}
         if not entry.waits_for:
@@ -110,9 +114,9 @@ class Coordinator(Replica):
         entry = self.committed[number]
         self.reach("decision_logged")
         self.send(entry.txn.client, Answer(number, True, tag=Tag(entry.at, entry.txn.client, number)))
-        self._tell(number)
+        self._announce(number)
 
-    def _tell(self, number: int) -> None:
+    def _announce(self, number: int) -> None:
         entry = self.committed[number]
         self.broadcast(Decide(entry.txn, entry.at), entry.waits_for)
         self.set_timer("resend", ns_from_ms(self.options.replication.doubt_ms), number)
@@ -120,7 +124,7 @@ class Coordinator(Replica):
     def on_resend_timeout(self, number: int) -> None:
         """Resend the decision to the shards that have not acknowledged it."""
         if number in self.committed:
-            self._tell(number)
+            self._announce(number)
 
     def on_decided(self, m: Decided, src: str) -> None:
         """Forget the transaction once all shards have acknowledged it."""

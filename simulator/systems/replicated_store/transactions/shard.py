@@ -17,7 +17,7 @@ from simulator.systems.replicated_store.transactions.messages import CanCommit, 
 from simulator.systems.replicated_store.transactions.workloads import APPEND
 
 T = TypeVar("T")
-OLDER = 8
+KEPT_VERSIONS = 8
 """The number of old versions per key that are kept for snapshots."""
 
 
@@ -70,7 +70,7 @@ class Shard(Coordinator):
     @property
     def isolation(self) -> str:
         """The configured isolation level."""
-        return str(self.options.replication.isolation)
+        return self.options.replication.isolation
 
     # Reads
 
@@ -80,16 +80,16 @@ class Shard(Coordinator):
             return
         if self.isolation == "serializable":
             if m.txn.name not in self.waiting and self._lock(m.txn, m.key, False):
-                self._show(m.txn, m.key)
+                self._read(m.txn, m.key)
         elif self.isolation == "snapshot":
-            self._show_snapshot(m)
+            self._read_snapshot(m)
         else:
-            self._show(m.txn, m.key)
+            self._read(m.txn, m.key)
 
     def _is_over(self, txn: Txn) -> bool:
         return txn.number <= self._over.get(txn.client, -1)
 
-    def _show(self, txn: Txn, key: str) -> None:
+    def _read(self, txn: Txn, key: str) -> None:
         version = self.held(key)
         undecided = [(part.txn, write) for part in self.prepared.values() for write in part.writes if write.key == key]
         if undecided and self.lacks("reads_before_the_decision"):
@@ -97,16 +97,17 @@ class Shard(Coordinator):
             version = self._version(write, Tag(0, writer.client, writer.number))
         self.send(txn.client, Peeked(txn.number, key, version, True))
 
-    def _show_snapshot(self, m: Peek) -> None:
+    def _read_snapshot(self, m: Peek) -> None:
         """Return the newest version in the snapshot. A prepared write may commit into the snapshot, so the read waits for its decision."""
         if (m.key in self.locks or self.held(m.key).tag.counter > m.at) and self.lacks("reads_the_latest"):
-            return self._show(m.txn, m.key)
+            self._read(m.txn, m.key)
+            return
         if m.key in self.locks:
             self._peeks = (*(peek for peek in self._peeks if peek != m), m)
             return
         older = self._older.get(m.key, ())
         found = next((version for version in (self.held(m.key), *reversed(older)) if version.tag.counter <= m.at), None)
-        self.send(m.txn.client, Peeked(m.txn.number, m.key, found or NOTHING, found is not None or len(older) < OLDER))
+        self.send(m.txn.client, Peeked(m.txn.number, m.key, found or NOTHING, found is not None or len(older) < KEPT_VERSIONS))
 
     # Locks
 
@@ -125,15 +126,15 @@ class Shard(Coordinator):
             return True
         before = () if mine else tuple(waiter for waiter, wanted in self.waiting.items() if wanted.key == key)
         if self.isolation == "snapshot" or any(self._known[str(other)] < txn for other in (*others, *before)):
-            self._give_way(txn, key)
+            self._die(txn, key)
             return False
         wants = {name: Waiting(key, write, self.clock())}
         self.waiting = {**wants, **self.waiting} if mine else {**self.waiting, **wants}
         return False
 
-    def _give_way(self, txn: Txn, key: str) -> None:
+    def _die(self, txn: Txn, key: str) -> None:
         if txn.name in self._asked:
-            self._refuse(txn, self._asked[txn.name].coordinator)
+            self._vote_no(txn, self._asked[txn.name].coordinator)
         else:
             self.send(txn.client, Peeked(txn.number, key, NOTHING, False))
 
@@ -143,9 +144,9 @@ class Shard(Coordinator):
         self.cancel_timer("idle", name)
         self._asked, self.waiting, self._known = without(self._asked, name), without(self.waiting, name), without(self._known, name)
         self.locks = released(self.locks, name)
-        self._serve()
+        self._grant_waiters()
 
-    def _serve(self) -> None:
+    def _grant_waiters(self) -> None:
         while (name := next_in_turn(self.locks, self.waiting)) is not None:
             wanted = self.waiting[name]
             self.waiting = without(self.waiting, name)
@@ -154,11 +155,11 @@ class Shard(Coordinator):
                 self._take_locks(self._known[name])
             else:
                 self.set_timer("idle", ns_from_ms(self.options.replication.idle_ms), name)
-                self._show(self._known[name], wanted.key)
+                self._read(self._known[name], wanted.key)
         ready = [peek for peek in self._peeks if peek.key not in self.locks]
         self._peeks = tuple(peek for peek in self._peeks if peek.key in self.locks)
         for peek in ready:
-            self._show_snapshot(peek)
+            self._read_snapshot(peek)
 
     def on_idle_timeout(self, name: str) -> None:
         """Release the locks of an idle transaction, whose client may have failed. Without its locks it cannot commit."""
@@ -170,11 +171,13 @@ class Shard(Coordinator):
     def on_can_commit(self, m: CanCommit, src: str) -> None:
         """Validate the transaction and acquire its write locks."""
         if m.txn.name in self.prepared:
-            return self.send(src, Vote(m.txn.number, True))
+            self.send(src, Vote(m.txn.number, True))
+            return
         if m.txn.name in self._asked:
             return
         if self._is_over(m.txn) or not self._is_valid(m):
-            return self._refuse(m.txn, src)
+            self._vote_no(m.txn, src)
+            return
         self._asked = {**self._asked, m.txn.name: Part(m.txn, src, tuple(key for key, _tag in m.reads), m.writes)}
         self._take_locks(m.txn)
 
@@ -185,7 +188,7 @@ class Shard(Coordinator):
         is_first = self.isolation != "snapshot" or all(self.held(write.key).tag.counter <= m.at for write in m.writes)
         return is_first or self.lacks("commits_without_checking")
 
-    def _refuse(self, txn: Txn, coordinator: str) -> None:
+    def _vote_no(self, txn: Txn, coordinator: str) -> None:
         self.send(coordinator, Vote(txn.number, False))
         self._release(txn)
 
@@ -236,7 +239,7 @@ class Shard(Coordinator):
             if tag <= before.tag:
                 continue  # a duplicate message prepared it again
             if self.isolation == "snapshot":
-                self._older = {**self._older, write.key: (*self._older.get(write.key, ()), before)[-OLDER:]}
+                self._older = {**self._older, write.key: (*self._older.get(write.key, ()), before)[-KEPT_VERSIONS:]}
             self.store = {**self.store, write.key: self._version(write, tag)}
 
     def _version(self, write: Written, tag: Tag) -> Version:

@@ -2,19 +2,26 @@
 
 import re
 from collections.abc import Callable, Mapping, Sequence
-from typing import Any, NamedTuple
+from typing import TYPE_CHECKING, NamedTuple
 
 from simulator.engine.words import N_
 from simulator.systems.replicated_store.client import LETTERS
 
+if TYPE_CHECKING:
+    from simulator.systems.replicated_store.transactions.transactor import Transactor
+
 READ, WRITE, APPEND = "r", "w", "append"
-MOST = 3
+MAX_KEYS = 3
 """The maximum number of keys in a transaction."""
-OPENING, MOVED = 100, 40
+OPENING, TRANSFER = 100, 40
 """The opening balance of an account, and the amount of a transfer."""
 AMOUNT = re.compile(r"[+-]?\d+(?= |$)")
-BOOK = 24
+LIST_LENGTH = 24
 """A list key is replaced after about this many transactions per key, so that lists stay short."""
+
+
+Values = Mapping[str, object]
+"""The values that a transaction has read, by key: a string for a register, a tuple of strings for a list, None if never written."""
 
 
 class Step(NamedTuple):
@@ -35,17 +42,17 @@ class Workload(NamedTuple):
     """
 
     title: str
-    draw: Callable[[Any], tuple[Step, ...]]
-    writes: Callable[[Sequence[Step], Mapping[str, Any]], tuple[Step, ...]]
+    draw: Callable[["Transactor"], tuple[Step, ...]]
+    writes: Callable[[Sequence[Step], Values], tuple[Step, ...]]
     lists: bool = False
 
 
-def named(place: int) -> str:
+def key_name(index: int) -> str:
     """The name of the key with this index."""
-    return LETTERS[place] if place < len(LETTERS) else f"k{place}"
+    return LETTERS[index] if index < len(LETTERS) else f"k{index}"
 
 
-def place_of(key: str) -> int:
+def index_of(key: str) -> int:
     """The index of a key. All successive lists of a key have the same index."""
     key = key.partition("-")[0]
     if len(key) == 1 and key in LETTERS:
@@ -53,38 +60,38 @@ def place_of(key: str) -> int:
     return int(key[1:]) if key[1:].isdigit() else sum(map(ord, key))
 
 
-def _all(steps: Sequence[Step], _seen: Mapping[str, Any]) -> tuple[Step, ...]:
+def _all(steps: Sequence[Step], _seen: Values) -> tuple[Step, ...]:
     return tuple(step for step in steps if step.f != READ)
 
 
-def _drawn(node: Any, least: int, most: int, among: int) -> list[int]:
+def _draw_keys(node: "Transactor", least: int, most: int, among: int) -> list[int]:
     """Draw between `least` and `most` distinct key indexes."""
     count = min(among, least + node.below(most - least + 1))
     found: list[int] = []
     while len(found) < count:
-        place = node.below(among)
-        if place not in found:
-            found.append(place)
+        index = node.below(among)
+        if index not in found:
+            found.append(index)
     return found
 
 
-def _book(node: Any, place: int) -> str:
+def _current_list(node: "Transactor", index: int) -> str:
     """The name of the current list for a key index."""
-    number = len(node.cluster.operations) // (BOOK * max(2, node.options.keys))
-    return f"{named(place)}-{number}" if number else named(place)
+    number = len(node.cluster.operations) // (LIST_LENGTH * max(2, node.options.keys))
+    return f"{key_name(index)}-{number}" if number else key_name(index)
 
 
-def _registers(node: Any) -> tuple[Step, ...]:
+def _registers(node: "Transactor") -> tuple[Step, ...]:
     """Read some registers and overwrite some of them."""
-    keys = [named(place) for place in _drawn(node, 1, MOST, node.options.keys)]
+    keys = [key_name(index) for index in _draw_keys(node, 1, MAX_KEYS, node.options.keys)]
     return (*(Step(READ, key) for key in keys), *(Step(WRITE, key) for key in keys if node.uniform() >= node.options.read_share))
 
 
-def _lists(node: Any) -> tuple[Step, ...]:
+def _lists(node: "Transactor") -> tuple[Step, ...]:
     """Read some lists, and append to others."""
     reads, appends = [], []
-    for place in _drawn(node, 1, MOST, node.options.keys):
-        key = _book(node, place)
+    for index in _draw_keys(node, 1, MAX_KEYS, node.options.keys):
+        key = _current_list(node, index)
         if node.uniform() < node.options.read_share:
             reads.append(Step(READ, key))
         else:
@@ -92,19 +99,19 @@ def _lists(node: Any) -> tuple[Step, ...]:
     return (*reads, *appends)
 
 
-def _on_call(node: Any) -> tuple[Step, ...]:
+def _on_call(node: "Transactor") -> tuple[Step, ...]:
     """One doctor of a pair requests to go off call or back on call."""
     pair = 2 * node.below(max(1, node.options.keys // 2))
-    doctors = named(pair), named(pair + 1)
+    doctors = key_name(pair), key_name(pair + 1)
     return (*(Step(READ, doctor) for doctor in doctors), Step(WRITE, doctors[node.below(2)], ("off", "on")[node.below(2)]))
 
 
-def on_call(value: str | None) -> bool:
+def on_call(value: object) -> bool:
     """Whether a doctor is on call; initially all are."""
-    return value is None or value.startswith("on")
+    return value is None or (isinstance(value, str) and value.startswith("on"))
 
 
-def _somebody_stays(steps: Sequence[Step], seen: Mapping[str, Any]) -> tuple[Step, ...]:
+def _one_stays_on_call(steps: Sequence[Step], seen: Values) -> tuple[Step, ...]:
     """Allow a doctor to go off call only if both are on call."""
     wanted = steps[-1]
     if wanted.f == READ:
@@ -113,10 +120,10 @@ def _somebody_stays(steps: Sequence[Step], seen: Mapping[str, Any]) -> tuple[Ste
     return (wanted,) if may else ()
 
 
-def _transfers(node: Any) -> tuple[Step, ...]:
+def _transfers(node: "Transactor") -> tuple[Step, ...]:
     """Transfer money between two accounts. An account is a list of credits and debits."""
-    source, target = (_book(node, place) for place in _drawn(node, 2, 2, max(2, node.options.keys)))
-    return Step(READ, source), Step(READ, target), Step(APPEND, source, f"-{MOVED}"), Step(APPEND, target, f"+{MOVED}")
+    source, target = (_current_list(node, index) for index in _draw_keys(node, 2, 2, max(2, node.options.keys)))
+    return Step(READ, source), Step(READ, target), Step(APPEND, source, f"-{TRANSFER}"), Step(APPEND, target, f"+{TRANSFER}")
 
 
 def balance(moves: Sequence[str] | None) -> int:
@@ -124,14 +131,15 @@ def balance(moves: Sequence[str] | None) -> int:
     return OPENING + sum(int(found[0]) for move in moves or () if (found := AMOUNT.match(move)))
 
 
-def _covered(steps: Sequence[Step], seen: Mapping[str, Any]) -> tuple[Step, ...]:
+def _covered(steps: Sequence[Step], seen: Values) -> tuple[Step, ...]:
     """Allow the transfer only if the source account covers it."""
-    return _all(steps, seen) if balance(seen[steps[0].key]) >= MOVED else ()
+    moves = seen[steps[0].key]
+    return _all(steps, seen) if balance(moves if isinstance(moves, tuple) else None) >= TRANSFER else ()
 
 
 WORKLOADS = {
     "registers": Workload(N_("Registers: reads and overwrites"), _registers, _all),
     "lists": Workload(N_("Lists: reads and appends"), _lists, _all, lists=True),
     "transfers": Workload(N_("Bank: transfers without overdrafts"), _transfers, _covered, lists=True),
-    "on_call": Workload(N_("On-call doctors: leave only if the other stays"), _on_call, _somebody_stays),
+    "on_call": Workload(N_("On-call doctors: leave only if the other stays"), _on_call, _one_stays_on_call),
 }

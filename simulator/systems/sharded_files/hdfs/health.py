@@ -44,4 +44,4 @@ def observe(name_node: NameNode) -> None:
 
 def _first_active(name_node: NameNode) -> object:
     """The first running active NameNode. Defaults to `name_node`, which is not yet listed while the cluster is being built."""
-    return next((node for node in name_node.cluster.of("name_node") if vars(node)["active"] and node.state == "up"), name_node)
+    return next((node for node in name_node.cluster.of("name_node") if vars(node)["active"] and node.engine_state == "up"), name_node)

@@ -5,55 +5,55 @@ The classic protocol uses JoinGroup, SyncGroup and Heartbeat. The new protocol u
 
 from simulator.engine.clock import ns_from_s
 from simulator.engine.words import N_
-from simulator.systems.replicated_log.groups import messages as say
+from simulator.systems.replicated_log.groups import messages as api
 from simulator.systems.replicated_log.groups.assignors import CLASSIC, Subscription, sticky
-from simulator.systems.replicated_log.groups.consumer.commits import commit, locate
+from simulator.systems.replicated_log.groups.consumer.commits import commit, fetch_committed
 from simulator.systems.replicated_log.groups.consumer.fetches import assign
-from simulator.systems.replicated_log.groups.consumer.questions import answered, ask, tell, watch
+from simulator.systems.replicated_log.groups.consumer.requests import check_coordinator, send, send_request, take_request
 from simulator.systems.replicated_log.groups.consumer.state import OUT, ConsumerState
 
-GONE = (say.UNKNOWN_MEMBER_ID, say.ILLEGAL_GENERATION, say.FENCED_MEMBER_EPOCH)
+FATAL_ERRORS = (api.UNKNOWN_MEMBER_ID, api.ILLEGAL_GENERATION, api.FENCED_MEMBER_EPOCH)
 """Errors after which a member has lost its partitions and must rejoin."""
 HANDS_OVER_EARLY = "hands_partitions_over_early"
 
 
-def settled(consumer: ConsumerState) -> bool:
+def reconcile(consumer: ConsumerState) -> bool:
     """Carry out pending revocations, assignments and rejoins between polls; return whether the consumer may process records."""
     classic, rounds = _is_classic(consumer), 0
-    while not consumer.handover:
+    while not consumer.revoking:
         rounds += 1
         assert rounds < 10, "there is only so much to be done between two polls"
-        if consumer.wanted is not None:
-            gone = tuple(partition for partition in consumer.owned if partition not in consumer.wanted)
-            if gone:
-                consumer.owes_join = consumer.owes_join or classic  # the next rebalance reassigns them
-                _give_up(consumer, gone)
+        if consumer.target is not None:
+            revoked = tuple(partition for partition in consumer.owned if partition not in consumer.target)
+            if revoked:
+                consumer.needs_rejoin = consumer.needs_rejoin or classic  # the next rebalance reassigns them
+                _revoke(consumer, revoked)
             else:
-                _take(consumer)
-        elif not consumer.owes_join:
+                _acquire(consumer)
+        elif not consumer.needs_rejoin:
             return True
         elif classic and consumer.owned and consumer.options.consumers.assignor != "cooperative_sticky":
-            _give_up(consumer, consumer.owned)
+            _revoke(consumer, consumer.owned)
         else:
             join(consumer)
     return False
 
 
-def _take(consumer: ConsumerState) -> None:
+def _acquire(consumer: ConsumerState) -> None:
     """Take ownership of new partitions and acknowledge revoked ones."""
-    wanted, consumer.wanted = consumer.wanted or (), None
+    wanted, consumer.target = consumer.target or (), None
     if set(wanted) != set(consumer.owned):
         consumer.owned = wanted
-    locate(consumer)
+    fetch_committed(consumer)
     if _is_classic(consumer):
         consumer.reported = wanted
     elif set(consumer.reported) != set(wanted):
-        beat(consumer)
+        send_heartbeat(consumer)
 
 
-def _give_up(consumer: ConsumerState, partitions: tuple[str, ...]) -> None:
+def _revoke(consumer: ConsumerState, partitions: tuple[str, ...]) -> None:
     """Start revoking partitions. Their offsets are committed first, because the next owner continues from there."""
-    consumer.handover, consumer.said = partitions, {}
+    consumer.revoking, consumer.last_commit = partitions, {}
     if any(consumer.positions.get(partition, -1) > consumer.committed.get(partition, -1) for partition in partitions):
         commit(consumer)
     else:
@@ -62,16 +62,19 @@ def _give_up(consumer: ConsumerState, partitions: tuple[str, ...]) -> None:
 
 def release(consumer: ConsumerState) -> None:
     """Finish revoking partitions."""
-    gone, consumer.handover = consumer.handover, ()
-    consumer.owned = tuple(partition for partition in consumer.owned if partition not in gone)
-    assign(consumer, {partition: offset for partition, offset in consumer.positions.items() if partition not in gone})
+    revoked, consumer.revoking = consumer.revoking, ()
+    consumer.owned = tuple(partition for partition in consumer.owned if partition not in revoked)
+    assign(consumer, {partition: offset for partition, offset in consumer.positions.items() if partition not in revoked})
 
 
-def lose(consumer: ConsumerState) -> None:
+def lose_partitions(consumer: ConsumerState) -> None:
     """Drop all partitions after leaving or being removed from the group. The consumer rejoins on its next poll."""
-    consumer.orphaned, consumer.said = consumer.orphaned or bool(consumer.tasks), {}
-    consumer.asked, consumer.wanted, consumer.handover, consumer.reported = {}, None, (), ()
-    consumer.owned, consumer.generation, consumer.owes_join = (), -1, True
+    consumer.orphaned, consumer.last_commit = consumer.orphaned or bool(consumer.tasks), {}
+    consumer.pending = {}
+    consumer.target = None
+    consumer.revoking = ()
+    consumer.reported = ()
+    consumer.owned, consumer.generation, consumer.needs_rejoin = (), -1, True
     if _is_classic(consumer):
         consumer.member = ""
     assign(consumer, {})
@@ -79,27 +82,28 @@ def lose(consumer: ConsumerState) -> None:
 
 def join(consumer: ConsumerState) -> None:
     """Request to join the next generation, or request a first member epoch."""
-    consumer.owes_join = False
+    consumer.needs_rejoin = False
     if not consumer.member:
-        consumer.lives += 1
-        consumer.member = f"{consumer.id}.{consumer.lives}"
+        consumer.member_serial += 1
+        consumer.member = f"{consumer.id}.{consumer.member_serial}"
     if not _is_classic(consumer):
-        return beat(consumer)
+        send_heartbeat(consumer)
+        return
     options = consumer.options.consumers
     held = consumer.owned if options.assignor == "cooperative_sticky" else consumer.reported
     subscription = Subscription(tuple(_topics(consumer)), held, consumer.generation)
     session_ns, limit_ns = ns_from_s(options.session_s), ns_from_s(options.poll_limit_s)
-    ask(consumer, say.JoinGroup(consumer.group, consumer.member, 0, subscription, session_ns, limit_ns))
+    send_request(consumer, api.JoinGroup(consumer.group, consumer.member, 0, subscription, session_ns, limit_ns))
 
 
 def leave(consumer: ConsumerState) -> None:
     """Leave the group after exceeding max.poll.interval.ms. Processing continues."""
     consumer.note(N_("{node} has exceeded max.poll.interval.ms while processing records and leaves its group."), node=consumer.id)
     if _is_classic(consumer):
-        tell(consumer, say.LeaveGroup(consumer.group, consumer.member))
+        send(consumer, api.LeaveGroup(consumer.group, consumer.member))
     else:
-        beat(consumer, say.LEAVING)
-    lose(consumer)
+        send_heartbeat(consumer, api.LEAVING)
+    lose_partitions(consumer)
     consumer.standing = OUT
 
 
@@ -109,11 +113,11 @@ def leave(consumer: ConsumerState) -> None:
 def on_beat_timeout(consumer: ConsumerState) -> None:
     """Send a heartbeat, whether or not the consumer is processing records."""
     classic = _is_classic(consumer)
-    watch(consumer)
+    check_coordinator(consumer)
     if not classic and consumer.generation >= 0:
-        beat(consumer)
-    elif classic and consumer.generation >= 0 and say.JoinGroup not in consumer.asked:
-        ask(consumer, say.Heartbeat(consumer.group, consumer.member, 0, consumer.generation))
+        send_heartbeat(consumer)
+    elif classic and consumer.generation >= 0 and api.JoinGroup not in consumer.pending:
+        send_request(consumer, api.Heartbeat(consumer.group, consumer.member, 0, consumer.generation))
     consumer.set_timer("beat", heartbeat_ns(consumer))
 
 
@@ -122,38 +126,39 @@ def heartbeat_ns(consumer: ConsumerState) -> int:
     return ns_from_s((consumer.options.consumers if _is_classic(consumer) else consumer.options.coordinators).heartbeat_s)
 
 
-def beat(consumer: ConsumerState, epoch: int | None = None) -> None:
+def send_heartbeat(consumer: ConsumerState, epoch: int | None = None) -> None:
     """Send a heartbeat of the new protocol. It lists the owned partitions and those that may be acquired before the response."""
-    consumer.reported = tuple(dict.fromkeys((*consumer.owned, *(consumer.wanted or ()))))
-    epoch = max(consumer.generation, say.JOINING) if epoch is None else epoch
-    ask(consumer, say.ConsumerGroupHeartbeat(consumer.group, consumer.member, 0, epoch, tuple(_topics(consumer)), consumer.reported,
+    consumer.reported = tuple(dict.fromkeys((*consumer.owned, *(consumer.target or ()))))
+    epoch = max(consumer.generation, api.JOINING) if epoch is None else epoch
+    send_request(consumer,
+                 api.ConsumerGroupHeartbeat(consumer.group, consumer.member, 0, epoch, tuple(_topics(consumer)), consumer.reported,
                                              ns_from_s(consumer.options.consumers.poll_limit_s)))
 
 
 # Responses. Each handler returns whether the consumer must poll, because membership work may be pending.
 
 
-def on_heartbeat_response(consumer: ConsumerState, m: say.HeartbeatResponse) -> bool:
+def on_heartbeat_response(consumer: ConsumerState, m: api.HeartbeatResponse) -> bool:
     """Schedule a rejoin if the heartbeat failed."""
-    question = answered(consumer, say.Heartbeat, m)
-    if question is None or not m.error or question.generation != consumer.generation:
+    request = take_request(consumer, api.Heartbeat, m)
+    if request is None or not m.error or request.generation != consumer.generation:
         return False  # includes responses for an earlier generation
-    if m.error in GONE:
-        lose(consumer)
-    elif say.JoinGroup not in consumer.asked:
-        consumer.owes_join = True
+    if m.error in FATAL_ERRORS:
+        lose_partitions(consumer)
+    elif api.JoinGroup not in consumer.pending:
+        consumer.needs_rejoin = True
     return True
 
 
-def on_join_group_response(consumer: ConsumerState, m: say.JoinGroupResponse) -> bool:
+def on_join_group_response(consumer: ConsumerState, m: api.JoinGroupResponse) -> bool:
     """Send SyncGroup for the new generation. The group leader computes and includes the assignment."""
-    if answered(consumer, say.JoinGroup, m) is None:
+    if take_request(consumer, api.JoinGroup, m) is None:
         return False
     if m.error:
-        lose(consumer)
+        lose_partitions(consumer)
         return True
     consumer.generation = m.generation
-    shares: say.Shares = ()
+    shares: api.Shares = ()
     if m.leader == consumer.member:
         members, topics = dict(m.members), _topics(consumer)
         assignment = CLASSIC[consumer.options.consumers.assignor](members, topics)
@@ -162,54 +167,54 @@ def on_join_group_response(consumer: ConsumerState, m: say.JoinGroupResponse) ->
             if at_once != assignment and consumer.lacks(HANDS_OVER_EARLY):
                 assignment = at_once
         shares = tuple(assignment.items())
-    ask(consumer, say.SyncGroup(consumer.group, consumer.member, 0, consumer.generation, shares))
+    send_request(consumer, api.SyncGroup(consumer.group, consumer.member, 0, consumer.generation, shares))
     return False
 
 
-def on_sync_group_response(consumer: ConsumerState, m: say.SyncGroupResponse) -> bool:
+def on_sync_group_response(consumer: ConsumerState, m: api.SyncGroupResponse) -> bool:
     """Accept the assignment, or rejoin if another rebalance has started."""
-    if answered(consumer, say.SyncGroup, m) is None:
+    if take_request(consumer, api.SyncGroup, m) is None:
         return False
-    if m.error in GONE:
-        lose(consumer)
+    if m.error in FATAL_ERRORS:
+        lose_partitions(consumer)
     elif m.error:
-        consumer.owes_join = True
+        consumer.needs_rejoin = True
     else:
-        consumer.wanted = m.partitions
+        consumer.target = m.partitions
     return True
 
 
-def on_consumer_group_heartbeat_response(consumer: ConsumerState, m: say.ConsumerGroupHeartbeatResponse) -> bool:
+def on_consumer_group_heartbeat_response(consumer: ConsumerState, m: api.ConsumerGroupHeartbeatResponse) -> bool:
     """Accept the member epoch and the current assignment."""
-    if answered(consumer, say.ConsumerGroupHeartbeat, m) is None:
+    if take_request(consumer, api.ConsumerGroupHeartbeat, m) is None:
         return False
     if m.error:
-        lose(consumer)
+        lose_partitions(consumer)
         return True
     consumer.generation = m.epoch
     if set(m.partitions) == set(consumer.owned) == set(consumer.reported):
-        consumer.wanted = None
+        consumer.target = None
         return False
-    consumer.wanted = m.partitions
+    consumer.target = m.partitions
     return True
 
 
-def on_offset_commit_response(consumer: ConsumerState, m: say.OffsetCommitResponse) -> bool:
+def on_offset_commit_response(consumer: ConsumerState, m: api.OffsetCommitResponse) -> bool:
     """Record the committed offsets and finish a pending revocation."""
-    question = answered(consumer, say.OffsetCommit, m)
-    if question is None:
+    request = take_request(consumer, api.OffsetCommit, m)
+    if request is None:
         return False
     if m.error:
-        consumer.said = {}
-    if m.error and question.generation != consumer.generation:
+        consumer.last_commit = {}
+    if m.error and request.generation != consumer.generation:
         commit(consumer)  # the generation has changed since the request
         return False
-    if m.error in GONE:
-        lose(consumer)
+    if m.error in FATAL_ERRORS:
+        lose_partitions(consumer)
         return True
     if not m.error:
-        consumer.committed = {**consumer.committed, **dict(question.offsets)}
-    if consumer.handover:
+        consumer.committed = {**consumer.committed, **dict(request.offsets)}
+    if consumer.revoking:
         release(consumer)
         return True
     return False

@@ -5,21 +5,26 @@ polls        the poll loop                         commits      offset commits
 membership   joins, heartbeats, rebalances         requests     pending requests to the group coordinator
 """
 
-from typing import Any
 
-from simulator.systems.replicated_log.clients import directory
+from collections.abc import Callable
+from typing import TypeVar
+
+from simulator.systems.replicated_log.bootstrap import partition_names
+from simulator.systems.replicated_log.clients import metadata_cache
 from simulator.systems.replicated_log.groups.consumer import commits, fetches, membership
 from simulator.systems.replicated_log.groups.consumer.polls import finish, poll
-from simulator.systems.replicated_log.groups.consumer.questions import repeat
+from simulator.systems.replicated_log.groups.consumer.requests import resend
 from simulator.systems.replicated_log.groups.consumer.state import ConsumerState
+from simulator.systems.replicated_log.groups.messages import Response
 from simulator.systems.replicated_log.messages import FetchResponse
-from simulator.systems.replicated_log.start import names
+
+R = TypeVar("R", bound=Response)
 
 
-def _then_poll(step: Any) -> Any:
+def _then_poll(step: Callable[[ConsumerState, R], bool]) -> Callable[[ConsumerState, R, str], None]:
     """Wrap a response handler so that the consumer polls if it returns True."""
 
-    def handler(consumer: "Consumer", m: Any, src: str) -> None:
+    def handler(consumer: ConsumerState, m: R, src: str) -> None:
         if step(consumer, m):
             poll(consumer)
 
@@ -30,8 +35,8 @@ def _then_poll(step: Any) -> Any:
 class Consumer(ConsumerState):
     """Consumes a fixed set of partitions, or those that its group assigns to it."""
 
-    on_refresh_timeout = directory.on_refresh_timeout
-    on_metadata_response = directory.on_metadata_response
+    on_refresh_timeout = metadata_cache.on_refresh_timeout
+    on_metadata_response = metadata_cache.on_metadata_response
     on_patience_timeout = fetches.on_patience_timeout
     on_throttle_timeout = fetches.on_throttle_timeout
     on_commit_timeout = commits.on_commit_timeout
@@ -45,30 +50,31 @@ class Consumer(ConsumerState):
 
     def on_start(self) -> None:
         """Read the fixed assignment from offset 0, or join the group."""
-        self._come(0)
+        self._start(0)
 
     def on_restart(self) -> None:
         """Without a group, continue from the committed offsets or apply auto.offset.reset."""
-        self._come(-1)
+        self._start(-1)
 
-    def _come(self, without_a_place: int) -> None:
+    def _start(self, default_offset: int) -> None:
         if self.options.consumers.protocol == "none":
-            self.owned = tuple(share(self))
-            return fetches.assign(self, {partition: self.committed.get(partition, without_a_place) for partition in self.owned})
-        self.committed, self.owes_join = {}, True
+            self.owned = tuple(fixed_assignment(self))
+            fetches.assign(self, {partition: self.committed.get(partition, default_offset) for partition in self.owned})
+            return
+        self.committed, self.needs_rejoin = {}, True
         self.set_timer("beat", membership.heartbeat_ns(self))
         poll(self)
 
-    def found(self) -> None:
+    def leaders_updated(self) -> None:
         """Redirect fetches and coordinator requests to the new leaders."""
-        fetches.distribute(self)
+        fetches.route(self)
         fetches.fetch(self)
-        repeat(self)
+        resend(self)
 
-    def stir(self) -> None:
+    def resume_exchanges(self) -> None:
         """Resume suspended fetches. After the action that is about to be applied, responses may be lost."""
-        self.doubt = True
-        fetches.stir(self)
+        self.maybe_lost = True
+        fetches.resume_fetches(self)
 
     def on_fetch_response(self, m: FetchResponse, src: str) -> None:
         """Buffer the response and poll, or fetch again if it is empty."""
@@ -90,7 +96,7 @@ class Consumer(ConsumerState):
         membership.leave(self)
 
 
-def share(consumer: Consumer) -> list[str]:
+def fixed_assignment(consumer: Consumer) -> list[str]:
     """The partitions of a consumer without a group: all partitions are dealt out round-robin."""
     count = max(1, consumer.options.consumers.count)
-    return [partition for place, partition in enumerate(names(consumer.options)) if place % count == consumer.number]
+    return [partition for index, partition in enumerate(partition_names(consumer.options)) if index % count == consumer.number]

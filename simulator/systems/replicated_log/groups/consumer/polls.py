@@ -1,19 +1,19 @@
 """The consumer's poll loop."""
 
 from simulator.engine.clock import ns_from_s
-from simulator.systems.replicated_log.groups.consumer.commits import commit_in_time
+from simulator.systems.replicated_log.groups.consumer.commits import auto_commit
 from simulator.systems.replicated_log.groups.consumer.fetches import fetch
-from simulator.systems.replicated_log.groups.consumer.membership import settled
+from simulator.systems.replicated_log.groups.consumer.membership import reconcile
 from simulator.systems.replicated_log.groups.consumer.state import JOINING, WAITING, WORKING, ConsumerState, Task
-from simulator.systems.replicated_log.records import parts_at
+from simulator.systems.replicated_log.records import original_batches
 
 
 def poll(consumer: ConsumerState) -> None:
     """Unless records are being processed: handle rebalances, take the next records and start processing them."""
-    while not consumer.tasks and settled(consumer) and consumer.buffers:
+    while not consumer.tasks and reconcile(consumer) and consumer.buffers:
         _begin(consumer)
     if not consumer.tasks:
-        commit_in_time(consumer)
+        auto_commit(consumer)
     standing = WORKING if consumer.tasks else WAITING if consumer.owned else JOINING
     if standing != consumer.standing:
         consumer.standing = standing
@@ -27,16 +27,17 @@ def _begin(consumer: ConsumerState) -> None:
         left = _take(consumer, partition, left)
         if not left:
             break
-    commit_in_time(consumer)
+    auto_commit(consumer)
     consumer.reach("taken")
-    draw, dice = consumer.law, consumer.dice
-    work_ns = sum([draw(dice) for _record in range(sum([task.records for task in consumer.tasks]))])
+    draw, rng = consumer.processing_time, consumer.dice
+    work_ns = sum([draw(rng) for _record in range(sum([task.records for task in consumer.tasks]))])
     limit_ns = ns_from_s(options.poll_limit_s)
     if work_ns > limit_ns and options.protocol != "none":
         consumer.set_timer("poll_limit", limit_ns)
     if work_ns:
         consumer.work_ns = consumer.cluster.now_ns, consumer.cluster.now_ns + work_ns
-        return consumer.set_timer("worked", work_ns)
+        consumer.set_timer("worked", work_ns)
+        return
     finish(consumer)
 
 
@@ -66,7 +67,7 @@ def finish(consumer: ConsumerState) -> None:
     consumer.read += sum([task.records for task in tasks])
     for task in tasks:
         if task.operation is not None:
-            consumer.complete(task.operation, "ok", parts_at(task.batch))
+            consumer.complete(task.operation, "ok", original_batches(task.batch))
     orphaned, consumer.orphaned = consumer.orphaned, False
     if not orphaned:
         consumer.positions = {**consumer.positions, **{task.partition: task.end for task in tasks}}

@@ -1,19 +1,24 @@
 """The state of a consumer: its positions, the records in progress, and its group membership."""
 
 from collections import deque
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 from simulator.parts.options import drawn
-from simulator.systems.replicated_log.clients.directory import Client
-from simulator.systems.replicated_log.feeds import Feed
+from simulator.systems.replicated_log.bootstrap import OFFSETS, group_id, partition_for
+from simulator.systems.replicated_log.clients.metadata_cache import Client
+from simulator.systems.replicated_log.fetchers import Fetcher
+from simulator.systems.replicated_log.groups import messages as api
 from simulator.systems.replicated_log.records import Batch
-from simulator.systems.replicated_log.start import OFFSETS, group_id, home
 
-JOINING, WAITING, WORKING, OUT = "joining", "waiting", "working", "out"
+JOINING = "joining"
+WAITING = "waiting"
+WORKING = "working"
+OUT = "out"
 
 
-HIDDEN = ("asked", "buffers", "commit_ns", "counter", "done", "doubt", "ends", "feeds", "fetched", "handover", "home", "jumped", "jumps",
-          "law", "lives", "orphaned", "owes_join", "reported", "said", "storing", "tasks", "wanted", "work_ns")
+UNTRACED = ("buffers", "commit_ns", "commit_scheduled", "counter", "done", "ends", "fetched", "fetchers", "last_commit", "last_resets",
+            "maybe_lost", "member_serial", "needs_rejoin", "offsets_partition", "orphaned", "pending", "processing_time", "reported",
+            "reset_offsets", "revoking", "target", "tasks", "work_ns")
 """Working state: kept in slots, so it is not traced."""
 
 
@@ -56,26 +61,26 @@ class ConsumerState(Client):
 
     role = "consumer"
     durable = ("committed",)
-    __slots__ = HIDDEN
+    __slots__ = UNTRACED
 
-    lives: int
+    member_serial: int
     """The number of member IDs that it has used."""
-    home: str
+    offsets_partition: str
     """The group's partition of the offsets topic, whose leader is the coordinator."""
-    asked: dict[type, Any]
+    pending: dict[type, api.Request]
     """Requests to the coordinator that await a response, by type."""
     counter: int
-    doubt: bool
+    maybe_lost: bool
     """Whether responses may have been lost, so that pending requests must be resent."""
-    wanted: tuple[str, ...] | None
+    target: tuple[str, ...] | None
     """A new assignment that has not been applied yet; that happens between polls."""
     reported: tuple[str, ...]
     """The partitions that it has reported to the coordinator as owned or about to be owned."""
-    owes_join: bool
+    needs_rejoin: bool
     """Whether it must rejoin on the next poll."""
-    handover: tuple[str, ...]
+    revoking: tuple[str, ...]
     """Partitions that it releases as soon as their offsets are committed."""
-    feeds: dict[str, Feed]
+    fetchers: dict[str, Fetcher]
     fetched: dict[str, int]
     """Partition -> the next offset to be fetched."""
     buffers: dict[str, deque[tuple[Batch, int]]]
@@ -83,38 +88,54 @@ class ConsumerState(Client):
     tasks: list[Task]
     done: tuple[int, tuple[Task, ...]]
     """(event, tasks) of the last completed processing."""
-    jumps: dict[str, int]
+    reset_offsets: dict[str, int]
     """Partition -> the offset of its last reset. It survives a crash, because the invariants need it."""
     orphaned: bool
     """Whether it has lost the partitions of the records in progress."""
-    jumped: tuple[Reset, ...]
+    last_resets: tuple[Reset, ...]
     """The offset resets of the last fetch response that had any."""
     work_ns: tuple[int, int]
     """The start and end time of processing the current tasks."""
     ends: dict[str, int]
     """Partition -> the last known high watermark."""
-    said: dict[str, int]
+    last_commit: dict[str, int]
     """The offsets of the last commit, successful or still pending."""
-    storing: bool
+    commit_scheduled: bool
     """Whether a timer is set for the next auto-commit, at commit_ns."""
     commit_ns: int
+    committed: dict[str, int]
 
     def begin(self) -> None:
         """Start with no assignment."""
         super().begin()
         options = self.options.consumers
-        self.law, self.group = drawn(options.work), group_id(0 if options.protocol == "none" else self.number % options.groups)
-        self.home = home(OFFSETS, self.group)
-        self.lives = getattr(self, "lives", 0)
-        self.asked, self.counter, self.doubt, self.wanted, self.reported = {}, 0, False, None, ()
-        self.owes_join, self.handover, self.orphaned, self.said, self.storing, self.commit_ns = False, (), False, {}, False, 0
-        self.feeds, self.fetched, self.buffers, self.ends = {}, {}, {}, {}
-        self.jumps = getattr(self, "jumps", {})
-        self.tasks, self.done, self.jumped, self.work_ns = [], (-1, ()), (), (0, 1)
+        self.processing_time, self.group = drawn(options.work), group_id(0 if options.protocol == "none" else self.number % options.groups)
+        self.offsets_partition = partition_for(OFFSETS, self.group)
+        self.member_serial = getattr(self, "member_serial", 0)
+        self.pending = {}
+        self.counter = 0
+        self.maybe_lost = False
+        self.target = None
+        self.reported = ()
+        self.needs_rejoin = False
+        self.revoking = ()
+        self.orphaned = False
+        self.last_commit = {}
+        self.commit_scheduled = False
+        self.commit_ns = 0
+        self.fetchers = {}
+        self.fetched = {}
+        self.buffers = {}
+        self.ends = {}
+        self.reset_offsets = getattr(self, "reset_offsets", {})
+        self.tasks = []
+        self.done = (-1, ())
+        self.last_resets = ()
+        self.work_ns = (0, 1)
         self.standing, self.member, self.generation = WAITING, "", -1
         self.owned: tuple[str, ...] = ()
         self.positions: dict[str, int] = {}
-        self.committed: dict[str, int] = {}
+        self.committed = {}
         self.read = 0
         self.fetch_positions: dict[str, int] = {}
-        self.resets = dict(self.jumps)
+        self.resets = dict(self.reset_offsets)

@@ -2,36 +2,39 @@
 
 from functools import partial
 
-from simulator.systems.replicated_log.broker.leading import advance, append, when_replicated
-from simulator.systems.replicated_log.broker.membership import on_metadata
-from simulator.systems.replicated_log.broker.replicas import verdict
-from simulator.systems.replicated_log.broker.serving import settle, throttled
+from simulator.systems.replicated_log.broker.fetch_sessions import complete_fetches, throttle_time_ms
+from simulator.systems.replicated_log.broker.leader import advance_high_watermark, append, when_replicated
+from simulator.systems.replicated_log.broker.lifecycle import on_metadata
+from simulator.systems.replicated_log.broker.local_log import check_sequence
 from simulator.systems.replicated_log.broker.state import BrokerState
 from simulator.systems.replicated_log.messages import (
     NOT_ENOUGH_REPLICAS,
     NOT_LEADER,
     Metadata,
+    PartitionBatch,
     Produce,
     ProduceResponse,
     Result,
-    Written,
 )
 
 ALL = -1
 """The value of `acks` that requires all in-sync replicas."""
 
 
-class Answer:
+class PendingResponse:
     """A produce response that is sent once every batch of the request has a result."""
 
     __slots__ = ("broker", "missing", "number", "producer", "results", "throttle_ms")
 
     def __init__(self, broker: BrokerState, producer: str, m: Produce, throttle_ms: float):
-        self.broker, self.producer, self.number, self.missing = broker, producer, m.number, len(m.batches)
+        self.broker = broker
+        self.producer = producer
+        self.number = m.number
+        self.missing = len(m.batches)
         self.throttle_ms = throttle_ms
         self.results: list[Result] = []
 
-    def tell(self, partition: str, base: int, error: str) -> None:
+    def add_result(self, partition: str, base: int, error: str) -> None:
         """Record the result of one batch."""
         known = self.broker.image.partitions.get(partition)
         leader = self.broker.image.leader(partition) if error == NOT_LEADER and known else None
@@ -43,33 +46,34 @@ class Answer:
 
 def on_produce(broker: BrokerState, m: Produce, src: str) -> None:
     """Append the valid batches, and respond once they are replicated as `acks` requires."""
-    throttle_ms = throttled(broker, src, [written.batch.records for written in m.batches], broker.options.brokers.produce_quota_kb_s)
-    answer = Answer(broker, src, m, throttle_ms) if m.acks else None
+    throttle_ms = throttle_time_ms(broker, src, [written.batch.records for written in m.batches], broker.options.brokers.produce_quota_kb_s)
+    response = PendingResponse(broker, src, m, throttle_ms) if m.acks else None
     for written in m.batches:
-        error, base = take(broker, written, m.acks)
-        if answer is None:
+        error, base = append_batch(broker, written, m.acks)
+        if response is None:
             if error == NOT_LEADER:  # Kafka closes the connection, which makes the producer refresh its metadata
                 on_metadata(broker, Metadata(), src)
             continue
         if error or m.acks != ALL:
-            answer.tell(written.partition, base, error)
+            response.add_result(written.partition, base, error)
         else:
-            when_replicated(broker.replicas[written.partition], base + written.batch.records, partial(answer.tell, written.partition, base))
-    settle(broker)
+            when_replicated(broker.replicas[written.partition], base + written.batch.records,
+                            partial(response.add_result, written.partition, base))
+    complete_fetches(broker)
 
 
-def take(broker: BrokerState, written: Written, acks: int) -> tuple[str, int]:
+def append_batch(broker: BrokerState, written: PartitionBatch, acks: int) -> tuple[str, int]:
     """Validate and append a batch; return (error or "", base offset). A duplicate is not appended again."""
     replica = broker.replicas.get(written.partition)
-    led = replica.led if replica is not None else None
-    if replica is None or led is None:
+    leadership = replica.leadership if replica is not None else None
+    if replica is None or leadership is None:
         return NOT_LEADER, -1
-    if acks == ALL and len(led.state.isr) < led.least:
+    if acks == ALL and len(leadership.state.isr) < leadership.min_isr:
         return NOT_ENOUGH_REPLICAS, -1
-    error, base = verdict(replica.remembered.get(written.batch.producer), written.batch)
+    error, base = check_sequence(replica.producer_states.get(written.batch.producer), written.batch)
     if error or base >= 0:
         return error, base
     base = append(broker, replica, written.batch)
-    if len(led.state.isr) == 1:
-        advance(broker, replica)
+    if len(leadership.state.isr) == 1:
+        advance_high_watermark(broker, replica)
     return "", base

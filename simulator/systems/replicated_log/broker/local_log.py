@@ -2,9 +2,19 @@
 
 from collections.abc import Sequence
 
-from simulator.systems.replicated_log.broker.state import BrokerState, Remembered, Replica, Segment
+from simulator.systems.replicated_log.broker.state import BrokerState, ProducerEntry, Replica, Segment
 from simulator.systems.replicated_log.messages import FENCED, OUT_OF_ORDER
-from simulator.systems.replicated_log.records import ABORT, COMMIT, NO_PRODUCER, REMEMBERED, TRANSACTIONAL, Batch, Ended, begun, place
+from simulator.systems.replicated_log.records import (
+    ABORT,
+    COMMIT,
+    NO_PRODUCER,
+    RETAINED_BATCHES,
+    TRANSACTIONAL,
+    Batch,
+    CompletedTxn,
+    index_of,
+    with_epoch,
+)
 
 
 def store(broker: BrokerState, replica: Replica, batches: Sequence[Batch]) -> None:
@@ -18,9 +28,9 @@ def store(broker: BrokerState, replica: Replica, batches: Sequence[Batch]) -> No
     for batch in batches:
         _roll(broker, replica, batch)
         if not replica.epochs or batch.epoch > replica.epochs[-1][0]:
-            replica.epochs = begun(replica.epochs, batch.epoch, batch.base)
+            replica.epochs = with_epoch(replica.epochs, batch.epoch, batch.base)
         if batch.producer != NO_PRODUCER:
-            note(replica, batch)
+            track_producer(replica, batch)
     broker.changed[replica.partition] = None
 
 
@@ -34,11 +44,11 @@ def _roll(broker: BrokerState, replica: Replica, batch: Batch) -> None:
         last.size, last.until_ns = last.size + size, batch.time_ns
 
 
-def forget(broker: BrokerState, replica: Replica, start: int) -> None:
+def advance_log_start(broker: BrokerState, replica: Replica, start: int) -> None:
     """Raise the log start offset to `start` and delete the records below it."""
     if start > replica.start:
         replica.start = start
-        replica.log = replica.log.part(place(replica.log, start), len(replica.log))
+        replica.log = replica.log.part(index_of(replica.log, start), len(replica.log))
         while len(replica.segments) > 1 and replica.segments[1].base <= start:
             del replica.segments[0]
         if start >= replica.end:
@@ -47,23 +57,23 @@ def forget(broker: BrokerState, replica: Replica, start: int) -> None:
         broker.changed[replica.partition] = None
 
 
-def cut(broker: BrokerState, replica: Replica, offset: int) -> tuple[Batch, ...]:
+def truncate(broker: BrokerState, replica: Replica, offset: int) -> tuple[Batch, ...]:
     """Truncate the log at `offset` and return the removed batches."""
     offset = max(offset, replica.start)
     if offset >= replica.end:
         return ()
     broker.truncated += replica.end - offset
-    left = place(replica.log, offset)
+    left = index_of(replica.log, offset)
     gone: tuple[Batch, ...] = replica.log[left:]
     replica.log = replica.log.part(0, left)
     replica.end = offset
     replica.high_watermark, replica.flushed = min(replica.high_watermark, offset), min(replica.flushed, offset)
     replica.epochs = tuple([entry for entry in replica.epochs if entry[1] < offset])
     replica.segments = [segment for segment in replica.segments if segment.base < offset]
-    replica.remembered, replica.open, replica.ended = {}, {}, []
+    replica.producer_states, replica.open, replica.ended = {}, {}, []
     for batch in replica.log:
         if batch.producer != NO_PRODUCER:
-            note(replica, batch)
+            track_producer(replica, batch)
     broker.changed[replica.partition] = None
     return gone
 
@@ -73,47 +83,48 @@ def lose_power(broker: BrokerState) -> None:
     flushed_at = broker.cluster.now_ns // (broker.cluster.setup.flush_ns or 1)
     for replica in broker.replicas.values():
         if replica.flushed_at == flushed_at:
-            cut(broker, replica, replica.flushed)
+            truncate(broker, replica, replica.flushed)
 
 
 # Idempotent producers
 
 
-def verdict(known: Remembered | None, batch: Batch) -> tuple[str, int]:
+def check_sequence(previous: ProducerEntry | None, batch: Batch) -> tuple[str, int]:
     """Check a batch's producer epoch and sequence; return (error or "", base offset if it is a duplicate, else -1)."""
-    if batch.producer == NO_PRODUCER or known is None:
+    if batch.producer == NO_PRODUCER or previous is None:
         return "", -1
-    if batch.producer_epoch < known.epoch:
+    if batch.producer_epoch < previous.epoch:
         return FENCED, -1
     last = batch.sequence + batch.records - 1
-    if batch.producer_epoch > known.epoch:
+    if batch.producer_epoch > previous.epoch:
         return ("" if batch.sequence == 0 else OUT_OF_ORDER), -1
-    for first, until, base in known.batches:
+    for first, until, base in previous.batches:
         if (first, until) == (batch.sequence, last):
             return "", base
-    return ("" if batch.sequence == (known.batches[-1][1] + 1 if known.batches else 0) else OUT_OF_ORDER), -1
+    return ("" if batch.sequence == (previous.batches[-1][1] + 1 if previous.batches else 0) else OUT_OF_ORDER), -1
 
 
-def remembered(known: Remembered | None, batch: Batch) -> Remembered:
+def updated_entry(previous: ProducerEntry | None, batch: Batch) -> ProducerEntry:
     """The producer's state entry after this batch has been appended."""
-    before = known.batches if known is not None and known.epoch == batch.producer_epoch else ()
+    before = previous.batches if previous is not None and previous.epoch == batch.producer_epoch else ()
     if batch.kind in (COMMIT, ABORT):
-        return Remembered(batch.producer_epoch, before)
-    return Remembered(batch.producer_epoch, (*before[1 - REMEMBERED:], (batch.sequence, batch.sequence + batch.records - 1, batch.base)))
+        return ProducerEntry(batch.producer_epoch, before)
+    return ProducerEntry(batch.producer_epoch,
+                         (*before[1 - RETAINED_BATCHES:], (batch.sequence, batch.sequence + batch.records - 1, batch.base)))
 
 
-def note(replica: Replica, batch: Batch) -> None:
+def track_producer(replica: Replica, batch: Batch) -> None:
     """Update the producer state and the open transactions for an appended batch."""
-    replica.remembered[batch.producer] = remembered(replica.remembered.get(batch.producer), batch)
+    replica.producer_states[batch.producer] = updated_entry(replica.producer_states.get(batch.producer), batch)
     if batch.kind == TRANSACTIONAL:
         replica.open.setdefault(batch.producer, batch.base)
     elif batch.kind:
         first = replica.open.pop(batch.producer, None)
         if first is not None:
-            replica.ended.append(Ended(batch.producer, first, batch.base, batch.kind == ABORT))
+            replica.ended.append(CompletedTxn(batch.producer, first, batch.base, batch.kind == ABORT))
 
 
-def stable(replica: Replica) -> int:
+def last_stable_offset(replica: Replica) -> int:
     """The last stable offset (LSO): below it, every record is replicated and every transaction is decided."""
     mark = min([replica.high_watermark, *replica.open.values()])
     for transaction in reversed(replica.ended):

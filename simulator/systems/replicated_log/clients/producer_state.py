@@ -3,23 +3,27 @@
 from collections import deque
 from collections.abc import Callable
 from dataclasses import dataclass
-from typing import Any
+from typing import Literal
 
 from simulator.engine.clock import NEVER
 from simulator.parts.options import drawn
-from simulator.systems.replicated_log.clients.directory import Client
-from simulator.systems.replicated_log.clients.partitioning import Partitioner
-from simulator.systems.replicated_log.records import NO_PRODUCER, Batch, name
-from simulator.systems.replicated_log.start import transactional_id
+from simulator.systems.replicated_log.bootstrap import transactional_id
+from simulator.systems.replicated_log.clients.metadata_cache import Client
+from simulator.systems.replicated_log.clients.partitioner import Partitioner
+from simulator.systems.replicated_log.messages import AddPartitionsToTxn, EndTxn, InitProducerId
+from simulator.systems.replicated_log.records import NO_PRODUCER, Batch, batch_name, first_numbers
 
-HIDDEN = ("busy", "committed", "demanded", "epoch", "failed", "flying", "gathered", "joined", "met", "muted", "next_ns", "numbers",
-          "pace", "partitioner", "phase", "producer_id", "queues", "request", "sent", "sequences", "transactional_id", "uncertain",
-          "under_way", "watched", "writer")
+Outcome = Literal["ok", "fail", "info"]
+CoordinatorRequest = InitProducerId | AddPartitionsToTxn | EndTxn
+
+UNTRACED = ("awaiting_commit", "batches_in_flight", "committed", "epoch", "established", "failed", "in_flight", "interarrival",
+            "lingering", "muted", "next_ns", "numbers", "partitioner", "pending_request", "phase", "producer_id", "queues", "request",
+            "requests_in_flight", "sent", "sequences", "timer_set", "transactional_id", "txn_partitions", "writer")
 """Working state: kept in slots, so it is not traced."""
 
 
 @dataclass(slots=True)
-class Outgoing:
+class ProducerBatch:
     """A batch that has not completed yet.
 
     batch: its sequence is -1 until the first attempt.
@@ -32,7 +36,7 @@ class Outgoing:
     partition: str
     batch: Batch
     operations: tuple[tuple[int, int], ...]
-    doubt: bool = False
+    maybe_stored: bool = False
     error: str = ""
     attempts: int = 0
     nth: int = 0
@@ -43,7 +47,7 @@ class Request:
     """An in-flight produce request."""
 
     leader: str
-    batches: dict[str, Outgoing]
+    batches: dict[str, ProducerBatch]
     sent_ns: int
 
 
@@ -56,19 +60,19 @@ class ProducerState(Client):
     """
 
     role = "producer"
-    __slots__ = HIDDEN
+    __slots__ = UNTRACED
 
-    pace: Callable[[Any], int] | None
+    interarrival: Callable[[Callable[[], float]], int] | None
     """The distribution of the time between records."""
     next_ns: int
-    gathered: list[Outgoing]
+    lingering: list[ProducerBatch]
     """Batches that are waiting for more records (linger.ms)."""
-    queues: dict[str, deque[Outgoing]]
+    queues: dict[str, deque[ProducerBatch]]
     """Batches that are ready to send, by partition and in order."""
-    flying: dict[int, Request]
-    busy: dict[str, int]
+    in_flight: dict[int, Request]
+    requests_in_flight: dict[str, int]
     """The number of in-flight requests per leader."""
-    under_way: dict[str, dict[int, None]]
+    batches_in_flight: dict[str, dict[int, None]]
     """The ordinals of the in-flight batches per partition."""
     sent: dict[str, int]
     """The number of batches sent per partition."""
@@ -79,7 +83,7 @@ class ProducerState(Client):
     numbers: dict[str, int]
     """The number of records written per partition."""
     producer_id: int | None
-    met: dict[str, None]
+    established: dict[str, None]
     """Partitions that have acknowledged a batch. The first batch is sent alone, because a new partition accepts any sequence number."""
     sequences: dict[str, tuple[int, int]]
     """partition -> (producer epoch, next sequence number)."""
@@ -88,11 +92,11 @@ class ProducerState(Client):
     transactional_id: str | None
     epoch: int
     phase: str
-    demanded: Any
+    pending_request: CoordinatorRequest | None
     """The request to the transaction coordinator that has not succeeded yet."""
-    joined: dict[str, None]
+    txn_partitions: dict[str, None]
     """The partitions that have been added to the transaction."""
-    uncertain: list[tuple[Outgoing, int | None]]
+    awaiting_commit: list[tuple[ProducerBatch, int | None]]
     """Completed batches whose outcome depends on the transaction's, each with its base offset."""
     committed: dict[str, int]
     """`numbers` after the last commit."""
@@ -101,33 +105,45 @@ class ProducerState(Client):
     def begin(self) -> None:
         """Start with no batches and no requests."""
         super().begin()
-        own = self.options.producers
+        options = self.options.producers
         if not hasattr(self, "numbers"):
             self.numbers = {}
-        self.writer = 0 if own.one_transactional_id else self.number
-        self.transactional_id = transactional_id(self.writer) if own.transaction_ms is not None else None
-        self.pace = drawn(own.between) if own.between is not None else None
+        self.writer = 0 if options.one_transactional_id else self.number
+        self.transactional_id = transactional_id(self.writer) if options.transaction_ms is not None else None
+        self.interarrival = drawn(options.between) if options.between is not None else None
         self.partitioner = Partitioner(self.options)
-        self.producer_id = None if own.sequenced else NO_PRODUCER
-        self.queues, self.flying, self.busy, self.gathered, self.muted = {}, {}, {}, [], {}
-        self.sequences, self.under_way, self.sent = {}, {}, {}
-        self.epoch, self.phase, self.demanded, self.joined, self.uncertain, self.failed = 0, "", None, {}, [], False
-        self.committed, self.met = {}, {}
-        self.request, self.next_ns, self.watched = 0, NEVER, False
+        self.producer_id = None if options.sequenced else NO_PRODUCER
+        self.queues = {}
+        self.in_flight = {}
+        self.requests_in_flight = {}
+        self.lingering = []
+        self.muted = {}
+        self.sequences, self.batches_in_flight, self.sent = {}, {}, {}
+        self.epoch = 0
+        self.phase = ""
+        self.pending_request = None
+        self.txn_partitions = {}
+        self.awaiting_commit = []
+        self.failed = False
+        self.committed, self.established = {}, {}
+        self.request, self.next_ns, self.timer_set = 0, NEVER, False
         self.standing = "writing"
-        self.written = self.acknowledged = self.refused = self.unknown = 0
+        self.written = 0
+        self.acknowledged = 0
+        self.refused = 0
+        self.unknown = 0
 
-    def go_on(self) -> None:
+    def send_ready(self) -> None:
         """Send all batches that are ready."""
         raise NotImplementedError
 
     def next_record(self) -> None:
         """Schedule the next record."""
-        if self.pace is not None:
-            self.next_ns = self.cluster.now_ns + self.pace(self.dice)
+        if self.interarrival is not None:
+            self.next_ns = self.cluster.now_ns + self.interarrival(self.dice)
             self.set_timer("record", self.next_ns - self.cluster.now_ns)
 
-    def conclude(self, pending: Outgoing, outcome: str, base: int | None) -> None:
+    def complete_batch(self, pending: ProducerBatch, outcome: Outcome, base: int | None) -> None:
         """Record a batch's final outcome, which may be unknown, in the counters and the history."""
         count = pending.batch.records
         if outcome == "ok":
@@ -136,26 +152,27 @@ class ProducerState(Client):
             self.refused += count
         else:
             self.unknown += count
-        for operation, place in pending.operations:
-            self.complete(operation, outcome, None if base is None else base + place)
+        for operation, index in pending.operations:
+            self.complete(operation, outcome, None if base is None else base + index)
 
 
-def opened(producer: ProducerState, partition: str, count: int) -> Outgoing:
+def new_batch(producer: ProducerState, partition: str, count: int) -> ProducerBatch:
     """Create a batch and invoke its operation in the history."""
     first = producer.numbers.get(partition, 0)
     producer.numbers[partition] = first + count
     producer.written += count
     batch = Batch(-1, -1, count, NO_PRODUCER, 0, -1, producer.writer, first, producer.cluster.now_ns)
-    return Outgoing(partition, batch, ((producer.invoke("send", partition, name(batch)), 0),))
+    return ProducerBatch(partition, batch, ((producer.invoke("send", partition, batch_name(batch)), 0),))
 
 
-def line_up(producer: ProducerState, pending: Outgoing) -> None:
+def enqueue(producer: ProducerState, pending: ProducerBatch) -> None:
     """Queue a batch. It is merged into the last queued batch if that one has room and has never been sent."""
     queue = producer.queues.setdefault(pending.partition, deque())
     last = queue[-1] if queue else None
     if last is None or last.attempts or last.batch.records + pending.batch.records > producer.partitioner.capacity:
-        return queue.append(pending)
-    place = last.batch.records
-    last.operations = (*last.operations, *[(operation, place + at) for operation, at in pending.operations])
-    firsts = (*(last.batch.value or (last.batch.first,)), pending.batch.first)
-    last.batch = last.batch._replace(records=place + pending.batch.records, value=firsts)
+        queue.append(pending)
+        return
+    index = last.batch.records
+    last.operations = (*last.operations, *[(operation, index + at) for operation, at in pending.operations])
+    firsts = (*first_numbers(last.batch), pending.batch.first)
+    last.batch = last.batch._replace(records=index + pending.batch.records, value=firsts)

@@ -5,7 +5,7 @@ from typing import NamedTuple
 
 from simulator.engine.clock import S
 
-Place = tuple[str, str]
+GroupPartition = tuple[str, str]
 """(group, partition)."""
 WINDOW_S = 10
 """The rate is averaged over this many whole seconds."""
@@ -16,11 +16,11 @@ class Poll(NamedTuple):
 
     began_ns: int
     due_ns: int
-    offsets: dict[Place, int]
+    offsets: dict[GroupPartition, int]
 
 
 @dataclass(slots=True)
-class Pace:
+class DrainRate:
     """A sliding window over the net progress of all groups.
 
     balance: lag removed by processing, minus lag added. polls: the polls in progress, by consumer.
@@ -28,10 +28,10 @@ class Pace:
     A poll counts in proportion to its elapsed time. Otherwise a consumer that is too slow would seem to catch up after each long poll.
     """
 
-    balance: dict[Place, int] = field(default_factory=dict)
+    balance: dict[GroupPartition, int] = field(default_factory=dict)
     polls: dict[str, Poll] = field(default_factory=dict)
     _second: int = 0
-    _seconds: dict[int, dict[Place, float]] = field(default_factory=lambda: {0: {}})
+    _seconds: dict[int, dict[GroupPartition, float]] = field(default_factory=lambda: {0: {}})
 
     def advance(self, now_ns: int) -> None:
         """Sample the balance at each whole second up to now. Call it before `balance` or `polls` change."""
@@ -40,19 +40,19 @@ class Pace:
             self._seconds = {past: self._at(past) for past in range(max(0, second - WINDOW_S), second + 1)}
             self._second = second
 
-    def per_s(self, now_ns: int, window_s: int = WINDOW_S) -> dict[Place, float]:
+    def per_s(self, now_ns: int, window_s: int = WINDOW_S) -> dict[GroupPartition, float]:
         """The decrease of the lag in records per second; negative where it has grown."""
         second = now_ns // S
         span_s = min(second, window_s)
         before = self._at(second - span_s)
-        return {place: (value - before.get(place, 0.0)) / span_s for place, value in self._at(second).items()} if span_s else {}
+        return {key: (value - before.get(key, 0.0)) / span_s for key, value in self._at(second).items()} if span_s else {}
 
-    def _at(self, second: int) -> dict[Place, float]:
+    def _at(self, second: int) -> dict[GroupPartition, float]:
         if second <= self._second:
             return self._seconds[second]
-        found: dict[Place, float] = dict(self.balance)
+        found: dict[GroupPartition, float] = dict(self.balance)
         for poll in self.polls.values():
             share = min(1.0, (second * S - poll.began_ns) / (poll.due_ns - poll.began_ns))
-            for place, offsets in poll.offsets.items():
-                found[place] = found.get(place, 0.0) + share * offsets
+            for key, offsets in poll.offsets.items():
+                found[key] = found.get(key, 0.0) + share * offsets
         return found

@@ -10,14 +10,18 @@ assumed to have a typical delay.
 These modules stand in for messages, so they access both nodes of an exchange.
 """
 
-from heapq import heappush
-from typing import Any, NamedTuple
+from typing import TYPE_CHECKING, NamedTuple
 
 from simulator.engine.actor import Node
-from simulator.engine.agenda import BIRTH
 from simulator.engine.clock import ns_from_ms
-from simulator.engine.rows import MESSAGE
+from simulator.engine.heartbeat_elision import is_punctual, is_reliable, is_responsive, put_in_flight, round_trip
 from simulator.parts.options import ConstantDelay, Delay, ExponentialDelay, UniformDelay
+from simulator.systems.replicated_log.config import Config
+
+if TYPE_CHECKING:
+    from simulator.systems.replicated_log.broker.state import BrokerState
+    from simulator.systems.replicated_log.clients.metadata_cache import Client
+    from simulator.systems.replicated_log.controller.state import ControllerState
 
 BACK_OFF_NS = 1_000_000_000
 """Kafka's replica.fetch.backoff.ms: the time from a fetch's maximum wait to its retry."""
@@ -34,7 +38,7 @@ class Delays(NamedTuple):
     round_trip_ns: int
 
 
-def delays(options: Any) -> Delays | None:
+def delays(options: Config) -> Delays | None:
     """The assumed delays of elided messages; None if every message must be sent."""
     network = options.network
     if options.every_heartbeat or network.bandwidth_kb_s is not None or network.reorder:
@@ -57,34 +61,29 @@ def _typical_and_longest_ms(delay: Delay) -> tuple[float, float]:
     return delay.minimum_ms, max(pareto_ms, TAIL / delay.rate_per_ms)
 
 
-def reachable(node: Any, other: str) -> bool:
+def is_reachable(node: Node, peer: str) -> bool:
     """Whether a request from `node` to `peer` and its response are certain to arrive."""
     cluster = node.cluster
-    there = cluster.nodes[other]
-    if there.state != "up" or cluster.armed:
+    if cluster.nodes[peer].engine_state != "up" or cluster.armed:
         return False
-    out, back = node.links.get(other) or cluster.link(node, other), there.links.get(node.id) or cluster.link(there, node.id)
-    return not (out.cut or out.loss or out.extra_ns or back.cut or back.loss or back.extra_ns)
+    out, back = round_trip(node, peer)
+    return is_reliable(out) and is_reliable(back)
 
 
-def calm(node: Any, other: str) -> bool:
+def can_suspend(node: "BrokerState | Client | ControllerState", peer: str) -> bool:
     """Whether a request from `node` and its response arrive exactly once and on time, so that they need no timeout."""
-    if node.delays is None or not reachable(node, other):
+    cluster = node.cluster
+    other = cluster.nodes[peer]
+    if node.delays is None or cluster.armed or cluster.worked:  # `worked`: a backlog outlasts the slowness that caused it
         return False
-    there = node.cluster.nodes[other]
-    if node.handling_ns or there.handling_ns or node.drift_ppm or there.drift_ppm or node.held_ns or there.held_ns:
+    if not (is_responsive(other) and is_punctual(node) and is_punctual(other)):
         return False
-    if node.cluster.worked or BIRTH in there.timers:  # a backlog outlasts the slowness that caused it
-        return False
-    return not (node.links[other].duplicate or there.links[node.id].duplicate)
+    out, back = round_trip(node, peer)
+    return is_reliable(out) and is_reliable(back) and not (out.duplicate or back.duplicate)
 
 
-def in_flight(sender: Node, receiver: Node, m: tuple[object, ...], arrives_ns: int) -> None:
+def restore_in_flight(sender: Node, receiver: Node, m: tuple[object, ...], arrives_ns: int) -> None:
     """Put an elided message on its link. On a FIFO link, later messages queue behind it."""
-    cluster = sender.cluster
-    link = cluster.link(sender, receiver.id)
-    kind, handler = link.kinds[type(m)]
-    event = cluster.row(arrives_ns, sender.index, receiver.index, kind, MESSAGE)
-    cluster.bodies[event - cluster.base] = m
+    link = sender.cluster.link(sender, receiver.id)
     link.last_ns = max(link.last_ns, arrives_ns)
-    heappush(cluster.heap, (arrives_ns, event, link, m, handler))
+    put_in_flight(link, m, arrives_ns)

@@ -1,11 +1,11 @@
 """The producer's side of transactions: it adds partitions before writing to them, then requests a commit or an abort."""
 
-from typing import Any
 
 from simulator.engine.clock import NEVER, ns_from_ms
 from simulator.systems.replicated_log import notes
-from simulator.systems.replicated_log.clients.directory import BACK_OFF_NS, seek
-from simulator.systems.replicated_log.clients.outgoing import ProducerState
+from simulator.systems.replicated_log.bootstrap import TRANSACTIONS, partition_for
+from simulator.systems.replicated_log.clients.metadata_cache import BACK_OFF_NS, request_refresh
+from simulator.systems.replicated_log.clients.producer_state import CoordinatorRequest, Outcome, ProducerState
 from simulator.systems.replicated_log.messages import (
     CONCURRENT,
     FENCED,
@@ -17,40 +17,40 @@ from simulator.systems.replicated_log.messages import (
     InitProducerId,
     InitProducerIdResponse,
 )
-from simulator.systems.replicated_log.start import TRANSACTIONS, home
 
 OPEN, ENDING = "open", "ending"
 """The phases of a transaction; the phase is "" between transactions."""
 
 
-def demand(producer: ProducerState, m: Any) -> None:
+def request_coordinator(producer: ProducerState, m: CoordinatorRequest) -> None:
     """Send a request to the coordinator. Only one is pending at a time, and it is retried until it succeeds."""
-    producer.demanded = m
-    repeat(producer)
+    producer.pending_request = m
+    resend(producer)
 
 
-def repeat(producer: ProducerState) -> None:
+def resend(producer: ProducerState) -> None:
     """Send the pending request, if there is one."""
-    if producer.demanded is None:
+    if producer.pending_request is None or producer.transactional_id is None:
         return
-    leader = producer.leaders[home(TRANSACTIONS, producer.demanded.id)].broker
+    leader = producer.leaders[partition_for(TRANSACTIONS, producer.transactional_id)].broker
     if leader is None:
-        return seek(producer)
-    producer.send(f"broker-{leader}", producer.demanded)
+        request_refresh(producer)
+        return
+    producer.send(f"broker-{leader}", producer.pending_request)
 
 
-def _settled(producer: ProducerState, error: str, kind: type) -> bool:
-    """Handle a coordinator response; return whether it completes the pending request."""
-    if not isinstance(producer.demanded, kind) or producer.standing == "fenced":
+def _succeeded(producer: ProducerState, error: str) -> bool:
+    """Handle the response to the pending request; return whether it has succeeded."""
+    if producer.standing == "fenced":
         return False
     if error == FENCED:
         fence(producer)
     elif error in (CONCURRENT, NOT_COORDINATOR):
         if error == NOT_COORDINATOR:
-            seek(producer)
+            request_refresh(producer)
         producer.set_timer("again", BACK_OFF_NS)
     else:
-        producer.demanded = None
+        producer.pending_request = None
         return True
     return False
 
@@ -60,33 +60,34 @@ def on_init_producer_id_response(producer: ProducerState, m: InitProducerIdRespo
     if producer.transactional_id is None:
         if producer.producer_id is None:
             producer.producer_id = m.producer
-    elif _settled(producer, m.error, InitProducerId):
+    elif isinstance(producer.pending_request, InitProducerId) and _succeeded(producer, m.error):
         producer.producer_id, producer.epoch = m.producer, m.epoch
         producer.numbers, producer.committed = dict(m.numbers), dict(m.numbers)
         producer.standing = "writing"
         producer.next_record()
-    producer.go_on()
+    producer.send_ready()
 
 
-def join(producer: ProducerState, partitions: dict[str, None]) -> None:
+def add_partitions(producer: ProducerState, partitions: dict[str, None]) -> None:
     """Add partitions to the transaction before writing to them."""
-    if partitions and producer.demanded is None and producer.transactional_id is not None:
-        demand(producer, AddPartitionsToTxn(producer.transactional_id, producer.epoch, tuple(partitions)))
+    if partitions and producer.pending_request is None and producer.transactional_id is not None:
+        request_coordinator(producer, AddPartitionsToTxn(producer.transactional_id, producer.epoch, tuple(partitions)))
 
 
 def on_add_partitions_to_txn_response(producer: ProducerState, m: AddPartitionsToTxnResponse, src: str) -> None:
     """Release the batches that were waiting for these partitions."""
-    asked = producer.demanded
-    if _settled(producer, m.error, AddPartitionsToTxn):
-        producer.joined |= dict.fromkeys(asked.partitions)
-    producer.go_on()
+    request = producer.pending_request
+    if isinstance(request, AddPartitionsToTxn) and _succeeded(producer, m.error):
+        producer.txn_partitions |= dict.fromkeys(request.partitions)
+    producer.send_ready()
 
 
 def begin(producer: ProducerState) -> None:
     """Begin a transaction at its first record."""
-    if producer.transactional_id is not None and not producer.phase:
+    duration_ms = producer.options.producers.transaction_ms
+    if duration_ms is not None and not producer.phase:
         producer.phase = OPEN
-        producer.set_timer("transaction", ns_from_ms(producer.options.producers.transaction_ms))
+        producer.set_timer("transaction", ns_from_ms(duration_ms))
 
 
 def on_transaction_timeout(producer: ProducerState) -> None:
@@ -98,42 +99,45 @@ def on_transaction_timeout(producer: ProducerState) -> None:
 
 def end(producer: ProducerState) -> None:
     """Request the commit or abort once all of the transaction's batches have completed."""
-    waits = producer.gathered or producer.queues or producer.flying or producer.demanded
-    if producer.phase != ENDING or waits or producer.transactional_id is None:
+    busy = producer.lingering or producer.queues or producer.in_flight or producer.pending_request
+    if producer.phase != ENDING or busy or producer.transactional_id is None:
         return
     commit = not producer.failed and producer.uniform() >= producer.options.producers.aborts
-    demand(producer, EndTxn(producer.transactional_id, producer.epoch, commit, tuple(producer.numbers.items())))
+    request_coordinator(producer, EndTxn(producer.transactional_id, producer.epoch, commit, tuple(producer.numbers.items())))
 
 
 def on_end_txn_response(producer: ProducerState, m: EndTxnResponse, src: str) -> None:
     """Complete the transaction's batches. Aborted records are written again in the next transaction."""
-    asked = producer.demanded
-    if not _settled(producer, m.error, EndTxn):
+    request = producer.pending_request
+    if not isinstance(request, EndTxn) or not _succeeded(producer, m.error):
         return
     if m.epoch != producer.epoch:
         producer.epoch, producer.sequences = m.epoch, {}
-    producer.joined, producer.phase, producer.failed = {}, "", False
-    if asked.commit:
+    producer.txn_partitions, producer.phase, producer.failed = {}, "", False
+    if request.commit:
         producer.committed = dict(producer.numbers)
     else:
         producer.numbers = dict(producer.committed)
-    uncertain, producer.uncertain = producer.uncertain, []
-    for pending, base in uncertain:
-        producer.conclude(pending, "ok" if asked.commit else "fail", base)
+    completed, producer.awaiting_commit = producer.awaiting_commit, []
+    for pending, base in completed:
+        producer.complete_batch(pending, "ok" if request.commit else "fail", base)
     producer.next_record()
 
 
 def fence(producer: ProducerState) -> None:
     """Stop permanently, because another producer has taken over the transactional ID."""
-    asked = producer.demanded
-    outcome = "info" if isinstance(asked, EndTxn) and asked.commit else "fail"
-    left = [pending for pending, _base in producer.uncertain] + producer.gathered
-    left += [pending for request in producer.flying.values() for pending in request.batches.values()]
+    request = producer.pending_request
+    outcome: Outcome = "info" if isinstance(request, EndTxn) and request.commit else "fail"
+    left = [pending for pending, _base in producer.awaiting_commit] + producer.lingering
+    left += [pending for request in producer.in_flight.values() for pending in request.batches.values()]
     left += [pending for queue in producer.queues.values() for pending in queue]
-    producer.uncertain, producer.gathered, producer.flying, producer.queues = [], [], {}, {}
-    producer.demanded, producer.standing, producer.next_ns = None, "fenced", NEVER
+    producer.awaiting_commit = []
+    producer.lingering = []
+    producer.in_flight = {}
+    producer.queues = {}
+    producer.pending_request, producer.standing, producer.next_ns = None, "fenced", NEVER
     for pending in left:
-        producer.conclude(pending, outcome, None)
+        producer.complete_batch(pending, outcome, None)
     for timer in ("record", "linger", "transaction", "again", "patience"):
         producer.cancel_timer(timer)
     producer.note(notes.FENCED, node=producer.id)

@@ -2,13 +2,19 @@
 
 from simulator.engine.clock import ns_from_s
 from simulator.systems.replicated_log import notes
-from simulator.systems.replicated_log.broker import hosting
-from simulator.systems.replicated_log.broker.following import fetch, follow
-from simulator.systems.replicated_log.broker.leading import advance, ask_again, lead, meet, resign
-from simulator.systems.replicated_log.broker.serving import settle
+from simulator.systems.replicated_log.broker import coordinator_runtime
+from simulator.systems.replicated_log.broker.fetch_sessions import complete_fetches
+from simulator.systems.replicated_log.broker.leader import (
+    advance_high_watermark,
+    apply_partition_state,
+    become_leader,
+    resign,
+    send_alter_partition,
+)
+from simulator.systems.replicated_log.broker.replica_fetcher import fetch, follow
 from simulator.systems.replicated_log.broker.state import BrokerState, Replica
-from simulator.systems.replicated_log.feeds import Feed
-from simulator.systems.replicated_log.idle_controllers import rest_broker, wake_broker
+from simulator.systems.replicated_log.fetchers import Fetcher
+from simulator.systems.replicated_log.idle_controllers import resume_broker, suspend_broker
 from simulator.systems.replicated_log.messages import (
     NOT_CONTROLLER,
     STALE_BROKER,
@@ -21,7 +27,7 @@ from simulator.systems.replicated_log.messages import (
     Metadata,
     MetadataResponse,
 )
-from simulator.systems.replicated_log.waking import disturb
+from simulator.systems.replicated_log.resumption import resume_all
 
 STOPPED = "stopped"
 """The crash point that a broker reaches at the end of a controlled shutdown."""
@@ -34,7 +40,7 @@ def register(broker: BrokerState) -> None:
 
 def on_broker_registration_response(broker: BrokerState, m: BrokerRegistrationResponse, src: str) -> None:
     """Complete the registration and start fetching metadata."""
-    _found(broker, src, m.error, m.controller)
+    _update_controller(broker, src, m.error, m.controller)
     if m.error or broker.standing != "starting":
         return
     broker.registration, broker.standing, broker.clean = m.epoch, "running", False
@@ -43,70 +49,73 @@ def on_broker_registration_response(broker: BrokerState, m: BrokerRegistrationRe
 
 def on_heartbeat_timeout(broker: BrokerState) -> None:
     """Send a heartbeat. If the previous one got no response, try the next controller."""
-    if not broker.heard:
-        _turn(broker)
-    broker.heard = False
+    if not broker.heartbeat_acked:
+        _try_next_controller(broker)
+    broker.heartbeat_acked = False
     if broker.standing == "starting":
         register(broker)
     else:
-        beat(broker)
+        send_heartbeat(broker)
     for replica in broker.replicas.values():
-        ask_again(broker, replica)
-    for feed, partitions in _left_out(broker):  # a leader adds a follower back to the ISR only on a fetch
-        feed.changed.update(dict.fromkeys(partitions))
-        fetch(broker, feed)
+        send_alter_partition(broker, replica)
+    for fetcher, partitions in _out_of_sync(broker):  # a leader adds a follower back to the ISR only on a fetch
+        fetcher.changed.update(dict.fromkeys(partitions))
+        fetch(broker, fetcher)
     broker.set_timer("heartbeat", ns_from_s(broker.options.brokers.heartbeat_s))
 
 
-def _left_out(broker: BrokerState) -> list[tuple[Feed, list[str]]]:
+def _out_of_sync(broker: BrokerState) -> list[tuple[Fetcher, list[str]]]:
     """The partitions whose ISR lacks this broker, grouped by fetcher."""
     known = broker.image.partitions
-    found = [(feed, [name for name in feed.partitions if broker.number not in known[name].isr]) for feed in broker.feeds.values()]
-    return [(feed, partitions) for feed, partitions in found if partitions]
+    found = [(fetcher, [name for name in fetcher.partitions if broker.number not in known[name].isr])
+             for fetcher in broker.fetchers.values()]
+    return [(fetcher, partitions) for fetcher, partitions in found if partitions]
 
 
-def _content(broker: BrokerState) -> bool:
+def _is_idle(broker: BrokerState) -> bool:
     """Whether the broker's heartbeats would do nothing but prove liveness."""
     if broker.standing != "running" or not broker.image.active(broker.number):
         return False
-    asks = any([replica.led is not None and replica.led.asked is not None for replica in broker.replicas.values()])
-    return not asks and not _left_out(broker)
+    changing_isr = any([replica.leadership is not None and replica.leadership.pending_isr is not None
+                        for replica in broker.replicas.values()])
+    return not changing_isr and not _out_of_sync(broker)
 
 
-def beat(broker: BrokerState) -> None:
+def send_heartbeat(broker: BrokerState) -> None:
     """Send a heartbeat."""
     broker.send(broker.controller, BrokerHeartbeat(broker.number, broker.registration, broker.image.end, broker.standing == "leaving"))
 
 
 def on_broker_heartbeat_response(broker: BrokerState, m: BrokerHeartbeatResponse, src: str) -> None:
     """Re-register, shut down or fetch newer metadata, as the response requires."""
-    _found(broker, src, m.error, m.controller)
+    _update_controller(broker, src, m.error, m.controller)
     if m.error == STALE_BROKER:
         broker.standing = "starting"
-        return register(broker)
+        register(broker)
+        return
     if m.error:
         return
     if m.may_stop and broker.standing == "leaving":
         _stop(broker)
     if m.end > broker.image.end:
         fetch_metadata(broker)
-    elif src == broker.controller and _content(broker):
-        rest_broker(broker)
+    elif src == broker.controller and _is_idle(broker):
+        suspend_broker(broker)
 
 
-def _found(broker: BrokerState, src: str, error: str, controller: str | None) -> None:
+def _update_controller(broker: BrokerState, src: str, error: str, controller: str | None) -> None:
     """Record a response from the controller, and follow its hint if it is not the active one."""
-    wake_broker(broker)
+    resume_broker(broker)
     if src != broker.controller:
         return
-    broker.heard = True
+    broker.heartbeat_acked = True
     if error == NOT_CONTROLLER:
-        broker.heard = controller is not None
+        broker.heartbeat_acked = controller is not None
         if controller is not None:
             broker.controller = controller
 
 
-def _turn(broker: BrokerState) -> None:
+def _try_next_controller(broker: BrokerState) -> None:
     controllers = broker.roster["controller"]
     broker.controller = controllers[(controllers.index(broker.controller) + 1) % len(controllers)]
 
@@ -118,12 +127,12 @@ def do_shut_down(broker: BrokerState) -> None:
     """Start a controlled shutdown: the controller first moves this broker's leaderships elsewhere."""
     if broker.standing == "running":
         broker.standing = "leaving"
-        beat(broker)
+        send_heartbeat(broker)
 
 
 def _stop(broker: BrokerState) -> None:
     broker.clean = True
-    disturb(broker.cluster)
+    resume_all(broker.cluster)
     broker.note(notes.SHUT_DOWN, node=broker.id)
     broker.reach("stopped", chance=1.0)
 
@@ -140,15 +149,15 @@ def on_fetch_metadata_response(broker: BrokerState, m: FetchMetadataResponse, sr
     """Apply committed metadata entries and fetch again."""
     if m.leader != src or broker.standing == "starting":
         return
-    wake_broker(broker)
-    learn(broker, broker.image.apply(m.entries))
+    resume_broker(broker)
+    apply_metadata(broker, broker.image.apply(m.entries))
     fetch_metadata(broker)
     if not broker.image.active(broker.number) and broker.image.end > broker.registration:
-        beat(broker)  # it has caught up and can be unfenced
-    settle(broker)
+        send_heartbeat(broker)  # it has caught up and can be unfenced
+    complete_fetches(broker)
 
 
-def learn(broker: BrokerState, changed: dict[str, None]) -> None:
+def apply_metadata(broker: BrokerState, changed: dict[str, None]) -> None:
     """Become leader or follower of the changed partitions, according to the metadata image."""
     for partition in changed:
         state = broker.image.partitions[partition]
@@ -160,30 +169,30 @@ def learn(broker: BrokerState, changed: dict[str, None]) -> None:
         if replica is None:
             replica = broker.replicas[partition] = Replica(partition)
             broker.changed[partition] = None
-        if replica.led is not None and state.leader_epoch == replica.led.epoch:
-            if state.epoch > replica.led.state.epoch:
-                meet(broker, replica, state)
-                advance(broker, replica)
+        if replica.leadership is not None and state.leader_epoch == replica.leadership.epoch:
+            if state.epoch > replica.leadership.state.epoch:
+                apply_partition_state(broker, replica, state)
+                advance_high_watermark(broker, replica)
             continue
         if state.leader_epoch == replica.epoch:
             continue
-        hosting.end(broker, replica)
+        coordinator_runtime.unload(broker, replica)
         resign(broker, replica)
         replica.leader, replica.epoch = state.leader, state.leader_epoch
         if state.leader == broker.number:
             follow(broker, replica, state._replace(leader=None))
-            lead(broker, replica, state)
-            hosting.begin(broker, replica)
+            become_leader(broker, replica, state)
+            coordinator_runtime.load(broker, replica)
         else:
             follow(broker, replica, state)
-    for feed in broker.feeds.values():
-        if feed.whole:
-            fetch(broker, feed)
+    for fetcher in broker.fetchers.values():
+        if fetcher.full:
+            fetch(broker, fetcher)
 
 
 def _drop(broker: BrokerState, replica: Replica) -> None:
     """Delete a replica that has been reassigned to another broker."""
-    hosting.end(broker, replica)
+    coordinator_runtime.unload(broker, replica)
     resign(broker, replica)
     state = broker.image.partitions[replica.partition]
     follow(broker, replica, state._replace(leader=None))

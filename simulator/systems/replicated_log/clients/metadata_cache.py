@@ -1,27 +1,27 @@
 """A client's cache of partition leaders. It is refreshed from the brokers in round-robin order."""
 
 from collections.abc import Iterable
-from typing import Any
 
 from simulator.engine.actor import Node
 from simulator.engine.clock import MS, S
-from simulator.systems.replicated_log.messages import Leader, Metadata, MetadataResponse
-from simulator.systems.replicated_log.quiet import Delays, delays
-from simulator.systems.replicated_log.start import first_leaders
+from simulator.systems.replicated_log.bootstrap import initial_leaders
+from simulator.systems.replicated_log.config import Config
+from simulator.systems.replicated_log.elision import Delays, delays
+from simulator.systems.replicated_log.messages import InitProducerId, Leader, Metadata, MetadataResponse
 
-BACK_OFF_NS, LONGEST_NS = 100 * MS, 1000 * MS
+BACK_OFF_NS, MAX_BACK_OFF_NS = 100 * MS, 1000 * MS
 """Kafka's retry.backoff.ms and retry.backoff.max.ms: the backoff doubles from the first up to the second."""
 METADATA_MAX_AGE_NS = 300 * S
 """Kafka's metadata.max.age.ms: a producer refreshes metadata of this age even if nothing has failed."""
 
-HIDDEN = ("delays", "leaderless", "leaders", "number", "refreshed_ns", "seeking", "turn")
+UNTRACED = ("delays", "leaderless", "leaders", "next_broker", "number", "refresh_attempt", "refreshed_ns")
 """Working state: kept in slots, so it is not traced."""
 
 
-class Client(Node):
+class Client(Node[Config]):
     """The base class of producers and consumers."""
 
-    __slots__ = HIDDEN
+    __slots__ = UNTRACED
 
     number: int
     delays: Delays | None
@@ -31,23 +31,23 @@ class Client(Node):
     """The partitions of `leaders` that have no leader."""
     refreshed_ns: int
     """When it last received metadata."""
-    seeking: int
+    refresh_attempt: int
     """The number of the current refresh attempt; 0 if no refresh is in progress."""
-    turn: int
+    next_broker: int
 
     def begin(self) -> None:
         """Start with the initial metadata, in which the preferred replicas lead."""
         self.number = int(self.id.rpartition("-")[2])
-        self.leaders, self.delays = first_leaders(self.options), delays(self.options)
+        self.leaders, self.delays = initial_leaders(self.options), delays(self.options)
         self.leaderless, self.refreshed_ns = {}, self.cluster.now_ns
-        self.seeking, self.turn = 0, self.number
+        self.refresh_attempt, self.next_broker = 0, self.number
 
-    def found(self) -> None:
+    def leaders_updated(self) -> None:
         """Continue after a metadata response."""
         raise NotImplementedError
 
 
-def learn(client: Client, leaders: Iterable[Leader]) -> None:
+def update_leaders(client: Client, leaders: Iterable[Leader]) -> None:
     """Update the cache, ignoring entries with a stale leader epoch."""
     for leader in leaders:
         known = client.leaders.get(leader.partition)
@@ -59,30 +59,30 @@ def learn(client: Client, leaders: Iterable[Leader]) -> None:
                 client.leaderless.pop(leader.partition, None)
 
 
-def seek(client: Client) -> None:
+def request_refresh(client: Client) -> None:
     """Schedule a metadata refresh unless one is in progress."""
-    if not client.seeking:
-        client.seeking = 1
+    if not client.refresh_attempt:
+        client.refresh_attempt = 1
         client.set_timer("refresh", BACK_OFF_NS)
 
 
-def ask(client: Client, m: Any) -> None:
+def send_to_any_broker(client: Client, m: Metadata | InitProducerId) -> None:
     """Send a request to the next broker in round-robin order."""
     brokers = client.roster["broker"]
-    client.turn += 1
-    client.send(brokers[client.turn % len(brokers)], m)
+    client.next_broker += 1
+    client.send(brokers[client.next_broker % len(brokers)], m)
 
 
 def on_refresh_timeout(client: Client) -> None:
     """Request metadata from the next broker, with exponential backoff until one responds."""
-    ask(client, Metadata())
-    client.seeking += 1
-    client.set_timer("refresh", min(LONGEST_NS, BACK_OFF_NS << client.seeking))
+    send_to_any_broker(client, Metadata())
+    client.refresh_attempt += 1
+    client.set_timer("refresh", min(MAX_BACK_OFF_NS, BACK_OFF_NS << client.refresh_attempt))
 
 
 def on_metadata_response(client: Client, m: MetadataResponse, src: str) -> None:
     """Update the cache and end the refresh."""
-    learn(client, m.leaders)
-    client.seeking, client.refreshed_ns = 0, client.cluster.now_ns
+    update_leaders(client, m.leaders)
+    client.refresh_attempt, client.refreshed_ns = 0, client.cluster.now_ns
     client.cancel_timer("refresh")
-    client.found()
+    client.leaders_updated()

@@ -1,0 +1,125 @@
+"""Replication by fetch: a follower fetches from its partitions' leaders and truncates its log where it diverges from theirs."""
+
+from simulator.engine.clock import ns_from_ms
+from simulator.systems.replicated_log import fetchers
+from simulator.systems.replicated_log.broker.fetch_sessions import complete_fetches, open_session, park, respond, unpark, update_position
+from simulator.systems.replicated_log.broker.leader import record_follower_fetch
+from simulator.systems.replicated_log.broker.local_log import advance_log_start, store, truncate
+from simulator.systems.replicated_log.broker.state import BrokerState, Replica, broker_id
+from simulator.systems.replicated_log.fetchers import Fetcher
+from simulator.systems.replicated_log.idle_fetches import ensure_expiry_timer
+from simulator.systems.replicated_log.messages import Fetch, FetchPosition, FetchResponse, PartitionData
+from simulator.systems.replicated_log.metadata import Partition
+from simulator.systems.replicated_log.records import last_epoch, truncation_offset
+
+PLANTED_BUG = "cuts_to_its_high_watermark"
+
+
+# Leader side
+
+
+def on_fetch(broker: BrokerState, m: Fetch, src: str) -> None:
+    """Serve a fetch. A follower's fetch offsets acknowledge the earlier records, which may advance the high watermark."""
+    known = broker.sessions.get(src)
+    if known is not None and known.suspended is not None:
+        ensure_expiry_timer(broker, known)
+    if known is not None and m.number <= known.number:
+        return  # overtaken by a later fetch
+    session = open_session(broker, src, m.follower, m.whole)
+    if session is None or not (m.whole or m.after == session.number):  # the previous incremental fetch was lost
+        broker.send(src, FetchResponse(m.number, False, ()))
+        return
+    unpark(broker, session)
+    session.number, session.last_fetch_ns, session.event = m.number, broker.cluster.now_ns, broker.cluster.event
+    number = int(src.rpartition("-")[2]) if m.follower else -1
+    for position in m.wanted:
+        if update_position(broker, session, position) and m.follower:
+            record_follower_fetch(broker, broker.replicas[position.partition], number, position.offset)
+    if session.ready:
+        respond(broker, session)
+    else:
+        park(broker, session)
+    complete_fetches(broker)
+
+
+# Follower side
+
+
+def follow(broker: BrokerState, replica: Replica, state: Partition) -> None:
+    """Move the partition to its leader's fetcher, or stop fetching it while it has no leader."""
+    leader = None if state.leader is None else broker_id(state.leader)
+    if replica.high_watermark < replica.end and leader is not None and broker.lacks(PLANTED_BUG):
+        _truncate(broker, replica, replica.high_watermark)
+    for fetcher in broker.fetchers.values():
+        if replica.partition in fetcher.partitions and fetcher.leader != leader:
+            fetchers.resume(broker, fetcher)
+            del fetcher.partitions[replica.partition]
+            fetcher.full = True
+    if leader is not None:
+        fetcher = broker.fetchers.setdefault(leader, Fetcher(leader))
+        fetcher.partitions[replica.partition], fetcher.full = None, True
+        fetcher.delayed.pop(replica.partition, None)
+
+
+def _truncate(broker: BrokerState, replica: Replica, offset: int) -> None:
+    event, gone = broker.cluster.event, truncate(broker, replica, offset)
+    if gone:
+        broker.last_truncation = event, (*(broker.last_truncation[1] if broker.last_truncation[0] == event else ()), (replica, gone))
+
+
+def fetch(broker: BrokerState, fetcher: Fetcher) -> None:
+    """Send the next fetch to a leader."""
+    if fetcher.partitions:
+        fetchers.send_fetch(broker, fetcher, _fetch_position, True, _wait_ns(broker))
+
+
+def _fetch_position(broker: BrokerState, partition: str) -> FetchPosition:
+    replica = broker.replicas[partition]
+    return FetchPosition(partition, replica.end, replica.epoch, -1 if broker.options.faulty == PLANTED_BUG else last_epoch(replica.log))
+
+
+def _wait_ns(broker: BrokerState) -> int:
+    return ns_from_ms(broker.options.brokers.fetch_wait_ms)
+
+
+def on_fetch_response(broker: BrokerState, m: FetchResponse, src: str) -> None:
+    """Append the leader's records and adopt its high watermark."""
+    fetcher = broker.fetchers.get(src)
+    if fetcher is None or m.number != fetcher.number or not fetcher.in_flight:
+        return
+    fetchers.resume(broker, fetcher)
+    fetchers.cancel_timeout(broker, fetcher)
+    fetcher.in_flight = False
+    fetcher.full = fetcher.full or not m.known
+    for fetched in m.partitions:
+        _apply_partition_data(broker, fetcher, fetched)
+    fetch(broker, fetcher)
+    complete_fetches(broker)
+
+
+def _apply_partition_data(broker: BrokerState, fetcher: Fetcher, fetched: PartitionData) -> None:
+    replica = broker.replicas.get(fetched.partition)
+    if replica is None or fetched.partition not in fetcher.partitions:
+        return
+    if fetched.error or fetched.epoch != replica.epoch:
+        fetcher.delayed[fetched.partition] = None
+        return
+    if fetched.cut is not None:
+        _truncate(broker, replica, fetched.cut[1] if broker.options.faulty == PLANTED_BUG
+                  else truncation_offset(replica.epochs, replica.end, fetched.cut))
+        fetcher.changed[fetched.partition] = None
+    elif fetched.batches:
+        advance_log_start(broker, replica, fetched.start)
+        store(broker, replica, fetched.batches)
+        fetcher.changed[fetched.partition] = None
+    mark = min(fetched.high_watermark, replica.end)
+    if mark > replica.high_watermark and fetched.cut is None:
+        replica.high_watermark = mark
+        broker.changed[fetched.partition] = None
+
+
+def on_patience_timeout(broker: BrokerState, leader: str) -> None:
+    """Retry a fetch whose response is overdue."""
+    fetcher = broker.fetchers[leader]
+    if fetchers.on_timeout(fetcher):
+        fetch(broker, fetcher)
