@@ -11,7 +11,7 @@ from tests.systems.systems import ACTORS, configs, start
 @pytest.mark.parametrize("key", ACTORS)
 def test_declared_fields_travel_to_the_browser_and_exist(key):
     facts, told = ACTORS[key], next(system for system in systems() if system["key"] == key)
-    assert [told["status"], told["committed"]] == [None if one is None else list(one) for one in (facts.status, facts.committed)]
+    assert [told["status"], told["committed"]] == [None if fields is None else list(fields) for fields in (facts.status, facts.committed)]
     named = {*(facts.status or ()), *(facts.committed or ())}
     if named:
         fields = {name for config in configs(key) for node in start(facts, **config).cluster.ordered for name in node.__dict__}

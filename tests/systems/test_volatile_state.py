@@ -26,7 +26,7 @@ KEPT = {
     },
     "replicated_log": {
         "Broker": {"clean replicas stored_offsets": "the disk", "incarnation issued": "keep identifiers unique"},
-        "Consumer": {"lives": "keeps member ids unique", "jumps": "a record for the checkers"},
+        "Consumer": {"member_serial": "keeps member ids unique", "reset_offsets": "a record for the checkers"},
         "Producer": {"numbers": "the position in the workload"},
     },
     "sharded_files": {

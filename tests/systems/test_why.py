@@ -1,4 +1,4 @@
-""" "Why?" leads from a broken promise back to where the missing rule was broken: for every bug to find of every protocol."""
+"""For every planted bug of every protocol, "Why?" leads from the violation back to the event in which the bug took effect."""
 
 import pytest
 
@@ -27,7 +27,8 @@ def test_the_chain_of_causes_holds_the_event_in_which_the_rule_was_broken(system
     twin, seed = setup.bug, stored()[setup.name]["seed"]
     asked = setup.scenario(twin, seed)
     story = prepare(asked, seed).story(lambda story: bool(story.breaches))
-    causality, watched = Causality(story, asked.facts.times, asked.facts.story), {one.key: one.watch for one in asked.facts.properties}
+    causality = Causality(story, asked.facts.times, asked.facts.story)
+    watched = {check.key: check.watch for check in asked.facts.properties}
     breach = story.breaches[0]
     reasons = causality.why_broken(breach, watched[breach["property"]])
     rule = causality.broken_rule(breach, watched[breach["property"]], asked.facts.twins, twin)
@@ -54,9 +55,10 @@ def test_figure_8_without_the_rule_is_explained_by_the_write_its_copy_and_its_co
     causality = Causality(story, asked.facts.times, asked.facts.story)
     reasons = causality.explain(story.breaches[0]["event"], asked.facts.properties)
     told = [template.format(**values) for reason in reasons for template, values in reason.said]
-    steps = ["server-0 puts x = 2 into its log for client-0, as entry 2 of term 2.", "server-2 takes entry 2 from server-0: x = 2.",
-             "server-0 commits up to entry 2: with server-2, a majority has it.",
-             "server-4 wins term 5 with the vote of server-2."]
+    steps = ["server-0 appends x = 2 from client-0 to its log as entry 2 in term 2.",
+             "server-2 appends entry 2 from server-0: x = 2.",
+             "server-0 commits up to entry 2: server-2 completes the majority.",
+             "server-4 wins the election for term 5 with the vote from server-2."]
     assert [step for step in told if step in steps] == steps
 
 
@@ -66,6 +68,6 @@ def test_a_payment_that_happened_twice_is_explained_by_the_calls_that_led_to_it(
     breach = story.breaches[0]
     reasons = Causality(story, asked.facts.times, asked.facts.story).why_broken(breach, ("health",))
     told = [template.format(**values) for reason in reasons for template, values in reason.said]
-    assert told[-1] == "payment has happened twice for request 202."
-    assert [line.split(" asks ")[1] for line in told[:-1] if " asks " in line] == [
-        "frontend-1 for checkout.", "orders-0 for place.", "payment-0 for charge once more: attempt 2."]
+    assert told[-1] == "The side effect payment happened twice for request 202."
+    assert [line.split(" ", 1)[1] for line in told[:-1] if " calls " in line or " retries " in line] == [
+        "calls checkout on frontend-1.", "calls place on orders-0.", "retries charge on payment-0 (attempt 2)."]

@@ -50,7 +50,7 @@ def test_split_votes_are_rare_where_timeouts_are_spread():
 @pytest.mark.proof
 def test_the_isolated_leader_stays_one_and_is_repaired():
     said = notes("isolated-leader")
-    assert any(2.1 < at < 2.5 and template.startswith("is the leader") for at, _node, template in said)
+    assert any(2.1 < at < 2.5 and template.startswith("becomes leader") for at, _node, template in said)
     assert any(6 < at < 6.2 and node == "server-0" and template.startswith("removes") for at, node, template in said)
     assert outcome(DOCUMENTS["isolated-leader"])["operations"]["info"] >= 1
 
@@ -64,7 +64,7 @@ def test_the_history_of_figure_8_without_the_rule_shows_what_was_lost():
 
 def test_figure_8_loses_nothing_with_the_rule():
     assert not lane("figure-8", "With the commit rule")["breaches"]
-    assert lane("figure-8", "Correct implementation")["breaches"]
+    assert lane("figure-8", "Without the commit rule")["breaches"]
 
 
 @pytest.mark.proof
@@ -87,7 +87,7 @@ def test_pre_vote_spares_an_election():
 
 @pytest.mark.proof
 def test_no_leader_is_deposed_through_a_bridge():
-    assert [round(at) for at, _node, template in notes("bridge") if template.startswith("is the leader")] == [0, 4]
+    assert [round(at) for at, _node, template in notes("bridge") if template.startswith("becomes leader")] == [0, 4]
 
 
 @pytest.mark.parametrize("title", ["Read index", "Reads through the log"])

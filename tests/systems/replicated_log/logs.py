@@ -58,7 +58,7 @@ def world(playing):
 
 def metrics(playing) -> dict:
     """The system's own numbers, by key."""
-    return {one["key"]: one["value"] for one in playing._simulation.summary()["metrics"]}
+    return {metric["key"]: metric["value"] for metric in playing._simulation.summary()["metrics"]}
 
 
 def partition(playing, name: str = "t0-0"):

@@ -75,7 +75,7 @@ class Recount:
             for partition in [f"t0-{nth}" for nth in range(self.config["topics"]["partitions"])]:
                 start, end = self.log(partition)
                 offset, fetched = self._position(group, partition)
-                found[group, partition] = [one for one in range(offset, end) if one >= start or one < fetched]
+                found[group, partition] = [record for record in range(offset, end) if record >= start or record < fetched]
         return found
 
     def _position(self, group, partition):

@@ -3,7 +3,7 @@
 import pytest
 
 from simulator.engine.system import registered
-from simulator.systems.replicated_log.broker.cleaning import key_of
+from simulator.systems.replicated_log.broker.log_cleaner import key_of
 from tests.systems.replicated_log.logs import SAFE, metrics, partition, played, world
 
 FAST = {"between": {"law": "constant", "delay_ms": 10}, "linger_ms": 0}
@@ -19,16 +19,16 @@ def leader(playing, name="t0-0"):
 def test_whole_segments_go_when_their_time_is_over_and_offsets_stay():
     topics = {**SAFE, "partitions": 1, "retention_s": 10, "segment_s": 2}
     ended = played({"topics": topics, "brokers": {"cleanup_s": 1}, "producers": FAST}, 30)
-    one = leader(ended)
-    assert one.start == one.log[0].base > 1500 and one.end > 2900
-    assert 900 <= one.end - one.start <= 1500, "ten seconds, and what is in the segments around them"
+    replica = leader(ended)
+    assert replica.start == replica.log[0].base > 1500 and replica.end > 2900
+    assert 900 <= replica.end - replica.start <= 1500, "ten seconds, and what is in the segments around them"
 
 
 @pytest.mark.proof
 def test_a_log_stays_below_its_size():
     topics = {**SAFE, "partitions": 1, "retention_bytes": 20_000, "segment_bytes": 5_000}
-    one = leader(played({"topics": topics, "brokers": {"cleanup_s": 1}, "producers": FAST}, 20))
-    assert 200 <= one.end - one.start <= 400
+    replica = leader(played({"topics": topics, "brokers": {"cleanup_s": 1}, "producers": FAST}, 20))
+    assert 200 <= replica.end - replica.start <= 400
 
 
 def test_a_segment_goes_whole_when_its_last_record_is_too_old_even_the_newest():
@@ -49,15 +49,15 @@ def test_what_is_too_old_counts_as_lost_neither_where_a_partition_moves_nor_for_
     ended = played(slow, 36)
     (consumer,) = world(ended).of("consumer")
     assert metrics(ended)["read_again"] == metrics(ended)["passed_over"] == 0 < consumer.read
-    assert consumer.positions["t0-0"] >= consumer.jumps["t0-0"] > 50, "it goes on where the log begins now"
+    assert consumer.positions["t0-0"] >= consumer.reset_offsets["t0-0"] > 50, "it goes on where the log begins now"
 
 
 def test_compaction_keeps_the_last_record_of_each_key():
     topics = {**SAFE, "partitions": 1, "cleanup": "compact", "segment_s": 2}
-    one = leader(played({"topics": topics, "brokers": {"cleaner_s": 1}, "producers": {**FAST, "keys": 10}}, 20))
-    cleaned = [batch for batch in one.log if batch.base < one.cleaned]
-    last = {key_of(0, "t0-0", number, 10): number for number in range(one.cleaned)}
-    assert one.cleaned > 1000 and one.start == 0
+    replica = leader(played({"topics": topics, "brokers": {"cleaner_s": 1}, "producers": {**FAST, "keys": 10}}, 20))
+    cleaned = [batch for batch in replica.log if batch.base < replica.cleaned]
+    last = {key_of(0, "t0-0", number, 10): number for number in range(replica.cleaned)}
+    assert replica.cleaned > 1000 and replica.start == 0
     assert sorted(batch.base for batch in cleaned) == sorted(last.values()) and len(cleaned) == 10
 
 

@@ -2,7 +2,7 @@
 
 import pytest
 
-from simulator.systems.replicated_log.metadata import Partition, Rules, moved, reviewed
+from simulator.systems.replicated_log.metadata import Partition, Rules, complete_reassignment, update_partition
 from tests.systems.replicated_log.logs import metrics, partition, played
 
 QUIET = {"brokers": {"count": 4}, "producers": {"between": None}, "consumers": {"count": 0}}
@@ -58,20 +58,20 @@ def test_a_dead_broker_is_fenced_nine_seconds_after_its_last_heartbeat():
 
 
 def test_any_living_replica_leads_where_unclean_elections_are_allowed():
-    one = Partition((0, 1, 2), (0,), (), 0)
+    before = Partition((0, 1, 2), (0,), (), 0)
     for unclean, leader in ((False, None), (True, 1)):
-        after = reviewed(one, Rules(1, True, unclean), lambda number: number != 0, ())
+        after = update_partition(before, Rules(1, True, unclean), lambda number: number != 0, ())
         assert after.leader == leader
     assert after.recovering and after.isr == (1,) and after.elr == ()
 
 
 def test_nothing_changes_where_nothing_has_happened():
-    one = Partition((0, 1, 2), (0, 1, 2), (), 0)
-    assert reviewed(one, Rules(2, True, False), lambda _number: True) is one
+    before = Partition((0, 1, 2), (0, 1, 2), (), 0)
+    assert update_partition(before, Rules(2, True, False), lambda _number: True) is before
 
 
 def test_a_reassignment_ends_when_all_new_replicas_are_in_sync():
-    one = Partition((2, 0, 1), (0, 1), (), 0, adding=(2,), removing=(1,))
-    assert moved(one) is one
-    after = moved(one._replace(isr=(2, 0, 1)))
+    before = Partition((2, 0, 1), (0, 1), (), 0, adding=(2,), removing=(1,))
+    assert complete_reassignment(before) is before
+    after = complete_reassignment(before._replace(isr=(2, 0, 1)))
     assert (after.replicas, after.isr, after.leader, after.adding, after.removing) == ((2, 0), (2, 0), 0, (), ())

@@ -23,7 +23,7 @@ def test_records_come_out_once_and_in_order_where_consumers_stay(key):
 
 @pytest.mark.quick_rows("commits_before_the_work-never read")
 @pytest.mark.parametrize(("twin", "said"), [
-    ("sequences_forgotten", "stands at offset {first} and again"), ("commits_before_the_work", "never read")])
+    ("sequences_forgotten", "appears at offset {first} and again"), ("commits_before_the_work", "never read")])
 def test_a_record_that_comes_twice_or_never_is_named(twin, said):
     config = changed(RESTLESS, {**TWINS[twin], "faulty": twin})
     runs = (played(config, 6, seed=seed) for seed in range(1, 200))

@@ -13,8 +13,9 @@ WRITING = {"between": {"law": "constant", "delay_ms": 20}, "transaction_ms": 200
 
 def read(playing) -> list[tuple[str, str]]:
     """(partition, name) of all batches that consumers have worked on."""
-    answers = [(one.key, one.result) for one in world(playing).operations if one.f == "poll" and one.outcome == "ok"]
-    return [(key, name) for key, answer in answers for _offset, name in answer]
+    responses = [(operation.key, operation.result)
+                 for operation in world(playing).operations if operation.f == "poll" and operation.outcome == "ok"]
+    return [(key, name) for key, answer in responses for _offset, name in answer]
 
 
 @pytest.mark.proof

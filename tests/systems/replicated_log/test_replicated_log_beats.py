@@ -50,7 +50,7 @@ CLAIMS = {
     "log-high-watermark": (
         lambda at: at.leading == ["broker-2"] and at.isr == [0, 1, 2],
         lambda at: at.has(acknowledged=1) and [(at.replica(nth).end, at.replica(nth).high_watermark) for nth in (0, 1)] == [(1, 0)] * 2,
-        lambda at: at.down == ["broker-0"] and "t0-0" in at.nodes["broker-0"].leads and not at.replica(0).led.followers[1].end,
+        lambda at: at.down == ["broker-0"] and "t0-0" in at.nodes["broker-0"].leads and not at.replica(0).leadership.followers[1].end,
         lambda at: at.leading == ["broker-1"] and at.replica(1).end == 1 and at.has(truncated=0), anything),
     "log-zombie": (
         lambda at: at.figures["read"] == at.figures["acknowledged"] < at.figures["written"],

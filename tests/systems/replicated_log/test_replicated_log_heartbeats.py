@@ -7,7 +7,7 @@ from simulator.engine.nemesis import PALETTE
 from simulator.scenarios.document import with_config
 from simulator.scenarios.library import builtin
 from simulator.scenarios.play import prepare
-from simulator.systems.replicated_log import quiet
+from simulator.systems.replicated_log import elision
 from tests.proof import seeds
 from tests.systems.replicated_log.logs import RESTLESS, SAFE, TRANSACTIONS, changed, scenario
 
@@ -83,5 +83,5 @@ def test_the_history_is_the_same_at_the_edges_of_timeouts(more):
                  id="fetches"),
     pytest.param(scenario({"producers": {"count": 0}}, 5, [(2, "crash", "controller-0")]), id="controllers")])
 def test_the_comparison_notices_skipped_messages_that_take_too_long(document, monkeypatch):
-    monkeypatch.setattr(quiet, "_typical_and_longest_ms", lambda delay: (delay.delay_ms + 1, delay.delay_ms + 1))
+    monkeypatch.setattr(elision, "_typical_and_longest_ms", lambda delay: (delay.delay_ms + 1, delay.delay_ms + 1))
     assert differences(document)[0]

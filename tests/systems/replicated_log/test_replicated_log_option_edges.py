@@ -5,8 +5,8 @@ from collections import Counter
 import pytest
 
 from simulator.scenarios.play import prepare
-from simulator.systems.replicated_log.broker import serving
-from simulator.systems.replicated_log.controller.quorum import follow
+from simulator.systems.replicated_log.broker import fetch_sessions
+from simulator.systems.replicated_log.controller.quorum import become_follower
 from tests.systems.replicated_log.logs import SAFE, changed, metrics, partition, played, scenario, world
 
 
@@ -65,7 +65,7 @@ def test_idempotence_stores_a_retried_batch_once_and_never_goes_off_silently(mor
     simulation.advance(4 * 10**9)
     figures = metrics(playing)
     assert (figures["acknowledged"], figures["stored_twice"]) == (3, twice)
-    assert any("Idempotence is off" in row["template"] for row in simulation.tables()["notes"]) == warned == ("idempotence_off" in figures)
+    assert any("Idempotence is disabled" in row["template"] for row in simulation.tables()["notes"]) == warned == ("idempotence_off" in figures)
 
 
 @pytest.mark.parametrize(("isolation", "read"), [("read_committed", 0), ("read_uncommitted", 5)])
@@ -92,7 +92,7 @@ def test_a_leading_controller_that_loses_its_disk_does_not_follow_itself():
     """The others still name it as their leader. Fetching from itself would take no time and never end."""
     actions = [(0.1, "crash", "controller-0"), (0.2, "restart_wiped", "controller-0")]
     controller = world(played(NOBODY, 0.5, actions)).nodes["controller-0"]
-    follow(controller, 1, "controller-0")
+    become_follower(controller, 1, "controller-0")
     assert controller.leader is None
 
 
@@ -128,5 +128,5 @@ def test_a_consumer_that_is_served_unreplicated_records_violates_an_invariant(mo
     config = {"topics": {**SAFE, "partitions": 1}, "producers": every(200), "consumers": {"commit_s": 0}}
     actions = [*BROKER_DIES, (1.1, "crash", "consumer-0"), (1.7, "restart", "consumer-0")]
     assert played(config, 2, actions).breaches == {}
-    monkeypatch.setattr(serving, "_readable", lambda _broker, replica, _session: replica.end)
+    monkeypatch.setattr(fetch_sessions, "_readable", lambda _broker, replica, _session: replica.end)
     assert "reads_below_high_watermark" in played(config, 2, actions).breaches

@@ -120,9 +120,9 @@ def test_money_is_neither_made_nor_lost_whatever_breaks():
         for isolation in ("serializable", "snapshot"):
             config = rough(isolation, seed, think_ms=5, keys=2, replication=DESIGNS[isolation] | {"workload": "transfers"})
             protocol = ran(config, seed, SPAN_NS)
-            for one in protocol.cluster.operations:
-                accounts = [value for f, _key, value in one.result if f == "r"] if one.outcome == "ok" else []
-                assert not accounts or sum(map(balance, accounts)) == 2 * OPENING, (seed, one.row())
+            for operation in protocol.cluster.operations:
+                accounts = [value for f, _key, value in operation.result if f == "r"] if operation.outcome == "ok" else []
+                assert not accounts or sum(map(balance, accounts)) == 2 * OPENING, (seed, operation.row())
                 seen += bool(accounts)
     assert seen > 50
 
@@ -135,7 +135,8 @@ def test_a_write_by_hand_is_a_transaction_whatever_is_written(workload):
     for value in ("off", "--5", "12", "²"):
         protocol.apply(Action(protocol.now_ns, "write", "client-0", {"key": "x", "value": value}))
         protocol.advance(protocol.now_ns + 200 * MS)
-    written = [one.result[0][2].split()[0] for one in protocol.cluster.operations
-               if one.outcome == "ok" and one.client == "client-0" and len(one.value) == 1 and one.value[0][0] != "r"]
+    written = [operation.result[0][2].split()[0] for operation in protocol.cluster.operations
+               if operation.outcome == "ok" and operation.client == "client-0" and len(operation.value) == 1
+               and operation.value[0][0] != "r"]
     assert [value for value in written if value in ("off", "--5", "12", "²")] == ["off", "--5", "12", "²"]
     assert verdict(protocol, "strict-serializable") == "yes"

@@ -45,7 +45,7 @@ def test_what_is_seen_is_the_same(seed):
 
 
 def test_it_is_refused_where_nobody_knows_when_they_would_arrive():
-    with pytest.raises(ValueError, match="constant delay"):
+    with pytest.raises(ValueError, match="constant network delay"):
         FACTS.config.model_validate({"design": {"name": "hdfs", "heartbeats": "aggregated"}})
 
 

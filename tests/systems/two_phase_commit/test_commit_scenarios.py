@@ -41,8 +41,8 @@ def test_the_four_points(point, committed, doubt_s):
 
 
 @pytest.mark.parametrize(("point", "notes"), [
-    ("before-prepare", ["was never asked to prepare"]), ("all-voted-yes", ["nothing is known of"]),
-    ("decision-logged", ["is taken up again from the log"]), ("some-told", ["knows how"])])
+    ("before-prepare", ["received no Prepare"]), ("all-voted-yes", ["no record of"]),
+    ("decision-logged", ["is recovered from the log"]), ("some-told", ["reports the outcome of"])])
 def test_how_each_crash_ends(point, notes):
     rows = Told(builtin()[f"commit-crash-{point}"]).rows
     assert [row["point"] for row in rows["health"] if row.get("point")] == [point.replace("-", "_")]

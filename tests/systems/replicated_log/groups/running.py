@@ -57,5 +57,5 @@ def group(run):
 def place(run, partition):
     """Up to where the group has committed, at its coordinator."""
     (found,) = [hosted.offsets["group-0"] for broker in run.cluster.of("broker") if broker.state == "up"
-                for hosted in broker.hosted.values() if "group-0" in getattr(hosted, "offsets", {})]
+                for hosted in broker.coordinators.values() if "group-0" in getattr(hosted, "offsets", {})]
     return found[partition].offset

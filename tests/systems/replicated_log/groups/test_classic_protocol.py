@@ -2,7 +2,7 @@
 
 from simulator.engine.clock import S
 from simulator.systems.replicated_log.groups import classic_protocol as classic
-from simulator.systems.replicated_log.groups import messages as say
+from simulator.systems.replicated_log.groups import messages as api
 from simulator.systems.replicated_log.groups.assignors import Subscription
 from simulator.systems.replicated_log.groups.classic_protocol import COMPLETING, EMPTY, PREPARING, STABLE, ClassicGroup
 from simulator.systems.replicated_log.groups.coordination import Settings
@@ -19,22 +19,22 @@ class Talk:
 
     def take(self, outcome):
         self.group = outcome.group
-        for node, message in outcome.answers:
+        for node, message in outcome.responses:
             self.heard.setdefault(node, []).append(message)
         return outcome
 
     def join(self, member, at, generation=-1, poll_limit=300, owned=()):
         self.number += 1
-        message = say.JoinGroup("g", member, self.number, Subscription(("t",), owned, generation), 45 * S, poll_limit * S)
+        message = api.JoinGroup("g", member, self.number, Subscription(("t",), owned, generation), 45 * S, poll_limit * S)
         return self.take(classic.join(self.group, message, member, round(at * S), SETTINGS))
 
     def sync(self, member, at, assignment=()):
         self.number += 1
-        message = say.SyncGroup("g", member, self.number, self.group.generation, assignment)
+        message = api.SyncGroup("g", member, self.number, self.group.generation, assignment)
         return self.take(classic.sync(self.group, message, member, round(at * S)))
 
     def beat(self, member, at, generation=None):
-        message = say.Heartbeat("g", member, 0, self.group.generation if generation is None else generation)
+        message = api.Heartbeat("g", member, 0, self.group.generation if generation is None else generation)
         self.take(classic.heartbeat(self.group, message, member, round(at * S)))
         return self.heard[member].pop().error
 
@@ -46,7 +46,7 @@ class Talk:
             times.append(due / S)
         return times
 
-    def answers(self, member):
+    def responses(self, member):
         return self.heard.pop(member, [])
 
 
@@ -69,7 +69,7 @@ def test_a_new_group_waits_3_s_before_its_first_member_is_answered():
     assert talk.group.phase == PREPARING
     assert talk.wait(2.9) == [] and not talk.heard
     assert talk.wait(10) == [3]
-    (answer,) = talk.answers("a")
+    (answer,) = talk.responses("a")
     assert (answer.error, answer.generation, answer.leader) == ("", 1, "a")
     assert [member for member, _subscription in answer.members] == ["a"]
 
@@ -81,7 +81,7 @@ def test_it_waits_3_s_more_for_as_long_as_others_keep_coming():
     assert talk.wait(3) == [3] and talk.group.phase == PREPARING
     talk.join("c", 5)
     assert talk.wait(60) == [6, 9, 9 + 45], "after 54 s nobody has been heard of"
-    (to_leader,), (to_other,) = talk.answers("a"), talk.answers("c")
+    (to_leader,), (to_other,) = talk.responses("a"), talk.responses("c")
     assert len(to_leader.members) == 3 and to_other.members == (), "only the leader has to know who wants what"
 
 
@@ -102,20 +102,20 @@ def test_all_get_their_partitions_when_the_leader_has_said_who_gets_which():
     talk.sync("b", 9.1)
     assert talk.group.phase == COMPLETING and not talk.heard
     assert talk.sync("a", 9.2, ASSIGNMENT).stored, "it must be replicated before anybody hears it"
-    assert [answer.partitions for answer in talk.answers("a") + talk.answers("b")] == [("t-0",), ("t-1",)]
+    assert [answer.partitions for answer in talk.responses("a") + talk.responses("b")] == [("t-0",), ("t-1",)]
     talk.sync("c", 9.3)
-    assert talk.answers("c")[0].partitions == ("t-2",)
+    assert talk.responses("c")[0].partitions == ("t-2",)
 
 
 def test_a_member_that_comes_later_makes_all_others_join_again_and_is_answered_when_they_have():
     talk = stable("a", "b")
     talk.join("c", 12)
     assert talk.group.phase == PREPARING and not talk.heard
-    assert talk.beat("a", 13) == say.REBALANCE_IN_PROGRESS
+    assert talk.beat("a", 13) == api.REBALANCE_IN_PROGRESS
     talk.join("a", 13, generation=1)
     assert not any(talk.heard.values()), "b is still at work"
     talk.join("b", 200, generation=1)
-    assert {answer.generation for member in "abc" for answer in talk.answers(member)} == {2}
+    assert {answer.generation for member in "abc" for answer in talk.responses(member)} == {2}
 
 
 def test_the_group_waits_for_a_member_that_is_alive_up_to_the_longest_poll_limit():
@@ -126,9 +126,9 @@ def test_the_group_waits_for_a_member_that_is_alive_up_to_the_longest_poll_limit
         talk.wait(second)
         if "b" in talk.group.members:
             talk.beat("b", second)
-    assert talk.answers("a")[0].generation == 2 and list(talk.group.members) == ["a", "c"]
+    assert talk.responses("a")[0].generation == 2 and list(talk.group.members) == ["a", "c"]
     assert talk.group.members["c"].heard_ns == 312 * S
-    assert talk.beat("b", 320) == say.UNKNOWN_MEMBER_ID
+    assert talk.beat("b", 320) == api.UNKNOWN_MEMBER_ID
 
 
 def test_a_silent_member_is_missed_after_its_session_even_if_others_wait_for_it():
@@ -140,34 +140,34 @@ def test_a_silent_member_is_missed_after_its_session_even_if_others_wait_for_it(
     talk.join("b2", 12)  # b has crashed and comes back under another name
     talk.join("a", 13, generation=1)
     assert talk.wait(54) == [] and talk.wait(55) == [55]
-    assert talk.answers("b2")[0].generation == 2
+    assert talk.responses("b2")[0].generation == 2
 
 
 def test_who_leaves_is_not_waited_for():
     talk = stable("a", "b")
-    talk.take(classic.leave(talk.group, say.LeaveGroup("g", "b"), 20 * S))
-    assert talk.beat("a", 21) == say.REBALANCE_IN_PROGRESS
+    talk.take(classic.leave(talk.group, api.LeaveGroup("g", "b"), 20 * S))
+    assert talk.beat("a", 21) == api.REBALANCE_IN_PROGRESS
     talk.join("a", 21, generation=1)
-    assert talk.answers("a")[0].generation == 2
-    talk.take(classic.leave(talk.group, say.LeaveGroup("g", "a"), 22 * S))
+    assert talk.responses("a")[0].generation == 2
+    talk.take(classic.leave(talk.group, api.LeaveGroup("g", "a"), 22 * S))
     assert talk.group == ClassicGroup(EMPTY, 3) and classic.due_ns(talk.group) is None
 
 
 def test_members_of_an_old_generation_are_refused():
     talk = stable("a", "b")
-    assert talk.beat("a", 11, generation=0) == say.ILLEGAL_GENERATION
-    assert talk.beat("z", 11) == say.UNKNOWN_MEMBER_ID
+    assert talk.beat("a", 11, generation=0) == api.ILLEGAL_GENERATION
+    assert talk.beat("z", 11) == api.UNKNOWN_MEMBER_ID
     talk.join("z", 11, generation=1)
-    assert talk.answers("z")[0].error == say.UNKNOWN_MEMBER_ID and talk.group.phase == STABLE
+    assert talk.responses("z")[0].error == api.UNKNOWN_MEMBER_ID and talk.group.phase == STABLE
 
 
 def test_a_question_that_comes_late_or_twice_changes_nothing():
     talk = stable("a", "b")
-    late = say.JoinGroup("g", "b", 1, Subscription(("t",)), 45 * S, 300 * S)
+    late = api.JoinGroup("g", "b", 1, Subscription(("t",)), 45 * S, 300 * S)
     assert classic.join(talk.group, late, "b", 11 * S, SETTINGS).group == talk.group
-    lost = say.JoinGroup("g", "b", 99, Subscription(("t",)), 45 * S, 300 * S)
+    lost = api.JoinGroup("g", "b", 99, Subscription(("t",)), 45 * S, 300 * S)
     talk.take(classic.join(talk.group, lost, "b", 11 * S, SETTINGS))
-    assert talk.answers("b")[0].generation == 1 and talk.group.phase == STABLE, "whose answer was lost gets it again"
+    assert talk.responses("b")[0].generation == 1 and talk.group.phase == STABLE, "whose answer was lost gets it again"
 
 
 def test_a_leader_that_dies_before_it_assigned_anything_is_replaced():
@@ -178,13 +178,13 @@ def test_a_leader_that_dies_before_it_assigned_anything_is_replaced():
     talk.sync("b", 7)
     talk.heard = {}
     assert talk.wait(51) == [6 + 45]
-    assert talk.answers("b")[0].error == say.REBALANCE_IN_PROGRESS
+    assert talk.responses("b")[0].error == api.REBALANCE_IN_PROGRESS
     talk.join("b", 52, generation=1)
-    assert talk.answers("b")[0].leader == "b"
+    assert talk.responses("b")[0].leader == "b"
 
 
 def test_a_new_coordinator_gives_everybody_a_whole_session():
     talk = stable("a", "b")
-    talk.group = classic.awakened(talk.group, 100 * S)
+    talk.group = classic.loaded(talk.group, 100 * S)
     assert classic.due_ns(talk.group) == 145 * S
     assert talk.beat("a", 101) == ""

@@ -6,7 +6,7 @@ import pytest
 
 from simulator.engine.clock import S
 from simulator.systems.replicated_log.groups import consumer_protocol as consumer
-from simulator.systems.replicated_log.groups import messages as say
+from simulator.systems.replicated_log.groups import messages as api
 from simulator.systems.replicated_log.groups.consumer_protocol import EMPTY, RECONCILING, STABLE, ConsumerGroup
 from simulator.systems.replicated_log.groups.coordination import Settings
 
@@ -17,20 +17,20 @@ class Member:
     """A member as far as its coordinator can tell: what it holds, and what it was told to hold."""
 
     def __init__(self, talk, name):
-        self.talk, self.name, self.epoch, self.owned, self.wanted = talk, name, say.JOINING, (), ()
+        self.talk, self.name, self.epoch, self.owned, self.wanted = talk, name, api.JOINING, (), ()
 
     def beat(self, at=0.0, lost=False, epoch=None):
         """A heartbeat; its answer, which may be lost on the way."""
         self.talk.number += 1
         epoch = self.epoch if epoch is None else epoch
-        message = say.ConsumerGroupHeartbeat("g", self.name, self.talk.number, epoch, ("t",), self.owned, 300 * S)
+        message = api.ConsumerGroupHeartbeat("g", self.name, self.talk.number, epoch, ("t",), self.owned, 300 * S)
         outcome = consumer.heartbeat(self.talk.group, message, self.name, round(at * S), self.talk.topics, SETTINGS, self.talk.too_early)
         self.talk.group = outcome.group
-        if lost or not outcome.answers:
+        if lost or not outcome.responses:
             return ""
-        ((_node, answer),) = outcome.answers
+        ((_node, answer),) = outcome.responses
         if answer.error:
-            self.epoch, self.owned, self.wanted = say.JOINING, (), ()
+            self.epoch, self.owned, self.wanted = api.JOINING, (), ()
         else:
             self.epoch, self.wanted = answer.epoch, answer.partitions
             self.owned = tuple(dict.fromkeys(self.owned + answer.partitions))
@@ -105,7 +105,7 @@ def test_others_keep_what_they_have_while_one_joins():
 def test_who_leaves_or_is_silent_for_45_s_loses_all_to_the_others():
     talk = Talk("abc")
     talk.settle()
-    talk.members.pop("c").beat(epoch=say.LEAVING)
+    talk.members.pop("c").beat(epoch=api.LEAVING)
     talk.settle(at=10)
     assert [len(member.owned) for member in talk.members.values()] == [3, 3]
     talk.members["a"].beat(30)
@@ -113,7 +113,7 @@ def test_who_leaves_or_is_silent_for_45_s_loses_all_to_the_others():
     assert len(talk.group.members) == 2
     talk.expire(55)
     assert list(talk.group.members) == ["a"] and consumer.due_ns(talk.group, SETTINGS) == 75 * S
-    assert talk.members["b"].beat(56) == say.UNKNOWN_MEMBER_ID and talk.members["b"].owned == ()
+    assert talk.members["b"].beat(56) == api.UNKNOWN_MEMBER_ID and talk.members["b"].owned == ()
 
 
 def test_who_does_not_give_up_within_its_poll_limit_is_out():
@@ -143,10 +143,10 @@ def test_a_member_from_the_future_or_with_foreign_partitions_is_fenced():
     talk = Talk("ab")
     talk.settle()
     a = talk.members["a"]
-    assert a.beat(epoch=a.epoch + 1) == say.FENCED_MEMBER_EPOCH
+    assert a.beat(epoch=a.epoch + 1) == api.FENCED_MEMBER_EPOCH
     assert a.beat() == "" and len(a.owned) == 3, "it comes anew and gets its partitions back"
     a.owned = ("t-5",)
-    assert a.beat(epoch=a.epoch - 1) == say.FENCED_MEMBER_EPOCH
+    assert a.beat(epoch=a.epoch - 1) == api.FENCED_MEMBER_EPOCH
 
 
 def owned_twice(talk):
@@ -173,7 +173,7 @@ def wander(seed, too_early=lambda: False):
         elif len(talk.members) > 1:
             del talk.members[member.name]
             if deed == "leave":
-                member.beat(at, epoch=say.LEAVING)
+                member.beat(at, epoch=api.LEAVING)
         twice = twice or owned_twice(talk)
     talk.expire(at + 44)
     for _ in range(3):
@@ -202,7 +202,7 @@ def test_a_new_coordinator_goes_on_where_the_old_one_was(count):
     talk = Talk("abcdefghi"[:count])
     talk.settle()
     before = {name: member.owned for name, member in talk.members.items()}
-    talk.group = consumer.awakened(talk.group, 100 * S)
+    talk.group = consumer.loaded(talk.group, 100 * S)
     talk.expire(144)
     talk.settle(144)
     assert before == {name: member.owned for name, member in talk.members.items()}

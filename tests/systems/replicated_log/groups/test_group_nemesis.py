@@ -41,5 +41,5 @@ def test_no_partition_has_two_readers_no_record_is_passed_over_and_the_group_com
 def _at_rest(run):
     """Whether one coordinator has the group stable, and each partition has one owner."""
     groups = [broker.groups["group-0"] for broker in run.cluster.of("broker") if broker.state == "up" and "group-0" in broker.groups]
-    owned = sorted(partition for one in consumers(run) for partition in one.owned)
+    owned = sorted(partition for consumer in consumers(run) for partition in consumer.owned)
     return [group.phase for group in groups] == ["Stable"] and owned == [f"t0-{number}" for number in range(6)]
