@@ -51,11 +51,12 @@ def active_controllers(world: World[Config]) -> int:
 
 def metrics(world: Cluster[Config]) -> list[groups.Metric]:
     """The system-specific metrics of the run summary."""
-    found, responses = history_of(world), deliveries.responses(world)
+    history, responses = history_of(world), deliveries.responses(world)
     stored, above = deliveries.stored(world)
-    overridden: list[groups.Metric] = [("idempotence_off",
-                                        N_("Producers with idempotence disabled (it requires acks=all and at most 5 in-flight requests)"),
-                   len(world.of(ProducerState)), "")] if world.options.producers.idempotence_overridden else []
+    overridden: list[groups.Metric] = []
+    if world.options.producers.idempotence_overridden:
+        title = N_("Producers with idempotence disabled (it requires acks=all and at most 5 in-flight requests)")
+        overridden.append(("idempotence_off", title, len(world.of(ProducerState)), ""))
     return [
         ("written", N_("Records written by producers"), responses.total(), ""),
         ("acknowledged", N_("Acknowledged records"), responses["acknowledged"], ""),
@@ -70,11 +71,11 @@ def metrics(world: Cluster[Config]) -> list[groups.Metric]:
         ("under_replicated", N_("UnderReplicatedPartitions: a replica is out of sync"), under_replicated(world), ""),
         ("under_min_isr", N_("UnderMinIsrPartitionCount: writes with acks=all are rejected"), under_min_isr(world), ""),
         ("offline", N_("OfflinePartitionsCount: partitions without a leader"), offline(world), ""),
-        ("shrinks", N_("IsrShrinks: times an ISR shrank"), found.shrinks, ""),
-        ("expansions", N_("IsrExpands: times an ISR expanded"), found.expansions, ""),
-        ("elections", N_("LeaderElections: partition leader changes"), found.elections, ""),
-        ("unclean", N_("UncleanLeaderElections: the new leader may be missing records"), found.unclean, ""),
-        ("truncated", N_("Records truncated by replicas"), found.truncated_ever, ""),
+        ("shrinks", N_("IsrShrinks: times an ISR shrank"), history.shrinks, ""),
+        ("expansions", N_("IsrExpands: times an ISR expanded"), history.expansions, ""),
+        ("elections", N_("LeaderElections: partition leader changes"), history.elections, ""),
+        ("unclean", N_("UncleanLeaderElections: the new leader may be missing records"), history.unclean, ""),
+        ("truncated", N_("Records truncated by replicas"), history.truncated_ever, ""),
         *groups.metrics(world),
     ]
 

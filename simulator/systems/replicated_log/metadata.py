@@ -61,6 +61,9 @@ class LeaderChange(NamedTuple):
     controller: str
 
 
+Change = PartitionChange | BrokerChange | LeaderChange
+
+
 @dataclass(slots=True)
 class Image:
     """The metadata image: the result of replaying the log. end: the offset of the next entry."""
@@ -107,8 +110,7 @@ class Rules(NamedTuple):
 
 
 def update_partition(partition: Partition, rules: Rules, alive: Callable[[int], bool], isr: Numbers | None = None,
-                     unclean_restart: Numbers = (),
-             preferred: bool = False) -> Partition:
+                     unclean_restart: Numbers = (), preferred: bool = False) -> Partition:
     """The partition's state after an ISR change or a change in broker liveness.
 
     unclean_restart: replicas that restarted after an unclean shutdown and may lack records.
@@ -123,10 +125,10 @@ def update_partition(partition: Partition, rules: Rules, alive: Callable[[int], 
     recovering = partition.recovering and len(isr) < 2
     if leader is not None and leader not in isr:
         isr, elr, recovering = (leader,), tuple(other for other in elr if clean and other != leader), recovering or not clean
+    last_leader = partition.last_leader if partition.leader is None else partition.leader
     changed = partition._replace(isr=isr, elr=elr, leader=leader, recovering=recovering,
-                           leader_epoch=partition.leader_epoch + (leader != partition.leader),
-                           last_leader=None if leader is not None else partition.last_leader if partition.leader is None
-                                 else partition.leader)
+                                 leader_epoch=partition.leader_epoch + (leader != partition.leader),
+                                 last_leader=last_leader if leader is None else None)
     return partition if changed == partition else changed._replace(epoch=partition.epoch + 1)
 
 
@@ -138,15 +140,15 @@ def complete_reassignment(partition: Partition) -> Partition:
     isr = tuple([number for number in partition.isr if number in stay])
     leads = partition.leader in stay
     return partition._replace(replicas=stay, isr=isr, adding=(), removing=(), leader=partition.leader if leads else isr[0],
-                        leader_epoch=partition.leader_epoch + (not leads))
+                              leader_epoch=partition.leader_epoch + (not leads))
 
 
 def _eligible(partition: Partition, isr: Numbers, min_isr: int, unclean_restart: Numbers) -> Numbers:
     """The new ELR. Below min.insync.replicas nothing is acknowledged, so replicas that leave the ISR then stay eligible."""
     if len(isr) >= min_isr:
         return ()
-    return tuple([other
-        for other in partition.replicas if other in (*partition.elr, *partition.isr) and other not in isr and other not in unclean_restart])
+    complete = (*partition.elr, *partition.isr)
+    return tuple([other for other in partition.replicas if other in complete and other not in isr and other not in unclean_restart])
 
 
 def _elected(partition: Partition, isr: Numbers, elr: Numbers, alive: Callable[[int], bool], rules: Rules,

@@ -65,7 +65,8 @@ def test_idempotence_stores_a_retried_batch_once_and_never_goes_off_silently(mor
     simulation.advance(4 * 10**9)
     figures = metrics(playing)
     assert (figures["acknowledged"], figures["stored_twice"]) == (3, twice)
-    assert any("Idempotence is disabled" in row["template"] for row in simulation.tables()["notes"]) == warned == ("idempotence_off" in figures)
+    assert any("Idempotence is disabled" in row["template"]
+               for row in simulation.tables()["notes"]) == warned == ("idempotence_off" in figures)
 
 
 @pytest.mark.parametrize(("isolation", "read"), [("read_committed", 0), ("read_uncommitted", 5)])

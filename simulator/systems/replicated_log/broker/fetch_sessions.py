@@ -8,7 +8,7 @@ from simulator.systems.replicated_log.idle_fetches import ensure_expiry_timer, r
 from simulator.systems.replicated_log.messages import NOT_LEADER, OUT_OF_RANGE, FetchPosition, FetchResponse, PartitionData
 from simulator.systems.replicated_log.records import CompletedTxn, diverging_epoch, read_range
 
-FETCHED_BYTES = 1_048_576
+MAX_FETCH_BYTES = 1_048_576
 """The fetch size limit per partition (replica.fetch.max.bytes, max.partition.fetch.bytes). At least one batch is always returned."""
 
 
@@ -23,7 +23,7 @@ def mark_ready(broker: BrokerState, session: FetchSession, partition: str) -> No
 def notify_high_watermark(broker: BrokerState, replica: Replica) -> None:
     """Wake consumers after the high watermark has advanced. Followers learn it with their next records or when their fetch expires."""
     leadership, partition = replica.leadership, replica.partition
-    assert leadership is not None, "only a leader raises it"
+    assert leadership is not None, "only a leader advances the high watermark"
     for session in leadership.readers.values():
         if partition in session.offsets and session.offsets[partition] < _readable(broker, replica, session):
             mark_ready(broker, session, partition)
@@ -46,12 +46,12 @@ def complete_fetches(broker: BrokerState) -> None:
 # Fetch requests
 
 
-def open_session(broker: BrokerState, reader: str, follower: bool, whole: bool) -> FetchSession | None:
+def open_session(broker: BrokerState, reader: str, follower: bool, full: bool) -> FetchSession | None:
     """Return the reader's session, which a full fetch creates or resets. None for an incremental fetch without a session."""
     session = broker.sessions.get(reader)
-    if session is None and whole:
+    if session is None and full:
         session = broker.sessions[reader] = FetchSession(reader, follower)
-    if session is not None and whole:
+    if session is not None and full:
         session.offsets = {}
         session.ready = {}
         session.new_watermarks = {}
@@ -119,7 +119,7 @@ def _read(broker: BrokerState, session: FetchSession, partition: str) -> Partiti
     if offset < replica.start and not session.follower:  # retention deleted the offset while the fetch was parked
         return PartitionData(partition, OUT_OF_RANGE, replica.leadership.epoch, (), replica.start, replica.high_watermark)
     quota_kb_s = None if session.follower else broker.options.brokers.fetch_quota_kb_s
-    size = FETCHED_BYTES if quota_kb_s is None else min(FETCHED_BYTES, round(quota_kb_s * 1000))
+    size = MAX_FETCH_BYTES if quota_kb_s is None else min(MAX_FETCH_BYTES, round(quota_kb_s * 1000))
     most = size // broker.options.producers.record_bytes
     batches = read_range(replica.log, offset, until, most) if offset < until else ()
     aborted: tuple[CompletedTxn, ...] = ()

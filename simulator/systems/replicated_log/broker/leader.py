@@ -111,7 +111,7 @@ def advance_high_watermark(broker: BrokerState, replica: Replica) -> None:
 def maximal_isr(broker: BrokerState, replica: Replica) -> tuple[int, ...]:
     """The replicas that must have a record: the committed ISR plus any replica that is being added to it."""
     leadership = replica.leadership
-    assert leadership is not None, "only a leader counts"
+    assert leadership is not None, "only a leader has an ISR"
     isr, pending_isr = leadership.state.isr, leadership.pending_isr
     if pending_isr is None:
         return isr
@@ -129,7 +129,7 @@ def _end(broker: BrokerState, replica: Replica, number: int) -> int:
 def _complete_delayed_acks(broker: BrokerState, replica: Replica) -> None:
     """Complete the delayed acknowledgements whose records are now replicated."""
     leadership = replica.leadership
-    assert leadership is not None, "only a leader is waited for"
+    assert leadership is not None, "only a leader has delayed acknowledgements"
     reached = replica.high_watermark
     if leadership.waiting and leadership.waiting[0].offset > reached and len(leadership.state.isr) >= leadership.min_isr:
         enough = sorted([_end(broker, replica, other) for other in leadership.state.isr], reverse=True)[leadership.min_isr - 1]

@@ -64,7 +64,7 @@ def truncate(broker: BrokerState, replica: Replica, offset: int) -> tuple[Batch,
         return ()
     broker.truncated += replica.end - offset
     left = index_of(replica.log, offset)
-    gone: tuple[Batch, ...] = replica.log[left:]
+    removed: tuple[Batch, ...] = replica.log[left:]
     replica.log = replica.log.part(0, left)
     replica.end = offset
     replica.high_watermark, replica.flushed = min(replica.high_watermark, offset), min(replica.flushed, offset)
@@ -75,7 +75,7 @@ def truncate(broker: BrokerState, replica: Replica, offset: int) -> tuple[Batch,
         if batch.producer != NO_PRODUCER:
             track_producer(replica, batch)
     broker.changed[replica.partition] = None
-    return gone
+    return removed
 
 
 def lose_power(broker: BrokerState) -> None:

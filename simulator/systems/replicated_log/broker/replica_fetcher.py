@@ -62,9 +62,9 @@ def follow(broker: BrokerState, replica: Replica, state: Partition) -> None:
 
 
 def _truncate(broker: BrokerState, replica: Replica, offset: int) -> None:
-    event, gone = broker.cluster.event, truncate(broker, replica, offset)
-    if gone:
-        broker.last_truncation = event, (*(broker.last_truncation[1] if broker.last_truncation[0] == event else ()), (replica, gone))
+    event, removed = broker.cluster.event, truncate(broker, replica, offset)
+    if removed:
+        broker.last_truncation = event, (*(broker.last_truncation[1] if broker.last_truncation[0] == event else ()), (replica, removed))
 
 
 def fetch(broker: BrokerState, fetcher: Fetcher) -> None:
@@ -105,8 +105,8 @@ def _apply_partition_data(broker: BrokerState, fetcher: Fetcher, fetched: Partit
         fetcher.delayed[fetched.partition] = None
         return
     if fetched.cut is not None:
-        _truncate(broker, replica, fetched.cut[1] if broker.options.faulty == PLANTED_BUG
-                  else truncation_offset(replica.epochs, replica.end, fetched.cut))
+        offset = fetched.cut[1] if broker.options.faulty == PLANTED_BUG else truncation_offset(replica.epochs, replica.end, fetched.cut)
+        _truncate(broker, replica, offset)
         fetcher.changed[fetched.partition] = None
     elif fetched.batches:
         advance_log_start(broker, replica, fetched.start)

@@ -212,8 +212,8 @@ def on_write_txn_markers(broker: BrokerState, m: WriteTxnMarkers, src: str) -> N
         replica = broker.replicas.get(partition)
         if replica is None or replica.leadership is None:
             continue
-        txn = replica.producer_states.get(m.producer)
-        if m.producer in replica.open or txn is None or txn.epoch < m.epoch:
+        entry = replica.producer_states.get(m.producer)
+        if m.producer in replica.open or entry is None or entry.epoch < m.epoch:
             kind = COMMIT if m.commit else ABORT
             append(broker, replica, Batch(-1, -1, 1, m.producer, m.epoch, -1, -1, replica.end, broker.cluster.now_ns, kind))
 

@@ -120,7 +120,7 @@ def accumulate(producer: Producer, until_ns: int) -> int:
     most = producer.partitioner.capacity
     interarrival = producer.interarrival
     rng = producer.dice
-    assert interarrival is not None, "a record has come by itself"
+    assert interarrival is not None, "only a producer with a workload has a record timer"
     limit = producer.options.producers.records
     left = NEVER if limit is None else limit - sum(producer.numbers.values())
     at_ns, ready_ns = producer.next_ns, until_ns

@@ -180,8 +180,8 @@ def disconnect(producer: ProducerState) -> None:
     """Retry the requests that were sent to crashed brokers."""
     if not producer.options.brokers.power_cut:
         nodes = producer.cluster.nodes
-        _retry_requests(producer,
-            [number for number, request in producer.in_flight.items() if nodes[request.leader].engine_state in ("down", "removed")])
+        closed = [number for number, request in producer.in_flight.items() if nodes[request.leader].engine_state in ("down", "removed")]
+        _retry_requests(producer, closed)
 
 
 def _retry_requests(producer: ProducerState, numbers: list[int]) -> None:

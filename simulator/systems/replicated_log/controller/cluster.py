@@ -22,6 +22,7 @@ from simulator.systems.replicated_log.messages import (
 from simulator.systems.replicated_log.metadata import (
     Broker,
     BrokerChange,
+    Change,
     Partition,
     PartitionChange,
     Rules,
@@ -43,12 +44,12 @@ def activate(controller: ControllerState) -> None:
     schedule_balance(controller)
 
 
-def write(controller: ControllerState, changes: list[object], then: Callable[[], None]) -> None:
+def write(controller: ControllerState, changes: list[Change], then: Callable[[], None]) -> None:
     """Append changes to the metadata log, and call `then` once they are committed."""
     if changes:
+        before = controller.image.partitions
         for change in changes:
-            if isinstance(change,
-                          PartitionChange) and change.state.leader_epoch != controller.image.partitions[change.partition].leader_epoch:
+            if isinstance(change, PartitionChange) and change.state.leader_epoch != before[change.partition].leader_epoch:
                 _note_election(controller, change.partition, change.state)
         append(controller, tuple(changes))
         publish(controller)
@@ -103,8 +104,8 @@ def on_broker_registration(controller: ControllerState, m: BrokerRegistration, s
         controller.send(src, BrokerRegistrationResponse(DUPLICATE_BROKER, -1, controller.id))
         return
     epoch = len(controller.records)
-    changes = [BrokerChange(m.broker, Broker(epoch, m.incarnation, False)),
-               *_remove_from_partitions(controller, m.broker, unclean_restart=not m.clean)]
+    changes: list[Change] = [BrokerChange(m.broker, Broker(epoch, m.incarnation, False))]
+    changes += _remove_from_partitions(controller, m.broker, unclean_restart=not m.clean)
     controller.last_contact_ns[m.broker] = controller.cluster.now_ns
     schedule_session_check(controller)
     write(controller, changes, lambda: controller.send(src, BrokerRegistrationResponse("", epoch, controller.id)))
@@ -121,7 +122,7 @@ def on_broker_heartbeat(controller: ControllerState, m: BrokerHeartbeat, src: st
         return
     controller.last_contact_ns[m.broker] = controller.cluster.now_ns
     schedule_session_check(controller)
-    changes: list[object] = []
+    changes: list[Change] = []
     if m.leaving and known.active:
         changes = _fence(controller, m.broker)
     elif not m.leaving and not known.active and m.end > known.epoch:
@@ -139,18 +140,18 @@ def on_broker_heartbeat(controller: ControllerState, m: BrokerHeartbeat, src: st
     write(controller, changes, allow_shutdown)
 
 
-def _fence(controller: ControllerState, number: int) -> list[object]:
+def _fence(controller: ControllerState, number: int) -> list[Change]:
     """The changes that fence a broker: it leaves every ISR and loses its leaderships."""
     return [BrokerChange(number, controller.image.brokers[number]._replace(active=False)), *_remove_from_partitions(controller, number)]
 
 
-def _remove_from_partitions(controller: ControllerState, number: int, unclean_restart: bool = False) -> list[object]:
+def _remove_from_partitions(controller: ControllerState, number: int, unclean_restart: bool = False) -> list[Change]:
     """The partition changes for an unavailable broker. unclean_restart: it has restarted and may have lost records."""
 
     def alive(other: int) -> bool:
         return other != number and controller.image.active(other)
 
-    changes: list[object] = []
+    changes: list[Change] = []
     for name, state in controller.image.partitions.items():
         if number in state.replicas:
             isr = tuple([other for other in state.isr if other != number])
@@ -160,9 +161,9 @@ def _remove_from_partitions(controller: ControllerState, number: int, unclean_re
     return changes
 
 
-def _unfence(controller: ControllerState, number: int) -> list[object]:
+def _unfence(controller: ControllerState, number: int) -> list[Change]:
     """The changes that unfence a broker: it takes over the leaderless partitions for which it is eligible."""
-    changes: list[object] = [BrokerChange(number, controller.image.brokers[number]._replace(active=True))]
+    changes: list[Change] = [BrokerChange(number, controller.image.brokers[number]._replace(active=True))]
     for name, state in controller.image.partitions.items():
         if number in state.replicas and state.leader is None:
             after = update_partition(state, rules(controller, name), lambda other: other == number or controller.image.active(other))
@@ -185,8 +186,9 @@ def on_sessions_timeout(controller: ControllerState) -> None:
     if not is_active(controller):
         return
     silent_ns = controller.cluster.now_ns - ns_from_s(controller.options.brokers.session_s)
-    for number in [number
-        for number, at_ns in controller.last_contact_ns.items() if at_ns <= silent_ns and number not in controller.suspended_brokers]:
+    expired = [number for number, at_ns in controller.last_contact_ns.items()
+               if at_ns <= silent_ns and number not in controller.suspended_brokers]
+    for number in expired:
         del controller.last_contact_ns[number]
         if controller.image.active(number):
             write(controller, _fence(controller, number), lambda: None)
@@ -225,7 +227,7 @@ def schedule_balance(controller: ControllerState) -> None:
 
 def balance(controller: ControllerState) -> int:
     """Elect the preferred replicas that are in sync; return the number of partitions changed."""
-    changes: list[object] = []
+    changes: list[Change] = []
     for name, state in controller.image.partitions.items():
         after = update_partition(state, rules(controller, name), controller.image.active, preferred=True)
         if after is not state:

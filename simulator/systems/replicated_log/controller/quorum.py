@@ -13,7 +13,7 @@ from simulator.systems.replicated_log.messages import (
     Vote,
     VoteResponse,
 )
-from simulator.systems.replicated_log.metadata import Image, LeaderChange
+from simulator.systems.replicated_log.metadata import Change, Image, LeaderChange
 
 # Elections
 
@@ -82,8 +82,8 @@ def on_vote(controller: ControllerState, m: Vote, src: str) -> None:
         return
     if m.epoch > controller.epoch:
         become_follower(controller, m.epoch, None)
-    granted = controller.voter and newer and m.epoch == controller.epoch and controller.leader is None and controller.voted_for in (None,
-                                                                                                                                    src)
+    can_vote = controller.voter and controller.leader is None and controller.voted_for in (None, src)
+    granted = can_vote and newer and m.epoch == controller.epoch
     if granted and controller.voted_for is None:
         controller.voted_for = src
         controller.persist("epoch", "voted_for")
@@ -95,9 +95,9 @@ def on_vote_response(controller: ControllerState, m: VoteResponse, src: str) -> 
     if m.epoch > controller.epoch and not m.pre:
         become_follower(controller, m.epoch, None)
         return
-    requested = controller.epoch + 1 if controller.standing == PROSPECTIVE else controller.epoch
-    if controller.standing not in (PROSPECTIVE,
-                                   CANDIDATE) or m.pre != (controller.standing == PROSPECTIVE) or m.epoch != requested or not m.granted:
+    pre_vote = controller.standing == PROSPECTIVE
+    requested = controller.epoch + 1 if pre_vote else controller.epoch
+    if controller.standing not in (PROSPECTIVE, CANDIDATE) or m.pre != pre_vote or m.epoch != requested or not m.granted:
         return
     controller.votes = {**controller.votes, src: None}
     if len(controller.votes) >= majority(len(controller.roster["controller"])):
@@ -109,7 +109,7 @@ def _won(controller: ControllerState) -> None:
         become_leader(controller)
         return
     controller.standing = CANDIDATE
-    controller.epoch = controller.epoch + 1
+    controller.epoch += 1
     controller.voted_for = controller.id
     controller.votes = {controller.id: None}
     controller.persist("epoch", "voted_for")
@@ -171,7 +171,7 @@ def _majority_fetched_ns(controller: ControllerState) -> int:
 # Log replication
 
 
-def append(controller: ControllerState, changes: tuple[object, ...]) -> None:
+def append(controller: ControllerState, changes: tuple[Change, ...]) -> None:
     """Append an entry as the leader."""
     resume_controller(controller)
     entry = Entry(controller.epoch, len(controller.records), changes)
@@ -256,8 +256,8 @@ def _respond(controller: ControllerState, src: str, end: int, voter: bool) -> No
     controller.parked.pop(src, None)
     controller.cancel_timer("waited", src)
     until = len(controller.records) if voter else controller.committed
-    controller.send(src,
-                    FetchMetadataResponse(controller.epoch, controller.id, end, controller.records[end:until], controller.committed, None))
+    entries = controller.records[end:until]
+    controller.send(src, FetchMetadataResponse(controller.epoch, controller.id, end, entries, controller.committed, None))
 
 
 def on_waited_timeout(controller: ControllerState, src: str) -> None:

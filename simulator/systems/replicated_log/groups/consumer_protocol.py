@@ -118,8 +118,9 @@ def _due_ns(member: Member, settings: Settings) -> int:
 
 def _without(group: ConsumerGroup, gone: tuple[str, ...], settings: Settings) -> Result:
     members = {name: member for name, member in group.members.items() if name not in gone}
-    return Outcome(group) if len(members) == len(group.members) else Outcome(_with_new_target(group._replace(members=members), settings),
-                                                                             stored=True)
+    if len(members) == len(group.members):
+        return Outcome(group)
+    return Outcome(_with_new_target(group._replace(members=members), settings), stored=True)
 
 
 def _with_new_target(group: ConsumerGroup, settings: Settings) -> ConsumerGroup:

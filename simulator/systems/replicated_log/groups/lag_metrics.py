@@ -118,9 +118,8 @@ def _has_stalled(world: World[Config], tracker: LagTracker, keys: list[GroupPart
 @_cached
 def _losses(world: World[Config], tracker: LagTracker) -> Counter[str]:
     """Count lost records. Only retention or a later offset reset can lose any, so most partitions are skipped."""
-    keys = [key for key, outcomes in tracker.outcomes.items()
-              if tracker.spans[key[1]].start or (outcomes.jumps and (len(outcomes.jumps) > 2 or outcomes.jumps[1].outcome == SKIPPED
-                                                                     or outcomes.jumps[0].end))]
+    keys = [key for key, group in tracker.outcomes.items() if tracker.spans[key[1]].start
+            or (group.jumps and (len(group.jumps) > 2 or group.jumps[1].outcome == SKIPPED or group.jumps[0].end))]
     return _count(world, tracker, keys, (DELETED, SKIPPED))
 
 

@@ -22,7 +22,7 @@ def reconcile(consumer: ConsumerState) -> bool:
     classic, rounds = _is_classic(consumer), 0
     while not consumer.revoking:
         rounds += 1
-        assert rounds < 10, "there is only so much to be done between two polls"
+        assert rounds < 10, "the reconciliation must converge"
         if consumer.target is not None:
             revoked = tuple(partition for partition in consumer.owned if partition not in consumer.target)
             if revoked:
@@ -130,9 +130,8 @@ def send_heartbeat(consumer: ConsumerState, epoch: int | None = None) -> None:
     """Send a heartbeat of the new protocol. It lists the owned partitions and those that may be acquired before the response."""
     consumer.reported = tuple(dict.fromkeys((*consumer.owned, *(consumer.target or ()))))
     epoch = max(consumer.generation, api.JOINING) if epoch is None else epoch
-    send_request(consumer,
-                 api.ConsumerGroupHeartbeat(consumer.group, consumer.member, 0, epoch, tuple(_topics(consumer)), consumer.reported,
-                                             ns_from_s(consumer.options.consumers.poll_limit_s)))
+    topics, limit_ns = tuple(_topics(consumer)), ns_from_s(consumer.options.consumers.poll_limit_s)
+    send_request(consumer, api.ConsumerGroupHeartbeat(consumer.group, consumer.member, 0, epoch, topics, consumer.reported, limit_ns))
 
 
 # Responses. Each handler returns whether the consumer must poll, because membership work may be pending.
