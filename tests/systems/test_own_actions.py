@@ -103,7 +103,7 @@ def test_an_action_that_does_nothing_is_caught(key, monkeypatch):
 
     doing, kind = faults._doing, own_actions(ACTORS[key])[0].kind
     monkeypatch.setattr(faults, "_doing", ignored)
-    monkeypatch.setattr(faults, "recorded", lambda _template: "")
+    monkeypatch.setattr(faults, "sentence", lambda *_: "")
     assert not has_effect(key, kind)
 
 
