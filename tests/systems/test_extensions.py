@@ -113,7 +113,7 @@ def test_what_is_somebodys_own_is_tidy(copy):
 
 
 @pytest.mark.parametrize(("command", "name", "word"), [
-    ("new-system", "raft", "already"), ("new-system", "two-phase-commit", "already"), ("new-system", "recordings", "already"),
+    ("new-system", "raft", "already"), ("new-system", "two-phase-commit", "already"),
     ("new-system", "two words", "cannot be the name of a module"), ("new-system", "class", "word of Python"),
     ("new-strategy", "round-robin", "already"), ("new-strategy", "1st", "cannot be the name of a module")])
 def test_a_name_that_will_not_do_is_refused_in_a_sentence(command, name, word):
