@@ -51,7 +51,7 @@ def test_split_votes_are_rare_where_timeouts_are_spread():
 def test_the_isolated_leader_stays_one_and_is_repaired():
     said = notes("isolated-leader")
     assert any(2.1 < at < 2.5 and template.startswith("becomes leader") for at, _node, template in said)
-    assert any(6 < at < 6.2 and node == "server-0" and template.startswith("removes") for at, node, template in said)
+    assert any(6 < at < 6.2 and node == "server-0" and template.startswith("truncates") for at, node, template in said)
     assert outcome(DOCUMENTS["isolated-leader"])["operations"]["info"] >= 1
 
 
