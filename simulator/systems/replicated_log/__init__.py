@@ -1,10 +1,10 @@
-"""Apache Kafka 4: partitions of records on several brokers, and a quorum of controllers that decides who leads (KRaft).
+"""Apache Kafka 4: partitioned logs replicated across brokers, with a KRaft controller quorum that elects the partition leaders.
 
-records      batches, logs, epochs             metadata     how leaders and in-sync sets change
-controller/  the quorum and the active one     broker/      leaders, followers, writes, fetches
-clients/     producers and consumers           groups/      who of a group reads what
-feeds        what is fetched, by whomever      quiet        skipped heartbeats, with idle_* and waking
-start        how a run begins                  properties, story, config, messages
+records      batches, logs, leader epochs      metadata     leader election and ISR changes
+controller/  KRaft and the active controller   broker/      leaders, followers, produce and fetch requests
+clients/     the producer, the metadata cache  groups/      consumers, group coordinators, consumer lag
+fetchers     the client side of a fetch        elision      heartbeat elision, with idle_* and resumption
+bootstrap    the initial cluster state         properties, story, config, messages
 """
 
 from simulator.engine.actor import Node
@@ -14,7 +14,7 @@ from simulator.parts.costs import unknown
 from simulator.systems.replicated_log.actions import ACTIONS, PERFORMS
 from simulator.systems.replicated_log.broker.node import Broker
 from simulator.systems.replicated_log.clients.producer import Producer
-from simulator.systems.replicated_log.config import TWINS, Config
+from simulator.systems.replicated_log.config import PLANTED_BUGS, Config
 from simulator.systems.replicated_log.controller.node import Controller
 from simulator.systems.replicated_log.costs import costs, estimate
 from simulator.systems.replicated_log.groups import messages as group_messages
@@ -24,8 +24,8 @@ from simulator.systems.replicated_log.groups.consumer.node import Consumer
 from simulator.systems.replicated_log.measures import GAUGES, MEASURES, metrics
 from simulator.systems.replicated_log.messages import MESSAGES
 from simulator.systems.replicated_log.properties import PROPERTIES
+from simulator.systems.replicated_log.resumption import resume_all
 from simulator.systems.replicated_log.story import STORY
-from simulator.systems.replicated_log.waking import disturb
 
 
 @actors(
@@ -80,7 +80,7 @@ from simulator.systems.replicated_log.waking import disturb
             "transactions", "markers", "refresh", "record", "linger", "again", "transaction", "worked", "commit", "beat",
             "poll_limit", "group", "throttle", "connection"),
     properties=(*PROPERTIES, *group_properties.PROPERTIES),
-    twins=TWINS,
+    planted_bugs=PLANTED_BUGS,
     hue=("epoch",),
     status=("standing",),
     committed=("committed",),
@@ -92,11 +92,11 @@ from simulator.systems.replicated_log.waking import disturb
     measures=MEASURES,
     joins={"producer": Producer, "consumer": Consumer},
     performs=PERFORMS,
-    disturbed=disturb,
+    disturbed=resume_all,
     timed=("send",),
     check_nodes=False,
 )
 def cast(config: Config) -> dict[str, type[Node]]:
-    """Controllers, brokers, producers, consumers."""
+    """The initial nodes: controllers, brokers, producers and consumers."""
     roles = ((Controller, config.controllers), (Broker, config.brokers), (Producer, config.producers), (Consumer, config.consumers))
     return {f"{role.role}-{number}": role for role, options in roles for number in range(options.count)}

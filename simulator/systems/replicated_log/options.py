@@ -1,19 +1,20 @@
-"""What can be chosen about topics, brokers, controllers, producers and consumers, with Kafka's defaults and where it states them."""
+"""The options of topics, brokers, controllers and producers, with Kafka's defaults and their sources."""
 
-from typing import Any, Literal
+from typing import Literal
 
 from pydantic import Field, field_validator
+from pydantic.config import JsonDict
 
 from simulator.engine.clock import ns_from_s
 from simulator.engine.words import N_
 from simulator.parts.options import CHOSEN, Delay, ExponentialDelay, Option, quantity
-from simulator.systems.replicated_log.records import REMEMBERED
+from simulator.systems.replicated_log.records import RETAINED_BATCHES
 
-PRODUCER, CONSUMER, TOPIC = "ProducerConfig, ", "ConsumerConfig, ", "TopicConfig, "
+PRODUCER, TOPIC = "ProducerConfig, ", "TopicConfig, "
 SERVER, REPLICATION, LOG = "ServerLogConfigs, ", "ReplicationConfigs, ", "LogConfig, "
 QUORUM, KRAFT = "QuorumConfig, ", "KRaftConfigs, "
 PLACEMENT = r"(\d{1,3}(,\d{1,3})*(;\d{1,3}(,\d{1,3})*)*)?"
-CHOICE: Any = {"unit": "", "source": CHOSEN}
+CHOICE: JsonDict = {"unit": "", "source": CHOSEN}
 
 
 class Topics(Option, title=N_("Topics")):
@@ -45,7 +46,7 @@ class Topics(Option, title=N_("Topics")):
 
     @property
     def segment_ns(self) -> int:
-        """For how long a segment takes records, as the engine takes it."""
+        """The segment roll time in nanoseconds."""
         return ns_from_s(self.segment_s)
 
 
@@ -79,7 +80,7 @@ class Brokers(Option, title=N_("Brokers")):
 
     @property
     def lag_ns(self) -> int:
-        """The longest lag, as the engine takes it."""
+        """The maximum replica lag time in nanoseconds."""
         return ns_from_s(self.lag_time_max_s)
 
 
@@ -140,16 +141,16 @@ class Producers(Option, title=N_("Producers")):
 
     @field_validator("acks", mode="before")
     @classmethod
-    def _as_kafka_writes_it(cls, acks: object) -> object:
-        """Kafka takes numbers, too: -1 stands for all."""
+    def _accept_numeric_acks(cls, acks: object) -> object:
+        """Accept numbers as Kafka does: -1 means all."""
         return {0: "0", 1: "1", -1: "all"}.get(acks, acks) if type(acks) is int else acks
 
     @property
     def sequenced(self) -> bool:
-        """Whether its batches carry sequence numbers."""
-        return (self.idempotence or self.transaction_ms is not None) and self.acks == "all" and self.in_flight <= REMEMBERED
+        """Whether batches carry sequence numbers."""
+        return (self.idempotence or self.transaction_ms is not None) and self.acks == "all" and self.in_flight <= RETAINED_BATCHES
 
     @property
     def idempotence_overridden(self) -> bool:
-        """Whether idempotence is asked for and other options turn it off."""
+        """Whether idempotence is requested but disabled by other options."""
         return self.idempotence and not self.sequenced

@@ -1,13 +1,13 @@
-"""A controller, put together: each handler is a function of the file that has its rule."""
+"""The controller node. Its handlers are functions in quorum.py and cluster.py."""
 
 from simulator.engine.clock import ns_from_s
 from simulator.systems.replicated_log.controller import cluster, quorum
 from simulator.systems.replicated_log.controller.state import ControllerState
-from simulator.systems.replicated_log.idle_controllers import wake_all
+from simulator.systems.replicated_log.idle_controllers import resume_controller
 
 
 class Controller(ControllerState):
-    """One of the quorum (quorum.py); the active one decides about brokers and partitions (cluster.py)."""
+    """A member of the metadata quorum (quorum.py). The active one manages brokers and partitions (cluster.py)."""
 
     on_vote = quorum.on_vote
     on_vote_response = quorum.on_vote_response
@@ -24,25 +24,25 @@ class Controller(ControllerState):
     on_balance_timeout = cluster.on_balance_timeout
     on_stored = quorum.on_stored
     activate = cluster.activate
-    watch_voters = quorum.watch_voters
-    watch_brokers = cluster.watch_brokers
-    stir = wake_all
+    schedule_quorum_check = quorum.schedule_quorum_check
+    schedule_session_check = cluster.schedule_session_check
+    resume_exchanges = resume_controller
 
     do_elect_preferred = cluster.do_elect_preferred
     do_elect_unclean = cluster.elect_unclean
     do_reassign = cluster.reassign
 
     def on_start(self) -> None:
-        """The first one leads from the beginning."""
+        """Start with the first controller as the leader."""
         self.voter = True
         self.persist()
         first = self.roster["controller"][0]
         if self.id == first:
-            quorum.lead(self)
+            quorum.become_leader(self)
         else:
-            quorum.follow(self, self.epoch, first)
+            quorum.become_follower(self, self.epoch, first)
 
     def on_restart(self) -> None:
-        """It learns who leads."""
+        """Restart as a follower that does not know the leader."""
         self.persist()
         self.set_timer("election", int(ns_from_s(self.options.controllers.fetch_timeout_s) * (1 + self.uniform())))

@@ -1,22 +1,26 @@
-"""The coordinator's side of the classic protocol (KIP-62): rounds in which all members join, and one of them assigns the partitions.
+"""The coordinator's side of the classic protocol (KIP-62): all members rejoin in a rebalance, and the leader assigns the partitions.
 
-A request is a function (group, message, node, now_ns) -> Outcome. `expired` does what is due without one, and `due_ns` says when.
+Each request is a pure function (group, message, node, now_ns) -> Outcome. `expired` handles timeouts, and `due_ns` gives the next one.
 """
 
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
-from simulator.systems.replicated_log.groups import messages as say
+from simulator.systems.replicated_log.groups import messages as api
 from simulator.systems.replicated_log.groups.assignors import Subscription
 from simulator.systems.replicated_log.groups.coordination import Outcome, Settings
 
-EMPTY, PREPARING, COMPLETING, STABLE = "Empty", "PreparingRebalance", "CompletingRebalance", "Stable"
+EMPTY = "Empty"
+PREPARING = "PreparingRebalance"
+COMPLETING = "CompletingRebalance"
+STABLE = "Stable"
 JOIN, SYNC = "JoinGroup", "SyncGroup"
 
 
 class Member(NamedTuple):
-    """node: whom to answer. number: of its last question; waits_for: which one that was, until it is answered.
+    """A member of a classic group.
 
-    heard_ns: when it was last heard of. partitions: what it was given last.
+    node: where to send responses. number: the number of its last request. waits_for: that request's type, until the response is sent.
+    heard_ns: the time of its last contact. partitions: its last assignment.
     """
 
     node: str
@@ -30,10 +34,12 @@ class Member(NamedTuple):
 
 
 class ClassicGroup(NamedTuple):
-    """members: in the order in which they came. leader: the member that assigns the partitions.
+    """A group that uses the classic protocol.
 
-    until_ns: how long it waits for those that have not joined, or not asked for their partitions. forming_ns: how much longer a new
-    group may wait for others, None where it is not new; newcomers: whether somebody has come since it last began to wait.
+    members: in join order. leader: the member that assigns the partitions.
+    until_ns: the deadline for members that have not sent JoinGroup or SyncGroup.
+    forming_ns: the time by which a new group may still extend its initial delay; None if the group is not new.
+    newcomers: whether a member has joined since the last extension.
     """
 
     phase: str = EMPTY
@@ -48,15 +54,15 @@ class ClassicGroup(NamedTuple):
 Result = Outcome[ClassicGroup]
 
 
-def join(group: ClassicGroup, m: say.JoinGroup, node: str, now_ns: int, settings: Settings) -> Result:
-    """A member comes, or comes back as it was asked to. Nobody is answered before all are here."""
+def join(group: ClassicGroup, m: api.JoinGroup, node: str, now_ns: int, settings: Settings) -> Result:
+    """Handle a join or rejoin. Responses are held back until all members have joined."""
     known = group.members.get(m.member)
     if known is None and m.subscription.generation >= 0:
-        return Outcome(group, ((node, say.JoinGroupResponse(say.UNKNOWN_MEMBER_ID, m.number)),))
+        return Outcome(group, ((node, api.JoinGroupResponse(api.UNKNOWN_MEMBER_ID, m.number)),))
     if known is not None and m.number <= known.number:
         return Outcome(group)
     member = Member(node, m.subscription, m.session_ns, m.poll_limit_ns, m.number, now_ns, JOIN, known.partitions if known else ())
-    joined = group._replace(members={**group.members, m.member: member})
+    joined = _with_member(group, m.member, member)
     if group.phase == EMPTY:
         longer = max(0, m.poll_limit_ns - settings.first_wait_ns)
         return Outcome(joined._replace(phase=PREPARING, until_ns=now_ns + settings.first_wait_ns, forming_ns=longer))
@@ -64,23 +70,23 @@ def join(group: ClassicGroup, m: say.JoinGroup, node: str, now_ns: int, settings
         if group.forming_ns is None:
             return _completed_if_all_joined(joined, now_ns)
         return Outcome(joined._replace(newcomers=group.newcomers or known is None))
-    answer_was_lost = known is not None and known.subscription == m.subscription
-    if answer_was_lost and (group.phase == COMPLETING or m.member != group.leader):
-        joined = _heard(joined, m.member, now_ns, waits_for="")
-        return Outcome(joined, (_invited(joined, m.member),))
+    response_was_lost = known is not None and known.subscription == m.subscription
+    if response_was_lost and (group.phase == COMPLETING or m.member != group.leader):
+        joined = _with_member(joined, m.member, member._replace(waits_for=""))
+        return Outcome(joined, (_join_response(joined, m.member),))
     return _prepared(joined, now_ns)
 
 
-def sync(group: ClassicGroup, m: say.SyncGroup, node: str, now_ns: int) -> Result:
-    """A member asks for its partitions. All get theirs when the leader has said who gets which."""
-    error = refusal(group, m)
+def sync(group: ClassicGroup, m: api.SyncGroup, node: str, now_ns: int) -> Result:
+    """Handle a request for an assignment. All responses are sent once the leader has supplied the assignment."""
+    error = validate(group, m)
     if not error and group.phase == PREPARING:
-        error = say.REBALANCE_IN_PROGRESS
+        error = api.REBALANCE_IN_PROGRESS
     if error:
-        return Outcome(group, ((node, say.SyncGroupResponse(error, m.number)),))
+        return Outcome(group, ((node, api.SyncGroupResponse(error, m.number)),))
     if m.number <= group.members[m.member].number:
         return Outcome(group)
-    group = _heard(group, m.member, now_ns, number=m.number, waits_for=SYNC)
+    group = _with_member(group, m.member, group.members[m.member]._replace(heard_ns=now_ns, number=m.number, waits_for=SYNC))
     decided = group.phase == COMPLETING and m.member == group.leader
     if decided:
         shares = dict(m.assignment)
@@ -88,58 +94,58 @@ def sync(group: ClassicGroup, m: say.SyncGroup, node: str, now_ns: int) -> Resul
         group = group._replace(phase=STABLE, members=members)
     if group.phase != STABLE:
         return Outcome(group)
-    answers = tuple((member.node, say.SyncGroupResponse(say.NONE, member.number, member.partitions))
+    responses = tuple((member.node, api.SyncGroupResponse(api.NONE, member.number, member.partitions))
                     for member in group.members.values() if member.waits_for == SYNC)
-    return Outcome(_answered(group, SYNC), answers, stored=decided)
+    return Outcome(_responded(group, SYNC), responses, stored=decided)
 
 
-def heartbeat(group: ClassicGroup, m: say.Heartbeat, node: str, now_ns: int) -> Result:
-    """A member is alive; it hears whether it has to join again."""
-    error = refusal(group, m)
+def heartbeat(group: ClassicGroup, m: api.Heartbeat, node: str, now_ns: int) -> Result:
+    """Renew the member's session, and report whether it must rejoin."""
+    error = validate(group, m)
     if not error:
-        group = _heard(group, m.member, now_ns)
-        error = say.REBALANCE_IN_PROGRESS if group.phase == PREPARING else say.NONE
-    return Outcome(group, ((node, say.HeartbeatResponse(error, m.number)),))
+        group = _with_member(group, m.member, group.members[m.member]._replace(heard_ns=now_ns))
+        error = api.REBALANCE_IN_PROGRESS if group.phase == PREPARING else api.NONE
+    return Outcome(group, ((node, api.HeartbeatResponse(error, m.number)),))
 
 
-def leave(group: ClassicGroup, m: say.LeaveGroup, now_ns: int) -> Result:
-    """A member goes, and the others share what it had."""
+def leave(group: ClassicGroup, m: api.LeaveGroup, now_ns: int) -> Result:
+    """Remove the member and rebalance."""
     return _without(group, (m.member,), now_ns) if m.member in group.members else Outcome(group)
 
 
 def expired(group: ClassicGroup, now_ns: int, settings: Settings) -> Result:
-    """Members that were silent for too long are out, and nobody waits any longer for those that do not come."""
+    """Remove members whose sessions have expired, and enforce the rebalance deadline."""
     silent = tuple(name for name, member in group.members.items() if not member.waits_for and member.heard_ns + member.session_ns <= now_ns)
-    return (_without(group, silent, now_ns) if silent else Outcome(group)).then(lambda rest: _waited(rest, now_ns, settings))
+    return (_without(group, silent, now_ns) if silent else Outcome(group)).then(lambda rest: _deadline_passed(rest, now_ns, settings))
 
 
 def due_ns(group: ClassicGroup) -> int | None:
-    """When something is due without a request."""
+    """The time of the next timeout."""
     due = [member.heard_ns + member.session_ns for member in group.members.values() if not member.waits_for]
     return min([*due, group.until_ns] if group.phase in (PREPARING, COMPLETING) else due, default=None)
 
 
-def refusal(group: ClassicGroup, m: say.SyncGroup | say.Heartbeat | say.OffsetCommit) -> str:
-    """Why the group does not listen to who sent this; "" where it does."""
+def validate(group: ClassicGroup, m: api.SyncGroup | api.Heartbeat | api.OffsetCommit) -> str:
+    """The error for an unknown member or a stale generation; "" if the request is valid."""
     if m.member not in group.members:
-        return say.UNKNOWN_MEMBER_ID
-    return say.NONE if m.generation == group.generation else say.ILLEGAL_GENERATION
+        return api.UNKNOWN_MEMBER_ID
+    return api.NONE if m.generation == group.generation else api.ILLEGAL_GENERATION
 
 
-def awakened(group: ClassicGroup, now_ns: int) -> ClassicGroup:
-    """The group as a new coordinator finds it in the offsets partition: everybody has a whole session to say that they are there."""
+def loaded(group: ClassicGroup, now_ns: int) -> ClassicGroup:
+    """The group after a new coordinator has loaded it: every member gets a full session timeout."""
     return group._replace(members={name: member._replace(heard_ns=now_ns) for name, member in group.members.items()})
 
 
-# How a round goes
+# Rebalancing
 
 
 def _prepared(group: ClassicGroup, now_ns: int) -> Result:
-    """All have to join again. Who waits for partitions of the old generation gets none."""
-    answers = tuple((member.node, say.SyncGroupResponse(say.REBALANCE_IN_PROGRESS, member.number))
+    """Start a rebalance. Pending SyncGroup requests of the old generation fail."""
+    responses = tuple((member.node, api.SyncGroupResponse(api.REBALANCE_IN_PROGRESS, member.number))
                     for member in group.members.values() if member.waits_for == SYNC)
-    group = _answered(group, SYNC)._replace(phase=PREPARING, until_ns=now_ns + _longest(group), newcomers=False)
-    return Outcome(group, answers).then(lambda waiting: _completed_if_all_joined(waiting, now_ns))
+    group = _responded(group, SYNC)._replace(phase=PREPARING, until_ns=now_ns + _rebalance_timeout_ns(group), newcomers=False)
+    return Outcome(group, responses).then(lambda waiting: _completed_if_all_joined(waiting, now_ns))
 
 
 def _completed_if_all_joined(group: ClassicGroup, now_ns: int) -> Result:
@@ -148,25 +154,25 @@ def _completed_if_all_joined(group: ClassicGroup, now_ns: int) -> Result:
 
 
 def _completed(group: ClassicGroup, now_ns: int) -> Result:
-    """The next generation are those that have joined."""
+    """Form the next generation from the members that have joined."""
     generation = group.generation + 1
     joined = {name: member._replace(waits_for="", heard_ns=now_ns) for name, member in group.members.items() if member.waits_for == JOIN}
     if not joined:
         return Outcome(ClassicGroup(generation=generation), stored=True)
     leader = group.leader if group.leader in joined else next(iter(joined))
-    group = ClassicGroup(COMPLETING, generation, leader, joined, now_ns + _longest(group))
-    return Outcome(group, tuple(_invited(group, name) for name in joined))
+    group = ClassicGroup(COMPLETING, generation, leader, joined, now_ns + _rebalance_timeout_ns(group))
+    return Outcome(group, tuple(_join_response(group, name) for name in joined))
 
 
-def _invited(group: ClassicGroup, name: str) -> tuple[str, say.JoinGroupResponse]:
-    """What a member is told of its generation; only the leader needs to know who wants what."""
+def _join_response(group: ClassicGroup, name: str) -> tuple[str, api.JoinGroupResponse]:
+    """A member's JoinGroup response. Only the leader receives the subscriptions."""
     wanted = tuple((other, member.subscription) for other, member in group.members.items()) if name == group.leader else ()
     member = group.members[name]
-    return member.node, say.JoinGroupResponse(say.NONE, member.number, group.generation, group.leader, wanted)
+    return member.node, api.JoinGroupResponse(api.NONE, member.number, group.generation, group.leader, wanted)
 
 
-def _waited(group: ClassicGroup, now_ns: int, settings: Settings) -> Result:
-    """The time to join is over, or the time to ask for partitions. A new group waits once more, if somebody came in the meantime."""
+def _deadline_passed(group: ClassicGroup, now_ns: int, settings: Settings) -> Result:
+    """Handle the JoinGroup or SyncGroup deadline. A new group extends it if a member has joined in the meantime."""
     if group.phase not in (PREPARING, COMPLETING) or now_ns < group.until_ns:
         return Outcome(group)
     if group.phase == COMPLETING:
@@ -178,21 +184,21 @@ def _waited(group: ClassicGroup, now_ns: int, settings: Settings) -> Result:
 
 
 def _without(group: ClassicGroup, gone: tuple[str, ...], now_ns: int) -> Result:
-    """The others go on in a new generation."""
+    """Remove members; the others continue in a new generation."""
     group = group._replace(members={name: member for name, member in group.members.items() if name not in gone})
     if group.phase == PREPARING:
         return Outcome(group) if group.forming_ns is not None else _completed_if_all_joined(group, now_ns)
     return _prepared(group, now_ns)
 
 
-def _heard(group: ClassicGroup, name: str, now_ns: int, **more: Any) -> ClassicGroup:
-    return group._replace(members={**group.members, name: group.members[name]._replace(heard_ns=now_ns, **more)})
+def _with_member(group: ClassicGroup, name: str, member: Member) -> ClassicGroup:
+    return group._replace(members={**group.members, name: member})
 
 
-def _answered(group: ClassicGroup, question: str) -> ClassicGroup:
-    members = {name: member._replace(waits_for="") if member.waits_for == question else member for name, member in group.members.items()}
+def _responded(group: ClassicGroup, request: str) -> ClassicGroup:
+    members = {name: member._replace(waits_for="") if member.waits_for == request else member for name, member in group.members.items()}
     return group._replace(members=members)
 
 
-def _longest(group: ClassicGroup) -> int:
+def _rebalance_timeout_ns(group: ClassicGroup) -> int:
     return max((member.poll_limit_ns for member in group.members.values()), default=0)

@@ -14,12 +14,12 @@ RUNNING = ("up", "paused")
 
 
 class Span(NamedTuple):
-    """The log start offset and the high watermark of a partition at `broker`. led: whether that broker runs and leads it."""
+    """The log start offset and the high watermark of a partition on `broker`. has_leader: whether that broker is its running leader."""
 
     start: int
     end: int
     broker: BrokerState
-    led: bool
+    has_leader: bool
 
 
 class Position(NamedTuple):
@@ -31,30 +31,30 @@ class Position(NamedTuple):
 
 
 def span(brokers: Sequence[BrokerState], partition: str) -> Span:
-    """As the newest leader has it; if that one is down, as the replica with the highest high watermark last had it."""
+    """The partition's span on its newest leader; if that one is down, on the replica with the highest high watermark."""
     source = max(brokers, key=lambda broker: broker.leads.get(partition, -1))
-    led = partition in source.leads and source.state in RUNNING
-    if not led:
+    has_leader = partition in source.leads and source.engine_state in RUNNING
+    if not has_leader:
         source = max(brokers, key=lambda broker: broker.high_watermarks.get(partition, 0))
-    return Span(source.log_starts.get(partition, 0), source.high_watermarks.get(partition, 0), source, led)
+    return Span(source.log_starts.get(partition, 0), source.high_watermarks.get(partition, 0), source, has_leader)
 
 
 def position(members: Sequence[ConsumerState], coordinators: Sequence[BrokerState] | None, group: str, partition: str) -> Position:
-    """That of the partition's owner; without one the committed offset, else the offset of the last reset, else 0.
+    """The position of the partition's owner; without one the committed offset, else the offset of the last reset, else 0.
 
-    coordinators: all brokers; None where consumers have no group protocol and store their offsets themselves.
+    coordinators: all brokers; None if consumers use no group protocol and store their offsets themselves.
     """
     owner, offset = None, -1
     for member in members:
         own = member.positions.get(partition, -1)
-        if own > offset and member.state in RUNNING:
+        if own > offset and member.engine_state in RUNNING:
             owner, offset = member, own
     if owner is not None:
-        return Position(offset, owner.fetch_positions.get(partition, offset), owner.id if owner.state == "up" else None)
+        return Position(offset, owner.fetch_positions.get(partition, offset), owner.id if owner.engine_state == "up" else None)
     if coordinators is None:
         stored = [member.committed for member in members]
     else:
-        active = [broker for broker in coordinators if broker.state == "up" and group in broker.groups]
+        active = [broker for broker in coordinators if broker.engine_state == "up" and group in broker.groups]
         stored = [broker.offsets.get(group, {}) for broker in active or coordinators]
     offset = max([offsets.get(partition, -1) for offsets in stored], default=-1)
     if offset < 0:

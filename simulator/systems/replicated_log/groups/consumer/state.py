@@ -1,24 +1,29 @@
-"""The state of a consumer, all in one place: what it reads, what it works on, and how it stands in its group."""
+"""The state of a consumer: its positions, the records in progress, and its group membership."""
 
 from collections import deque
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 from simulator.parts.options import drawn
-from simulator.systems.replicated_log.clients.directory import Client
-from simulator.systems.replicated_log.feeds import Feed
+from simulator.systems.replicated_log.bootstrap import OFFSETS, group_id, partition_for
+from simulator.systems.replicated_log.clients.metadata_cache import Client
+from simulator.systems.replicated_log.fetchers import Fetcher
+from simulator.systems.replicated_log.groups import messages as api
 from simulator.systems.replicated_log.records import Batch
-from simulator.systems.replicated_log.start import OFFSETS, group_id, home
 
-JOINING, WAITING, WORKING, OUT = "joining", "waiting", "working", "out"
+JOINING = "joining"
+WAITING = "waiting"
+WORKING = "working"
+OUT = "out"
 
 
-HIDDEN = ("asked", "buffers", "commit_ns", "counter", "done", "doubt", "ends", "feeds", "fetched", "handover", "home", "jumped", "jumps",
-          "law", "lives", "orphaned", "owes_join", "reported", "said", "storing", "tasks", "wanted", "work_ns")
-"""What it reckons with and nobody is shown."""
+UNTRACED = ("buffers", "commit_ns", "commit_scheduled", "counter", "done", "ends", "fetched", "fetchers", "last_commit", "last_resets",
+            "maybe_lost", "member_serial", "needs_rejoin", "offsets_partition", "orphaned", "pending", "processing_time", "reported",
+            "reset_offsets", "revoking", "target", "tasks", "work_ns")
+"""Working state: kept in slots, so it is not traced."""
 
 
 class Task(NamedTuple):
-    """Records of a batch that a consumer works on: with offsets from `start` up to `end`. operation: where these are its last ones."""
+    """The polled records of one batch, from offset `start` to `end`. operation: the history's poll, if these end the batch."""
 
     partition: str
     batch: Batch
@@ -28,7 +33,7 @@ class Task(NamedTuple):
 
     @property
     def records(self) -> int:
-        """How many there are; compaction may have left holes."""
+        """The number of records; compaction may have left gaps."""
         kept = self.batch.kept
         return self.end - self.start if kept is None else sum([self.start <= offset < self.end for offset in kept])
 
@@ -43,76 +48,94 @@ class Reset(NamedTuple):
 
 
 class ConsumerState(Client):
-    """standing: "joining": it has nothing to read before its group has shared; "waiting": for records; "working"; "out": of its group.
+    """The fields of a consumer.
 
-    group, member, generation: who it is there; generation is the epoch in the new protocol, and -1 outside.
-    owned: its partitions. positions: partition -> the next offset that it will work on. committed: where others would go on.
-    read: records that it has worked on. fetch_positions, resets: `fetched` and `jumps` as the trace shows them.
+    standing: "joining" (no assignment yet), "waiting" (for records), "working" or "out" (of its group).
+    group, member, generation: its membership. generation is the member epoch in the new protocol, and -1 outside a group.
+    owned: its partitions. positions: partition -> the next offset to process. committed: the committed offsets.
+    read: the number of records processed.
+    fetch_positions, resets: the traced copies of `fetched` and `reset_offsets`.
 
-    Slots hold what is reckoned with; a crash loses all of it but `lives`.
+    Working state is in slots. A crash loses all of it except `member_serial` and `reset_offsets`.
     """
 
     role = "consumer"
     durable = ("committed",)
-    __slots__ = HIDDEN
+    __slots__ = UNTRACED
 
-    lives: int
-    """How often it has come to its group under a new name."""
-    home: str
-    """The offsets partition of its group: who leads that one is the coordinator."""
-    asked: dict[type, Any]
-    """Questions to the coordinator that are not answered, by their kind."""
+    member_serial: int
+    """The number of member IDs that it has used."""
+    offsets_partition: str
+    """The group's partition of the offsets topic, whose leader is the coordinator."""
+    pending: dict[type, api.Request]
+    """Requests to the coordinator that await a response, by type."""
     counter: int
-    doubt: bool
-    """Whether answers may be lost, so that questions are asked again."""
-    wanted: tuple[str, ...] | None
-    """The partitions that it should have, until it has seen to it between two polls."""
+    maybe_lost: bool
+    """Whether responses may have been lost, so that pending requests must be resent."""
+    target: tuple[str, ...] | None
+    """A new assignment that has not been applied yet; that happens between polls."""
     reported: tuple[str, ...]
-    """The partitions that it told the coordinator it holds, or will."""
-    owes_join: bool
-    """Whether it has to join again, as soon as it polls."""
-    handover: tuple[str, ...]
-    """Partitions that it gives up as soon as their offsets are committed."""
-    feeds: dict[str, Feed]
+    """The partitions that it has reported to the coordinator as owned or about to be owned."""
+    needs_rejoin: bool
+    """Whether it must rejoin on the next poll."""
+    revoking: tuple[str, ...]
+    """Partitions that it releases as soon as their offsets are committed."""
+    fetchers: dict[str, Fetcher]
     fetched: dict[str, int]
     """Partition -> the next offset to be fetched."""
     buffers: dict[str, deque[tuple[Batch, int]]]
-    """Partition -> (batch, next offset in it) of what was fetched."""
+    """Partition -> fetched batches, each with the next offset to process in it."""
     tasks: list[Task]
     done: tuple[int, tuple[Task, ...]]
-    """The last event in which it had worked, and on what."""
-    jumps: dict[str, int]
-    """Where it began to read because nobody knew a place. It outlives a crash, for the promises ask for it."""
+    """(event, tasks) of the last completed processing."""
+    reset_offsets: dict[str, int]
+    """Partition -> the offset of its last reset. It survives a crash, because the invariants need it."""
     orphaned: bool
-    """Whether the partitions of its tasks are its own no more."""
-    jumped: tuple[Reset, ...]
+    """Whether it has lost the partitions of the records in progress."""
+    last_resets: tuple[Reset, ...]
     """The offset resets of the last fetch response that had any."""
     work_ns: tuple[int, int]
-    """When it began to work on its tasks, and when it will have finished."""
+    """The start and end time of processing the current tasks."""
     ends: dict[str, int]
-    """Partition -> up to where it knows that it can read."""
-    said: dict[str, int]
-    """What it has last committed, or tried to."""
-    storing: bool
-    """Whether a timer will have it commit; the next time is commit_ns."""
+    """Partition -> the last known high watermark."""
+    last_commit: dict[str, int]
+    """The offsets of the last commit, successful or still pending."""
+    commit_scheduled: bool
+    """Whether a timer is set for the next auto-commit, at commit_ns."""
     commit_ns: int
+    committed: dict[str, int]
 
     def begin(self) -> None:
-        """It reads nothing yet."""
+        """Start with no assignment."""
         super().begin()
         options = self.options.consumers
-        self.law, self.group = drawn(options.work), group_id(0 if options.protocol == "none" else self.number % options.groups)
-        self.home = home(OFFSETS, self.group)
-        self.lives = getattr(self, "lives", 0)
-        self.asked, self.counter, self.doubt, self.wanted, self.reported = {}, 0, False, None, ()
-        self.owes_join, self.handover, self.orphaned, self.said, self.storing, self.commit_ns = False, (), False, {}, False, 0
-        self.feeds, self.fetched, self.buffers, self.ends = {}, {}, {}, {}
-        self.jumps = getattr(self, "jumps", {})
-        self.tasks, self.done, self.jumped, self.work_ns = [], (-1, ()), (), (0, 1)
+        self.processing_time, self.group = drawn(options.work), group_id(0 if options.protocol == "none" else self.number % options.groups)
+        self.offsets_partition = partition_for(OFFSETS, self.group)
+        self.member_serial = getattr(self, "member_serial", 0)
+        self.pending = {}
+        self.counter = 0
+        self.maybe_lost = False
+        self.target = None
+        self.reported = ()
+        self.needs_rejoin = False
+        self.revoking = ()
+        self.orphaned = False
+        self.last_commit = {}
+        self.commit_scheduled = False
+        self.commit_ns = 0
+        self.fetchers = {}
+        self.fetched = {}
+        self.buffers = {}
+        self.ends = {}
+        self.reset_offsets = getattr(self, "reset_offsets", {})
+        self.tasks = []
+        self.done = (-1, ())
+        self.last_resets = ()
+        self.work_ns = (0, 1)
         self.standing, self.member, self.generation = WAITING, "", -1
         self.owned: tuple[str, ...] = ()
         self.positions: dict[str, int] = {}
-        self.committed: dict[str, int] = {}
+        self.committed = {}
         self.read = 0
         self.fetch_positions: dict[str, int] = {}
-        self.resets = dict(self.jumps)
+        self.resets = dict(self.reset_offsets)
