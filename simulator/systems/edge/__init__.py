@@ -1,12 +1,12 @@
-"""Edge computing: devices publish over MQTT to sites near them, which work on by themselves and forward to a region and the cloud.
+"""Edge computing: devices publish over MQTT to nearby sites, which operate autonomously and forward data to a region and the cloud.
 
 MQTT 3.1.1 and 5.0 (OASIS); Eclipse Mosquitto; AWS IoT Greengrass.
 
-mqtt        the protocol, the same on every hop           station     the handlers that all four roles share
-device, site, region, cloud   the tiers                   payloads    what they publish
-register    one value that is changed in several places   rollout     updates in waves
-placement   where a task runs                             books       what the judges and measures know, and no node does
-outcomes    what became of each reading                   losses      what crashes and links took
+mqtt        the protocol, identical on every hop          endpoint    the base class of all four roles
+device, site, region, cloud   the tiers                   payloads    application messages
+register    a multi-writer replicated value               rollout     staged firmware updates
+placement   task offloading                               observer    global state for properties and metrics
+outcomes    the outcome of each reading                   losses      readings lost in crashes and on links
 """
 
 from simulator.engine.actor import Node
@@ -93,6 +93,6 @@ from simulator.systems.edge.story import STORY
     check_nodes=False,
 )
 def cast(config: Config) -> dict[str, type[Node]]:
-    """From the top down."""
+    """The nodes of a run, from the cloud down to the devices."""
     roles = ((Cloud, 1), (Region, 1), (Site, config.sites.count), (Device, config.batches))
     return {f"{role.role}-{number}": role for role, count in roles for number in range(count)}

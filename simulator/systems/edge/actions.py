@@ -1,4 +1,4 @@
-"""What can be done to devices, sites, region and cloud, beside the faults of every system."""
+"""Actions specific to the edge system, in addition to the standard faults."""
 
 from typing import Any
 
@@ -29,14 +29,14 @@ ACTIONS = (
 
 
 def cut_uplink(cluster: Any, site: Any) -> None:
-    """Both directions between `site` and the region are cut."""
+    """Take down both directions of the link between `site` and the region."""
     if (site.id, REGION) in cluster.cut and (REGION, site.id) in cluster.cut:
         raise ActionRefused("target", N_("The uplink of {target} is already down."), target=site.id)
     cut_between(cluster, site.id, REGION)
 
 
 def mend_uplink(cluster: Any, site: Any) -> None:
-    """Both are whole again."""
+    """Restore both directions of the link between `site` and the region."""
     links = cluster.link(site, REGION), cluster.link(cluster.nodes[REGION], site.id)
     if not any(link.cut or link.altered for link in links):
         raise ActionRefused("target", N_("The uplink of {target} is already healthy."), target=site.id)

@@ -1,6 +1,6 @@
-"""What an observer of the whole run writes down, for the judges and the measures.
+"""A global observer that records the run for properties and metrics.
 
-Nodes take from it only numbers that must be unique, and whether a reading is known by its serial.
+Nodes read only two things from it: unique numbers, and whether a reading's serial has been seen before.
 """
 
 from array import array
@@ -16,14 +16,15 @@ from simulator.systems.edge.payloads import Message, Reading
 
 AT_SITE, AT_REGION, AT_CLOUD = 1, 2, 3
 IN_WINDOW = -1
-"""In place of a packet id: the holder of a reading that waits at a site to be summarised."""
+"""The holder ID, used in place of a packet ID, of a reading in a site's aggregation window."""
 
 
 @dataclass(slots=True, eq=False)
 class Account:
-    """Of one side of a session: messages that it was given to send, that it passed on, that it dropped.
+    """Message counts for one side of a session: enqueued, passed on to the peer, and dropped.
 
-    owed: those with QoS 1 or 2 that the other side has not got, and that were not dropped. handed: packet ids with QoS 2 that it took.
+    undelivered: QoS 1 and 2 messages that have been neither received by the peer nor dropped.
+    accepted_ids: the QoS 2 packet IDs that this side has accepted.
     """
 
     taken: int = 0
@@ -35,10 +36,11 @@ class Account:
 
 @dataclass(slots=True)
 class Ages:
-    """When the newest reading that the region has of each device was made; 0 where it has none.
+    """The age of each device's data at the region.
 
-    moment_ns2: the sum over all arrivals of the age that each took away, times when it did.
-    heap: (time, device) of every device; a time is brought up to date when it comes to the top.
+    newest_ns: per device, when its newest stored reading was taken; 0 if there is none.
+    moment_ns2: the sum, over all arrivals, of the reduction in age times the arrival time.
+    heap: (time, device) for every device. An entry is refreshed lazily when it reaches the top.
     """
 
     newest_ns: list[int]
@@ -47,7 +49,7 @@ class Ages:
     heap: list[tuple[int, int]] = field(default_factory=list)
 
     def hear(self, reading: Reading, now_ns: int) -> None:
-        """`reading` has arrived."""
+        """Record the arrival of a reading."""
         gain_ns = reading.made_ns - self.newest_ns[reading.device]
         if gain_ns > 0:
             self.moment_ns2 += gain_ns * now_ns
@@ -55,32 +57,33 @@ class Ages:
             self.total_ns += gain_ns
 
     def mean_ns(self, now_ns: int) -> float:
-        """Over the devices, now."""
+        """The current age, averaged over all devices."""
         return now_ns - self.total_ns / len(self.newest_ns)
 
     def oldest_ns(self, now_ns: int) -> int:
-        """The highest age of any device, now."""
+        """The current maximum age over all devices."""
         heap = self.heap = self.heap or [(0, device) for device in range(len(self.newest_ns))]
         while heap[0][0] != self.newest_ns[device := heap[0][1]]:
             heapreplace(heap, (self.newest_ns[device], device))
         return now_ns - heap[0][0]
 
     def lasting_mean_ns(self, now_ns: int) -> float:
-        """Over the devices and over the time so far."""
+        """The age averaged over all devices and over the run so far."""
         return now_ns / 2 - (self.total_ns * now_ns - self.moment_ns2) / (len(self.newest_ns) * now_ns) if now_ns else 0.0
 
 
 @dataclass(slots=True)
 class Books:
-    """counts: how often things have happened, by name. times_ns: how long something took, the first or the longest time.
+    """Measurements of one run.
 
-    owed: packet id -> the Account that owes it. local: whether each packet id is that of a reading on its way from its device.
-    packets: how many were sent in the exchanges of those.
-    reached: for each serial of a reading, how far it has come. delays_ns: until it was at the region.
-    summarised: by the serial of a mean on its way, when each of its readings was made.
-    silent: node -> client -> session, see mqtt/quiet.py. lost_changes: (writer, change) of the shared value.
-    installed: firmware -> the devices that have ever run it. broken: those that an update has ever broken.
-    commanded: the serials of the alarms whose command has reached its device.
+    counts: event counters by name. times_ns: durations by name, either the first or the longest.
+    undelivered: packet ID -> the counters of the session that has yet to deliver it.
+    local: per packet ID, whether it carries a reading from a device to its site. packets: the packets sent in those exchanges.
+    reached: per serial, the furthest tier that the reading has reached. delays_ns: device-to-region latencies.
+    summarised: serial of an average in transit -> when each of its readings was taken.
+    suspended: node -> client ID -> session; see mqtt/elision.py. lost_changes: (writer, change) of lost writes to the shared value.
+    installed: firmware version -> the devices that have ever run it. broken: the devices that an update has ever broken.
+    commanded: the serials of the alarms whose command has reached the device.
     """
 
     ages: Ages
@@ -100,17 +103,17 @@ class Books:
     outcomes: Outcomes = field(default_factory=Outcomes)
 
     def next_connection(self) -> int:
-        """A number that is higher than that of any connection before."""
+        """Allocate a connection number. Numbers increase throughout the run."""
         self.counts["connects"] += 1
         return self.counts["connects"]
 
     def next_serial(self) -> int:
-        """The serial of a new reading or mean."""
+        """Allocate the serial of a new reading or average."""
         self.reached.append(0)
         return len(self.reached) - 1
 
     def queued(self, role: str, account: Account, message: Message, qos: int) -> Copy:
-        """A session of a node of this role is given a message to send."""
+        """Record that a node with this role has enqueued a message, and assign its packet ID."""
         packet = len(self.local)
         self.local.append(False)
         account.taken += 1
@@ -122,34 +125,34 @@ class Books:
         return tuple.__new__(Copy, (packet, qos, message))
 
     def dropped(self, role: str, account: Account, copy: Copy, cause: str) -> None:
-        """A session gives a message up."""
+        """Record that a session has dropped a message."""
         account.dropped += 1
         self.released(role, copy, cause)
         self.settle(copy.packet)
 
     def released(self, role: str, copy: Copy, cause: str = "") -> None:
-        """A node of this role will not send `copy` again. cause: the outcome if the reading never arrives; see outcomes.py."""
+        """Record that a node will not send `entry` again. `cause` is the outcome if the reading never arrives; see outcomes.py."""
         if copy.message.payload.__class__ is Reading:
             self.outcomes.legs[role].release(copy.message.payload.serial, copy.packet, role, cause)
 
     def window_lost(self, window: Iterable[list[Reading]]) -> None:
-        """A site has crashed with readings that it had not summarised."""
+        """Record that a site has crashed with readings in its aggregation window."""
         for readings in window:
             for reading in readings:
                 self.outcomes.to_region.release(reading.serial, IN_WINDOW, "site", CRASH)
 
     def is_handed_again(self, account: Account, packet: int) -> bool:
-        """A session takes a message with QoS 2: whether it has taken it before."""
+        """Record that a session accepts a QoS 2 packet, and return whether it has accepted it before."""
         again = packet in account.handed
         account.handed.add(packet)
         return again
 
     def missing(self, account: Account, held: Iterable[Copy]) -> int:
-        """How many messages a session owes and does not hold. Asked when a connection begins, for then none is on its way."""
+        """Count the undelivered messages that a session no longer holds. Called when a connection opens, when none is in transit."""
         return account.owed and account.owed - sum(copy.packet in self.owed for copy in held)
 
     def count_reading(self, role: str, copy: Copy, dup: bool) -> None:
-        """A node of this role sends a PUBLISH with a reading."""
+        """Record that a node with this role sends a PUBLISH that carries a reading."""
         if role == "device":
             self.local[copy.packet] = True
             self.packets += 1
@@ -158,14 +161,14 @@ class Books:
             self.counts["uplink_bytes"] += copy.message.size
 
     def settle(self, packet: int) -> None:
-        """Nobody owes this message any more."""
+        """Mark a message as delivered or dropped."""
         account = self.owed.pop(packet, None)
         if account is not None:
             account.owed -= 1
 
 
 def books_of(cluster: Any) -> Books:
-    """The books of a run."""
+    """The run's observer, created on first use."""
     if "books" not in cluster.ghost:
         cluster.ghost["books"] = Books(Ages([0] * cluster.options.devices.count))
     books: Books = cluster.ghost["books"]

@@ -1,4 +1,4 @@
-"""The cloud: a client of the region that watches the devices, rolls out updates and does the largest tasks."""
+"""The cloud: an MQTT client of the region that monitors devices, rolls out firmware and runs offloaded tasks."""
 
 from simulator.engine.action import ActionRefused
 from simulator.engine.clock import ns_from_s
@@ -13,11 +13,11 @@ from simulator.systems.edge.rollout import FIRST_FIRMWARE, Rollout
 from simulator.systems.edge.station import REGION, Station
 
 KEPT = ("statuses",)
-"""What it has beside its fields."""
+"""Working state, held in slots and not traced."""
 
 
 class Cloud(Station):
-    """statuses: what it has last heard of each device. After a crash the region's retained messages tell it again."""
+    """The cloud node. `statuses` has the latest status of each device; after a crash the region's retained messages restore it."""
 
     role = "cloud"
     durable = ("starts", "versions", "rollout")
@@ -25,7 +25,7 @@ class Cloud(Station):
     statuses: dict[int, Status]
 
     def begin(self) -> None:
-        """offline: devices whose last word is their will."""
+        """Initialise the fields. offline: the number of devices whose latest status is their will message."""
         super().begin()
         self.statuses = {}
         self.uplink = "down"
@@ -35,7 +35,7 @@ class Cloud(Station):
         self.rollout: Rollout | None = None
 
     def on_start(self) -> None:
-        """It calls the region, and goes on with an update that it had begun."""
+        """Connect to the region and resume an unfinished rollout."""
         self.recover()
         client.connect(self, self.sessions.setdefault(self.id, Session(self.id, True, REGION, policy_of(self, "oldest"))))
         register.change_later(self)
@@ -43,18 +43,18 @@ class Cloud(Station):
             self.rollout = self.rollout._replace(healthy=0, broken=0)
             self._watch_wave()
 
-    # As a client
+    # MQTT client
 
     def wants(self, session: Session) -> tuple[tuple[str, ...], int]:
-        """See CloudOptions."""
+        """Device status, the shared value and, optionally, readings."""
         return ("status/#", "value/#", *["reading/#"] * self.options.cloud.readings), self.options.cloud.qos
 
     def keeps(self, session: Session) -> bool:
-        """Always."""
+        """The cloud's session is always persistent."""
         return True
 
     def opened(self, session: Session) -> None:
-        """It publishes again what the region retains for it, and may have lost."""
+        """Republish the retained messages, which the region may have lost."""
         self.uplink = "up"
         if self.versions:
             self._publish(register.told(self))
@@ -62,11 +62,11 @@ class Cloud(Station):
             self._offer(self.rollout)
 
     def closed(self, session: Session) -> None:
-        """It hears nothing for now."""
+        """Mark the uplink as down."""
         self.uplink = "down"
 
     def take(self, message: Message, session: Session) -> None:
-        """A reading, the state of a device, or versions of the shared value."""
+        """Handle a reading, a device status, or versions of the shared value."""
         payload = message.payload
         if isinstance(payload, Reading):
             self.readings += 1
@@ -81,7 +81,7 @@ class Cloud(Station):
             register.merge(self, payload)
 
     def _publish(self, message: Message) -> None:
-        """Before it has started there is no session; all is published again with the first connection."""
+        """Publish to the region. Before the start there is no session; the first connection republishes everything."""
         if self.id in self.sessions:
             delivery.publish(self, self.sessions[self.id], message, message.qos)
 
@@ -93,33 +93,33 @@ class Cloud(Station):
         if now is not None and now.phase == "rolling" and status.firmware == now.version:
             self.rollout = now._replace(healthy=now.healthy + sign * status.healthy, broken=now.broken + sign * (not status.healthy))
 
-    # The shared value
+    # Shared value
 
     def do_set_value(self, value: float) -> None:
-        """Somebody changes the value in the cloud."""
+        """Action: write the shared value in the cloud."""
         register.change(self, value)
         self._publish(register.told(self))
 
     def on_change_timeout(self) -> None:
-        """The same by chance."""
+        """Write a random value and schedule the next write."""
         self.do_set_value(register.drawn(self))
         register.change_later(self)
 
-    # Updates
+    # Firmware rollouts
 
     def do_roll_out(self, breaks: float) -> dict[str, int]:
-        """A new firmware goes to the first wave."""
+        """Action: offer a new firmware version to the first wave."""
         last = self.rollout
         if last is not None and last.phase == "rolling":
             raise ActionRefused("target", N_("Firmware {version} is still being rolled out."), version=last.version)
         before = FIRST_FIRMWARE if last is None else last.version if last.phase == "done" else last.before
-        self.books.counts["firmwares"] += 1  # not from the disk, which may be new: no two have the same version
+        self.books.counts["firmwares"] += 1  # versions stay unique even if the disk is wiped
         version = FIRST_FIRMWARE + self.books.counts["firmwares"]
         self._go_on(rollout.in_wave(self.options, Rollout(version, 0, 0, 0.0, "rolling", 0, 0, before, breaks), 1))
         return {"version": version}
 
     def on_wave_timeout(self) -> None:
-        """A wave has been watched: the update is halted, waits for more reports, goes on, or is done."""
+        """The bake time is over: roll back, wait for more reports, start the next wave, or finish."""
         now, options = self.rollout, self.options
         assert now is not None, "a wave belongs to an update"
         if rollout.has_failed(options, now):
@@ -149,11 +149,11 @@ class Cloud(Station):
     # Tasks
 
     def on_task(self, m: Task, src: str) -> None:
-        """It begins at once."""
+        """Start the task immediately: the cloud has no queue."""
         self.computing += 1
         self.set_timer("computed", placement.work_ns(self.options, "cloud"), (self.cluster.event, Result(*m[:3])))
 
     def on_computed_timeout(self, about: tuple[int, Result]) -> None:
-        """A task is done."""
+        """Return the result of a finished task."""
         self.computing -= 1
         self.send(REGION, about[1])

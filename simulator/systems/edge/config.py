@@ -1,4 +1,4 @@
-"""The options of devices, edge sites, region and cloud, each default with its source."""
+"""Options of the edge system, with the source of each default."""
 
 from dataclasses import replace
 from typing import Any, Literal
@@ -29,7 +29,7 @@ DROPS = {"oldest": N_("the oldest message"), "newest": N_("the newest message"),
 
 
 def group(default: Option, title: str) -> Any:
-    """A group of options that its own sentence describes."""
+    """A field for a group of options, described by the group's docstring."""
     return Field(default, title=title, description=default.__doc__)
 
 
@@ -176,7 +176,7 @@ class Tiers(NetworkOptions, title=N_("Network")):
     backbone: Backbone = group(Backbone(), N_("Region to cloud"))
 
     def law(self) -> Network:
-        """The same as the engine takes it."""
+        """Build the engine's network model, with separate parameters for each hop."""
         usual = replace(super().law(), sized=size_of)
         hops = {("device", "site"): self.local, ("site", "region"): self.uplink, ("region", "cloud"): self.backbone}
         return replace(usual, between={way: self._of(hop, usual) for ends, hop in hops.items() for way in (ends, (ends[1], ends[0]))})
@@ -251,9 +251,9 @@ class Config(ActorConfig, title=N_("Edge and IoT")):
 
     @property
     def batches(self) -> int:
-        """How many nodes stand for the devices."""
+        """The number of simulated device nodes."""
         return min(self.devices.count, self.devices.nodes)
 
     def batch(self, number: int) -> range:
-        """The numbers of the devices for which this node stands."""
+        """The numbers of the devices that this node represents."""
         return range(number, self.devices.count, self.batches)

@@ -1,4 +1,4 @@
-"""The events and the memory that a run of the edge system needs."""
+"""Estimates of the events and memory that a run of the edge system needs."""
 
 from collections.abc import Iterator
 
@@ -11,13 +11,13 @@ from simulator.systems.edge.config import Config
 CONNECTING_EVENTS = 14
 IDLE_DEVICE_BYTES, CONNECTED_DEVICE_BYTES = 2_500, 6_500
 EVENT_BYTES, TABLE_ROW_BYTES = 200, 250
-"""For an event that is held, and in addition while the tables of its segment are built."""
+"""Memory per retained event, and the extra memory per event while the tables of its segment are built."""
 
 FEWER_EVENTS = N_("lower {field} or duration_s, or reduce device activity")
 
 
 def estimate(config: Config, duration_ns: int, _inputs: object) -> float:
-    """Events of a run in which nothing fails."""
+    """Estimate the number of events in a run without faults."""
     span_s, devices, sites = duration_ns / S, config.devices.count, config.sites.count
     each = span_s / config.readings.every_s
     readings = devices * (each if config.readings.at_most is None else min(each, config.readings.at_most))
@@ -30,7 +30,7 @@ def estimate(config: Config, duration_ns: int, _inputs: object) -> float:
 
 
 def costs(config: Config, duration_ns: int, inputs: object) -> Iterator[Cost]:
-    """The sessions of every device, and the events in memory: those of a segment, and all since the oldest pending keep-alive timer."""
+    """Memory for device sessions and retained events: those of one segment, and all since the oldest pending keep-alive timer."""
     devices = config.devices.count
     connected = devices * _connected(config, duration_ns)
     yield Cost("devices.count", devices * IDLE_DEVICE_BYTES + connected * CONNECTED_DEVICE_BYTES)
@@ -42,5 +42,5 @@ def costs(config: Config, duration_ns: int, inputs: object) -> Iterator[Cost]:
 
 
 def _connected(config: Config, by_ns: int) -> float:
-    """The share of the devices that have connected by then."""
+    """The fraction of devices that have connected by this time."""
     return float(min(1.0, by_ns / S / (1 + config.devices.join_within_s + config.reconnect.first_within_s)))

@@ -1,4 +1,4 @@
-"""A device, or a batch of them: it measures, moves, installs updates and has tasks to do."""
+"""A device or a batch of devices: takes readings, roams, installs firmware and submits tasks."""
 
 from dataclasses import dataclass
 
@@ -15,12 +15,15 @@ from simulator.systems.edge.rollout import FIRST_FIRMWARE
 from simulator.systems.edge.station import Station
 
 KEPT = ("gaps_ns", "line", "tasks", "turns", "units", "whereabouts")
-"""What it has beside its fields."""
+"""Working state, held in slots and not traced."""
 
 
 @dataclass(slots=True)
 class Unit:
-    """One device. Its firmware is in its flash memory, which no fault takes. coming: what it is installing. free_ns: of its processor."""
+    """One physical device. Its firmware is in flash memory and survives every fault.
+
+    pending: the firmware being installed. free_ns: when its CPU becomes idle.
+    """
 
     number: int
     client: str
@@ -33,7 +36,7 @@ class Unit:
 
 
 class Device(Station):
-    """The devices of a batch take their turns evenly, so that one timer serves them all."""
+    """A batch of devices. They act in round-robin order at even intervals, so one timer serves the whole batch."""
 
     role = "device"
     __slots__ = KEPT
@@ -47,11 +50,14 @@ class Device(Station):
         self.tasks: dict[int, tuple[str, int]] = {}
 
     def begin(self) -> None:
-        """place: where its last task ran. costs: what it has measured of each place. `whereabouts` is its site, which a crash leaves."""
+        """Initialise the fields. place: where the last task ran. costs: the measured latency of each placement.
+
+        `location` holds the current site and survives a crash.
+        """
         super().begin()
         if not hasattr(self, "units"):
             number = int(self.id.partition("-")[2])
-            self.line = [Unit(one, f"d{one}") for one in self.options.batch(number)]
+            self.line = [Unit(device, f"d{device}") for device in self.options.batch(number)]
             self.units = {unit.client: unit for unit in self.line}
             self.whereabouts = f"site-{number % self.options.sites.count}"
         self.site, self.devices, self.place = self.whereabouts, len(self.line), ""
@@ -61,7 +67,7 @@ class Device(Station):
         self._show_firmware()
 
     def on_start(self) -> None:
-        """Each device connects. An update that it was installing is offered again."""
+        """Connect every device. An interrupted update is offered again by the broker."""
         self.recover()
         self.tasks.clear()
         policy = policy_of(self, "oldest", most_waiting=self.options.devices.queue)
@@ -76,32 +82,32 @@ class Device(Station):
             self.set_timer(timer, round(gap_ns * self.uniform()))
         self._move_later()
 
-    # As a client
+    # MQTT client
 
     def wants(self, session: Session) -> tuple[tuple[str, ...], int]:
-        """Commands for itself, and what is for all."""
+        """The device's own commands, and the broadcast topics."""
         return (f"command/{session.client}", "setpoint/#", "firmware/#"), 1
 
     def keeps(self, session: Session) -> bool:
-        """As the options say."""
+        """Whether device sessions are stored on disk."""
         return self.options.devices.on_disk
 
     def will(self, session: Session) -> Message | None:
-        """That it is offline."""
+        """An offline status, if will messages are enabled."""
         return self._status(self.units[session.client], False) if self.options.mqtt.wills else None
 
     def opened(self, session: Session) -> None:
-        """It says that it is online, which replaces its will."""
+        """Publish an online status, which replaces a retained will message."""
         self.connected += 1
         if self.options.mqtt.wills:
             delivery.publish(self, session, self._status(self.units[session.client], True), 1)
 
     def closed(self, session: Session) -> None:
-        """One fewer is connected."""
+        """Count the disconnected device."""
         self.connected -= 1
 
     def take(self, message: Message, session: Session) -> None:
-        """A command, the shared value, or an update. If it runs that firmware already, it reports how it is."""
+        """Handle a command, a setpoint or a firmware offer. A device that already runs the firmware reports its status."""
         payload, unit = message.payload, self.units[session.client]
         if isinstance(payload, Command):
             self.commands += 1
@@ -110,7 +116,7 @@ class Device(Station):
             self.setpoint = payload.value
         elif unit.number < payload.reach and payload.version != unit.firmware:
             unit.offered = payload
-            self.set_timer("install", 0, unit.client)  # once the message is answered
+            self.set_timer("install", 0, unit.client)  # after the message has been acknowledged
         elif unit.number < payload.reach:
             delivery.publish(self, session, self._status(unit, True), 1)
 
@@ -121,7 +127,7 @@ class Device(Station):
     # Readings
 
     def on_reading_timeout(self) -> None:
-        """The next device takes a reading, unless an update keeps it from that."""
+        """Take a reading on the next device, unless it is installing or broken."""
         options, unit = self.options.readings, self._next("reading")
         if options.at_most is not None and unit.readings >= options.at_most:
             return
@@ -131,7 +137,7 @@ class Device(Station):
             return
         draw = self.uniform()
         alarm = draw < options.alarm_share
-        reading = Reading(unit.number, self.books.next_serial(), self.cluster.now_ns, (300 - int(100 * draw)) / 10)  # 20 to 30 degrees
+        reading = Reading(unit.number, self.books.next_serial(), self.cluster.now_ns, (300 - int(100 * draw)) / 10)  # 20 to 30 °C
         self.books.counts["made"] += 1
         self.books.outcomes.to_region.begin(reading, alarm)
         message = Message("reading/" + unit.client, reading, options.size_bytes, options.qos, False, alarm)
@@ -142,10 +148,10 @@ class Device(Station):
         self.turns[timer] += 1
         return self.line[(self.turns[timer] - 1) % len(self.line)]
 
-    # Moving
+    # Roaming
 
     def do_move(self, site: int) -> dict[str, str]:
-        """It goes to the site of this number; to the next one where that is -1."""
+        """Action: move to the site with this number, or to the next site if it is -1."""
         sites = self.roster["site"]
         if site >= len(sites):
             raise ActionRefused("params.site", N_("Unknown node: {target}."), target=f"site-{site}")
@@ -156,7 +162,7 @@ class Device(Station):
         return {"site": wanted}
 
     def on_move_timeout(self) -> None:
-        """It goes to any other site."""
+        """Move to a random other site."""
         others = [site for site in self.roster["site"] if site != self.site]
         self._move(others[self.below(len(others))])
         self._move_later()
@@ -166,7 +172,7 @@ class Device(Station):
             self.set_timer("move", ns_from_s(self.exponential(self.options.devices.move_every_s)))
 
     def _move(self, site: str) -> None:
-        """Its sessions stay at the old site; it takes only its own side of them along."""
+        """Reconnect at `site`. The client-side session state moves along; the broker-side state stays at the old site."""
         self.site = self.whereabouts = site
         for name, session in self.sessions.items():
             client.close(self, session, Disconnect if self.options.devices.says_goodbye else None)
@@ -174,10 +180,10 @@ class Device(Station):
             if self.units[name].coming is None:
                 client.connect_soon(self, session)
 
-    # Updates
+    # Firmware updates
 
     def on_install_timeout(self, name: str) -> None:
-        """It disconnects, and installs what it was offered."""
+        """Disconnect and start installing the offered firmware."""
         unit = self.units[name]
         self.installing += unit.coming is None
         unit.coming = unit.offered
@@ -185,7 +191,7 @@ class Device(Station):
         self.set_timer("installed", ns_from_s(self.options.updates.install_s * (0.5 + self.uniform())), name)
 
     def on_installed_timeout(self, name: str) -> None:
-        """It runs the new firmware. Which devices that breaks depends on the seed and the version alone."""
+        """Boot the new firmware. Whether it breaks this device depends only on the seed and the version."""
         unit = self.units[name]
         assert unit.coming is not None, "it was installing"
         draw = chance.uniform(chance.key(self.cluster.seed, f"firmware/{unit.coming.version}"), unit.number)
@@ -195,7 +201,7 @@ class Device(Station):
         self.books.installed.setdefault(unit.firmware, set()).add(unit.number)
         self.installing -= 1
         self._show_firmware()
-        self.sessions[name].subscribed = False  # so it is offered this firmware again, and reports
+        self.sessions[name].subscribed = False  # resubscribing delivers the retained offer, which triggers a status report
         client.connect_soon(self, self.sessions[name])
 
     def _show_firmware(self) -> None:
@@ -206,7 +212,7 @@ class Device(Station):
     # Tasks
 
     def on_task_timeout(self) -> None:
-        """The next device has a task, and does it itself or sends it away."""
+        """Create a task on the next device, and run it locally or offload it."""
         options, unit, now_ns = self.options, self._next("task"), self.cluster.now_ns
         self.set_timer("task", self.gaps_ns["task"])
         self.place = placement.choose(options, self.costs, self.turns["task"])
@@ -223,17 +229,17 @@ class Device(Station):
         return self.set_timer("overdue", ns_from_s(options.tasks.give_up_s), operation)
 
     def on_done_timeout(self, operation: int) -> None:
-        """It has done a task itself."""
+        """Complete a task that ran locally."""
         self._end(operation, "ok")
 
     def on_result(self, m: Result, src: str) -> None:
-        """A task that it sent away is done."""
+        """Complete an offloaded task."""
         if m.operation in self.tasks:
             self.cancel_timer("overdue", m.operation)
             self._end(m.operation, "ok")
 
     def on_overdue_timeout(self, operation: int) -> None:
-        """No result has come."""
+        """Fail an offloaded task that has timed out."""
         self._end(operation, "fail")
 
     def _end(self, operation: int, outcome: str) -> None:

@@ -1,6 +1,6 @@
-"""The losses that no handler sees: the memory of a crashed node, and packets that vanish on a link.
+"""Accounts for losses that no handler sees: the memory of crashed nodes, and packets lost on links.
 
-They are worked out when somebody asks. The result depends on the state of the run alone, not on when or how often that was.
+They are computed on demand. The result depends only on the state of the run, not on when or how often it is computed.
 """
 
 from simulator.engine.agenda import BIRTH
@@ -34,7 +34,7 @@ def outcomes_of(world: Cluster) -> Outcomes:
 
 
 def has_crashed(node: Station) -> bool:
-    """Whether the node is down or removed, or has been restarted and has not yet recovered."""
+    """Whether the node is down or removed, or has restarted and not yet recovered."""
     return node.state in ("down", "removed") or BIRTH in node.timers
 
 
@@ -48,7 +48,7 @@ def _write_off(node: Station) -> None:
 
 
 def _forget_lost_packets(world: Cluster, outcomes: Outcomes) -> None:
-    """A delivered packet is reported by its receiver."""
+    """Stop tracking the packets that the network has lost. Delivered packets are reported by their receiver."""
     undeliverable = world.counts.lost + world.counts.cut + world.counts.down + world.counts.dropped
     if undeliverable != outcomes.undeliverable:
         outcomes.undeliverable = undeliverable
@@ -57,7 +57,7 @@ def _forget_lost_packets(world: Cluster, outcomes: Outcomes) -> None:
 
 
 def _find_new_packets(world: Cluster, outcomes: Outcomes) -> None:
-    """The engine forgets only rows that are final, so none that is needed here."""
+    """Start tracking new packets that carry readings. The engine discards only final rows, so every row needed here is available."""
     first, outcomes.scanned = max(outcomes.scanned, world.base), world.next_event
     for event, m in enumerate(world.bodies[first - world.base:], first):
         if _carries_reading(m) and world.fate(event) in (IN_FLIGHT, WAITING):

@@ -1,4 +1,4 @@
-"""What is measured: the age of data, what became of readings, what they cost, and how connections, updates and tasks fared."""
+"""Metrics and gauges: data age, the outcomes and cost of readings, connections, rollouts and tasks."""
 
 from collections.abc import Callable
 from math import nan
@@ -21,7 +21,7 @@ LOSSES = {
     SESSION: N_("Readings dropped when a session ended"), OFFLINE: N_("QoS 0 readings dropped while disconnected"),
     UNSUBSCRIBED: N_("Readings dropped with no subscriber"), LOST: N_("Readings lost in transit"),
 }
-"""The title of each way to lose a reading. All but the last add up to the dropped readings."""
+"""The title of each kind of loss. All but the last add up to the dropped readings."""
 
 
 def summed(role: str, name: str) -> Callable[[Any], int]:
@@ -30,12 +30,12 @@ def summed(role: str, name: str) -> Callable[[Any], int]:
 
 
 def counted(name: str) -> Callable[[Any], int]:
-    """How often something has happened so far."""
+    """A gauge that reads one of the observer's counters."""
     return lambda world: books_of(world).counts[name]
 
 
 def oldest_s(world: Any) -> float:
-    """The highest age of any device's data; unknown until the region has a reading."""
+    """The maximum data age over all devices; NaN until the region has a reading."""
     books = books_of(world)
     return books.ages.oldest_ns(world.now_ns) / S if books.counts["arrived"] else nan
 
@@ -46,7 +46,7 @@ def _age_s(world: Any) -> float:
 
 
 def _can_happen(options: Any, loss: str) -> bool:
-    """Whether the options leave this way to lose a reading."""
+    """Whether this kind of loss is possible with these options."""
     if loss in (OFFLINE, LOST):
         qos_0 = 0 in (options.readings.qos, options.sites.qos) or (options.cloud.readings and not options.cloud.qos)
         return qos_0 or (loss == LOST and options.faulty == "forgets_when_sent")
@@ -58,7 +58,7 @@ def _loss_gauge(loss: str) -> Callable[[Any], float]:
 
 
 def _waiting(world: Any) -> int:
-    """Messages of any kind that have not been sent yet; of a crashed node, those on its disk."""
+    """Unsent messages of any kind. A crashed node counts only those on its disk."""
     return sum([_on_disk(node) if node.hindered and has_crashed(node) else node.queued for node in world.ordered])
 
 
@@ -67,7 +67,7 @@ def _on_disk(node: Any) -> int:
 
 
 def _broken(world: Any) -> int:
-    """A crash does not repair a device's firmware."""
+    """Broken devices, including crashed ones: a crash does not repair the firmware."""
     return sum(node.broken for node in world.playing["device"])
 
 
@@ -76,7 +76,7 @@ def _down(world: Any) -> int:
 
 
 def metrics(world: Any) -> list[Row]:
-    """What the summary tells beside the usual; most of it only where the run has such things."""
+    """The system's rows of the summary. Most appear only if the run uses the feature."""
     return [*_of_readings(world), *_of_connections(world), *(_of_tasks(world) if world.options.tasks.every_s else ()),
             *_of_value(world), *_of_updates(world)]
 
@@ -143,7 +143,7 @@ def _of_value(world: Any) -> list[Row]:
 
 
 def _of_updates(world: Any) -> list[Row]:
-    """Each device runs the newest firmware, is installing one, or runs an older one."""
+    """Rollout metrics. Each device runs the newest firmware, is installing, or runs an older version."""
     books = books_of(world)
     rows: list[Row] = [("ever_broken", N_("Devices ever broken by an update"), len(books.broken), "")]
     if not books.counts["firmwares"]:

@@ -1,6 +1,6 @@
-"""The packets of MQTT, the end of a TCP connection, and tasks that are sent away.
+"""MQTT control packets, the TCP reset, and the messages of offloaded tasks.
 
-A packet names its client and its connection, and has a `number` on that connection: these stand for TCP's ports and sequence numbers.
+Each packet has a client ID, a connection number and a sequence `number`. These model TCP's ports and sequence numbers.
 """
 
 from typing import Any, NamedTuple
@@ -8,7 +8,7 @@ from typing import Any, NamedTuple
 from simulator.systems.edge.payloads import Message
 
 SHORT_BYTES = 4
-"""Of a packet that holds little more than its kind and a packet id."""
+"""The size of a packet that holds little more than its type and a packet ID."""
 
 
 class Connect(NamedTuple):
@@ -146,5 +146,5 @@ MESSAGES = (Connect, Connack, Subscribe, Suback, Publish, Puback, Pubrec, Pubrel
 
 
 def size_of(m: Any) -> int:
-    """Its bytes on a link."""
+    """The size of a message on a link, in bytes."""
     return m.message.size if m.__class__ is Publish else m.size if m.__class__ is Task else SHORT_BYTES

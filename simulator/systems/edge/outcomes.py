@@ -1,7 +1,7 @@
-"""The outcome of every reading: delivered, queued, on a link, dropped for a cause, or lost in transit.
+"""Tracks the outcome of every reading: delivered, queued, on a link, dropped (by cause) or lost in transit.
 
-A reading can have several copies, for a sender keeps its own until the acknowledgement and may send it again. So a reading counts as
-dropped only when its last copy is gone, and the loss is attributed to the copy that came furthest. No node reads this record.
+A reading can have several copies, because a sender keeps its own until the acknowledgement and may retransmit it. A reading counts as
+dropped only when its last copy is gone, and the loss is attributed to the copy that got furthest. No node reads this record.
 """
 
 from collections import Counter
@@ -21,7 +21,7 @@ TIERS = {"device": 1, "site": 2, "region": 3}
 
 @dataclass(slots=True, eq=False)
 class Tracked:
-    """A reading, or a mean of several `readings`. holders: the copies that nodes keep. loss: (tier, cause) if it never arrives."""
+    """A reading, or an average of several `readings`. holders: the copies that nodes hold. loss: (tier, cause) if it never arrives."""
 
     readings: int
     alarm: bool
@@ -31,14 +31,14 @@ class Tracked:
 
 
 class Leg:
-    """The readings that have begun one part of the way and have not arrived at its end.
+    """The readings that have entered one leg of the path and have not reached its end.
 
-    readings, alarms: how many have each outcome. in_transit: serial -> how many packets are known to carry it.
-    unheld: readings that no node holds and that may have lost their last packet.
+    readings, alarms: counts by outcome. in_transit: serial -> the number of packets known to carry it.
+    unheld: readings that no node holds and whose last packet may have been lost.
     """
 
     def __init__(self, unclaimed: str) -> None:
-        """unclaimed: the outcome of a reading that vanishes without having been dropped or sent with QoS 0."""
+        """`default_loss` is the outcome of a reading that disappears without having been dropped or sent at QoS 0."""
         self._unclaimed = 0, unclaimed
         self._tracked: dict[int, Tracked] = {}
         self.unheld: dict[int, Tracked] = {}
@@ -47,12 +47,12 @@ class Leg:
         self.alarms: Counter[str] = Counter()
 
     def begin(self, reading: Reading, alarm: bool) -> None:
-        """A reading enters this part of the way."""
+        """Start tracking a reading on this leg."""
         tracked = self._tracked[reading.serial] = self.unheld[reading.serial] = Tracked(reading.readings, alarm, self._unclaimed)
         self._count(tracked, 1)
 
     def hold(self, serial: int, holder: int) -> None:
-        """A node keeps a copy. holder: a number that no other copy of this reading has."""
+        """Record that a node holds a copy. `holder` is unique among the copies of this reading."""
         tracked = self._tracked.get(serial)
         if tracked is None:
             return
@@ -62,7 +62,7 @@ class Leg:
             self._change(tracked, QUEUED)
 
     def release(self, serial: int, holder: int, role: str, cause: str = "") -> None:
-        """A node of this role gives its copy up: for `cause`, or because the next hop has it. Repeating this changes nothing."""
+        """Record that a node discards its copy, for `cause` or because the next hop has it. Idempotent."""
         tracked = self._tracked.get(serial)
         if tracked is None or holder not in tracked.holders:
             return
@@ -74,14 +74,14 @@ class Leg:
             self._change(tracked, ON_LINK)
 
     def finish(self, serial: int) -> None:
-        """The reading has arrived, or has become part of a mean."""
+        """Stop tracking a reading that has arrived or has been merged into an average."""
         tracked = self._tracked.pop(serial, None)
         if tracked is not None:
             self.unheld.pop(serial, None)
             self._count(tracked, -1)
 
     def packet_ended(self, serial: int) -> None:
-        """One of the packets `in_transit` has been delivered or lost."""
+        """Record that a packet `in_transit` has been delivered or lost."""
         self.in_transit[serial] -= 1
         if not self.in_transit[serial]:
             del self.in_transit[serial]
@@ -90,7 +90,7 @@ class Leg:
                 self.unheld[serial] = tracked
 
     def resolve(self, unsent: Container[int]) -> None:
-        """Readings that no node holds are lost, unless they are in transit or among the `unsent`, which wait for a disk."""
+        """Mark unheld readings as lost, unless they are in transit or `unsent` (waiting for a disk write)."""
         for serial in [serial for serial in self.unheld if serial not in unsent]:
             tracked = self.unheld.pop(serial)
             if serial not in self.in_transit:
@@ -109,11 +109,11 @@ class Leg:
 
 
 class Outcomes:
-    """Both parts of the way: to the region, and from there to a cloud that subscribes to readings.
+    """Both legs of the path: to the region, and from there to a cloud that subscribes to readings.
 
     written_off: the crashed nodes whose memory has been accounted for, and whether each was removed.
-    packets: event -> (leg, serial) of the undelivered packets among the first `scanned` rows of the run.
-    undeliverable: how many messages the network had lost when those were last checked. resolved: when all this was last done.
+    packets: event -> (leg, serial) for the undelivered packets among the first `scanned` rows of the run.
+    undeliverable: the network's count of lost messages when those were last checked. resolved: the run's position at the last update.
     """
 
     def __init__(self) -> None:
@@ -125,18 +125,18 @@ class Outcomes:
         self.resolved = -1, -1
 
     def packet_ended(self, event: int) -> None:
-        """The message with this number has been delivered or lost."""
+        """Record that the message with this event number has been delivered or lost."""
         if event in self.packets:
             leg, serial = self.packets.pop(event)
             leg.packet_ended(serial)
 
     def readings(self, *outcomes: str) -> int:
-        """How many readings have one of these outcomes."""
+        """The number of readings with any of these outcomes."""
         count = 0
         for outcome in outcomes:
             count += self.to_region.readings.get(outcome, 0) + self.to_cloud.readings.get(outcome, 0)
         return count
 
     def alarms(self, *outcomes: str) -> int:
-        """How many alarms have one of these outcomes."""
+        """The number of alarms with any of these outcomes."""
         return sum(leg.alarms[outcome] for leg in (self.to_region, self.to_cloud) for outcome in outcomes)

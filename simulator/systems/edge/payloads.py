@@ -1,10 +1,10 @@
-"""What is published, and under which topic."""
+"""Application messages: their topics and payloads."""
 
 from typing import Any, NamedTuple
 
 
 class Message(NamedTuple):
-    """An application message. size: its bytes on a link and in a spool. urgent: it has the higher of two priorities."""
+    """An application message. size: bytes on a link and in a spool. urgent: whether it has the higher of the two priorities."""
 
     topic: str
     payload: Any
@@ -15,9 +15,9 @@ class Message(NamedTuple):
 
 
 class Reading(NamedTuple):
-    """reading/<device>: what a device has measured, or the mean of some `readings`.
+    """reading/<device>: a measurement, or the average of several `readings`.
 
-    serial: no other reading or mean of the run has it. made_ns: the true time; of a mean, that of its newest reading.
+    serial: unique within the run. made_ns: the true time at which it was taken; for an average, that of its newest reading.
     """
 
     device: int
@@ -28,7 +28,7 @@ class Reading(NamedTuple):
 
 
 class Status(NamedTuple):
-    """status/<device>, retained: what a device says of itself when it connects; with `online` false, its will."""
+    """status/<device>, retained: published when a device connects. With `online` false it is the device's will message."""
 
     device: int
     online: bool
@@ -37,21 +37,21 @@ class Status(NamedTuple):
 
 
 class Command(NamedTuple):
-    """command/<device>: the answer of a site to the alarm with this serial."""
+    """command/<device>: a site's response to the alarm with this serial."""
 
     alarm: int
 
 
 class Setpoint(NamedTuple):
-    """setpoint/site, retained: the shared value, as a site tells it to its devices."""
+    """setpoint/site, retained: the shared value, as a site publishes it to its devices."""
 
     value: float
 
 
 class Version(NamedTuple):
-    """One change of the shared value; value/<node>, retained, holds those that the node keeps.
+    """One write to the shared value. value/<node>, retained, holds the versions that the node keeps.
 
-    change: the how-manieth of its writer. stamp_ns: by the writer's clock. seen: the version vector, as (writer, change) in order.
+    change: the writer's sequence number. stamp_ns: by the writer's clock. seen: the version vector, as sorted (writer, change) pairs.
     """
 
     value: float
@@ -62,7 +62,7 @@ class Version(NamedTuple):
 
 
 class Firmware(NamedTuple):
-    """firmware/all, retained: the first `reach` devices are to run this version. It breaks a share of those that do."""
+    """firmware/all, retained: the first `reach` devices should run this version. It breaks the fraction `breaks` of those that do."""
 
     version: int
     reach: int

@@ -1,4 +1,4 @@
-"""Where a task runs: on its device, at the site or in the cloud."""
+"""Task placement: on the device, at the site or in the cloud."""
 
 from typing import NamedTuple
 
@@ -7,30 +7,30 @@ from simulator.systems.edge.config import Config, LocalLink
 
 PLACES = ("device", "edge", "cloud")
 WEIGHT = 0.5
-"""Of the newest task in what a place is known to cost."""
+"""The weight of the newest sample in the exponentially weighted moving average of latency."""
 
 
 class Cost(NamedTuple):
-    """How long tasks took lately at a place; None before the first one is over. tried: the number of the last task that went there."""
+    """A placement's recent latency, None until its first task ends. tried: the number of the last task placed there."""
 
     ms: float | None = None
     tried: int = 0
 
 
 def work_ns(config: Config, place: str) -> int:
-    """How long the processor of that place needs for a task."""
+    """The CPU time of one task at this placement."""
     return ns_from_s(config.tasks.mcycles / getattr(config.tasks, f"{place}_mcycles_s"))
 
 
 def expected_ms(config: Config, place: str) -> float:
-    """What a task takes by the options alone: its work, and on each hop its data and a round trip. Nobody else is there."""
+    """The latency estimated from the options, without contention: CPU time plus transfer time and a round trip per hop."""
     hops = {"device": 0, "edge": 1, "cloud": 3}[place]
     network = config.network
     return work_ns(config, place) / MS + sum(_hop_ms(config, hop) for hop in (network.local, network.uplink, network.backbone)[:hops])
 
 
 def choose(config: Config, costs: dict[str, Cost], number: int) -> str:
-    """The place of a node's task with this number, counted from 1. Of two that are equally good, the nearer one."""
+    """Place a node's task number `number` (from 1). Ties go to the nearer placement."""
     wanted = config.tasks.place
     if wanted == "rule":
         return min(PLACES, key=lambda place: expected_ms(config, place))
@@ -43,7 +43,7 @@ def choose(config: Config, costs: dict[str, Cost], number: int) -> str:
 
 
 def measured(cost: Cost, took_ns: int) -> Cost:
-    """`cost` after one more task."""
+    """Update `cost` with the latency of one more task."""
     ms = took_ns / MS
     return cost._replace(ms=round(ms if cost.ms is None else WEIGHT * ms + (1 - WEIGHT) * cost.ms, 3))
 

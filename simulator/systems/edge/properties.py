@@ -1,4 +1,4 @@
-"""What devices, sites, region and cloud promise, and what must come about."""
+"""Invariants and coverage checks of the edge system."""
 
 from typing import Any
 
@@ -87,7 +87,7 @@ def a_backlog_drains(world: Any) -> bool:
 
 @sometimes(N_("All devices are connected."), watch=("connected",))
 def all_are_connected(world: Any) -> bool:
-    return world.node.connected == world.node.devices and all(one.connected == one.devices for one in world.of("device"))
+    return world.node.connected == world.node.devices and all(device.connected == device.devices for device in world.of("device"))
 
 
 @sometimes(N_("A will message is published."), watch=("wills",))

@@ -1,4 +1,4 @@
-"""The region: the broker of all sites and of the cloud, and the place where readings are stored."""
+"""The region: the broker for all sites and the cloud, and the storage for readings."""
 
 from math import ceil
 
@@ -10,32 +10,32 @@ from simulator.systems.edge.payloads import Message, Reading
 from simulator.systems.edge.station import CLOUD, Station
 
 STEPS = 8
-"""Of a batch, `heard` tells the ages at so many even steps, and anew each time that such a part of it has been heard."""
+"""`heard` shows a batch's timestamps as this many quantile intervals, refreshed whenever 1/STEPS of the batch has reported."""
 
 KEPT = ("untold",)
-"""What it has beside its fields."""
+"""Working state, held in slots and not traced."""
 
 
 class Region(Station):
-    """Its store of readings survives everything. untold: readings of each batch that `heard` does not show yet."""
+    """The region node. Stored readings survive every fault. unreported: per batch, the readings not yet reflected in `heard`."""
 
     role = "region"
     __slots__ = KEPT
     untold: list[int]
 
     def begin(self) -> None:
-        """heard: node -> when the newest readings of its devices were made, oldest first. again: readings that it had already."""
+        """Initialise the fields. heard: device node -> when its devices' newest readings were taken, oldest first. again: duplicates."""
         super().begin()
         self.clients = self.knocking = self.again = 0
         self.untold = [0] * self.options.batches
         self.heard = {f"device-{batch}": self._heard_of(batch) for batch in range(self.options.batches)}
 
     def on_start(self) -> None:
-        """It waits for its clients."""
+        """Recover the broker's state and wait for clients."""
         self.recover()
 
     def take(self, message: Message, session: Session) -> None:
-        """It stores a reading, and routes whatever somebody may want."""
+        """Store a reading, and route any message that may have subscribers."""
         if isinstance(message.payload, Reading):
             self._store(message.payload, message.urgent)
             if "reading/#" not in self.broker.subscribers:
@@ -67,9 +67,9 @@ class Region(Station):
         return tuple(times) if len(times) <= STEPS else tuple(times[ceil(step * (len(times) - 1) / STEPS)] for step in range(STEPS + 1))
 
     def on_task(self, m: Task, src: str) -> None:
-        """A task goes on to the cloud."""
+        """Forward a task to the cloud."""
         self.send(CLOUD, m)
 
     def on_result(self, m: Result, src: str) -> None:
-        """Its result goes back."""
+        """Forward a result to its site."""
         self.send(m.site, m)

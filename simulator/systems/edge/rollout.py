@@ -1,4 +1,4 @@
-"""An update in waves: each reaches more devices, once enough of those before have reported that they are well."""
+"""Staged firmware rollouts: each wave reaches more devices, once enough of the previous ones have reported healthy."""
 
 from math import ceil
 from typing import NamedTuple
@@ -9,9 +9,10 @@ FIRST_FIRMWARE = 1
 
 
 class Rollout(NamedTuple):
-    """wave: counted from 1. share: of the devices that it reaches. healthy, broken: of those, as they have reported.
+    """The state of a rollout.
 
-    phase: "rolling", "done" or "halted". before: the version to which a halt goes back. breaks: see payloads.Firmware.
+    wave: counted from 1. share: the fraction of devices reached. healthy, broken: the reports from those devices.
+    phase: "rolling", "done" or "halted". before: the version to roll back to. breaks: see payloads.Firmware.
     """
 
     version: int
@@ -26,7 +27,7 @@ class Rollout(NamedTuple):
 
 
 def reaches(config: Config) -> list[int]:
-    """How many devices have been reached with each wave."""
+    """The cumulative number of devices reached by each wave."""
     count, found = config.devices.count, list[int]()
     wanted = config.updates.first_share * count
     while not found or found[-1] < count:
@@ -37,21 +38,21 @@ def reaches(config: Config) -> list[int]:
 
 
 def in_wave(config: Config, rollout: Rollout, wave: int) -> Rollout:
-    """`rollout` once this wave has begun."""
+    """The state of `rollout` at the start of this wave."""
     every = reaches(config)
     return rollout._replace(wave=wave, waves=len(every), share=every[wave - 1] / config.devices.count)
 
 
 def reach(config: Config, rollout: Rollout) -> int:
-    """How many devices it has been offered to: those with the lowest numbers, which are spread over all sites."""
+    """The number of devices offered the update. They are the lowest-numbered ones, which are spread over all sites."""
     return round(rollout.share * config.devices.count)
 
 
 def has_failed(config: Config, rollout: Rollout) -> bool:
-    """Whether more are broken than is tolerated."""
+    """Whether the number of broken devices exceeds the threshold."""
     return rollout.broken > config.updates.broken_share * reach(config, rollout)
 
 
 def is_heard(config: Config, rollout: Rollout) -> bool:
-    """Whether enough have reported."""
+    """Whether enough devices have reported to start the next wave."""
     return rollout.healthy + rollout.broken >= round(config.updates.heard_share * reach(config, rollout), 6)

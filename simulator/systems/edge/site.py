@@ -1,4 +1,4 @@
-"""An edge site: the broker of its devices, local control, and a bridge that stores and forwards to the region."""
+"""An edge site: a broker for its devices, local control, and a store-and-forward bridge to the region."""
 
 from array import array
 
@@ -13,14 +13,14 @@ from simulator.systems.edge.payloads import Command, Firmware, Message, Reading,
 from simulator.systems.edge.station import REGION, Station
 
 KEPT = ("backlog_ns", "busy_ns", "filling_ns", "window")
-"""What it has beside its fields."""
+"""Working state, held in slots and not traced."""
 
 
 class Site(Station):
-    """window: the readings of each device that wait to be summarised. busy_ns: until when its processor has tasks.
+    """An edge site node.
 
-    filling_ns: when the spool was last empty.
-    backlog_ns: since when it has been sending what piled up without a connection; None if nothing did.
+    window: per topic, the readings waiting to be averaged. busy_ns: when the CPU becomes idle.
+    filling_ns: when the spool was last empty. backlog_ns: when it began to drain the backlog of an outage; None if there is none.
     """
 
     role = "site"
@@ -34,7 +34,7 @@ class Site(Station):
         self.backlog_ns: int | None = None
 
     def begin(self) -> None:
-        """spool: how full it is, from 0 to 1. knocking: CONNECTs that wait. _lost: changes that the last merge dropped unseen."""
+        """Initialise the fields. spool: its fill level, from 0 to 1. knocking: queued CONNECTs. _lost: writes lost in the last merge."""
         super().begin()
         self.uplink, self.spool = "down", 0.0
         self.uplink_kb_s: float | None = self.options.network.uplink.rate_kb_s
@@ -43,11 +43,11 @@ class Site(Station):
         self._lost: register.Versions = ()
 
     def on_start(self) -> None:
-        """It serves its devices at once, with the value that it has stored, and calls the region."""
+        """Serve devices immediately with the stored value, and connect to the region."""
         self.recover()
         self.books.window_lost(self.window.values())
         for reading in (reading for readings in self.window.values() for reading in readings):
-            self.books.reached[reading.serial] = 0  # if its device sends it again, it is new
+            self.books.reached[reading.serial] = 0  # a retransmission counts as a new reading
         self.window, self.backlog_ns, self.busy_ns = {}, None, 0
         spool = self.options.sites.spool
         policy = policy_of(self, spool.drop, most_bytes=spool.size_bytes, newest_first=spool.newest_first)
@@ -61,7 +61,7 @@ class Site(Station):
             self.set_timer("summary", ns_from_s(self.options.sites.summary_s))
 
     def take(self, message: Message, session: Session) -> None:
-        """What devices say goes up; what the region says concerns the site or goes down."""
+        """Forward device messages to the region; route or merge messages from the region."""
         payload = message.payload
         if isinstance(payload, Reading):
             self._take_reading(message, session)
@@ -73,7 +73,7 @@ class Site(Station):
             self._apply_value()
 
     def mourn(self, will: Message, session: Session) -> None:
-        """It publishes the will of a device, which it cannot tell from one that has only moved or is cut off."""
+        """Publish a device's will. The site cannot distinguish a dead device from one that has roamed or is partitioned."""
         device = self.cluster.nodes[session.peer]
         self.wills += 1
         self.books.counts["wills"] += 1
@@ -104,20 +104,20 @@ class Site(Station):
         broker.route(self, Message(f"command/{session.client}", Command(alarm.serial), self.options.network.message_bytes))
 
     def on_summary_timeout(self) -> None:
-        """One mean for each device goes up, as large as one reading."""
+        """Forward one average per device, the size of a single reading."""
         self.set_timer("summary", ns_from_s(self.options.sites.summary_s))
         window, self.window = self.window, {}
         for topic, readings in window.items():
-            tenths = sum(round(10 * one.value) for one in readings)
-            mean = Reading(readings[0].device, self.books.next_serial(), max(one.made_ns for one in readings),
+            tenths = sum(round(10 * reading.value) for reading in readings)
+            mean = Reading(readings[0].device, self.books.next_serial(), max(reading.made_ns for reading in readings),
                            round(tenths / len(readings) / 10, 2), len(readings))
             for reading in readings:
                 self.books.outcomes.to_region.finish(reading.serial)
-            self.books.summarised[mean.serial] = array("q", [one.made_ns for one in readings])
+            self.books.summarised[mean.serial] = array("q", [reading.made_ns for reading in readings])
             self.books.outcomes.to_region.begin(mean, False)
             self._forward(Message(topic, mean, self.options.readings.size_bytes, self.options.readings.qos, urgent=False))
 
-    # The bridge
+    # Bridge
 
     def _forward(self, message: Message) -> None:
         if message.qos > self.options.sites.qos:
@@ -128,15 +128,15 @@ class Site(Station):
         self.show_spool()
 
     def wants(self, session: Session) -> tuple[tuple[str, ...], int]:
-        """The shared value and updates."""
+        """The shared value and firmware offers."""
         return ("value/#", "firmware/#"), self.options.sites.qos
 
     def keeps(self, session: Session) -> bool:
-        """The bridge has an option of its own."""
+        """Whether the session is stored on disk. The bridge's spool has a separate option."""
         return self.options.sites.spool.on_disk if session.calls else super().keeps(session)
 
     def opened(self, session: Session) -> None:
-        """It tells the value again, which a full spool or a new region may have lost."""
+        """Republish the shared value, which a full spool or a restarted region may have lost."""
         self.uplink = "up"
         self.backlog_ns = self.cluster.now_ns if session.spool.count else None
         if self.versions:
@@ -144,17 +144,17 @@ class Site(Station):
         self.show_spool()
 
     def closed(self, session: Session) -> None:
-        """From now on the spool fills."""
+        """Mark the uplink as down; messages now accumulate in the spool."""
         self.uplink = "down"
         self.show_spool()
 
     def overflows(self, session: Session) -> None:
-        """The first time, it is noted how long the spool has lasted."""
+        """On the first overflow, record how long the spool took to fill."""
         if session is self.bridge:
             self.books.times_ns.setdefault("full", self.cluster.now_ns - self.filling_ns)
 
     def on_puback(self, m: Puback | Pubcomp, src: str) -> None:
-        """A spool that is not empty may have become emptier."""
+        """Handle the acknowledgement and update the spool's fill level."""
         super().on_puback(m, src)
         if self.spool or self.backlog_ns is not None:
             self.show_spool()
@@ -162,12 +162,12 @@ class Site(Station):
     on_pubcomp = on_puback
 
     def on_writable_timeout(self) -> None:
-        """The uplink takes more."""
+        """Send more from the spool now that the uplink has room."""
         delivery.pump(self, self.bridge)
         self.show_spool()
 
     def show_spool(self) -> None:
-        """Bring `spool` up to date, and what is measured of it."""
+        """Update the `spool` field and the spool metrics."""
         bridge, books = self.bridge, self.books
         self.spool = 100 * bridge.held_bytes // bridge.policy.most_bytes / 100
         held = bridge.spool.count + len(bridge.flying)
@@ -178,39 +178,39 @@ class Site(Station):
             self.backlog_ns = None
 
     def show_rate(self) -> None:
-        """Bring `uplink_kb_s` up to date."""
+        """Update the `uplink_kb_s` field."""
         bandwidth = self.cluster.link(self, REGION).network.bandwidth
         self.uplink_kb_s = bandwidth and bandwidth / 1000
 
     def do_throttle(self, rate_kb_s: float) -> None:
-        """Its uplink carries so much from now on, in each direction."""
+        """Action: set the uplink bandwidth in both directions."""
         for link in (self.cluster.link(self, REGION), self.cluster.link(self.cluster.nodes[REGION], self.id)):
             link.throttle(rate_kb_s * 1000)
         self.show_rate()
 
-    # The shared value
+    # Shared value
 
     def do_set_value(self, value: float) -> None:
-        """Somebody at the site changes the value. It holds there at once, with or without the uplink."""
+        """Action: write the shared value at this site. It takes effect locally at once, even without an uplink."""
         register.change(self, value)
         self._apply_value()
-        if self.starts:  # else it is told with the first connection
+        if self.starts:  # otherwise the first connection publishes it
             self._forward(register.told(self))
 
     def on_change_timeout(self) -> None:
-        """The same by chance."""
+        """Write a random value and schedule the next write."""
         self.do_set_value(register.drawn(self))
         register.change_later(self)
 
     def _apply_value(self) -> None:
-        """Of versions that are in conflict, devices get the latest."""
+        """Publish the setpoint to the devices. Among conflicting versions they get the latest."""
         if self.versions:
             broker.route(self, Message("setpoint/site", Setpoint(self.versions[-1].value), self.options.network.message_bytes, retain=True))
 
     # Tasks
 
     def on_task(self, m: Task, src: str) -> None:
-        """It does one task after the other, and passes on those for the cloud."""
+        """Queue a task on the site's single CPU, or forward it to the cloud."""
         if m.place == "cloud":
             return self.send(REGION, m)
         self.computing += 1
@@ -218,10 +218,10 @@ class Site(Station):
         return self.set_timer("computed", self.busy_ns - self.cluster.now_ns, (self.cluster.event, Result(*m[:3])))
 
     def on_computed_timeout(self, about: tuple[int, Result]) -> None:
-        """A task is done."""
+        """Return the result of a finished task."""
         self.computing -= 1
         self.send(about[1].device, about[1])
 
     def on_result(self, m: Result, src: str) -> None:
-        """A result of the cloud goes on to its device."""
+        """Forward a result from the cloud to its device."""
         self.send(m.device, m)

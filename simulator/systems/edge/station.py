@@ -1,4 +1,4 @@
-"""What devices, sites, the region and the cloud have in common: sessions, and a handler for each packet of MQTT."""
+"""The base class of devices, sites, the region and the cloud: sessions, and a handler for each MQTT packet."""
 
 from typing import Any
 
@@ -15,14 +15,14 @@ from simulator.systems.edge.payloads import Message
 REGION, CLOUD = "region-0", "cloud-0"
 
 KEPT = ("books", "bridge", "broker", "sessions")
-"""What it has beside its fields."""
+"""Working state, held in slots and not traced."""
 
 
 class Station(Node):
-    """A node that speaks MQTT: as a client, as a broker, or as both.
+    """A node that is an MQTT client, a broker, or both.
 
-    Its sessions are no fields, for a broker has thousands and changes one with every packet. `recover` says which of them a crash has
-    taken, and the fields count what they hold. bridge: the session of a site with the region.
+    Sessions are not traced fields, because a broker has thousands and changes one with every packet. `recover` determines which of them
+    survive a crash, and the fields hold their counts. bridge: a site's session with the region.
     """
 
     durable: tuple[str, ...] = ("starts",)
@@ -36,10 +36,11 @@ class Station(Node):
         self.bridge = None
 
     def begin(self) -> None:
-        """The last three are for the judges.
+        """Initialise the fields. The last three exist for the invariants.
 
-        twice: (topic, packet id) of a message with QoS 2 that a session took again. _missing: (peer, how many) of messages that a
-        session has lost without a word. _audited: (event, the sessions whose counts are to be looked at after it).
+        twice: (topic, packet ID) of a QoS 2 message that was accepted again.
+        _missing: (peer, count) of messages that a session has lost silently.
+        _audited: (event, the sessions whose counters are checked after it).
         """
         self.books = books_of(self.cluster)
         self.starts = self.queued = self.dropped = 0
@@ -47,37 +48,37 @@ class Station(Node):
         self._missing: tuple[str, int] | None = None
         self._audited: tuple[int, tuple[str, ...]] = (-1, ())
 
-    # What each role decides
+    # Hooks for the roles
 
     def take(self, message: Message, session: Session) -> None:
-        """A message has arrived on this session."""
+        """Handle an application message that has arrived on this session."""
         raise NotImplementedError
 
     def wants(self, session: Session) -> tuple[tuple[str, ...], int]:
-        """The filters to which this client subscribes, and the QoS."""
+        """The client's topic filters and their QoS."""
         raise NotImplementedError
 
     def keeps(self, session: Session) -> bool:
-        """Whether this session is on the disk."""
+        """Whether this session is stored on disk."""
         return not session.calls and self.options.mqtt.persistence and self.options.mqtt.kept_sessions
 
     def will(self, session: Session) -> Message | None:
-        """What this client leaves with the broker."""
+        """The will message that the client registers with the broker."""
         return None
 
     def opened(self, session: Session) -> None:
-        """This client is connected."""
+        """Called when the client has connected."""
 
     def closed(self, session: Session) -> None:
-        """This client is not connected any more."""
+        """Called when the client has disconnected."""
 
     def overflows(self, session: Session) -> None:
-        """The queue of this session is about to drop messages."""
+        """Called before the session's queue drops a message."""
 
-    # What the rules of MQTT ask of it
+    # Services for the protocol code
 
     def recover(self) -> None:
-        """At each start: no connection is left, and of sessions and retained messages only what an intact disk holds."""
+        """Recover at every start: all connections are gone, and sessions and retained messages survive only on an intact disk."""
         intact, self.starts = self.starts > 0, self.starts + 1
         self.persist("starts")
         self.queued = sum(session.spool.count for session in self.sessions.values())
@@ -95,17 +96,17 @@ class Station(Node):
                 delivery.abandon(self, session)
 
     def stored(self, session: Session) -> None:
-        """A session has changed. Where it is on a disk that takes time, what is sent next waits for it."""
+        """Write a changed session if it is persistent. On a disk with latency, later sends wait for the write."""
         if self.disk.fsync_ns and self.keeps(session):
             self.persist("starts")
 
     def audit(self, session: Session) -> None:
-        """Have the judges count the messages of this session after the event."""
+        """Have the conservation invariant check this session's counters after the current event."""
         event, before = self._audited
         self._audited = self.cluster.event, (*(before if event == self.cluster.event else ()), session.client)
 
     def break_off(self, session: Session, tell: bool = True) -> None:
-        """The connection is broken. A client tries again."""
+        """Close a broken connection. A client then reconnects."""
         if session.calls:
             client.close(self, session, Reset if tell else None)
             return client.connect_soon(self, session)
@@ -114,7 +115,7 @@ class Station(Node):
         return broker.close(self, session)
 
     def arrived(self, m: Any, src: str) -> Session | None:
-        """The session on whose connection `m` is the next packet; None if it is not to be read."""
+        """Return the session if `m` is the next packet on its connection, or None if `m` must be ignored."""
         session = self.sessions.get(m.client)
         if session is None or session.connection != m.connection:
             self.send(src, Reset(m.client, m.connection))
@@ -136,51 +137,51 @@ class Station(Node):
     # Messages
 
     def on_publish(self, m: packets.Publish, src: str) -> None:
-        """A message."""
+        """Receive an application message."""
         self.books.outcomes.packet_ended(self.cluster.event)
         if session := self.arrived(m, src):
             delivery.on_publish(self, session, m)
 
     def on_puback(self, m: packets.Puback | packets.Pubcomp, src: str) -> None:
-        """An exchange is over."""
+        """Complete a QoS 1 or QoS 2 exchange."""
         if session := self.arrived(m, src):
             delivery.on_last_answer(self, session, m.packet)
 
     on_pubcomp = on_puback
 
     def on_pubrec(self, m: packets.Pubrec, src: str) -> None:
-        """The first half of an exchange with QoS 2 is over."""
+        """Complete the first half of a QoS 2 exchange."""
         if session := self.arrived(m, src):
             delivery.on_pubrec(self, session, m.packet)
 
     def on_pubrel(self, m: packets.Pubrel, src: str) -> None:
-        """The second half begins."""
+        """Start the second half of a QoS 2 exchange."""
         if session := self.arrived(m, src):
             delivery.on_pubrel(self, session, m.packet)
 
     def on_resend_timeout(self, about: tuple[str, int]) -> None:
-        """A packet is still unanswered."""
+        """Retransmit a packet that is still unacknowledged."""
         session = self.sessions.get(about[0])
         if session is not None and session.open and about[1] in session.flying:
             delivery.send_again(self, session, about[1])
 
     def on_reset(self, m: Reset, src: str) -> None:
-        """The other side has closed the connection."""
+        """Close a connection that the peer has reset."""
         if session := self._present(m):
             self.break_off(session, tell=False)
 
-    # As a client
+    # Client
 
     def on_connect_timeout(self, name: str) -> None:
-        """It is time to try."""
+        """Start a connection attempt."""
         client.connect(self, self.sessions[name])
 
     def on_connack_timeout(self, name: str) -> None:
-        """The try has come to nothing."""
+        """Abandon a connection attempt that has timed out."""
         client.give_up(self, self.sessions[name])
 
     def on_connack(self, m: packets.Connack, src: str) -> None:
-        """It is connected, unless it has given this try up."""
+        """Open the connection, or reset it if the attempt has been abandoned."""
         session = self._present(m)
         if session is None:
             self.send(src, Reset(m.client, m.connection))
@@ -188,61 +189,61 @@ class Station(Node):
             client.on_connack(self, session, m)
 
     def on_suback(self, m: packets.Suback, src: str) -> None:
-        """It need not ask again."""
+        """Mark the subscriptions as acknowledged."""
         if session := self.arrived(m, src):
             session.subscribed = True
             self.cancel_timer("subscribe", m.client)
 
     def on_subscribe_timeout(self, name: str) -> None:
-        """It asks again."""
+        """Resend an unacknowledged SUBSCRIBE."""
         client.subscribe(self, self.sessions[name])
 
     def on_keep_alive_timeout(self, name: str) -> None:
-        """It may be time for a ping."""
+        """Send a ping if one is due."""
         client.keep_alive(self, self.sessions[name])
 
     def on_pingresp(self, m: packets.Pingresp, src: str) -> None:
-        """To be heard is all that it is for."""
+        """Record the activity on the connection."""
         self.arrived(m, src)
 
-    # As a broker
+    # Broker
 
     def on_connect(self, m: packets.Connect, src: str) -> None:
-        """A client knocks."""
+        """Queue a connection request."""
         broker.on_connect(self, m, src)
 
     def on_accept_timeout(self) -> None:
-        """The next one may come in."""
+        """Accept the next queued connection request."""
         broker.accept_next(self)
 
     def on_subscribe(self, m: packets.Subscribe, src: str) -> None:
-        """A client wants topics."""
+        """Add a client's subscriptions."""
         if session := self.arrived(m, src):
             broker.on_subscribe(self, session, m)
 
     def on_pingreq(self, m: packets.Pingreq, src: str) -> None:
-        """It answers at once."""
+        """Respond to a ping immediately."""
         if session := self.arrived(m, src):
             transmit(self, session, packets.Pingresp)
 
     def on_disconnect(self, m: packets.Disconnect, src: str) -> None:
-        """The client takes its will back."""
+        """Close the connection and discard the client's will."""
         if session := self._present(m):
             session.will = None
             broker.close(self, session)
 
     def on_silence_timeout(self, name: str) -> None:
-        """A client may have been silent for too long."""
+        """Check whether a client's keep-alive has expired."""
         broker.watch(self, self.sessions[name])
 
     def on_will_timeout(self, name: str) -> None:
-        """The client has not come back in time."""
+        """Publish the will of a client that has not reconnected within the will delay."""
         broker.publish_will(self, self.sessions[name])
 
     def on_expiry_timeout(self, name: str) -> None:
-        """Nobody has asked for this session."""
+        """End a session that has expired."""
         broker.end(self, self.sessions[name])
 
     def do_reset(self) -> dict[str, int]:
-        """It closes the connections of all its clients."""
+        """Action: reset all client connections."""
         return {"count": broker.close_all(self)}

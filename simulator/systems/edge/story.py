@@ -1,4 +1,4 @@
-"""What happens between devices, sites, region and cloud, in sentences."""
+"""Narration of the edge system's events."""
 
 from simulator.engine.narration import Line
 from simulator.engine.words import N_

@@ -1,11 +1,11 @@
-"""Federated learning: clients train one model on data that never leaves them, and a server puts their updates together.
+"""Federated learning: clients train one model on data that never leaves them, and a server aggregates their updates.
 
 H. B. McMahan et al., Communication-efficient learning of deep networks from decentralized data, AISTATS 2017.
 
-digits, splits   the data, and who has which of it            model, arithmetic   softmax regression, the same bits everywhere
-client, local    a client, and what it computes               server, rounds      the server, and what it decides
-aggregation      mean, median, trimmed mean, Krum             directions          updates as arrows in a plane
-masking          secure aggregation                           privacy             what noise buys, as an epsilon
+digits, splits   the data set and its partitioning            model, arithmetic   softmax regression, bit-identical everywhere
+client, local    the client node and local training           server, rounds      the server node and its per-round decisions
+aggregation      mean, median, trimmed mean, Krum             directions          2-D projection of updates, for display
+masking          secure aggregation                           privacy             differential privacy accounting
 """
 
 from simulator.engine.action import ActionSpec, Param

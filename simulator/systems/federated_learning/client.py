@@ -1,4 +1,4 @@
-"""A client: it trains on digits that never leave it, one request after the other, and sends back weights."""
+"""The client: trains on its local data, one request at a time, and returns the weights."""
 
 from dataclasses import dataclass
 from typing import Any, NamedTuple
@@ -33,19 +33,19 @@ from simulator.systems.federated_learning.splits import dealt
 
 SERVER = "server-0"
 KEPT = ("meter",)
-"""What a client has beside its fields."""
+"""Working state, held in slots and not traced."""
 
 
 @dataclass(slots=True)
 class Meter:
-    """What a client has used. It is measured from outside, so no crash resets it."""
+    """A client's energy use and traffic. They are measured externally, so a crash does not reset them."""
 
     energy_j: float = 0.0
     sent_bytes: int = 0
 
 
 class Session(NamedTuple):
-    """A client's side of one secure aggregation. awaits: the message of the server that it takes next."""
+    """A client's state in one secure aggregation. awaits: the type of the next message expected from the server."""
 
     began_ns: int
     awaits: str
@@ -55,10 +55,11 @@ class Session(NamedTuple):
 
 
 class Client(Node):
-    """labels: how many examples it has of each digit. doing: "idle", "keys", "training", "sending" or "dropped", in `round`.
+    """A client node.
 
-    from_ns, until_ns: of training or sending. attack, scale: how it lies. lied_from: the first round in which it did, and
-    before_attack: the model that it was sent for that round.
+    labels: the number of examples of each digit. doing: "idle", "keys", "training", "sending" or "dropped", in `round`.
+    from_ns, until_ns: the span of the current training or upload. attack, scale: its poisoning attack.
+    lied_from: the first poisoned round. before_attack: the model that it received for that round.
     """
 
     role = "client"
@@ -67,7 +68,7 @@ class Client(Node):
     meter: Meter
 
     def begin(self) -> None:
-        """It has its digits, and nothing to do."""
+        """Load the local data and start idle."""
         if not hasattr(self, "meter"):
             self.meter = Meter()
         options, devices, place = self.options, self.options.devices, number(self.id) - 1
@@ -78,7 +79,7 @@ class Client(Node):
         self.attack, self.scale, self.lied_from = "none", options.attack.scale, 0
         self.before_attack: Snapshot | None = None
         self._book()
-        self._turned = place >= options.attack.attackers  # whether the Config has no more say in its honesty
+        self._turned = place >= options.attack.attackers  # whether the configured attack no longer applies
         self._latest_ns = 0
         self._asked: Train | None = None
         self._waiting: Train | None = None
@@ -88,14 +89,14 @@ class Client(Node):
         self._proposed: tuple[int, Parcel] | None = None
 
     def on_start(self) -> None:
-        """It waits to be picked."""
+        """Wait to be selected."""
         if self.lacks("test_data_in_training"):
             self._hold((*self._rows, *held_out_rows(self.cluster.seed)[number(self.id) - 1::self.options.clients].tolist()))
 
-    # A round
+    # Training
 
     def on_train(self, m: Train, src: str) -> None:
-        """It cannot know that what it is working on is too late: it finishes that, and then takes the newest request."""
+        """Start training, or keep the newest request until the current work is done: a client cannot know that its work is stale."""
         if m.began_ns <= self._latest_ns:
             return
         self._latest_ns = m.began_ns
@@ -107,7 +108,7 @@ class Client(Node):
     def _take(self, m: Train) -> None:
         self._asked, self._waiting, self.round = m, None, m.round
         if self._proposed is not None and self._proposed[0] == m.counted_ns:
-            self._control = self._proposed[1]  # only now: the server's variate must stay the mean of the clients'
+            self._control = self._proposed[1]  # only once counted: the server's variate must remain the mean of the clients'
         if not self._turned and m.round >= self.options.attack.from_round:
             self.do_attack(self.options.attack.how, self.options.attack.scale)
         if not self.options.secure.enabled:
@@ -127,7 +128,7 @@ class Client(Node):
         self._work("training", "trained", self._receive(m) + compute_s, compute_s)
 
     def on_trained_timeout(self, compute_s: float) -> None:
-        """It has new weights, and begins to send them."""
+        """Compute the update and start uploading it."""
         m, seed = self._asked, self.cluster.seed
         assert m is not None
         self._book(compute_s * self.options.devices.compute_w)
@@ -136,7 +137,7 @@ class Client(Node):
                              chance.key(seed, f"batches/{self.id}/{m.round}"))
         weights = local.forged(start, made.weights, self.attack, self.scale, chance.stream(seed, f"lies/{self.id}/{m.round}"))
         if self.options.secure.enabled and self.options.privacy.protection != "none" and self.attack == "none":
-            weights = start + clipped(weights - start, self.options.privacy.clip)  # the server cannot clip what it does not see
+            weights = start + clipped(weights - start, self.options.privacy.clip)  # the server cannot clip a masked update
         if self.attack != "none" and not self.lied_from:
             self.lied_from, self.before_attack = m.round, snapshot(m.round - 1, start)
             self.persist("lied_from", "before_attack")
@@ -149,7 +150,7 @@ class Client(Node):
         self._work("sending", "sent", self._upload_s(self._update))
 
     def on_sent_timeout(self) -> None:
-        """The last byte has left."""
+        """Finish the upload and take the next request."""
         assert self._update is not None
         self._tell(self._masked(self._update) if self.options.secure.enabled else self._update)
         self.doing = "idle"
@@ -159,7 +160,7 @@ class Client(Node):
     # Secure aggregation
 
     def on_key_list(self, m: KeyList, src: str) -> None:
-        """It shares its secrets among all on the list, unless the list has keys of its own that it lost in a crash."""
+        """Share the secrets with all listed clients, unless the list has keys that this client lost in a crash."""
         session, me = self._expecting(m), number(self.id)
         if session is None or m.keys.content.get(me) != masking.public(session.secrets):
             return
@@ -168,14 +169,14 @@ class Client(Node):
         self._tell(Shares(m.round, m.began_ns, numbers(letters, 2 * len(letters))))
 
     def on_shares_of_others(self, m: SharesOfOthers, src: str) -> None:
-        """Now it knows with whom it shares masks, and trains."""
+        """Store the peers' shares, which determine the pairwise masks, and start training."""
         session = self._expecting(m)
         if session is not None and self._asked is not None:
             self._session = session._replace(awaits="Survivors", inbox=m.letters.content)
             self._train(self._asked)
 
     def on_survivors(self, m: Survivors, src: str) -> None:
-        """It answers once: both shares of one client would give that client's update away."""
+        """Reveal shares only once: both shares of one client would expose its update."""
         session = self._expecting(m)
         if session is not None:
             self._session = None
@@ -204,12 +205,12 @@ class Client(Node):
     # Actions
 
     def do_attack(self, how: str, scale: float) -> None:
-        """An Action: from its next update on it lies, or is honest again."""
+        """Action: start or stop poisoning, from the next update on."""
         self.attack, self.scale, self._turned = how, scale, True
         self.persist("attack", "scale", "_turned")
 
     def do_pace(self, factor: float) -> None:
-        """An Action: from its next round on it needs so many times as long."""
+        """Action: set the slowdown factor, from the next round on."""
         self.pace = factor
         self.persist("pace")
 
@@ -225,7 +226,7 @@ class Client(Node):
         self.set_timer(timer, ns_from_s(seconds), about)
 
     def _receive(self, m: tuple[Any, ...]) -> float:
-        """Book the energy of a download; its seconds."""
+        """Record the energy of a download and return its duration in seconds."""
         seconds = size(m) / (1000 * self.options.devices.download_kb_s)
         self._book(seconds * self.options.devices.radio_w)
         return seconds

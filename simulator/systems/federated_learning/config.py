@@ -1,4 +1,4 @@
-"""The options of federated learning, each default with its source."""
+"""Options of federated learning, with the source of each default."""
 
 from math import ceil
 from typing import Literal
@@ -12,7 +12,7 @@ FEDAVG = "McMahan et al., AISTATS 2017"
 FLOWER = "Flower, serverapp/strategy"
 ROUNDS_AT_MOST = 500
 SECURE_AT_MOST = 100
-"""Clients in a round of secure aggregation, whose work grows with the third power of their number."""
+"""The maximum number of clients per round with secure aggregation, whose work is cubic in that number."""
 
 TWINS = {
     "unweighted_mean": N_("The server takes the unweighted mean of the updates, ignoring how many examples each client has."),
@@ -142,29 +142,29 @@ class Config(ActorConfig, title=N_("Federated learning")):
 
     @property
     def picks(self) -> int:
-        """How many clients the server picks for a round; where each has a coin, on average."""
+        """The number of clients selected per round; with Poisson sampling, the expected number."""
         return min(self.clients, max(int(self.fraction * self.clients + 1e-9), self.minimum))
 
     @property
     def noisy(self) -> bool:
-        """Whether noise is added, and privacy counted."""
+        """Whether noise is added and privacy is accounted for."""
         return self.privacy.protection == "noise"
 
     @property
     def tosses_coins(self) -> bool:
-        """Whether each client is picked on its own, as the accounting of sampled rounds assumes."""
+        """Whether each client is sampled independently, as amplification by sampling assumes."""
         return self.noisy and not self.secure.enabled
 
     @property
     def threshold(self) -> int:
-        """How many shares give a secret of secure aggregation."""
+        """The number of shares needed to reconstruct a secret in secure aggregation."""
         return max(2, ceil(self.secure.threshold * self.picks - 1e-9))
 
     @property
     def enough(self) -> int:
-        """The fewest answers with which a round counts."""
+        """The minimum number of updates for a round to count."""
         if self.tosses_coins:
-            return 0  # to repeat a round would tell how many took part
+            return 0  # repeating a round would reveal how many clients took part
         return max(self.needed, 2 * self.malicious + 3 if self.aggregator == "krum" else 0, self.threshold if self.secure.enabled else 0)
 
     @model_validator(mode="after")

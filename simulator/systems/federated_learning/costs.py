@@ -1,4 +1,4 @@
-"""The work of federated learning, which is mostly training and not events."""
+"""Cost estimates for federated learning, where training dominates the event handling."""
 
 from collections.abc import Iterator
 
@@ -12,24 +12,24 @@ from simulator.systems.federated_learning.local import epochs
 from simulator.systems.federated_learning.model import WEIGHTS
 
 EVENT_S = 8e-6
-"""CPU time of what `estimate` counts as one event."""
+"""The CPU time of one event, as `estimate` counts them."""
 
 LESS_TRAINING = N_("lower {field} or config.training.epochs, or raise config.training.batch")
 
 
 def estimate(config: Config, duration_ns: int, _inputs: object) -> float:
-    """Events of the rounds that begin within the run."""
+    """Estimate the events of the rounds that start within the run."""
     return min(config.rounds, 1 + duration_ns / S / _shortest_round_s(config)) * _round_events(config)
 
 
 def costs(config: Config, duration_ns: int, _inputs: object) -> Iterator[Cost]:
-    """The rounds that surely end within the run. A privacy budget may end the training after any round."""
+    """The cost of the rounds that are certain to end within the run. A privacy budget may stop training after any round."""
     rounds = min(config.rounds if config.privacy.budget is None else 1, duration_ns / S // _longest_round_s(config))
     yield Cost("rounds", cpu_s=rounds * _round_events(config) * (1 - config.devices.dropout) * EVENT_S, advice=LESS_TRAINING)
 
 
 def _round_events(config: Config) -> float:
-    """Messages, and the arithmetic as so many more events as take equally long: ten for a step, one for two examples."""
+    """Messages per round, plus the arithmetic in equivalent events: ten per step and one per two examples."""
     examples = _examples(config)
     steps = epochs(config) if config.algorithm == "fedsgd" or config.training.batch is None else examples / config.training.batch
     masks = 6 + 10 * config.picks if config.secure.enabled else 0
@@ -37,12 +37,12 @@ def _round_events(config: Config) -> float:
 
 
 def _examples(config: Config) -> float:
-    """How many a client goes through in a round."""
+    """The number of examples that a client processes per round."""
     return float(TRAINING / config.clients * epochs(config))
 
 
 def _shortest_round_s(config: Config) -> float:
-    """A client trains for one round at a time, however early the deadline is."""
+    """A lower bound on the round time. A client trains for one round at a time, however short the deadline."""
     return max(1e-9, config.pause_s, _examples(config) * config.devices.example_ms / 1000)
 
 

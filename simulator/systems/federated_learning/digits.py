@@ -1,7 +1,7 @@
-"""The data: 1,797 handwritten digits of 8 x 8 pixels, and which of them are kept back for the test. digits.md has credit and licence.
+"""The data set: 1,797 handwritten digits of 8 x 8 pixels, split into training and test sets. See digits.md for credit and licence.
 
-The digits are in the order of `rng.permutation(1797)` with numpy 2's `rng = default_rng(seed)`, and shards in that of its next
-permutation. So a notebook can train and test on the very same data as a run.
+The examples are ordered by `rng.permutation(1797)` with NumPy 2's `rng = default_rng(seed)`, and shards by the next permutation. A
+notebook can therefore train and test on exactly the same data as a run.
 """
 
 import gzip
@@ -16,39 +16,39 @@ from simulator.systems.federated_learning.arithmetic import Ints
 
 LABELS = 10
 INK = 16
-"""The value of a pixel that is full. The model sees pixel / INK."""
+"""The maximum pixel value. The model's input is pixel / INK."""
 FEATURES = 65
-"""The pixels, and one that is always full: its weights are the biases."""
+"""64 pixels and one constant feature, whose weights are the biases."""
 DIGITS = 1797
 TRAINING = 1347
-"""So many are dealt to the clients; the other 450 are the test."""
+"""The size of the training set; the other 450 examples are the test set."""
 
 
 class Examples(NamedTuple):
-    """pixels: a row of FEATURES whole numbers for each example. labels: the digit that each shows."""
+    """Labelled examples. pixels: one row of FEATURES integers per example. labels: the digit of each."""
 
     pixels: Ints
     labels: Ints
 
 
 def examples(rows: Ints) -> Examples:
-    """The digits in these lines of the file."""
+    """The examples in these rows of the file."""
     table = _table()
     return Examples(table.pixels[rows], table.labels[rows])
 
 
 def training_rows(seed: int) -> Ints:
-    """The lines that clients may learn from, in a random order."""
+    """The rows of the training set, in random order."""
     return _order(seed)[:TRAINING]
 
 
 def held_out_rows(seed: int) -> Ints:
-    """The lines by which a model is tested."""
+    """The rows of the test set."""
     return _order(seed)[TRAINING:]
 
 
 def shard_order(seed: int, shards: int) -> Ints:
-    """The order in which so many shards are dealt."""
+    """The order in which the shards are assigned to clients."""
     words = _words(seed)
     _permutation(words, DIGITS)
     return _permutation(words, shards)
@@ -69,7 +69,7 @@ def _order(seed: int) -> Ints:
 
 
 def _permutation(words: Iterator[int], count: int) -> Ints:
-    """numpy promises the bits of PCG64 for all versions, but not how a Generator shuffles with them: that is written out here."""
+    """NumPy's shuffle, reimplemented: NumPy guarantees the PCG64 bit stream across versions, but not how a Generator uses it."""
     order = list(range(count))
     for last in range(count - 1, 0, -1):
         mask = (1 << last.bit_length()) - 1

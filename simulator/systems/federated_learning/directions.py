@@ -1,4 +1,4 @@
-"""The updates of a round as arrows in a plane, for people to look at. Training does not depend on it."""
+"""Projects a round's updates onto a plane for display. Training does not depend on it."""
 
 from collections.abc import Sequence
 from typing import NamedTuple
@@ -9,12 +9,12 @@ from simulator.systems.federated_learning.aggregation import Aggregate
 from simulator.systems.federated_learning.arithmetic import Floats, length, lengths, total
 
 IGNORED = 1 / 3
-"""A rule that chooses has all but ignored an update whose part in the step is below this share of an equal part."""
+"""A robust aggregator counts as having excluded an update whose contribution is below this fraction of an equal share."""
 _REFINEMENTS = 4
 
 
 class Arrow(NamedTuple):
-    """A vector projected on the plane of its round, and its whole length."""
+    """A vector projected onto its round's plane, with its norm before projection."""
 
     x: float
     y: float
@@ -22,7 +22,7 @@ class Arrow(NamedTuple):
 
 
 class Direction(NamedTuple):
-    """A client's update as an Arrow. weight: its part in the step. kept: whether the aggregator heeded it."""
+    """A client's projected update. weight: its contribution to the step. kept: whether the aggregator included it."""
 
     client: str
     x: float
@@ -33,9 +33,9 @@ class Direction(NamedTuple):
 
 
 def projected(clients: Sequence[str], updates: Floats, made: Aggregate, chooses: bool) -> tuple[tuple[Direction, ...], Arrow]:
-    """The updates and the step. x is where most clients point, however long their updates are; y is where they differ most.
+    """Project the updates and the step. x is the mean direction of the normalised updates; y is the direction of greatest variance.
 
-    chooses: whether the aggregator is one that leaves updates out.
+    chooses: whether the aggregator can exclude updates.
     """
     norms = lengths(updates)
     units = updates / np.where(norms > 0, norms, 1.0)[:, None]
@@ -51,7 +51,7 @@ def projected(clients: Sequence[str], updates: Floats, made: Aggregate, chooses:
 
 
 def _principal_axis(rows: Floats) -> Floats:
-    """By power iteration from the first row, so that the first client stays on its side from round to round."""
+    """The first principal axis, by power iteration from the first row, so that the first client stays on one side across rounds."""
     axis = _unit(rows[0])
     for _ in range(_REFINEMENTS):
         axis = _unit(total(rows * total(rows * axis, 1)[:, None]))
@@ -59,6 +59,6 @@ def _principal_axis(rows: Floats) -> Floats:
 
 
 def _unit(vector: Floats) -> Floats:
-    """Of length 1; or 0, where only errors of rounding are left."""
+    """The unit vector, or zero if only rounding error is left."""
     norm = length(vector)
     return vector / norm if norm > 1e-9 else np.zeros_like(vector)

@@ -1,4 +1,4 @@
-"""What a client computes in a round: its new weights by each algorithm, and the lies that it may tell instead."""
+"""Local training for each algorithm, and the poisoning attacks."""
 
 from typing import NamedTuple
 
@@ -13,19 +13,19 @@ from simulator.systems.federated_learning.model import WEIGHTS, batches, descend
 
 
 class Trained(NamedTuple):
-    """The client's weights; with SCAFFOLD also what its control variate is if this round counts."""
+    """The trained weights and, with SCAFFOLD, the control variate that the client adopts if this round counts."""
 
     weights: Floats
     control: Floats | None = None
 
 
 def epochs(config: Config) -> int:
-    """How often a client goes through its examples in a round."""
+    """The number of passes over a client's examples per round."""
     return 1 if config.algorithm == "fedsgd" else config.training.epochs
 
 
 def trained(config: Config, asked: Train, data: Examples, own_control: Floats, stream: int) -> Trained:
-    """Train on `data`, in batches that `stream` deals."""
+    """Train on `data`, with batches drawn from `stream`."""
     start, count, rate = asked.weights.content, len(data.labels), config.training.learning_rate
     if config.algorithm == "fedsgd":
         return Trained(descend(start, data, [np.arange(count)], rate))
@@ -38,12 +38,12 @@ def trained(config: Config, asked: Train, data: Examples, own_control: Floats, s
 
 
 def mislabelled(data: Examples) -> Examples:
-    """9 for 0, 8 for 1, and so on."""
+    """Label flipping: 0 becomes 9, 1 becomes 8, and so on."""
     return Examples(data.pixels, LABELS - 1 - data.labels)
 
 
 def forged(start: Floats, weights: Floats, how: str, scale: float, stream: chance.Stream) -> Floats:
-    """What a client sends that has trained from `start` to `weights`, and attacks in this way."""
+    """The weights that a client sends under the attack `how`, after training from `start` to `weights`."""
     if how == "reverse":
         return start - scale * (weights - start)
     if how == "noise":

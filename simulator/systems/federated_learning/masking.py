@@ -1,11 +1,11 @@
-"""Secure aggregation: the server learns the sum of the clients' vectors and none of them, although some clients drop out.
+"""Secure aggregation: the server learns the sum of the clients' vectors but no single vector, even if some clients drop out.
 
-K. Bonawitz et al., Practical secure aggregation for privacy-preserving machine learning, CCS 2017, figure 4, for a server that is honest
-but curious. Every two clients agree on a mask, which one adds and the other subtracts; each adds a mask of its own, too. Both secrets
-of a client are shared among all. Of a client whose vector has come, the others reveal the own mask; of one that dropped out, the key of
-its pairwise masks; never both. Clients are known here by their numbers, from 1.
+K. Bonawitz et al., Practical secure aggregation for privacy-preserving machine learning, CCS 2017, figure 4, for an honest-but-curious
+server. Each pair of clients agrees on a mask that one adds and the other subtracts, and each client adds a self-mask. Both secrets of a
+client are secret-shared among all. For a client whose vector arrived, the others reveal the self-mask seed; for a dropout, the pairwise
+key; never both. Clients are identified by number, from 1.
 
-Keys have 61 bits, which keeps a run quick and protects nothing outside of it.
+Keys have 61 bits, which keeps runs fast and is not secure.
 """
 
 from collections.abc import Callable, Collection, Iterable, Mapping
@@ -22,14 +22,14 @@ GENERATOR = 37
 _UNIT = float(1 << 30)
 """Vectors are added modulo 2^64, in fixed point."""
 _LARGEST = float(1 << 55)
-"""128 of these do not overflow."""
+"""The sum of 128 values of this size does not overflow."""
 
 Words = NDArray[np.uint64]
 Pair = tuple[int, int]
 
 
 class Secrets(NamedTuple):
-    """What a client draws for one round: private keys for its letters to others and for its pairwise masks, and its own mask's seed."""
+    """A client's secrets for one round: the private keys for encrypting shares and for pairwise masks, and the self-mask seed."""
 
     letters: int
     pairwise: int
@@ -37,38 +37,38 @@ class Secrets(NamedTuple):
 
 
 class Keys(NamedTuple):
-    """The public halves of a client's two keys."""
+    """A client's public keys; `letters` is the one for encrypting shares. The names are part of the fingerprint in the trace."""
 
     letters: int
     pairwise: int
 
 
 def public(secrets: Secrets) -> Keys:
-    """What it tells everybody, for Diffie-Hellman."""
+    """The Diffie-Hellman public keys."""
     return Keys(pow(GENERATOR, secrets.letters, PRIME), pow(GENERATOR, secrets.pairwise, PRIME))
 
 
 def letters(me: int, secrets: Secrets, keys: Mapping[int, Keys], threshold: int, draw: Callable[[], int]) -> dict[int, Pair]:
-    """For each client, itself too, a share of the pairwise key and one of the own seed, which only that client can read."""
+    """For each client, including this one, an encrypted pair of shares: of the pairwise key and of the self-mask seed."""
     pairwise, own = (split(secret, threshold, keys, draw) for secret in (secrets.pairwise, secrets.own))
     return {other: _ciphered((pairwise[other], own[other]), secrets, theirs, me) for other, theirs in keys.items()}
 
 
 def masked(me: int, vector: Floats, secrets: Secrets, peers: Mapping[int, Keys]) -> Words:
-    """The vector under its own mask and one for each of the `peers` whose letters have come."""
+    """Add the self-mask, and a pairwise mask for each of the `peers` whose shares have arrived."""
     words = np.clip(np.rint(vector * _UNIT), -_LARGEST, _LARGEST).astype(np.int64).view(np.uint64)
     return words + _mask(secrets.own, len(words)) + _pairwise_masks(me, secrets.pairwise, peers, len(words))
 
 
 def revealed(secrets: Secrets, keys: Mapping[int, Keys], inbox: Mapping[int, Pair], survivors: Collection[int]) -> dict[int, int]:
-    """One share for each client that wrote a letter: of its own seed if it has survived, else of its pairwise key."""
+    """One share per client that sent shares: of its self-mask seed if it survived, otherwise of its pairwise key."""
     shares = {other: _ciphered(letter, secrets, keys[other], other) for other, letter in inbox.items()}
     return {other: own if other in survivors else pairwise for other, (pairwise, own) in shares.items()}
 
 
 def unmasked(vectors: Mapping[int, Words], dropped: Iterable[int], keys: Mapping[int, Keys],
              reveals: Mapping[int, Mapping[int, int]]) -> Floats:
-    """The sum of the survivors' vectors. dropped: who wrote letters and sent no vector. reveals: of a threshold of clients."""
+    """The sum of the survivors' vectors. dropped: clients that sent shares but no vector. reveals: from `threshold` clients."""
     factors = lagrange(reveals)
 
     def secret_of(client: int) -> int:
@@ -79,12 +79,12 @@ def unmasked(vectors: Mapping[int, Words], dropped: Iterable[int], keys: Mapping
     for client in survivors:
         words -= _mask(secret_of(client), len(words))
     for client in dropped:
-        words += _pairwise_masks(client, secret_of(client), survivors, len(words))  # what it would have added cancels what the others did
+        words += _pairwise_masks(client, secret_of(client), survivors, len(words))  # its masks cancel those that the survivors added
     return words.view(np.int64) / _UNIT
 
 
 def split(secret: int, threshold: int, holders: Iterable[int], draw: Callable[[], int]) -> dict[int, int]:
-    """Shamir's shares: for each holder its point of a random polynomial that is `secret` at 0, and that `threshold` points determine."""
+    """Shamir secret sharing: evaluate a random polynomial of degree `threshold` - 1, equal to `secret` at 0, for each holder."""
     coefficients = [*(draw() for _ in range(threshold - 1)), secret]
     shares = dict.fromkeys(holders, 0)
     for coefficient in coefficients:
@@ -93,7 +93,7 @@ def split(secret: int, threshold: int, holders: Iterable[int], draw: Callable[[]
 
 
 def lagrange(holders: Collection[int]) -> dict[int, int]:
-    """By what each holder's share is multiplied, so that all add up to the secret."""
+    """The Lagrange coefficients that reconstruct the secret from these holders' shares."""
     factors = {}
     for holder in holders:
         above = below = 1
@@ -118,6 +118,6 @@ def _mask(seed: int, size: int) -> Words:
 
 
 def _ciphered(pair: Pair, mine: Secrets, theirs: Keys, writer: int) -> Pair:
-    """Encrypts a letter, and decrypts it at the other end."""
+    """Encrypt or decrypt a pair of shares."""
     pad = shake_128(b"letter %d %d" % (writer, pow(theirs.letters, mine.letters, PRIME))).digest(16)
     return pair[0] ^ int.from_bytes(pad[:8]), pair[1] ^ int.from_bytes(pad[8:])

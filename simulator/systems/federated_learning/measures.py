@@ -1,4 +1,4 @@
-"""What is measured: how good the model is, how long that took, and what it cost in bytes, energy and privacy."""
+"""Metrics and gauges: model quality, training time, traffic, energy and privacy."""
 
 from math import fsum, nan
 from typing import Any
@@ -13,22 +13,22 @@ MILESTONES = {1: N_("Accuracy after 1 round"), 5: N_("Accuracy after 5 rounds"),
 
 
 def server_of(world: Any) -> Any:
-    """There is one."""
+    """The run's only server."""
     return world.ordered[0]
 
 
 def traffic(world: Any) -> int:
-    """Bytes of models, keys and shares that were sent, whether they arrived or not."""
+    """Bytes of models, keys and shares sent, whether or not they arrived."""
     return server_of(world).tally.sent_bytes + sum(client.meter.sent_bytes for client in world.of("client"))
 
 
 def energy_j(world: Any) -> float:
-    """What all clients have used."""
+    """The total energy used by all clients."""
     return fsum(client.meter.energy_j for client in world.of("client"))
 
 
 def _selections(server: Any) -> list[tuple[str, str, Any, str]]:
-    """Each selection of a client is counted, has missed a deadline, was discarded with its attempt, or is pending."""
+    """Selections by outcome: aggregated, missed a deadline, discarded with an aborted attempt, or pending."""
     tally, counted = server.tally, sum(score.answers for score in server.curve)
     pending = tally.pending if _runs(server) else 0
     discarded = tally.discarded + tally.pending - pending + max(0, tally.aggregated - counted)
@@ -46,7 +46,7 @@ def _runs(server: Any) -> bool:
 
 
 def metrics(world: Any) -> list[tuple[str, str, Any, str]]:
-    """What the summary tells beside the usual."""
+    """The system's rows of the summary."""
     server, options = server_of(world), world.options
     curve, last = server.curve, server.curve[-1]
     finished = [operation for operation in world.operations if operation.outcome == "ok"]

@@ -1,4 +1,4 @@
-"""What the server and its clients say. `began_ns` is when the server began an attempt at a round, and so the name of that attempt."""
+"""Messages between the server and its clients. `began_ns`, the start time of an attempt at a round, identifies that attempt."""
 
 from hashlib import sha256
 from typing import Any, NamedTuple
@@ -12,24 +12,24 @@ class _Wrapping(NamedTuple):
 
 
 class Parcel(_Wrapping):
-    """Many numbers, of which a trace holds only size and fingerprint. So the digest of a run still depends on every bit of them."""
+    """Bulk data. The trace records only its size and fingerprint, so the run's digest still depends on every bit of it."""
 
     content: Any
 
 
 def vector(values: NDArray[Any]) -> Parcel:
-    """A Parcel of an array, which nobody may change from now on."""
+    """Wrap an array and make it read-only."""
     values.flags.writeable = False
     return _parcel(values, values.nbytes, values.astype(values.dtype.newbyteorder("<")).tobytes())
 
 
 def numbers(content: Any, count: int) -> Parcel:
-    """A Parcel of keys or shares: so many whole numbers of 8 bytes."""
+    """Wrap keys or shares, which count as `count` integers of 8 bytes."""
     return _parcel(content, 8 * count, repr(content).encode())
 
 
 def size(message: tuple[Any, ...]) -> int:
-    """The bytes of all Parcels in a message."""
+    """The total size of a message's payloads, in bytes."""
     return sum(part.bytes for part in message if isinstance(part, Parcel))
 
 

@@ -1,4 +1,4 @@
-"""The model: softmax regression, trained by gradient descent on the cross-entropy. Its weights are one vector, feature by feature."""
+"""Softmax regression, trained by gradient descent on the cross-entropy. The weights are one vector in feature-major order."""
 
 from base64 import b64encode
 from collections.abc import Sequence
@@ -15,13 +15,13 @@ WEIGHTS = FEATURES * LABELS
 MODEL_BYTES = 8 * WEIGHTS
 
 _WEIGHT_BITS = 52
-"""The pixels of a digit add up to less than 2^11, so its scores fit an int64."""
+"""The pixels of an example sum to less than 2^11, so its scores fit in an int64."""
 _ERROR_UNIT = float(1 << 47)
-"""One pixel adds up to less than 2^15 over all digits, so a gradient fits an int64."""
+"""A pixel sums to less than 2^15 over all examples, so a gradient fits in an int64."""
 
 
 class Evaluation(NamedTuple):
-    """How good a model is: the share of digits that it recognises, the mean cross-entropy, and the share for each label."""
+    """Test results: accuracy, mean cross-entropy, and accuracy per label."""
 
     accuracy: float
     loss: float
@@ -29,7 +29,7 @@ class Evaluation(NamedTuple):
 
 
 class Snapshot(NamedTuple):
-    """The model after a round, small enough for a trace: base64 of one signed byte for each weight, to be multiplied by `scale`."""
+    """The model after a round, quantized for the trace: one signed byte per weight in base64, to be multiplied by `scale`."""
 
     round: int
     scale: float
@@ -37,19 +37,19 @@ class Snapshot(NamedTuple):
 
 
 def untrained() -> Floats:
-    """All weights 0."""
+    """The initial weights, all zero."""
     return np.zeros(WEIGHTS)
 
 
 def batches(count: int, size: int, epochs: int, stream: int) -> list[Ints]:
-    """The examples of each step: every epoch goes through all of them in another order."""
+    """The example indices of each step. Every epoch reshuffles all examples."""
     return [order[first:first + size] for order in shuffled(stream, count, epochs) for first in range(0, count, size)]
 
 
 def descend(start: Floats, data: Examples, steps: Sequence[Ints], rate: float, mu: float = 0.0, correction: Floats | None = None) -> Floats:
-    """The weights after a step of gradient descent for each batch of `steps`.
+    """Take one gradient descent step for each batch in `steps`, and return the weights.
 
-    mu: FedProx, a pull back to `start`; rate * mu is at most 2. correction: SCAFFOLD, added to every gradient.
+    mu: FedProx's proximal term, which pulls towards `start`; rate * mu is at most 2. correction: SCAFFOLD's, added to every gradient.
     """
     origin = weights = _by_label(start)
     drift = None if correction is None else rate * _by_label(correction)
@@ -70,7 +70,7 @@ def descend(start: Floats, data: Examples, steps: Sequence[Ints], rate: float, m
 
 
 def evaluate(weights: Floats, data: Examples) -> Evaluation:
-    """How good the model is on these examples. Of labels with equal scores it says the lowest."""
+    """Evaluate the model on these examples. Ties go to the lowest label."""
     behind = _behind(_by_label(weights), data.pixels, fixed_point(float(np.abs(weights).max()), _WEIGHT_BITS))
     right = behind.argmin(axis=1) == data.labels
     losses = [*behind[np.arange(len(right)), data.labels].tolist(), *map(chance.log, total(decay(behind), 1).tolist())]
@@ -79,17 +79,17 @@ def evaluate(weights: Floats, data: Examples) -> Evaluation:
 
 
 def snapshot(number: int, weights: Floats) -> Snapshot:
-    """The weights after round `number`, each rounded to one of 255 values."""
+    """Quantize the weights after round `number` to 255 levels."""
     scale = float(np.abs(weights).max()) / 127
     return Snapshot(number, scale, b64encode(np.rint(weights / (scale or 1.0)).astype(np.int8).tobytes()).decode())
 
 
 def _by_label(weights: Floats) -> Floats:
-    """A row for each label: numpy is quickest along long rows."""
+    """Reshape to one row per label: NumPy is fastest along long rows."""
     return weights.reshape(FEATURES, LABELS).T.copy()
 
 
 def _behind(weights: Floats, pixels: Ints, unit: float) -> Floats:
-    """For each example, how far the score of each label is below the highest."""
+    """For each example, the gap between the highest score and the score of each label."""
     scores = (pixels @ (weights * unit).astype(np.int64).T) * (1 / (unit * INK))
     return np.maximum.reduce(scores, 1, keepdims=True) - scores

@@ -1,9 +1,9 @@
-"""What noise buys: the epsilon of differential privacy after some rounds, by Rényi accounting.
+"""Differential privacy accounting: the epsilon spent after a number of rounds, by Rényi differential privacy.
 
-Each round takes every client with some probability, and publishes the sum of their clipped updates with Gaussian noise. The Rényi
-divergence of that, between a world with one client's data and one without, adds up over rounds (I. Mironov, K. Talwar, L. Zhang, Rényi
-differential privacy of the sampled Gaussian mechanism, 2019, section 3.3). Every order gives a bound on epsilon (B. Balle et al.,
-Hypothesis testing interpretations and Rényi differential privacy, AISTATS 2020, theorem 21), and the least of them holds.
+Each round samples every client with some probability and publishes the sum of the clipped updates with Gaussian noise. The Rényi
+divergence between the outputs with and without one client's data composes additively over rounds (I. Mironov, K. Talwar, L. Zhang, Rényi
+differential privacy of the sampled Gaussian mechanism, 2019, section 3.3). Each order gives a bound on epsilon (B. Balle et al.,
+Hypothesis testing interpretations and Rényi differential privacy, AISTATS 2020, theorem 21), and the smallest is used.
 """
 
 from functools import lru_cache
@@ -16,7 +16,7 @@ ORDERS = (*(1 + tenths / 10 for tenths in range(1, 100) if tenths % 10), *WHOLE_
 
 
 def epsilon(rounds: int, noise: float, sampled: float, delta: float) -> float:
-    """The privacy that so many rounds cost. noise: its deviation over the bound of an update. sampled: the chance to be taken."""
+    """The epsilon spent by `rounds` rounds. noise: the noise multiplier. sampled: the sampling probability."""
     if not rounds:
         return 0.0
     return max(0.0, min(rounds * divergence + offset for divergence, offset in _bounds(noise, sampled, delta)))
@@ -24,9 +24,10 @@ def epsilon(rounds: int, noise: float, sampled: float, delta: float) -> float:
 
 @lru_cache(maxsize=64)
 def _bounds(noise: float, sampled: float, delta: float) -> list[tuple[float, float]]:
-    """For each order, the divergence of one round and what turns a divergence into an epsilon.
+    """For each order, the divergence of one round and the offset that converts a divergence to an epsilon.
 
-    Between whole orders the next higher one is a bound, and so is the divergence without sampling, which is exact where all take part.
+    A fractional order is bounded by the next integer order, and by the divergence without sampling, which is exact if all clients take
+    part.
     """
     whole = {order: _sampled_divergence(order, noise, sampled) for order in WHOLE_ORDERS}
     return [(min(whole[ceil(order)], order / (2 * noise * noise)), log(1 - 1 / order) - log(delta * order) / (order - 1))

@@ -1,4 +1,4 @@
-"""What federated learning promises, and what a good run shows."""
+"""Invariants and coverage checks of federated learning."""
 
 from collections import Counter
 from typing import Any
@@ -13,14 +13,14 @@ from simulator.systems.federated_learning.model import MODEL_BYTES
 from simulator.systems.federated_learning.rounds import spent
 
 TOLERANCE = 1e-8
-"""Of an average, in proportion to the largest weight: floats are rounded, and secure aggregation adds in fixed point."""
+"""Tolerance of the average, relative to the largest weight: floats are rounded, and secure aggregation adds in fixed point."""
 
 CLOSING = ("weights", "_closed")
-"""Watched by what is asked at the end of a round. "Why?" follows the first, and the second changes even where the weights do not."""
+"""The fields watched by end-of-round checks. "Why?" follows the first; the second changes even if the weights do not."""
 
 
 def _closed(world: Any) -> Any:
-    """The round that the server has ended in this event; None where it has restarted instead, or the event is a client's."""
+    """The round that the server has closed in this event; None after a restart or in a client's event."""
     return world.node._closed if world.node.role == "server" else None
 
 

@@ -1,4 +1,4 @@
-"""What the server decides in a round, a function for each rule: whom it picks, which step it takes, what that costs in privacy."""
+"""The server's decisions in a round, one function each: client selection, aggregation, noise and privacy cost."""
 
 from collections.abc import Sequence
 from typing import NamedTuple
@@ -14,9 +14,9 @@ from simulator.systems.federated_learning.model import WEIGHTS, evaluate
 
 
 class Score(NamedTuple):
-    """How the model did in the test after a round, in which so many answers counted, and the privacy spent by then.
+    """Test results after a round, the number of updates aggregated (`answers`), and the privacy spent so far.
 
-    epsilon: None without noise, for then there is no guarantee.
+    epsilon: None without noise, because there is no guarantee then.
     """
 
     round: int
@@ -28,7 +28,7 @@ class Score(NamedTuple):
 
 
 def picked(config: Config, clients: Sequence[str], stream: int) -> tuple[str, ...]:
-    """The clients of a round, in their order."""
+    """Select the clients of a round, in roster order."""
     if config.tosses_coins:
         places = np.flatnonzero(draws.uniforms(stream, len(clients)) <= config.picks / len(clients))
     else:
@@ -37,7 +37,7 @@ def picked(config: Config, clients: Sequence[str], stream: int) -> tuple[str, ..
 
 
 def aggregated(config: Config, updates: Floats, counts: Sequence[int]) -> aggregation.Aggregate:
-    """The step for updates that the server can see. counts: by what each counts in a mean."""
+    """Aggregate unmasked updates. counts: their weights in a weighted mean."""
     if config.privacy.protection != "none":
         updates = np.array([aggregation.clipped(update, config.privacy.clip) for update in updates])
     if config.noisy:
@@ -52,23 +52,26 @@ def aggregated(config: Config, updates: Floats, counts: Sequence[int]) -> aggreg
 
 
 def of_sum(config: Config, summed: Floats) -> Floats:
-    """The step for the sum that secure aggregation gives: of weighted updates, and at its end of their weights."""
+    """The step for the output of secure aggregation: the sum of the weighted updates, followed by the sum of their weights."""
     return summed[:-1] / (config.picks if config.noisy else max(summed[-1], 1.0))
 
 
 def noise(config: Config, stream: chance.Stream) -> Floats:
-    """What is added to a step. Like the sum, it is divided by the clients to expect: how many came must not show (McMahan et al. 2018)."""
+    """The noise added to a step.
+
+    Like the sum, it is divided by the expected number of clients, so that the actual number stays hidden (McMahan et al. 2018).
+    """
     return normals(stream, WEIGHTS) * (config.privacy.noise * config.privacy.clip / config.picks)
 
 
 def spent(config: Config, rounds: int) -> float:
-    """The epsilon of so many rounds; 0 where there is no noise, and so nothing to count."""
+    """The epsilon spent by `rounds` rounds; 0 without noise."""
     sampled = config.picks / config.clients if config.tosses_coins else 1.0
     return privacy.epsilon(rounds, config.privacy.noise, sampled, config.privacy.delta) if config.noisy else 0.0
 
 
 def guarantee(config: Config, rounds: int) -> float | None:
-    """The epsilon that is reported after so many rounds; None where there is no noise, and so no privacy guarantee."""
+    """The epsilon reported after `rounds` rounds; None without noise, because there is no privacy guarantee."""
     return spent(config, rounds) if config.noisy else None
 
 

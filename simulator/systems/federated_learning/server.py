@@ -1,4 +1,4 @@
-"""The server: it picks clients, waits for their updates until a deadline, takes one step with them, and stores the model."""
+"""The server: selects clients, collects updates until a deadline, aggregates them and checkpoints the model."""
 
 from dataclasses import dataclass
 from typing import Any, NamedTuple
@@ -33,17 +33,17 @@ from simulator.systems.federated_learning.model import snapshot, untrained
 
 CHECKPOINT = ("round", "accuracy", "curve", "model", "weights", "directions", "step", "epsilon", "_releases", "_control", "_counted_ns",
               "_open", "_answers")
-"""What is written after a round, in one write."""
+"""The fields written atomically after each round."""
 KEPT = ("tally",)
-"""What the server has beside its fields."""
+"""Working state, held in slots and not traced."""
 
 
 @dataclass(slots=True)
 class Tally:
-    """What has happened at the server. It is counted from outside, so no crash resets it.
+    """The server's counters. They are measured externally, so a crash does not reset them.
 
-    selected: clients, once for each attempt at a round. pending: those of the present attempt that have missed no deadline.
-    discarded: those whose attempt was repeated. aggregated: updates in the model, also in rounds that a crash then took from the disk.
+    selected: clients, counted once per attempt at a round. pending: those in the current attempt that have not missed a deadline.
+    discarded: those whose attempt was repeated. aggregated: updates applied to the model, including rounds later lost in a crash.
     """
 
     sent_bytes: int = 0
@@ -57,14 +57,14 @@ class Tally:
 
 
 class Answer(NamedTuple):
-    """An update, and whose it is."""
+    """An update and its sender."""
 
     client: str
     update: Any
 
 
 class Closed(NamedTuple):
-    """A round as it was counted, for the properties: the weights before it, its answers, and the bytes of those and of its requests."""
+    """A completed round, for the invariants: the previous weights, the responses, and the total bytes of requests and responses."""
 
     before: Parcel
     answers: tuple[Answer, ...]
@@ -72,10 +72,11 @@ class Closed(NamedTuple):
 
 
 class Server(Node):
-    """phase: "keys", "shares", "training", "unmasking" in a round, "resting" between two, at last "done", or "spent" for lack of budget.
+    """The server node.
 
-    round: how many are finished, of `rounds`. began_ns: names the attempt at the next, for which clients are `picked`. curve: a Score
-    for each round from 0 on. weights: the model; `model` is the same for viewers. directions, step: of the last round.
+    phase: "keys", "shares", "training" or "unmasking" in a round, "resting" between rounds, finally "done" or "spent" (privacy budget).
+    round: completed rounds, out of `rounds`. began_ns: identifies the current attempt, whose clients are `picked`.
+    curve: a Score for each round from 0. weights: the model; `model` is its snapshot for display. directions, step: of the last round.
     """
 
     role = "server"
@@ -84,7 +85,7 @@ class Server(Node):
     tally: Tally
 
     def begin(self) -> None:
-        """The model knows nothing."""
+        """Start with an untrained model."""
         if not hasattr(self, "tally"):
             self.tally = Tally()
         first = rounds.scored(self.cluster.seed, 0, untrained(), 0, rounds.guarantee(self.options, 0))
@@ -101,7 +102,7 @@ class Server(Node):
         self._counted_ns: dict[str, int] = {}
         self._releases = self._tries = self._operation = self._asked_bytes = 0
         self._open = False
-        self._expected: tuple[str, ...] = ()  # who is waited for in this phase
+        self._expected: tuple[str, ...] = ()  # the clients that have yet to respond in this phase
         self._answers: tuple[Answer, ...] = ()
         self._keys: dict[str, Parcel] = {}
         self._letters: dict[str, Parcel] = {}
@@ -109,7 +110,7 @@ class Server(Node):
         self._closed: Closed | None = None
 
     def on_start(self) -> None:
-        """It goes on from the last round that it has stored. One that was under way is repeated."""
+        """Resume from the last checkpoint. An interrupted round is repeated."""
         self._discard_pending()
         if self._releases and self.lacks("budget_is_not_stored"):
             self._releases = 0
@@ -119,17 +120,17 @@ class Server(Node):
         self._next(self._answers if self._answers and self.lacks("answers_outlive_a_crash") else ())
 
     def on_rest_timeout(self) -> None:
-        """It is time for the next round."""
+        """Start the next round."""
         self._next()
 
     def do_train(self, rounds: int) -> None:
-        """An Action: so many rounds more."""
+        """Action: train for additional rounds."""
         self.rounds = min(ROUNDS_AT_MOST, self.rounds + rounds)
         self.persist("rounds")
         if self.phase == "done":
             self._next()
 
-    # A round begins
+    # Starting a round
 
     def _next(self, answers: tuple[Answer, ...] = ()) -> None:
         if self._stops():
@@ -161,7 +162,7 @@ class Server(Node):
         return self.round + 1, self.began_ns
 
     def _ask(self, phase: str, messages: dict[str, Any]) -> None:
-        """Send each client its message, and wait for these clients."""
+        """Send each client its message, and wait for those clients until the deadline."""
         wait_ns = ns_from_s(self.options.deadline_s) if messages else 0
         self.phase, self._expected, self.deadline_ns = phase, tuple(messages), self.clock() + wait_ns
         self.set_timer("deadline", wait_ns)
@@ -169,10 +170,10 @@ class Server(Node):
             self.tally.sent_bytes += size(message)
             self.send(client, message)
 
-    # Answers come
+    # Collecting responses
 
     def on_update(self, m: Update | MaskedUpdate, src: str) -> None:
-        """An update counts once, and only in the attempt that asked for it."""
+        """Accept an update once, and only in the attempt that requested it."""
         awaited = self.phase == "training" and src in self._expected
         if m.began_ns != self.began_ns or self.phase != "training":
             if not (awaited and m.round <= self.round and self.lacks("stale_answers_count")):
@@ -187,30 +188,30 @@ class Server(Node):
         self._heard(src)
 
     def on_masked_update(self, m: MaskedUpdate, src: str) -> None:
-        """It counts like any other."""
+        """Accept a masked update like an unmasked one."""
         self.on_update(m, src)
 
     def on_public_keys(self, m: PublicKeys, src: str) -> None:
-        """One more client takes part."""
+        """Register a participant's public keys."""
         if self._awaits("keys", m.began_ns, src):
             self._keys = self._keys | {src: m.keys}
             self._heard(src)
 
     def on_shares(self, m: Shares, src: str) -> None:
-        """The server cannot read them; it will pass them on."""
+        """Store encrypted shares to forward them later. The server cannot read them."""
         if self._awaits("shares", m.began_ns, src):
             self._letters = self._letters | {src: m.letters}
             self._heard(src)
 
     def on_reveal(self, m: Reveal, src: str) -> None:
-        """A threshold of them is all that is needed."""
+        """Collect revealed shares, and unmask the sum as soon as the threshold is reached."""
         if self._awaits("unmasking", m.began_ns, src):
             self._reveals = self._reveals | {src: m.shares}
             if len(self._reveals) == self.options.threshold:
                 self._close(rounds.of_sum(self.options, self._unmasked()))
 
     def on_deadline_timeout(self) -> None:
-        """It goes on without those who have not answered."""
+        """Continue without the clients that have not responded."""
         if self._expected and self.phase != "unmasking":
             self.tally.missed += len(self._expected)
             self.tally.pending -= len(self._expected)
@@ -227,7 +228,7 @@ class Server(Node):
             self._go_on()
 
     def _go_on(self) -> None:
-        """A phase is over: the next one, if enough clients are left."""
+        """Advance to the next phase, or abort the round if too few clients are left."""
         heard = {"keys": self._keys, "shares": self._letters, "training": self.answered, "unmasking": ()}[self.phase]
         left = sorted(heard, key=number)
         if len(left) < self.options.enough:
@@ -242,10 +243,10 @@ class Server(Node):
         else:
             self._close(self._aggregate())
 
-    # A round ends
+    # Ending a round
 
     def _aggregate(self) -> Floats:
-        """The step, of answers in the order of their clients: the order in which they came must not change a bit of it."""
+        """Compute the step. Responses are sorted by client, so that the order of arrival cannot change any bit of it."""
         answers = sorted(self._answers, key=lambda answer: number(answer.client))
         if not answers:
             self.directions, self.step = (), None
@@ -278,7 +279,7 @@ class Server(Node):
         return {number(client): parcels[client].content for client in sorted(parcels, key=number)}
 
     def _close(self, step: Floats) -> None:
-        """The model and the privacy that it cost are on the disk before anybody is sent it."""
+        """Apply the step. The model and the privacy spent are on disk before any client receives the model."""
         self.reach("aggregated")
         seed, self.round = self.cluster.seed, self.round + 1
         weights = self.weights.content + step

@@ -1,4 +1,4 @@
-"""How the training digits are dealt to the clients: alike, or so that each knows only a part of the world."""
+"""IID and non-IID partitioning of the training set among the clients."""
 
 from functools import lru_cache
 from math import sqrt
@@ -13,7 +13,7 @@ from simulator.systems.federated_learning.digits import LABELS, examples, shard_
 
 @lru_cache(maxsize=16)
 def dealt(seed: int, data: Data, clients: int, stragglers: int) -> list[Ints]:
-    """The lines of the file that each client holds. Every training digit is with one client, and every client has one at least."""
+    """The rows that each client holds. Every training example belongs to exactly one client, and every client has at least one."""
     rows = training_rows(seed)
     if data.split == "shards":
         return _shards(rows, clients, data.shards, seed)
@@ -25,14 +25,14 @@ def dealt(seed: int, data: Data, clients: int, stragglers: int) -> list[Ints]:
 
 
 def _shards(rows: Ints, clients: int, each: int, seed: int) -> list[Ints]:
-    """Sorted by label, cut into shards, and so many of these for each (McMahan et al. 2017, section 3)."""
+    """Sort by label, cut into shards, and give `each` shards to every client (McMahan et al. 2017, section 3)."""
     shards = np.array_split(rows[np.argsort(examples(rows).labels, kind="stable")], clients * each)
     hands = shard_order(seed, len(shards)).reshape(clients, each)
     return [np.concatenate([shards[number] for number in hand]) for hand in hands]
 
 
 def _late_label(rows: Ints, clients: int, stragglers: int, digit: int) -> list[Ints]:
-    """One digit is with the last clients alone; the others are dealt alike to all."""
+    """Give one digit to the last clients only, and spread the other digits evenly over all."""
     rare = examples(rows).labels == digit
     hands = np.array_split(rows[~rare], clients)
     for place, more in enumerate(np.array_split(rows[rare], stragglers), clients - stragglers):
@@ -41,7 +41,7 @@ def _late_label(rows: Ints, clients: int, stragglers: int, digit: int) -> list[I
 
 
 def _dirichlet(rows: Ints, clients: int, alpha: float, stream: chance.Stream) -> list[Ints]:
-    """Each label is shared out in proportions drawn from a Dirichlet law (Yurochkin et al., ICML 2019)."""
+    """Divide each label in proportions drawn from a Dirichlet distribution (Yurochkin et al., ICML 2019)."""
     labels, parts = examples(rows).labels, []
     for label in range(LABELS):
         alike, bounds = rows[labels == label], np.add.accumulate(_proportions(clients, alpha, stream))
@@ -55,7 +55,7 @@ def _dirichlet(rows: Ints, clients: int, alpha: float, stream: chance.Stream) ->
 
 
 def _proportions(count: int, alpha: float, stream: chance.Stream) -> Floats:
-    """Draws of the gamma law over the largest of them. By their logarithms, for with a small alpha most are too small for a float."""
+    """Gamma samples divided by their maximum. Computed in log space, because with a small alpha most would underflow."""
     logs = np.array([_log_gamma_draw(alpha + 1, stream) + chance.log(stream.uniform()) / alpha for _ in range(count)])
     return decay(logs.max() - logs)
 

@@ -1,4 +1,4 @@
-"""What happens in federated learning, in sentences."""
+"""Narration of federated learning's events."""
 
 from simulator.engine.narration import ANY, STARTS, Line
 from simulator.engine.words import N_
@@ -10,7 +10,7 @@ _TOO_FEW: Line = ({"repeats": ANY}, N_("{node} reaches the deadline with too few
 STORY: dict[str, tuple[Line, ...]] = {
     STARTS: (({"repeats": ANY}, N_("{node} restarts and repeats the interrupted round.")),
              ({"picked": ANY}, N_("{node} starts and sends the model to the selected clients."))),
-    # A round
+    # Training
     "Train": (_DROPS_OUT, ({"doing": "training"}, N_("{node} receives the model and starts training for round {round}.")),
               ({"doing": "keys"}, N_("{node} receives the model and generates keys for round {round}.")),
               N_("{node} receives a training request for round {round}.")),

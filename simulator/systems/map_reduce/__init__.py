@@ -1,13 +1,14 @@
-"""MapReduce: a master hands out map and reduce tasks to workers, and runs again what is lost with them.
+"""MapReduce: a master assigns map and reduce tasks to workers, and re-executes the work lost with a worker.
 
 J. Dean, S. Ghemawat, MapReduce: simplified data processing on large clusters, OSDI 2004; Apache Hadoop, MapReduce.
 
-rules       what the master decides, a function for each rule        state     what it knows: tasks, attempts, workers
-attempts    tasks from being handed out to being done                master    all of it in one node
-errand      what a worker knows of an attempt                        copying   how reducers get their pieces
-worker      maps, reducers, and the input that lies there            quiet, together   what need not be sent one by one
-heartbeats  a worker's periodic messages                             reading, serving   splits and pieces between workers
-jobs, plan  real jobs over real records, and what they must give     file_system   the output, and who is in charge
+master        the master node                        state              its view of tasks, attempts and workers
+attempts      the task life cycle at the master      rules              its scheduling decisions, one function each
+worker        the worker node                        task_attempt       a worker's state for one attempt
+shuffle       how reducers fetch map output          batched_shuffle    the same in bulk, for large jobs
+heartbeats    a worker's periodic messages           elision            when those are computed instead of sent
+jobs, plan    real jobs, input and expected output   reading, serving   data transfers between workers
+file_system   the job's output and master election
 """
 
 from typing import Any
@@ -45,7 +46,7 @@ ACTIONS = (
 
 
 def estimate(config: Any, duration_ns: int, _inputs: dict[str, Any]) -> float:
-    """Events of a job in which nothing fails."""
+    """Estimate the number of events in a run without faults."""
     pieces = min(config.splits * config.reducers, 2 * PIECES)
     beats = config.workers * duration_ns / S / config.failures.heartbeat_s if config.failures.heartbeats == "single" else 0
     return config.jobs * (11 * config.splits + 24 * config.reducers + 5 * config.workers + 4 * pieces) + duration_ns / S + 3 * beats
@@ -113,6 +114,6 @@ def estimate(config: Any, duration_ns: int, _inputs: dict[str, Any]) -> float:
     check_nodes=False,
 )
 def cast(config: Config) -> dict[str, type[Node]]:
-    """The client, the masters of which one is in charge, the shared file system, the workers."""
+    """The client, the active and standby masters, the shared file system and the workers."""
     roles = ((Client, 1), (Master, min(2, config.failures.masters)), (FileSystem, 1), (Worker, config.workers))
     return {f"{role.role}-{number}": role for role, count in roles for number in range(count)}

@@ -1,6 +1,6 @@
-"""The life of tasks at the master in charge, from being handed out to being done: what rules.py says is done here.
+"""The task life cycle at the active master, from assignment to completion. Applies the decisions of rules.py.
 
-Plain functions of the master, whose `job` they change; master.py calls them when it hears something.
+These functions modify the master's `job`; the handlers in master.py call them.
 """
 
 from simulator.engine.clock import MS, ns_from_s
@@ -11,7 +11,7 @@ from simulator.systems.map_reduce.state import KINDS, REDUCE, Attempt, Host, Mas
 
 
 def changed(master: Master) -> None:
-    """Hand out tasks when all else that happens at this moment has been heard."""
+    """Update the progress fields, and schedule task assignment after all other events of this instant."""
     job = master.job
     master.maps_done, master.reduces_done = job.maps_done, job.done[REDUCE]
     if master.phase in ("done", "failed"):
@@ -24,7 +24,7 @@ def changed(master: Master) -> None:
 
 
 def assign(master: Master) -> None:
-    """Rules 1 and 3: each worker with room gets a task, the one with the lowest number first."""
+    """Rules 1 and 3: give a task to each worker with a free slot, lowest-numbered worker first."""
     job = master.job
     for kind in KINDS:
         if kind == REDUCE and not rules.reducers_may_start(job):
@@ -38,7 +38,7 @@ def assign(master: Master) -> None:
 
 
 def run(master: Master, task: Task, host: Host) -> None:
-    """An attempt at the task starts on the worker."""
+    """Start an attempt of the task on the worker."""
     job = master.job
     quiet.wake_host(master, host.id)
     attempt = job.begin(task, host, master.cluster.now_ns)
@@ -56,7 +56,7 @@ def run(master: Master, task: Task, host: Host) -> None:
 
 
 def end(master: Master, attempt: Attempt, how: str) -> None:
-    """An attempt is over; unless its task is done or runs elsewhere, that waits again."""
+    """End an attempt. Its task is queued again unless it is done or has another running attempt."""
     task = attempt.task
     quiet.wake_host(master, attempt.host.id)
     master.job.end(attempt)
@@ -69,13 +69,13 @@ def end(master: Master, attempt: Attempt, how: str) -> None:
     if how in ("lost", "failed"):
         if not task.running:
             master.job.wait(task)
-        if attempt.copied:  # another attempt needs all pieces again
+        if attempt.copied:  # the next attempt needs all map output again
             for host in [host for host in master.job.hosts.values() if host.lost]:
                 redo(master, rules.lost_maps(master.job, host))
 
 
 def mapped(master: Master, output: MapOutput, host: Host) -> None:
-    """Rule 4 for maps: the first attempt that is finished counts, the others stop."""
+    """Rule 4 for map tasks: the first attempt to finish wins, and the others are killed."""
     job, task = master.job, master.job.maps[output.map]
     if task.done or output.attempt in job.spurned:
         if task.output is None or task.output.attempt != output.attempt:
@@ -95,7 +95,7 @@ def mapped(master: Master, output: MapOutput, host: Host) -> None:
 
 
 def keep(master: Master, output: MapOutput, host: Host | None) -> None:
-    """Note where the output of a finished map lies."""
+    """Record the location of a completed map task's output."""
     task = master.job.maps[output.map]
     task.output = output
     master.job.told.append(output)
@@ -104,17 +104,17 @@ def keep(master: Master, output: MapOutput, host: Host | None) -> None:
 
 
 def reduced(master: Master, attempt: Attempt) -> None:
-    """A part of the output is there."""
+    """Complete a reduce task whose output file has been committed."""
     job, task = master.job, attempt.task
     if attempt is not task.running[0]:
         master.count("won")
-    for one in list(task.running):
-        end(master, one, "done" if one is attempt else "killed")
+    for other in list(task.running):
+        end(master, other, "done" if other is attempt else "killed")
     job.finish(task, master.cluster.now_ns, max(attempt.since_ns, job.mapped_ns))
 
 
 def failed(master: Master, attempt: Attempt, record: int) -> None:
-    """An attempt has crashed, or is killed because it gets no further: after four of a task the job is given up."""
+    """Handle an attempt that crashed or timed out. The job fails when a task reaches its limit of failed attempts."""
     job, task, host = master.job, attempt.task, attempt.host
     task.failures, host.failures = task.failures + 1, host.failures + 1
     if record:
@@ -128,7 +128,7 @@ def failed(master: Master, attempt: Attempt, record: int) -> None:
 
 
 def lose(master: Master, host: Host) -> None:
-    """Rule 2: what ran on a lost worker runs again, and so does what has its output there."""
+    """Rule 2: re-execute the running attempts of a lost worker, and the map tasks whose output it holds."""
     master.note(N_("marks {worker} as lost"), worker=host.id)
     quiet.wake_host(master, host.id)
     host.lost, master.lost = True, (*master.lost, host.id)
@@ -138,13 +138,13 @@ def lose(master: Master, host: Host) -> None:
 
 
 def lose_attempts(master: Master, host: Host) -> None:
-    """All that ran there."""
+    """Mark all attempts on the worker as lost."""
     for attempt in list(host.attempts.values()):
         end(master, attempt, "lost")
 
 
 def redo(master: Master, tasks: list[Task], spurn: bool = False) -> None:
-    """Finished maps run again. spurn: their output does not count, even if it turns up."""
+    """Re-execute completed map tasks. With `invalidate`, their old output is ignored even if it reappears."""
     if not tasks or master.phase in ("done", "failed") or master.lacks("map_output_survives"):
         return
     for task in tasks:
@@ -156,7 +156,7 @@ def redo(master: Master, tasks: list[Task], spurn: bool = False) -> None:
 
 
 def complain(master: Master, reducer: Attempt, outputs: tuple[str, ...]) -> None:
-    """Rule 6: a reducer cannot fetch these."""
+    """Rule 6: record that a reducer cannot fetch these outputs."""
     master.count("unfetched", len(outputs))
     for output in outputs:
         task = master.job.maps[int(output[1:].partition(".")[0])]
@@ -167,7 +167,7 @@ def complain(master: Master, reducer: Attempt, outputs: tuple[str, ...]) -> None
 
 
 def compare(master: Master, host: Host, m: Heartbeat) -> None:
-    """What a message did not tell because it was lost, a heartbeat tells."""
+    """Reconcile the master's view of a worker with its heartbeat, which makes up for lost messages."""
     for output in m.outputs:
         mapped(master, output, host)
     now, failures = master.cluster.now_ns, master.options.failures
@@ -194,7 +194,7 @@ def compare(master: Master, host: Host, m: Heartbeat) -> None:
 
 
 def tell_reducers(master: Master) -> None:
-    """More maps are finished: reducers that wait for that hear it."""
+    """Respond to the reducers that are waiting for more completed map tasks."""
     job = master.job
     if len(job.told) % together.batch(master.options) and not job.mapped_ns:
         return
@@ -206,14 +206,14 @@ def tell_reducers(master: Master) -> None:
 
 
 def answer(master: Master, attempt: str, src: str, first: int) -> None:
-    """Tell a reducer of finished maps."""
+    """Send a reducer the map outputs from index `first` on."""
     told = master.job.told
     outputs = () if together.is_large(master.options) else tuple(told[first:])
     master.send(src, MapOutputs(attempt, first, len(told), outputs))
 
 
 def look_soon(master: Master, after_ns: int) -> None:
-    """Look for stragglers after this long, or earlier if that was planned; never in the pause after a copy."""
+    """Check for stragglers after this delay, unless an earlier check is scheduled, and never during the cooldown."""
     job, now = master.job, master.cluster.now_ns
     if not master.options.backups.on or not any(job.running.values()):
         return
@@ -224,7 +224,7 @@ def look_soon(master: Master, after_ns: int) -> None:
 
 
 def look(master: Master) -> None:
-    """Rule 5: start copies of stragglers, at most one of a kind at a time."""
+    """Rule 5: start speculative attempts for stragglers, at most one per task kind in each check."""
     job, now, found, again = master.job, master.cluster.now_ns, False, list[int]()
     for kind in KINDS:
         seen = rules.straggler(job, kind, now, lambda attempt: attempt.ends_ns)

@@ -1,4 +1,4 @@
-"""A client: it submits a job, and hears from the master how that goes."""
+"""The client: submits jobs and follows their status."""
 
 from simulator.engine.actor import Node
 from simulator.engine.clock import S, ns_from_s
@@ -6,17 +6,17 @@ from simulator.parts.options import drawn
 from simulator.systems.map_reduce.messages import Alive, Submit
 
 AGAIN_NS = 2 * S
-"""After this long without any answer, a job is submitted again, to the next master."""
+"""Without a response in this time, the job is resubmitted to the next master."""
 
 
 KEPT = ("submitted",)
-"""What a client has beside its fields."""
+"""Working state, held in slots and not traced."""
 
 
 class Client(Node):
-    """job: the number of its latest job. outcome: how that is: "waiting", "running", "done", "failed", "" before the first one.
+    """The client node. job: the latest job's number. outcome: "waiting", "running", "done" or "failed"; "" before the first job.
 
-    submitted: how many jobs there were; no later one has the number of an earlier one, whatever happens to the client.
+    submitted: the number of jobs so far. It survives every fault, so job numbers are never reused.
     """
 
     role = "client"
@@ -24,7 +24,7 @@ class Client(Node):
     submitted: int
 
     def begin(self) -> None:
-        """No job yet."""
+        """Initialise the fields."""
         if not hasattr(self, "submitted"):
             self.submitted = 0
         self.job, self.outcome = self.submitted, ""
@@ -32,7 +32,7 @@ class Client(Node):
         self._turn = 0
 
     def on_start(self) -> None:
-        """The first job at once."""
+        """Submit the first job immediately."""
         self._next()
 
     def _next(self) -> None:
@@ -48,12 +48,12 @@ class Client(Node):
         self.set_timer("again", AGAIN_NS)
 
     def on_again_timeout(self) -> None:
-        """Nobody has said for long that the job runs."""
+        """Resubmit the job to the next master, because none has reported on it."""
         self._turn += 1
         self._submit()
 
     def on_alive(self, m: Alive, src: str) -> None:
-        """The master is there; perhaps the job is over."""
+        """Handle the master's heartbeat, which carries the job status."""
         if m.job != self.job or self._operation is None:
             return
         if m.outcome == "running":
@@ -64,7 +64,7 @@ class Client(Node):
         self._over(m.outcome)
 
     def on_patience_timeout(self) -> None:
-        """No master is there any more, and none has followed: the job is gone."""
+        """Fail the job: the master is gone and no successor has taken over."""
         self._over("failed")
 
     def _over(self, outcome: str) -> None:
@@ -76,12 +76,12 @@ class Client(Node):
             self.set_timer("next", drawn(self.options.pause)(self.uniform))
 
     def on_next_timeout(self) -> None:
-        """It is time for the next job."""
+        """Submit the next job."""
         if self._operation is None:
             self._next()
 
     def do_submit(self) -> dict[str, int]:
-        """An Action: one more job, unless one is under way."""
+        """Action: submit another job, unless one is running."""
         if self._operation is None:
             self.cancel_timer("next")
             self._next()

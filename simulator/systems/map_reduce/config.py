@@ -1,4 +1,4 @@
-"""The options of a MapReduce cluster and of its job, each default with its source."""
+"""Options of a MapReduce cluster and its job, with the source of each default."""
 
 from typing import Annotated, Literal
 

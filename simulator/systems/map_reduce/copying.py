@@ -1,4 +1,4 @@
-"""How a reducer gets its pieces: it hears which maps are finished, and copies from several workers at a time. Functions of its worker."""
+"""The shuffle, on the reducer's worker: poll for completed map tasks and fetch their partitions from several workers in parallel."""
 
 from typing import Any
 
@@ -9,21 +9,21 @@ from simulator.systems.map_reduce.messages import Copied, Fetch, FetchFailed, Ge
 from simulator.systems.map_reduce.plan import plan
 
 PENALTY_NS = 10 * S
-"""How long a worker is left alone that does not have what is asked for (Hadoop, ShuffleSchedulerImpl: 10 s at first)."""
+"""The delay before retrying a worker that lacked the requested output (Hadoop, ShuffleSchedulerImpl: initially 10 s)."""
 
 
 def has(errand: Errand, number: int) -> bool:
-    """Whether the reducer has its piece of the map."""
+    """Whether the reducer has fetched its partition from this map task."""
     return bool(errand.copying.have >> number & 1)
 
 
 def ask_for_maps(worker: Worker, errand: Errand) -> None:
-    """Which maps are finished, beside those that it was told of?"""
+    """Poll the master for newly completed map tasks."""
     worker.ask(errand, worker.master, GetMapOutputs(errand.id, errand.copying.seen))
 
 
 def is_news(errand: Errand, m: MapOutputs) -> bool:
-    """Whether the answer goes on from what the reducer was told of; then it has been told."""
+    """Advance past the outputs in `m` if they directly follow those already seen, and return whether they do."""
     if errand.phase != COPY or m.first != errand.copying.seen:
         return False
     errand.copying.seen = m.until
@@ -31,7 +31,7 @@ def is_news(errand: Errand, m: MapOutputs) -> bool:
 
 
 def told(worker: Worker, errand: Errand, m: MapOutputs) -> None:
-    """These are finished."""
+    """Start fetching newly completed map outputs, and poll again."""
     if not is_news(errand, m):
         return
     for output in m.outputs:
@@ -41,7 +41,7 @@ def told(worker: Worker, errand: Errand, m: MapOutputs) -> None:
 
 
 def learn(worker: Worker, errand: Errand, output: MapOutput) -> None:
-    """A piece is to be had there; a map that ran again counts once, and where it ran last."""
+    """Queue a map output for fetching. A re-executed map task is fetched once, from its latest location."""
     copying, number = errand.copying, output.map
     if has(errand, number) and not worker.lacks("takes_both_attempts"):
         return
@@ -50,7 +50,7 @@ def learn(worker: Worker, errand: Errand, output: MapOutput) -> None:
         copying.wanted.get(before.worker, {}).pop(number, None)
         under_way = copying.fetching.get(before.worker)
         if under_way is not None:
-            left = tuple(one for one in under_way.maps if one != number)
+            left = tuple(other for other in under_way.maps if other != number)
             copying.fetching[before.worker] = under_way._replace(maps=left)
             if not left:
                 del copying.fetching[before.worker]
@@ -59,7 +59,7 @@ def learn(worker: Worker, errand: Errand, output: MapOutput) -> None:
 
 
 def fetch(worker: Worker, errand: Errand) -> None:
-    """Ask as many workers at a time as may be."""
+    """Start fetches, up to the limit of parallel copies."""
     copying = errand.copying
     for source in list(copying.wanted):
         if len(copying.fetching) >= worker.options.shuffle.parallel_copies:
@@ -73,26 +73,26 @@ def fetch(worker: Worker, errand: Errand) -> None:
 
 
 def await_pieces(worker: Worker, errand: Errand, source: str, fetching: Fetching) -> None:
-    """Wait for these pieces, until a timeout."""
+    """Record a pending fetch and arm its timeout."""
     errand.copying.fetching[source] = fetching
     worker.check_at(deadline_ns(worker, fetching))
 
 
 def deadline_ns(worker: Worker, fetching: Fetching) -> int:
-    """When the pieces are requested again."""
+    """The time at which the fetch is retried."""
     answer_ns = ns_from_s(worker.options.failures.answer_s)
     return fetching.at_ns + (min(PENALTY_NS, answer_ns) if fetching.failed else answer_ns)
 
 
 def coming(worker: Worker, errand: Errand, m: PiecesComing, src: str) -> None:
-    """Data flows: the timeout starts when the transfer should end."""
+    """Data is flowing: restart the timeout from the expected end of the transfer."""
     under_way = errand.copying.fetching.get(src)
     if under_way is not None and not under_way.failed:
         await_pieces(worker, errand, src, under_way._replace(at_ns=m.until_ns))
 
 
 def arrived(worker: Worker, errand: Errand, m: Pieces, src: str) -> None:
-    """Pieces are there; what is missing is reported."""
+    """Store the fetched partitions and report missing ones."""
     copying = errand.copying
     if errand.phase != COPY:
         return
@@ -114,26 +114,26 @@ def arrived(worker: Worker, errand: Errand, m: Pieces, src: str) -> None:
 
 
 def take(errand: Errand, mask: int) -> None:
-    """It has the pieces of these maps."""
+    """Mark the map tasks in the bit mask as fetched."""
     errand.copying.count += (mask & ~errand.copying.have).bit_count()
     errand.copying.have |= mask
 
 
 def weigh(worker: Worker, errand: Errand, mb: float) -> None:
-    """So much more was copied."""
+    """Add to the amount of data shuffled."""
     errand.copying.mb += mb
     worker.copied_mb = round(worker.copied_mb + mb, 3)
     worker.cluster.ghost["copied_mb"] = worker.cluster.ghost.get("copied_mb", 0.0) + mb
 
 
 def report(worker: Worker, errand: Errand, maps: tuple[int, ...]) -> None:
-    """Rule 6 begins with this: their output cannot be had."""
+    """Report fetch failures to the master, which applies rule 6."""
     worker.note(N_("cannot fetch the input of {attempt} from {worker}"), attempt=errand.id, worker=errand.copying.places[maps[0]].worker)
     worker.send(worker.master, FetchFailed(errand.id, tuple(errand.copying.places[number].attempt for number in maps)))
 
 
 def look_after(worker: Worker, errand: Errand) -> None:
-    """Workers that have not answered for too long are reported, and asked again."""
+    """Report and retry fetches that have timed out."""
     now, copying = worker.cluster.now_ns, errand.copying
     for source, under_way in list(copying.fetching.items()):
         if now < deadline_ns(worker, under_way):
@@ -146,7 +146,7 @@ def look_after(worker: Worker, errand: Errand) -> None:
 
 
 def go_on(worker: Worker, errand: Errand) -> None:
-    """Rule 3: when it has a piece of every map, it merges them and reduces."""
+    """Rule 3: once the partitions of all map tasks have been fetched, merge them and reduce."""
     copying, config = errand.copying, worker.options
     worker.show(errand)
     if copying.count < config.splits or errand.phase != COPY:
@@ -160,7 +160,7 @@ def go_on(worker: Worker, errand: Errand) -> None:
 
 
 def piece_mb(cluster: Any, held: Held, part: int) -> float:
-    """How large the piece for a reducer is."""
+    """The size of the partition for reducer `part`."""
     if held.pieces is None:
         return held.output.mb * plan(cluster).shares[part]
     return held.output.mb * len(held.pieces[part]) / held.output.records if held.output.records else 0.0

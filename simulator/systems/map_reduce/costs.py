@@ -14,7 +14,7 @@ FEWER_RECORDS = N_("lower {field} or config.splits")
 
 
 def costs(config: Config, duration_ns: int, _inputs: object) -> Iterator[Cost]:
-    """Of the first job, as far as it surely gets. The other inputs have few records or none."""
+    """The cost of the tasks of the first job that are certain to run. The other inputs have few records or none."""
     if isinstance(config.input, DrawnKeys) and duration_ns >= S:
         slowest_mb_s = min(config.disk_mb_s, config.network_mb_s, config.rack_mb_s) / config.map_slots
         task_s = mean_ms(config.map_work) / 1000 + config.split_mb * (1 + config.output_share) / slowest_mb_s

@@ -1,4 +1,4 @@
-"""What a worker knows of an attempt that it runs. Kept in its memory and changed in place; its field `running` shows it."""
+"""A worker's state for a running attempt. It is mutable and in memory; the worker's `running` field shows it in the trace."""
 
 from dataclasses import dataclass, field
 from typing import Any, NamedTuple
@@ -8,14 +8,12 @@ from simulator.systems.map_reduce.plan import Mapped, Piece
 from simulator.systems.map_reduce.state import MAP
 
 Worker = Any
-"""A Worker: worker.py has the class, and imports the files whose functions take one."""
 READ, MAPS, COPY, REDUCES, WRITE, COMMIT = "read", "map", "copy", "reduce", "write", "commit"
-"""Phases: a map reads (from another worker) and maps; a reducer copies, reduces, writes and commits."""
+"""Phases. A map attempt reads (if its split is remote) and maps; a reduce attempt copies, reduces, writes and commits."""
 
 
 class Running(NamedTuple):
-    """An attempt as people see it: its phase, from when until when that lasts (until_ns 0: not known), and how many maps it has copied
-    from."""
+    """The traced view of an attempt: its phase, the span of that phase (until_ns is 0 if unknown), and the map outputs fetched."""
 
     phase: str
     since_ns: int
@@ -25,14 +23,14 @@ class Running(NamedTuple):
 
 
 class Held(NamedTuple):
-    """The output of a map on the worker's disk: a piece for each reducer, None where there are no records."""
+    """A map task's output on the worker's disk: one partition per reducer, or None if the input has no records."""
 
     output: MapOutput
     pieces: tuple[Piece, ...] | None
 
 
 class Asked(NamedTuple):
-    """A question that is not answered yet."""
+    """A request that has had no response yet."""
 
     dst: str
     m: Any
@@ -40,7 +38,7 @@ class Asked(NamedTuple):
 
 
 class Fetching(NamedTuple):
-    """Pieces of these maps are on their way from a worker, or could not be had. at_ns: when the timeout starts."""
+    """A fetch of these map outputs from one worker, in progress or failed. at_ns: when its timeout starts."""
 
     maps: tuple[int, ...]
     at_ns: int
@@ -49,9 +47,11 @@ class Fetching(NamedTuple):
 
 @dataclass(slots=True, eq=False)
 class Copying:
-    """What a reducer has copied. seen: how many finished maps it was told of. have: a bit for each map of which it has the piece.
+    """A reducer's shuffle progress.
 
-    pieces: by map. places: where the others lie. wanted: worker -> maps to be fetched there. fetching: worker -> what is asked for.
+    seen: the number of map outputs announced to it. fetched: a bit mask of the map tasks fetched; count: their number.
+    partitions: the fetched data. locations: map task -> its output.
+    queued: worker -> map tasks to fetch from it. fetching: worker -> the fetch in progress.
     """
 
     seen: int = 0
@@ -66,10 +66,11 @@ class Copying:
 
 @dataclass(slots=True, eq=False)
 class Errand:
-    """disk_mb, wire_ns, work_ns: what the phase costs; cost_ns: all of that at the speed at which it was planned.
+    """One attempt of a map or reduce task.
 
-    crash: the record at which it will crash, -1: at none, 0: without one. stuck_ns: since when it gets no further, 0 while it does.
-    reported_ns: the expected end in its latest progress report, 0 before the first one.
+    disk_mb, wire_ns, work_ns: the costs of the current phase. cost_ns: their total at the speed last planned for.
+    crash: the record on which it will crash; 0 for a crash without a record, -1 for no crash.
+    stuck_ns: when it began to hang, 0 while it makes progress. reported_ns: the expected end in its latest report, 0 before the first.
     """
 
     id: str
@@ -94,18 +95,18 @@ class Errand:
     copying: Copying = field(default_factory=Copying)
 
     def shown(self) -> Running:
-        """For people."""
+        """The view of this attempt in the trace."""
         return Running(self.phase, self.since_ns, self.from_ns, self.until_ns, self.copying.count)
 
     def expected_end_ns(self) -> int:
-        """When it will be done if it goes on like this; 0 where that is unknown."""
+        """The expected completion time at the current speed; 0 if unknown."""
         return self.from_ns if self.phase in (WRITE, COMMIT) else self.until_ns
 
     def progress(self) -> Progress:
-        """What a heartbeat says of it."""
+        """The attempt's entry in a heartbeat."""
         return Progress(self.id, self.reported_ns, self.stuck_ns)
 
     @property
     def is_map(self) -> bool:
-        """Whether it is one."""
+        """Whether this is an attempt of a map task."""
         return self.kind == MAP

@@ -1,6 +1,6 @@
-"""The shared file system: the output of the job, files that reducers are writing, and who is in charge of the job.
+"""The shared file system: the job's output, the reducers' temporary files, and the identity of the active master.
 
-It stands for a replicated one, such as GFS: nothing is lost when its node crashes or gets a new disk. What it has not done yet is.
+The node represents a replicated file system such as GFS: a crash or a disk wipe loses no stored data, only unprocessed requests.
 """
 
 from dataclasses import dataclass, field
@@ -13,9 +13,10 @@ from simulator.systems.map_reduce.rules import may_start_master
 
 @dataclass(slots=True)
 class Files:
-    """files: attempt -> (part, pairs), under a name of its own. output: part -> pairs, under its final name. finished: map -> its output.
+    """The stored data.
 
-    epoch, job, holder: which master is in charge of what, and since when it runs; starts: how many masters the job has had.
+    files: attempt -> (part, pairs), the temporary files. output: part -> pairs, the final files. finished: map task -> its output.
+    epoch, job, holder: the active master's epoch, job, and (ID, start time). starts: the number of masters that the job has had.
     """
 
     epoch: int = 0
@@ -29,12 +30,14 @@ class Files:
 
 
 KEPT = ("kept",)
-"""What the file system has beside its fields, and keeps whatever happens to its node."""
+"""State held in slots: not traced, and unaffected by any fault."""
 
 
 class FileSystem(Node):
-    """parts: those of the output that are there. writing: attempts whose files wait to be renamed. changed: the part that changed last,
-    and by whom."""
+    """The file system node.
+
+    parts: the committed output files. writing: attempts with a temporary file. changed: (part, attempt, records) of the latest write.
+    """
 
     role = "file_system"
     durable = ("parts",)
@@ -42,7 +45,7 @@ class FileSystem(Node):
     kept: Files
 
     def begin(self) -> None:
-        """All files are there."""
+        """Initialise the fields from the stored data."""
         if not hasattr(self, "kept"):
             self.kept = Files()
         self.epoch = self.kept.epoch
@@ -54,7 +57,7 @@ class FileSystem(Node):
         self.writing: tuple[str, ...] = tuple(self.kept.files)
 
     def on_take_charge(self, m: TakeCharge, src: str) -> None:
-        """Rule 7: one master at a time is in charge, and there are only so many in a row. All that is finished is told to the next one."""
+        """Rule 7: allow one active master at a time and a limited number per job. A new master receives all completed work."""
         kept, ok = self.kept, True
         if m.job > kept.job:
             self.kept = kept = Files(kept.epoch + 1, m.job, (src, m.born_ns), 1)
@@ -72,12 +75,12 @@ class FileSystem(Node):
         self.send(src, InCharge(kept.epoch, kept.job, ok, kept.outcome, finished, self.parts if ok else ()))
 
     def on_note_map(self, m: NoteMap, src: str) -> None:
-        """The master in charge writes down where the output of a finished map lies."""
+        """Record the location of a completed map task's output, if the sender is the active master."""
         if m.epoch == self.kept.epoch:
             self.kept.finished[m.output.map] = m.output
 
     def on_write_output(self, m: WriteOutput, src: str) -> None:
-        """A file of the attempt's own, which nobody else reads."""
+        """Write an attempt's temporary file."""
         if self._is_over(m.attempt):
             return
         if self.lacks("output_is_not_renamed"):
@@ -88,7 +91,7 @@ class FileSystem(Node):
         self.send(src, Written(m.attempt))
 
     def on_rename(self, m: Rename, src: str) -> None:
-        """The file gets its final name, at once and as a whole; where the part is there already, it stays as it is."""
+        """Rename a temporary file atomically. An existing output file is left unchanged."""
         part, pairs = self.kept.files.pop(m.attempt, (m.part, None))
         if part not in self.kept.output and pairs is not None:
             self._change(part, m.attempt, pairs)
@@ -106,5 +109,5 @@ class FileSystem(Node):
 
 
 def number_of(attempt: str) -> int:
-    """ "m3.1002" -> 1002."""
+    """The number in an attempt ID: "m3.1002" -> 1002."""
     return int(attempt.rpartition(".")[2])

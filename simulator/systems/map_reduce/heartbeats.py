@@ -1,6 +1,6 @@
-"""A worker's periodic messages: what they are, when they are sent, how long they take, and whether they tell the receiver anything new.
+"""A worker's periodic messages: their content, schedule and delay, and whether they carry news for the receiver.
 
-The same whether all of them are sent or quiet.py skips some.
+All of this is the same whether every message is sent or elision.py skips some.
 """
 
 from __future__ import annotations
@@ -22,28 +22,28 @@ if TYPE_CHECKING:
 ROUNDING_NS = 4
 """A drifting clock can show slightly less than the time at which a timer was due."""
 DELAYS_DRAWN = 64
-"""How many network delays are drawn to estimate a long one."""
+"""The number of network delays sampled to estimate a high percentile."""
 
 
 class Periodic(NamedTuple):
-    """A message that goes out with every heartbeat: the heartbeat itself, or a request that has had no response."""
+    """A message sent in every heartbeat interval: the heartbeat itself, or a request that has had no response."""
 
     dst: str
     message: tuple[object, ...]
 
 
 def period_ns(worker: Worker) -> int:
-    """The heartbeat interval, 1 ns short: a heartbeat then comes just before a timeout of whole intervals, never at the same instant."""
+    """The heartbeat interval minus 1 ns, so that a heartbeat arrives just before a timeout of whole intervals and never ties with it."""
     return ns_from_s(worker.options.failures.heartbeat_s) - 1
 
 
 def draw_phase_ns(worker: Worker) -> int:
-    """Where in each interval this worker's heartbeat is due, by its own clock."""
+    """The offset of this worker's heartbeat within each interval, by its own clock."""
     return Stream(worker.cluster.seed, f"heartbeat/{worker.id}").below(period_ns(worker))
 
 
 def since_due_ns(worker: Worker, clock_ns: int) -> int:
-    """How long before this reading of the worker's clock a heartbeat was last due; 0 if one is due then."""
+    """The time since the last heartbeat was due, at this reading of the worker's clock; 0 if one is due now."""
     return (clock_ns - worker.phase_ns) % period_ns(worker)
 
 
@@ -72,12 +72,12 @@ def periodic(worker: Worker) -> tuple[list[Periodic], bool]:
 
 
 def is_plain(worker: Worker, dst: str) -> bool:
-    """Whether a message leaves at once and nothing but its delay happens to it."""
+    """Whether a message to `dst` leaves immediately and is affected only by the link's delay."""
     return not worker.held_ns and not worker.cluster.link(worker, dst).special
 
 
 def delay_ns(worker: Worker, dst: str) -> int:
-    """The delay of periodic messages on a plain link. It is drawn once, from its own stream, so that no other message's delay shifts."""
+    """The delay of periodic messages on a plain link. It is drawn once from a separate stream, so other messages' delays do not shift."""
     delays: dict[tuple[str, str], int] = worker.cluster.ghost.setdefault("periodic_delays", {})
     if (worker.id, dst) not in delays:
         stream = Stream(worker.cluster.seed, f"heartbeat/{worker.id}->{dst}")
@@ -104,7 +104,7 @@ def put_in_flight(worker: Worker, item: Periodic, arrives_ns: int) -> None:
 
 
 def round_trip_ns(cluster: Cluster) -> int:
-    """A round trip that the configured network seldom exceeds."""
+    """A round-trip time that the configured network rarely exceeds."""
     if "round_trip_ns" not in cluster.ghost:
         stream = Stream(cluster.seed, "heartbeat/round trip")
         cluster.ghost["round_trip_ns"] = 2 * max(cluster.network.delay(stream.uniform) for _draw in range(DELAYS_DRAWN))
@@ -112,7 +112,7 @@ def round_trip_ns(cluster: Cluster) -> int:
 
 
 def is_news(master: Master, src: str, m: tuple[object, ...]) -> bool:
-    """Whether the master would do more with this periodic message than note that the worker is alive."""
+    """Whether this periodic message would do more at the master than show that the worker is alive."""
     if isinstance(m, Heartbeat) and m.epoch > master.epoch:
         return True
     if not master.active:
@@ -123,7 +123,7 @@ def is_news(master: Master, src: str, m: tuple[object, ...]) -> bool:
 
 
 def _differs(master: Master, src: str, m: Heartbeat) -> bool:
-    """Whether the heartbeat contradicts what the master knows of the worker, or reports an attempt that hangs."""
+    """Whether the heartbeat differs from the master's view of the worker, or reports a hung attempt."""
     host = master.job.hosts.get(src)
     if host is None or host.lost or host.born_ns != m.born_ns or len(host.attempts) != len(m.running):
         return True

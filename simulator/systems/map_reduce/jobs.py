@@ -1,6 +1,6 @@
-"""The jobs: what map, combine and reduce do with real records, and to which reducer a key goes. Pure functions.
+"""The jobs, as pure map, combine and reduce functions over real records, and the partitioning of keys.
 
-A job is written as its user would write it. That the cluster gives what `in_sequence` gives is what MapReduce promises.
+Each job is written as a user would write it. MapReduce guarantees that the cluster's output equals that of `run_sequentially`.
 """
 
 import re
@@ -18,15 +18,17 @@ FIRST = itemgetter(0)
 
 
 class Record(NamedTuple):
-    """A line of the input, by its number from 1 on."""
+    """One input line, numbered from 1."""
 
     number: int
     text: str
 
 
 class Job(NamedTuple):
-    """map(record, key): its pairs; `key` is the one to follow. combine(values): one value that stands for all of them. reduce(values):
-    the result of a key."""
+    """A job's functions.
+
+    map(record, tracked key): the record's pairs. combine(values): one value that replaces them. reduce(values): a key's result.
+    """
 
     map: Callable[[Record, str], list[Pair]]
     combine: Callable[[list[Any]], Any]
@@ -39,23 +41,23 @@ def words(text: str) -> list[str]:
 
 
 def numbers(values: Iterable[tuple[int, ...]]) -> tuple[int, ...]:
-    """Numbers of lines, in order, each once."""
-    return tuple(sorted({one for some in values for one in some}))
+    """The sorted union of line numbers."""
+    return tuple(sorted({number for some in values for number in some}))
 
 
 def totals(values: list[tuple[float, int]]) -> tuple[float, int]:
-    """The sum of all values, and how many they are."""
+    """Add up (sum, count) pairs."""
     return sum(total for total, _count in values), sum(count for _total, count in values)
 
 
 def mean(values: list[tuple[float, int]]) -> float:
-    """Of all values."""
+    """The mean of (sum, count) pairs."""
     total, count = totals(values)
     return total / count
 
 
 def measured(record: Record, _key: str) -> list[Pair]:
-    """The numbers of a line; of words, how long they are."""
+    """Emit each number in the line, and the length of each word."""
     return [("mean", (float(word) if word.isdecimal() else float(len(word)), 1)) for word in words(record.text)]
 
 
@@ -69,33 +71,33 @@ JOBS = {
 
 
 def averaged(values: list[tuple[float, int]]) -> tuple[float, int]:
-    """The wrong combiner of a mean: of how many values it is one is forgotten."""
+    """The planted bug's combiner for the mean: it discards the count."""
     return mean(values), 1
 
 
 def by_key(pairs: Iterable[Pair]) -> list[tuple[Any, list[Any]]]:
-    """The keys in order, each with all of its values in the order in which they came."""
+    """Group values by key. Keys are sorted; values keep their order."""
     return [(key, [value for _key, value in some]) for key, some in groupby(sorted(pairs, key=FIRST), key=FIRST)]
 
 
 class Partition(NamedTuple):
-    """To which of so many reducers a key goes: by its hash; where all of the output is to be in order, by `cuts` between the parts."""
+    """Assigns keys to reducers: by hash or, if the whole output must be sorted, by the split points `cuts`."""
 
     reducers: int
     cuts: tuple[str, ...] | None = None
 
     def of(self, key: str) -> int:
-        """The number of the reducer."""
+        """The number of the key's reducer."""
         return hadoop_partition(key.encode(), self.reducers) if self.cuts is None else bisect_right(self.cuts, key)
 
 
 def cuts_of(keys: Sequence[str], reducers: int) -> tuple[str, ...]:
-    """Where to cut the keys so that all parts get about as many (Hadoop's TotalOrderPartitioner, with all keys as its sample)."""
+    """Split points that balance the keys across reducers (Hadoop's TotalOrderPartitioner, with all keys as its sample)."""
     order = sorted(keys)
     return tuple(order[part * len(order) // reducers] for part in range(1, reducers)) if order else ()
 
 
 def in_sequence(job: Job, records: Iterable[Record], key: str) -> list[Pair]:
-    """What the job gives without any cluster, by key: one record after the other, then one key after the other."""
+    """Run the job sequentially, without a cluster. The result is sorted by key."""
     pairs = [pair for record in records for pair in job.map(record, key)]
-    return [(one, job.reduce(values)) for one, values in by_key(pairs)]
+    return [(output_key, job.reduce(values)) for output_key, values in by_key(pairs)]

@@ -1,4 +1,4 @@
-"""The master: it hands out tasks, hears what became of them, and decides by the rules of rules.py."""
+"""The master: assigns tasks and tracks their attempts, following rules.py."""
 
 from collections.abc import Iterable
 from typing import NamedTuple
@@ -30,19 +30,19 @@ from simulator.systems.map_reduce.plan import plan
 from simulator.systems.map_reduce.state import Attempt, Host, Job
 
 SEEN_AT_MOST = 2000
-"""Tasks of a job up to which the master shows what became of each attempt."""
+"""The master traces the outcome of every attempt only for jobs with at most this many tasks."""
 
 
 OVER = ("done", "failed")
-"""Phases in which nothing is left to be done."""
+"""The terminal phases of a job."""
 
 
 KEPT = ("born_ns", "job")
-"""What a master has beside its fields: since when it runs, and what it knows of the job that it is or was in charge of."""
+"""Untraced state: the master's start time, and the job that it runs or last ran."""
 
 
 class Ended(NamedTuple):
-    """An attempt that is over. how: "done", "killed" (another one was first), "failed" or "lost" (with its worker, or on its way)."""
+    """A finished attempt. how: "done", "killed" (another attempt won), "failed" or "lost" (with its worker or a message)."""
 
     attempt: str
     worker: str
@@ -52,9 +52,11 @@ class Ended(NamedTuple):
 
 
 class Master(Node):
-    """phase: "", "map", "reduce", "done" or "failed". lost: workers that were silent for too long. ended: attempts that are over.
+    """A master node.
 
-    epoch: of the master in charge, as far as it knows; active: whether that is itself. number: of the job. _tally: counts for measures.
+    phase: "", "map", "reduce", "done" or "failed". lost: workers whose heartbeats have timed out. ended: finished attempts.
+    epoch: the latest known epoch of the active master. active: whether this is the active master. number: the job number.
+    _tally: counters for the coverage checks.
     """
 
     role = "master"
@@ -64,7 +66,7 @@ class Master(Node):
     job: Job
 
     def begin(self) -> None:
-        """It is not in charge of anything."""
+        """Start as a standby."""
         self.active, self.epoch, self.number, self.phase = False, 0, 0, ""
         self.maps, self.reduces = self.options.splits, self.options.reducers
         self.maps_done, self.reduces_done, self.copies = 0, 0, 0
@@ -74,14 +76,14 @@ class Master(Node):
         self.born_ns = self.cluster.now_ns
 
     def on_restart(self) -> None:
-        """If it was in charge when it died, it wants to be so again."""
+        """Request to take over again if a job was in progress at the crash."""
         if self.epoch and self.phase not in OVER:
             self._take_charge(self.number)
 
-    # Who is in charge
+    # Master election
 
     def on_submit(self, m: Submit, src: str) -> None:
-        """A job to be run, unless it is known."""
+        """Report the status of a known job, or request to run a new one."""
         if m.job == self.number and (self.active or self.phase in OVER):
             return self.send(src, self._standing())
         if m.job > self.number or (m.job == self.number and ("succession", None) not in self.timers):
@@ -92,11 +94,11 @@ class Master(Node):
         self.set_timer("charge", ns_from_s(self.options.failures.heartbeat_s), job)
 
     def on_charge_timeout(self, job: int) -> None:
-        """The file system has not answered."""
+        """Repeat the takeover request, to which the file system has not responded."""
         self._take_charge(job)
 
     def on_in_charge(self, m: InCharge, src: str) -> None:
-        """It is in charge, or somebody else is."""
+        """Become the active master, or a standby if the request was rejected."""
         for job in [about for name, about in self.timers if name == "charge"]:
             self.cancel_timer("charge", job)
         if m.epoch < self.epoch or (self.active and m.epoch == self.epoch):
@@ -111,13 +113,13 @@ class Master(Node):
             self._wait_for_succession()
 
     def _work_at(self, epoch: int, job: int) -> None:
-        """Know who is in charge of which job; what was shown of an earlier one is forgotten."""
+        """Adopt this epoch and job, and clear the attempts shown for an earlier job."""
         if job != self.number and self.ended:
             self.ended = Log()
         self.epoch, self.number = epoch, job
 
     def _begin(self, outputs: Iterable[MapOutput], parts: Iterable[int]) -> None:
-        """Go on where the last master was."""
+        """Become active, resuming from the work completed under the previous master."""
         quiet.wake_workers(self.cluster)
         if hasattr(self, "job"):
             self.count("abandoned", sum(map(len, self.job.running.values())))
@@ -139,20 +141,20 @@ class Master(Node):
         attempts.changed(self)
 
     def _say(self) -> None:
-        """Tell clients and other masters that it is there, and how the job is."""
+        """Send a heartbeat with the job status to clients and other masters."""
         self.broadcast(self._standing(), [*self.roster["client"], *(id for id in self.roster["master"] if id != self.id)])
         self.set_timer("alive", ns_from_s(self.options.failures.lost_master_s) // 4)
 
     def _standing(self) -> Alive:
-        """How the job is."""
+        """The job status as a message."""
         return Alive(self.epoch, self.number, self.phase if self.phase in OVER else "running")
 
     def on_alive_timeout(self) -> None:
-        """It is still there."""
+        """Send the next master heartbeat."""
         self._say()
 
     def on_alive(self, m: Alive, src: str) -> None:
-        """Another master is in charge."""
+        """Follow the active master's heartbeat."""
         if m.epoch >= self.epoch:
             self._step_down(m.epoch)
             self._work_at(m.epoch, m.job)
@@ -173,12 +175,12 @@ class Master(Node):
         self.set_timer("succession", ns_from_s(self.options.failures.lost_master_s))
 
     def on_succession_timeout(self) -> None:
-        """The master in charge has been silent for too long: another one follows."""
+        """Request to take over, because the active master's heartbeat has timed out."""
         self.note(N_("times out waiting for the active master"))
         self._take_charge(self.number)
 
     def over(self, outcome: str) -> None:
-        """The job has ended: what still runs for it stops."""
+        """End the job and kill its running attempts."""
         for running in self.job.running.values() if self.active else ():
             for attempt in list(running.values()):
                 attempts.end(self, attempt, "killed")
@@ -190,7 +192,7 @@ class Master(Node):
     # Workers
 
     def on_heartbeat(self, m: Heartbeat, src: str) -> None:
-        """What a worker does and has done, set against what is known of it."""
+        """Reconcile a worker's running and completed attempts with the master's view."""
         if m.epoch > self.epoch:
             return self._step_down(m.epoch)
         if not self.active:
@@ -224,7 +226,7 @@ class Master(Node):
         self.set_timer("watch", ns_from_s(self.options.failures.lost_worker_s))
 
     def on_watch_timeout(self) -> None:
-        """Workers that were silent for too long are lost; look again when the next one can be."""
+        """Mark workers whose heartbeats have timed out as lost, and set the timer for the next possible timeout."""
         after_ns, now = ns_from_s(self.options.failures.lost_worker_s), self.cluster.now_ns
         heard = {host.id: quiet.last_heard_ns(self, host) for host in self.job.hosts.values() if not host.lost}
         for id, heard_ns in heard.items():
@@ -239,7 +241,7 @@ class Master(Node):
     # Attempts
 
     def running(self, id: str, src: str) -> Attempt | None:
-        """An attempt that runs, as far as this master knows; another one is killed."""
+        """Look up a running attempt. The active master kills an attempt that it does not know."""
         for running in self.job.running.values() if self.active else ():
             if id in running:
                 return running[id]
@@ -248,40 +250,40 @@ class Master(Node):
         return None
 
     def remember(self, attempt: Attempt, how: str) -> None:
-        """What became of an attempt."""
+        """Append an attempt's outcome to `ended`."""
         if self.ended is not None:
             self.ended = self.ended.plus([Ended(attempt.id, attempt.host.id, attempt.since_ns, self.cluster.now_ns, how)])
 
     def count(self, name: str, more: int = 1) -> None:
-        """One more of something, for measures."""
+        """Increment a counter for the metrics."""
         self._tally = {**self._tally, name: self._tally.get(name, 0) + more}
-        totals = self.cluster.ghost.setdefault("tally", {})  # of all masters, and a crash does not reset it
+        totals = self.cluster.ghost.setdefault("tally", {})  # summed over all masters; survives crashes
         totals[name] = totals.get(name, 0) + more
 
     def on_assign_timeout(self) -> None:
-        """Workers with room get tasks."""
+        """Assign tasks to workers with free slots."""
         attempts.assign(self)
 
     def on_look_timeout(self) -> None:
-        """Are there stragglers?"""
+        """Check for stragglers."""
         attempts.look(self)
 
     def on_map_done(self, m: MapDone, src: str) -> None:
-        """A map is finished."""
+        """Complete a map task."""
         host = self.job.hosts.get(src) if self.active else None
         if host is not None and not host.lost:
             attempts.mapped(self, m.output, host)
             attempts.changed(self)
 
     def on_task_failed(self, m: TaskFailed, src: str) -> None:
-        """An attempt has crashed."""
+        """Handle a crashed attempt."""
         attempt = self.running(m.attempt, src)
         if attempt is not None:
             attempts.failed(self, attempt, m.record)
             attempts.changed(self)
 
     def on_get_map_outputs(self, m: GetMapOutputs, src: str) -> None:
-        """A reducer wants to know of finished maps: now, or as soon as there are more."""
+        """Respond to a reducer's poll now, or as soon as more map tasks have completed."""
         if self.running(m.attempt, src) is None or self.job.askers.get(m.attempt) == (src, m.first):
             return
         quiet.wake_host(self, src)
@@ -291,27 +293,27 @@ class Master(Node):
             self.job.askers[m.attempt] = (src, m.first)
 
     def on_fetch_failed(self, m: FetchFailed, src: str) -> None:
-        """A reducer cannot get the output of some maps."""
+        """Record a reducer's fetch failures."""
         attempt = self.running(m.attempt, src)
         if attempt is not None:
             attempts.complain(self, attempt, m.outputs)
             attempts.changed(self)
 
     def on_copied(self, m: Copied, src: str) -> None:
-        """A reducer has all of its pieces: it does not need the workers that they came from any more."""
+        """Record that a reducer has fetched all its input and no longer depends on the map output."""
         attempt = self.running(m.attempt, src)
         if attempt is not None:
             attempt.copied = True
 
     def on_may_i_commit(self, m: MayICommit, src: str) -> None:
-        """Rule 4: the first attempt that is done may rename its file."""
+        """Rule 4: allow the first attempt that finishes to commit."""
         attempt = self.running(m.attempt, src)
         if attempt is not None and rules.may_commit(attempt.task, attempt):
             attempt.task.committing = attempt.id
             self.send(src, Commit(attempt.id))
 
     def on_reduce_done(self, m: ReduceDone, src: str) -> None:
-        """A part of the output is there."""
+        """Complete a reduce task."""
         attempt = self.running(m.attempt, src)
         if attempt is not None:
             attempts.reduced(self, attempt)

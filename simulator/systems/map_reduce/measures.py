@@ -1,4 +1,4 @@
-"""What is measured: how long the job and its maps took, what ran more than once, what travelled, and how even the reducers' shares are."""
+"""Metrics and gauges: job and map durations, re-execution and speculation, data shuffled, and reducer skew."""
 
 from collections import Counter
 from typing import Any, NamedTuple
@@ -15,7 +15,7 @@ ALIVE = ("up", "paused")
 
 
 class Made(NamedTuple):
-    """What a map of this job produced, and how many records it skipped."""
+    """The result of a map task in this job, and the number of records that it skipped."""
 
     job: int
     mapped: Mapped
@@ -23,14 +23,14 @@ class Made(NamedTuple):
 
 
 def note_map(worker: Worker, split: int, mapped: Mapped, skipped: int) -> None:
-    """A map has finished. Each split counts once, however often it runs and whatever becomes of its output."""
+    """Record a completed map task. Each split counts once, however often it runs and whatever happens to its output."""
     made = worker.cluster.ghost.setdefault("made", {})
     if split not in made or made[split].job <= worker.job:
         made[split] = Made(worker.job, mapped, skipped)
 
 
 def note_map_start(worker: Worker, split: int) -> None:
-    """An attempt at a map starts. A master counts what it assigns, also to workers that are dead."""
+    """Record the start of a map attempt on a worker. The master's count would include assignments to dead workers."""
     ghost = worker.cluster.ghost
     starts = ghost.setdefault("map_starts", Counter())
     starts["all"] += 1
@@ -39,34 +39,34 @@ def note_map_start(worker: Worker, split: int) -> None:
 
 
 def latest_job(world: Any) -> Job | None:
-    """The job as the latest master in charge knows it, or knew it before it crashed; None before the first one."""
+    """The job as the latest active master knows it, or knew it before crashing; None before the first job."""
     jobs: list[Job] = [master.job for master in world.of("master") if hasattr(master, "job")]
     return max(jobs, key=lambda job: job.epoch, default=None)
 
 
 def finished(world: Any, kind: str) -> int:
-    """Finished tasks of a kind in the latest job."""
+    """The number of completed tasks of this kind in the latest job."""
     job = latest_job(world)
     return 0 if job is None else job.maps_done if kind == MAP else job.done[REDUCE]
 
 
 def tallied(world: Any, name: str) -> int:
-    """How often something has happened, by all masters."""
+    """A counter, summed over all masters."""
     return world.ghost.get("tally", {}).get(name, 0)
 
 
 def running(world: Any) -> int:
-    """Attempts on workers that have not crashed, whether or not a master knows of them."""
+    """The number of attempts on live workers, whether or not a master knows of them."""
     return sum(len(worker.errands) for worker in world.of("worker") if worker.state in ALIVE)
 
 
 def twice(world: Any) -> int:
-    """Tasks that have more than one such attempt."""
+    """The number of tasks with more than one attempt on live workers."""
     return sum(len(_alive(started)) > 1 for started in world.ghost.get("overlapping", {}).values())
 
 
 def note_attempt(worker: Worker, errand: Errand) -> None:
-    """An attempt starts. Tasks whose attempts have ever overlapped are listed, so that `twice` need not visit every worker."""
+    """Record the start of an attempt. Tasks whose attempts have overlapped are indexed, so `duplicated` need not visit every worker."""
     ghost, task = worker.cluster.ghost, (errand.kind, errand.number)
     attempts = ghost.setdefault("started", {})
     attempts[task] = started = [*_alive(attempts.get(task, [])), (worker, errand)]
@@ -79,7 +79,7 @@ def _alive(started: list[tuple[Worker, Errand]]) -> list[tuple[Worker, Errand]]:
 
 
 def outcomes(world: Any) -> list[tuple[str, str, int, str]]:
-    """How many attempts masters have started, and what became of them; the failed ones have a metric of their own."""
+    """The attempts that masters have started, by outcome. Failed attempts have a separate metric."""
     in_charge, orphaned = 0, 0
     for master in world.of("master"):
         count = sum(map(len, master.job.running.values())) if hasattr(master, "job") else 0
@@ -98,15 +98,15 @@ def outcomes(world: Any) -> list[tuple[str, str, int, str]]:
 
 
 def copied_mb(world: Any) -> float:
-    """What reducers have copied."""
+    """The amount of data that reducers have fetched."""
     return world.ghost.get("copied_mb", 0.0)
 
 
 def followed(world: Any) -> list[tuple[str, str, Any, str]]:
-    """The key to follow: its hash, its reducer and its value."""
+    """The tracked key's hash, reducer and output value."""
     key, known = world.options.key, plan(world)
     part = known.partition.of(key)
-    value = next((value for one, value in world.of("file_system")[0].kept.output.get(part, ()) if one == key), None)
+    value = next((value for other, value in world.of("file_system")[0].kept.output.get(part, ()) if other == key), None)
     return [
         ("hash", N_("Hash of the tracked key"), hadoop_hash(key.encode()), ""),
         ("reducer", N_("Reducer of the tracked key"), part, ""),
@@ -115,7 +115,7 @@ def followed(world: Any) -> list[tuple[str, str, Any, str]]:
 
 
 def metrics(world: Any) -> list[tuple[str, str, Any, str]]:
-    """What the summary tells beside the usual."""
+    """The system's rows of the summary."""
     known, job = plan(world), world.of("file_system")[0].kept.job
     made = [each for each in world.ghost.get("made", {}).values() if each.job == job]
     outputs = [each.mapped for each in made]

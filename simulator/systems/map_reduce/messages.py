@@ -1,13 +1,13 @@
-"""What clients, masters, workers and the shared file system say to each other, and what they know of tasks.
+"""Messages between clients, masters, workers and the shared file system.
 
-An attempt is called like m3.0: the first one of map 3. A second master counts on from 1000, a third one from 2000, as in Hadoop.
+Attempt IDs look like m3.0, the first attempt of map task 3. As in Hadoop, a second master numbers from 1000 and a third from 2000.
 """
 
 from typing import Any, NamedTuple
 
 
 class MapOutput(NamedTuple):
-    """Where the output of a finished map lies, and how much it is; pairs: before the combiner, records: after it."""
+    """The location and size of a completed map task's output. pairs: before the combiner. records: after it."""
 
     map: int
     attempt: str
@@ -18,7 +18,7 @@ class MapOutput(NamedTuple):
 
 
 class Progress(NamedTuple):
-    """How far an attempt is: when it will end if it goes on like this (0: not known), and since when it hangs (0: it does not)."""
+    """An attempt's progress. ends_ns: its expected end, 0 if unknown. moved_ns: when it began to hang, 0 if it has not."""
 
     attempt: str
     ends_ns: int

@@ -1,6 +1,6 @@
-"""What is there before a job runs: the records of each split, the workers that hold it, and how much work each task is.
+"""The input of a job: the records of each split, the workers that store it, and the work of each task.
 
-It depends on the Config and the seed alone, so that Comparisons run the same job.
+It depends only on the config and the seed, so all lanes of a comparison run the same job.
 """
 
 from bisect import bisect_left
@@ -17,11 +17,11 @@ from simulator.systems.map_reduce.jobs import JOBS, Pair, Partition, Record, ave
 from simulator.systems.map_reduce.texts import GETTYSBURG
 
 Piece = tuple[Pair, ...]
-"""What a map has for one reducer, by key."""
+"""A map task's output for one reducer, sorted by key."""
 
 
 class Mapped(NamedTuple):
-    """What a map gives: a piece for each reducer, None where there are no records; its size; pairs before and after the combiner."""
+    """The result of a map task: one partition per reducer (None without records), its size, and pairs before and after the combiner."""
 
     pieces: tuple[Piece, ...] | None
     mb: float
@@ -30,7 +30,7 @@ class Mapped(NamedTuple):
 
 
 class Plan:
-    """holders: split -> numbers of the workers with a replica, the first one written first. shares: of all pairs, for each reducer."""
+    """A job's input and expected output. holders: split -> the numbers of the workers with a replica, in write order."""
 
     def __init__(self, config: Any, seed: int):
         self.config, self.seed = config, seed
@@ -39,7 +39,7 @@ class Plan:
         self.holders = self._placed()
 
     def _placed(self) -> list[tuple[int, ...]]:
-        """As the file system places blocks that are written all over the cluster."""
+        """Place the splits as the file system places blocks that are written from all over the cluster."""
         topology = Topology()
         for worker in range(self.config.workers):
             topology.add(worker, worker % self.config.racks)
@@ -55,13 +55,13 @@ class Plan:
 
     @cached_property
     def lines(self) -> list[Record]:
-        """All records of a text."""
+        """All records of a text input."""
         text = GETTYSBURG if self.config.input.name == "gettysburg" else self.config.input.text
         return [Record(number, line) for number, line in enumerate(text.splitlines(), 1)]
 
     @cached_property
     def _until(self) -> list[float]:
-        """Of numbers drawn by chance: the share of those up to each one."""
+        """The cumulative distribution of the random keys."""
         exponent = self.config.input.exponent
         weights = [exp(-exponent * log(number)) for number in range(1, self.config.input.keys + 1)]
         whole = sum(weights)
@@ -76,7 +76,7 @@ class Plan:
         return [Record(split * count + nth + 1, str(min(last, bisect_left(self._until, uniform(stream, nth))) + 1)) for nth in range(count)]
 
     def all_records(self) -> Iterable[Record]:
-        """Those of all splits, without the one at which the map function always crashes."""
+        """The records of all splits, except the bad record on which the map function always crashes."""
         every = (record for split in range(self.config.splits) for record in self.records(split))
         return (record for record in every if record.number != self.config.crashing_record)
 
@@ -84,44 +84,44 @@ class Plan:
 
     @cached_property
     def partition(self) -> Partition:
-        """To which reducer a key goes."""
+        """The assignment of keys to reducers."""
         if self.config.job != "sort" or not self.has_records:
             return Partition(self.config.reducers)
         return Partition(self.config.reducers, cuts_of([record.text for record in self.all_records()], self.config.reducers))
 
     @cached_property
     def weights(self) -> Mapping[str, float]:
-        """How many pairs each key has: counted, or where numbers are drawn by chance, expected."""
+        """The number of pairs per key or, for random keys, the expected fraction."""
         if not self.has_records:
             return {}
         if self._is_expected:
-            shares = [one - before for one, before in zip(self._until, (0.0, *self._until), strict=False)]
+            shares = [upto - before for upto, before in zip(self._until, (0.0, *self._until), strict=False)]
             return {str(number): share for number, share in enumerate(shares, 1)}
-        return Counter[str](one for record in self.all_records() for one, _value in self.job.map(record, self.config.key))
+        return Counter[str](word for record in self.all_records() for word, _value in self.job.map(record, self.config.key))
 
     @cached_property
     def pairs(self) -> float:
-        """How many pairs all maps make, before the combiner."""
+        """The number of pairs that all map tasks emit, before the combiner."""
         return self.config.splits * self.config.input.records if self._is_expected else sum(self.weights.values())
 
     @property
     def _is_expected(self) -> bool:
-        """Whether it is known without looking at the records how frequent each key is."""
+        """The random input, if key frequencies follow from its distribution without reading the records."""
         return self.config.input.name == "drawn" and self.config.job in ("word_count", "inverted_index")
 
     @cached_property
     def shares(self) -> list[float]:
-        """Of all pairs, the share that each reducer gets."""
+        """Each reducer's fraction of all pairs."""
         loads, whole = [0.0] * self.config.reducers, sum(self.weights.values())
         if not whole:
             return [1 / self.config.reducers] * self.config.reducers
-        for one, weight in self.weights.items():
-            loads[self.partition.of(one)] += weight / whole
+        for word, weight in self.weights.items():
+            loads[self.partition.of(word)] += weight / whole
         return loads
 
     @cached_property
     def result(self) -> list[tuple[Pair, ...]]:
-        """What each part of the output must be: what the job gives in sequence, by reducer."""
+        """The expected content of each output file: the sequential result, by reducer."""
         parts: list[list[Pair]] = [[] for _part in range(self.config.reducers)]
         for pair in in_sequence(self.job, self.all_records(), self.config.key) if self.has_records else ():
             parts[self.partition.of(pair[0])].append(pair)
@@ -130,37 +130,39 @@ class Plan:
     # Tasks
 
     def map_ns(self, split: int) -> int:
-        """The work of a map at usual speed."""
+        """The compute time of a map task at normal speed."""
         return drawn(self.config.map_work)(Stream(self.seed, f"work/m{split}").uniform)
 
     def reduce_ns(self, part: int) -> int:
-        """The work of a reducer for as many records as an average map makes, at usual speed."""
+        """The compute time of a reducer at normal speed, for as many records as an average map task emits."""
         return drawn(self.config.reduce_work)(Stream(self.seed, f"work/r{part}").uniform)
 
     def mapped(self, split: int, skipped: tuple[int, ...], salt: str, averages: bool) -> Mapped:
-        """Run the map function over a split, and the combiner. salt, averages: for bugs, what is hashed with each key, and the wrong
-        combiner."""
+        """Run the map function and the combiner over a split.
+
+        The last two arguments are for planted bugs. salt: hashed with each key. averages: use the faulty combiner.
+        """
         config, mb = self.config, self.config.split_mb * self.config.output_share
         if not self.has_records:
             return Mapped(None, mb, 0, 0)
         pairs = [pair for record in self.records(split) if record.number not in skipped for pair in self.job.map(record, config.key)]
         found: list[list[Pair]] = [[] for _part in range(config.reducers)]
-        for one, values in by_key(pairs):
-            part = found[self.partition.of(one if self.partition.cuts else salt + one)]
+        for word, values in by_key(pairs):
+            part = found[self.partition.of(word if self.partition.cuts else salt + word)]
             if config.combiner:
-                part.append((one, averaged(values) if averages else self.job.combine(values)))
+                part.append((word, averaged(values) if averages else self.job.combine(values)))
             else:
-                part.extend((one, value) for value in values)
+                part.extend((word, value) for value in values)
         records = sum(map(len, found))
         return Mapped(tuple(map(tuple, found)), mb * records / len(pairs) if pairs else 0.0, len(pairs), records)
 
     def reduced(self, pieces: Iterable[Piece]) -> tuple[Pair, ...]:
-        """Merge pieces, and run the reduce function for each key in order."""
-        return tuple((one, self.job.reduce(values)) for one, values in by_key(pair for piece in pieces for pair in piece))
+        """Merge partitions and run the reduce function on each key in order."""
+        return tuple((word, self.job.reduce(values)) for word, values in by_key(pair for piece in pieces for pair in piece))
 
 
 def plan(cluster: Any) -> Plan:
-    """Of this run; worked out once."""
+    """The run's plan, computed once."""
     if "plan" not in cluster.ghost:
         cluster.ghost["plan"] = Plan(cluster.options, cluster.seed)
     return cluster.ghost["plan"]

@@ -1,4 +1,4 @@
-"""What MapReduce promises, and what must come about."""
+"""Invariants and coverage checks of MapReduce."""
 
 from typing import Any
 
@@ -16,15 +16,15 @@ def output_as_in_sequence(world: Any) -> Breach | None:
     found, wanted = world.node.kept.output.get(part, ()), plan(world).result[part]
     if found == wanted:
         return None
-    for one, other in zip((*found, None), (*wanted, None), strict=False):
-        if one != other:
+    for pair, other in zip((*found, None), (*wanted, None), strict=False):
+        if pair != other:
             return Breach(N_("Output file {part}, written by {attempt}, contains {found} instead of {wanted}."), part=part, attempt=attempt,
-                          found=_told(one), wanted=_told(other))
+                          found=_told(pair), wanted=_told(other))
     return None
 
 
 def _told(pair: tuple[Any, Any] | None) -> str:
-    """A pair as people write it; "-" where there is none."""
+    """Format a pair for display; "-" for None."""
     return "-" if pair is None else f"{pair[0]}: {', '.join(map(str, pair[1])) if isinstance(pair[1], tuple) else pair[1]}"
 
 

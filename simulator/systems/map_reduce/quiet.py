@@ -1,10 +1,10 @@
-"""Skipped heartbeats: those that carry no news are computed instead of sent, and the history stays the same.
+"""Heartbeat elision for workers: heartbeats without news are computed instead of sent, and the history stays the same.
 
-A worker rests while none of its periodic messages would change anything: it sets no timer and sends nothing, and the time of its last
-heartbeat follows from its schedule. Any change at the worker, any change in what the master knows of it, and every action wakes it.
-It then continues as if it had sent all along: messages that would be in flight are put in flight.
+A worker's periodic messages are suspended while none of them would change anything: it sets no timer and sends nothing, and the time of
+its last heartbeat follows from its schedule. They resume on any change at the worker or in the master's view of it, and on every action.
+Messages that would be in flight are then put in flight. See engine/heartbeat_elision.py.
 
-This file stands in for those messages, and so it looks at both the master and the workers.
+This module replaces those messages, so it reads the state of both the master and the workers.
 """
 
 from __future__ import annotations
@@ -23,7 +23,7 @@ if TYPE_CHECKING:
 
 
 class Rest(NamedTuple):
-    """The messages that a resting worker would send in every interval, the first time at since_ns."""
+    """The messages that a suspended worker would send in every interval, starting at since_ns."""
 
     since_ns: int
     messages: list[Periodic]
@@ -48,7 +48,7 @@ def _is_needless(worker: Worker, item: Periodic) -> bool:
 
 
 def last_heard_ns(master: Master, host: Host) -> int:
-    """When the worker's last heartbeat arrived, sent or skipped."""
+    """The arrival time of the worker's last heartbeat, sent or skipped."""
     worker = master.cluster.nodes[host.id]
     if worker.rests is None:
         return host.heard_ns
@@ -57,14 +57,14 @@ def last_heard_ns(master: Master, host: Host) -> int:
 
 
 def _next_arrival_ns(worker: Worker, rest: Rest, dst: str) -> int:
-    """When the first of the skipped messages that has not arrived yet will arrive."""
+    """The arrival time of the first skipped message that has not arrived yet."""
     first_ns, period_ns = rest.since_ns + heartbeats.delay_ns(worker, dst), heartbeats.period_ns(worker)
     arrived: int = max(0, (worker.cluster.now_ns - first_ns) // period_ns + 1)
     return first_ns + arrived * period_ns
 
 
 def wake(worker: Worker) -> None:
-    """The worker sends again, as if it had never stopped."""
+    """Resume the worker's periodic messages, as if they had never stopped."""
     rest, cluster = worker.rests, worker.cluster
     if rest is None:
         return
@@ -81,25 +81,25 @@ def wake(worker: Worker) -> None:
 
 
 def wake_host(master: Master, worker: str) -> None:
-    """What the master knows of this worker changes."""
+    """Resume a worker's heartbeats because the master's view of it is changing."""
     wake(master.cluster.nodes[worker])
 
 
 def wake_workers(cluster: Cluster) -> None:
-    """Wake every worker."""
+    """Resume the heartbeats of every worker."""
     for worker in cluster.playing["worker"]:
         wake(worker)
 
 
 def wake_all(cluster: Cluster) -> None:
-    """An action is about to be done."""
+    """Called before an action: resume all heartbeats, and check disk speeds right after it."""
     cluster.ghost.pop("unwell", None)
     wake_workers(cluster)
     cluster.later(cluster.now_ns, lambda: _look_at_disks(cluster))
 
 
 def _look_at_disks(cluster: Cluster) -> None:
-    """An action was done: workers whose disk is slower or faster now reschedule what they are doing."""
+    """Make the workers whose disk speed an action has changed reschedule their work."""
     workers: list[Worker] = cluster.playing["worker"]
     for worker in workers:
         if worker.disk.fsync_ns != worker.fsync_ns:

@@ -1,4 +1,4 @@
-"""How a map reads a split that lies on another worker."""
+"""Remote reads of a split by a map attempt."""
 
 from __future__ import annotations
 
@@ -14,7 +14,10 @@ if TYPE_CHECKING:
 
 
 def request(worker: Worker, errand: Errand) -> None:
-    """From the nearest replica; another attempt begins with another one. If none can be had, the file system has made one elsewhere."""
+    """Request the split from the nearest replica; each further attempt starts with the next one.
+
+    If no replica responds, other workers are tried: the file system is assumed to have re-replicated the split.
+    """
     holders = [f"worker-{holder}" for holder in plan(worker.cluster).holders[errand.number]]
     order = sorted(holders, key=lambda id: worker.cluster.nodes[id].rack != worker.rack)
     order += [id for id in worker.roster["worker"] if id not in holders]
@@ -25,7 +28,7 @@ def request(worker: Worker, errand: Errand) -> None:
 
 
 def look_after(worker: Worker, errand: Errand) -> None:
-    """Turn to the next replica if the split is overdue; else keep waiting."""
+    """Try the next replica if the read has timed out; otherwise keep waiting."""
     if worker.cluster.now_ns < _deadline_ns(worker, errand):
         worker.check_at(_deadline_ns(worker, errand))
     else:

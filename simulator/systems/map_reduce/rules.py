@@ -1,4 +1,4 @@
-"""The rules by which a master decides, a function each; they look at the job and change nothing.
+"""The master's scheduling rules, one function each. They read the job and do not modify it.
 
 Dean and Ghemawat, MapReduce, OSDI 2004, sections 3.1 to 3.6 and 4.6; Hadoop's JobImpl, TaskImpl and DefaultSpeculator.
 """
@@ -9,49 +9,49 @@ from typing import Any, NamedTuple
 from simulator.systems.map_reduce.state import MAP, REDUCE, Attempt, Host, Job, Task
 
 AVOIDED_AT_MOST = 1 / 3
-"""Where more of the workers would have to be avoided, the fault is not theirs
-(yarn.app.mapreduce.am.job.node-blacklisting.ignore-threshold)."""
+"""Beyond this fraction of workers, failures are blamed on the job (yarn.app.mapreduce.am.job.node-blacklisting.ignore-threshold)."""
 
 
 def next_task(job: Job, kind: str, host: Host) -> Task | None:
-    """Rule 1: the task that a free worker gets: a map whose split it holds, else one whose split is in its rack, else any."""
+    """Rule 1: the next task for a free worker. Map tasks are chosen node-local first, then rack-local, then any."""
     if kind == REDUCE:
         return job.first(REDUCE)
     return job.first(host.number) or job.first(("rack", host.rack)) or job.first(MAP)
 
 
 def lost_maps(job: Job, host: Host) -> list[Task]:
-    """Rule 2: finished maps that run again because their worker is lost: all of them, unless every reducer has its pieces."""
+    """Rule 2: the completed map tasks to re-execute for a lost worker: all of them, unless every reducer has fetched its input."""
     return list(host.maps.values()) if any(lacks_pieces(task) for task in job.reduces) else []
 
 
 def lacks_pieces(task: Task) -> bool:
-    """Whether a reduce task still needs the output of maps."""
+    """Whether a reduce task still needs map output."""
     return not task.done and not any(attempt.copied for attempt in task.running)
 
 
 def reducers_may_start(job: Job) -> bool:
-    """Rule 3: reducers begin to copy when some of the maps are done. (They begin to reduce when they have a piece of each.)"""
+    """Rule 3: reducers start fetching when enough map tasks are done. They start reducing when they have fetched from all."""
     return job.done[MAP] >= job.plan.config.shuffle.slow_start * len(job.maps)
 
 
 def may_commit(task: Task, attempt: Attempt) -> bool:
-    """Rule 4: the first attempt that asks may rename its file, and no other one as long as that one runs."""
+    """Rule 4: the first attempt to request a commit may rename its file, and no other may while that attempt runs."""
     return not task.done and task.committing in ("", attempt.id)
 
 
 class Look(NamedTuple):
-    """What the master finds when it looks for stragglers: the attempt to be copied, or when it may find one if nothing else happens."""
+    """The result of a straggler check: the attempt to speculate on, or the next time at which there could be one without other events."""
 
     straggler: Attempt | None
     again_ns: int | None
 
 
 def straggler(job: Job, kind: str, now_ns: int, ends_ns: Callable[[Attempt], int]) -> Look:
-    """Rule 5: the task that would gain most by a copy started now, if any would.
+    """Rule 5: the task that would gain most from a speculative attempt started now, if any.
 
-    Only when no task of that kind waits; one copy a task; so many copies at a time. ends_ns(attempt): when it will be done by its latest
-    report, 0 before the first one: then it is expected to need as long again as it has run.
+    Speculation requires that no task of this kind is waiting; it is limited to one extra attempt per task and to a total.
+    ends_ns(attempt): the end expected from its latest report. Before the first it is 0, and the remaining time is taken to equal the
+    elapsed time.
     """
     mean_ns, config = job.mean_ns(kind), job.plan.config.backups
     if job.waiting[kind] or mean_ns is None or (kind == REDUCE and not job.mapped_ns):
@@ -66,14 +66,14 @@ def straggler(job: Job, kind: str, now_ns: int, ends_ns: Callable[[Attempt], int
         if gain_ns > most_ns:
             found, most_ns = attempt, gain_ns
         if not known_ns:
-            due = [one for one in (since_ns + job.plan.config.report_ns, since_ns + round(mean_ns) + 1) if one > now_ns]
+            due = [due_ns for due_ns in (since_ns + job.plan.config.report_ns, since_ns + round(mean_ns) + 1) if due_ns > now_ns]
             again_ns = min([*due, *([again_ns] if again_ns is not None else [])], default=None)
     allowed = max(config.at_least, config.share_of_all * len(job.tasks(kind)), config.share_of_running * len(job.running[kind]))
     return Look(found if copies < allowed else None, again_ns)
 
 
 def host_for_copy(job: Job, attempt: Attempt) -> Host | None:
-    """Where a copy runs: not beside the original; near the split where that is possible."""
+    """The worker for a speculative attempt: not the original's, and close to the split if possible."""
     task, among = attempt.task, [host for host in job.free[attempt.task.kind].values() if host is not attempt.host]
     holders = job.plan.holders[task.number] if task.kind == MAP else ()
     racks = [holder % job.plan.config.racks for holder in holders]
@@ -81,9 +81,9 @@ def host_for_copy(job: Job, attempt: Attempt) -> Host | None:
 
 
 def is_unfetchable(job: Job, complaints: Sequence[str]) -> bool:
-    """Rule 6: a map is redone when enough reports say that its output cannot be fetched, in proportion to the reducers that copy.
+    """Rule 6: re-execute a map task after enough fetch failure reports, relative to the number of reducers that are shuffling.
 
-    Hadoop's JobImpl counts every report, and each reduce task once; the other rule counts the attempts that have reported.
+    Hadoop's JobImpl counts every report, and each reduce task once; the other setting counts the distinct attempts that have reported.
     """
     copying = [attempt for attempt in job.running[REDUCE].values() if not attempt.copied]
     failures = job.plan.config.failures
@@ -95,16 +95,16 @@ def is_unfetchable(job: Job, complaints: Sequence[str]) -> bool:
 
 
 def may_start_master(starts: int, config: Any) -> bool:
-    """Rule 7: whether a master that died is followed by another one, who keeps what is finished."""
+    """Rule 7: whether a failed master may have a successor, which inherits the completed work."""
     return starts < config.failures.masters
 
 
 def skipped(task: Task, config: Any) -> tuple[int, ...]:
-    """Records that the next attempt leaves out: those at which more than one has crashed, where records may be skipped (section 4.6)."""
+    """The records that the next attempt skips, if skipping is enabled: those on which more than one attempt crashed (section 4.6)."""
     return tuple(record for record, count in task.crashes.items() if count > 1) if config.failures.skip_records else ()
 
 
 def is_avoided(job: Job, host: Host) -> bool:
-    """Whether a worker gets no more tasks of the job, for too many have failed there."""
-    avoided = sum(one.avoided for one in job.hosts.values() if one is not host)
+    """Whether to blacklist a worker for this job because too many attempts have failed on it."""
+    avoided = sum(other.avoided for other in job.hosts.values() if other is not host)
     return host.failures >= job.plan.config.failures.on_a_worker and avoided + 1 <= AVOIDED_AT_MOST * len(job.hosts)

@@ -1,6 +1,6 @@
-"""What a worker gives to others from its disk: splits to maps elsewhere, pieces to reducers. Functions of the worker.
+"""Serving data from a worker's disk: splits to remote map tasks, and partitions to reducers.
 
-Each takes the time that its bytes need on the disk and on the wire, and longer if the disk becomes slow meanwhile.
+A transfer takes its disk time plus its network time, and is rescheduled if the disk's speed changes.
 """
 
 from dataclasses import dataclass
@@ -14,7 +14,7 @@ from simulator.systems.map_reduce.messages import Fetch, Pieces, PiecesComing, S
 
 @dataclass(slots=True)
 class Transfer:
-    """Data on its way out, until a time; cost_ns: what it takes in all at the speed at which that was planned."""
+    """An outgoing transfer that ends at until_ns. cost_ns: its total duration at the speed last planned for."""
 
     mb: float
     wire_ns: int
@@ -23,7 +23,7 @@ class Transfer:
 
 
 def begin(worker: Worker, name: str, about: Any, other: str, mb: float) -> None:
-    """The timer `name` goes off with `about` when so much is through to another worker. A repeated request does not restart it."""
+    """Start a transfer to `other`; the timer `name` fires with `about` when it ends. A repeated request does not restart it."""
     if (name, about) not in worker.transfers:
         wire_ns = worker.wire_ns(mb, other)
         cost_ns = round(mb * worker.mb_ns()) + wire_ns
@@ -33,7 +33,7 @@ def begin(worker: Worker, name: str, about: Any, other: str, mb: float) -> None:
 
 
 def _announce(worker: Worker, name: str, about: Any) -> None:
-    """Say when a split will be through; the same for pieces that take so long that the reducer might time out."""
+    """Announce when the transfer will end: always for a split, and for partitions if the reducer might otherwise time out."""
     transfer = worker.transfers[name, about]
     if name == "read":
         worker.send(about[1], SplitComes(about[0], transfer.until_ns))
@@ -42,7 +42,7 @@ def _announce(worker: Worker, name: str, about: Any) -> None:
 
 
 def plan_anew(worker: Worker) -> None:
-    """Where the disk has become slower or faster, the rest takes longer or less long."""
+    """Reschedule the remainder of each transfer after a change in disk speed."""
     now = worker.cluster.now_ns
     for (name, about), transfer in worker.transfers.items():
         cost_ns = round(transfer.mb * worker.mb_ns()) + transfer.wire_ns
@@ -55,7 +55,7 @@ def plan_anew(worker: Worker) -> None:
 
 
 def pieces(worker: Worker, m: Fetch) -> Pieces:
-    """What lies here of what a reducer asks for."""
+    """The response to a fetch: the requested partitions that this worker stores, and the map tasks whose output is missing."""
     found, mb = [], 0.0
     for number in m.maps:
         held = worker.held(number)

@@ -1,6 +1,6 @@
-"""What the master knows of a job: its tasks, their attempts, and the workers. Typed here; rules.py says what follows from it.
+"""The master's view of a job: tasks, attempts and workers. rules.py makes the decisions based on it.
 
-A job lives in the memory of one master and is changed in place: no field of a node holds it.
+A job is mutable and lives in one master's memory; it is not a traced field.
 """
 
 from dataclasses import dataclass, field
@@ -11,14 +11,13 @@ from simulator.systems.map_reduce.messages import MapOutput
 from simulator.systems.map_reduce.plan import Plan
 
 Master = Any
-"""A Master: master.py has the class, and imports the files whose functions take one."""
 MAP, REDUCE = "map", "reduce"
 KINDS = (MAP, REDUCE)
 
 
 @dataclass(slots=True, eq=False)
 class Attempt:
-    """One try at a task. ends_ns: expected by its latest report, 0 where there was none; missed: heartbeats that did not mention it."""
+    """One attempt of a task. ends_ns: the end expected from its latest report, 0 without one. missed: heartbeats that omitted it."""
 
     id: str
     task: "Task"
@@ -31,10 +30,11 @@ class Attempt:
 
 @dataclass(slots=True, eq=False)
 class Task:
-    """A map or reduce task: waiting, running or done. output: of a finished map. committing: the attempt that may rename its file.
+    """A map or reduce task: waiting, running or done.
 
-    crashes: record -> attempts that crashed at it. complaints: reducers that could not fetch the output, one for each report.
-    redone: its output is gone, and no new attempt has started yet.
+    output: of a completed map task. committing: the attempt that may rename its file.
+    crashes: record -> the number of attempts that crashed on it. fetch_failures: the reporting reducer of each fetch failure.
+    output_lost: its output is gone, and no new attempt has started yet.
     """
 
     kind: str
@@ -54,7 +54,7 @@ class Task:
 
 @dataclass(slots=True, eq=False)
 class Host:
-    """A worker as the master knows it. born_ns: -1 until it was heard of. maps: finished ones whose output lies there."""
+    """The master's view of a worker. born_ns: -1 until its first heartbeat. maps: the completed tasks whose output it stores."""
 
     id: str
     number: int
@@ -70,11 +70,12 @@ class Host:
 
 
 class Job:
-    """maps, reduces: the tasks. hosts: the workers by id, free: those with room for a task of a kind. running: attempts of a kind.
+    """The state of one job.
 
-    waiting, done: how many tasks of a kind. told: outputs of finished maps in the order in which they were finished; askers: reducers
-    that wait for more of them. spurned: attempts whose output counts no longer. took: of finished tasks, (how many, ns in all).
-    mapped_ns: when all maps were done, 0 while they are not. look_ns: when stragglers are looked for next; pause_ns: not before that.
+    maps, reduces: the tasks. hosts: workers by ID. Per task kind: free, the workers with a free slot; running, the attempts; waiting and
+    done, task counts; durations, (count, total ns) of completed tasks.
+    map_outputs: in order of completion. pollers: the reducers waiting for more of them. obsolete: attempts whose output is ignored.
+    mapped_ns: when all map tasks were done, 0 while they are not. check_ns: the next straggler check. cooldown_ns: its earliest time.
     """
 
     def __init__(self, plan: Plan, epoch: int, now_ns: int):
@@ -95,13 +96,13 @@ class Job:
         self._queues: dict[Any, list[int]] = {}
 
     def tasks(self, kind: str) -> list[Task]:
-        """All of a kind."""
+        """All tasks of this kind."""
         return self.maps if kind == MAP else self.reduces
 
-    # Tasks that wait, the lowest number first: everywhere, by rack and by worker
+    # Queues of waiting tasks, lowest number first: global, per rack and per worker
 
     def wait(self, task: Task) -> None:
-        """The task waits for a worker."""
+        """Queue the task for assignment."""
         if task.waiting or task.done:
             return
         task.waiting = True
@@ -116,16 +117,16 @@ class Job:
         return [MAP, *holders, *dict.fromkeys(("rack", holder % racks) for holder in holders)]
 
     def first(self, place: Any) -> Task | None:
-        """Of the tasks that wait there: MAP, REDUCE, the number of a worker that holds the split, or ("rack", number)."""
+        """The first waiting task in a queue: MAP, REDUCE, the number of a worker that stores the split, or ("rack", number)."""
         queue, tasks = self._queues.get(place), self.reduces if place == REDUCE else self.maps
         while queue and not tasks[queue[0]].waiting:
-            heappop(queue)  # somebody else has taken it
+            heappop(queue)  # already assigned through another queue
         return tasks[queue[0]] if queue else None
 
     # Attempts
 
     def begin(self, task: Task, host: Host, now_ns: int) -> Attempt:
-        """An attempt starts."""
+        """Start an attempt."""
         if task.waiting:
             task.waiting = False
             self.waiting[task.kind] -= 1
@@ -138,7 +139,7 @@ class Job:
         return attempt
 
     def end(self, attempt: Attempt) -> None:
-        """An attempt is over, however it ended."""
+        """Remove an attempt, whatever its outcome."""
         task, host = attempt.task, attempt.host
         task.running.remove(attempt)
         del host.attempts[attempt.id], self.running[task.kind][attempt.id]
@@ -147,7 +148,7 @@ class Job:
         self.see_room(host)
 
     def see_room(self, host: Host) -> None:
-        """Note whether the worker has room for more."""
+        """Update whether the worker has a free slot of each kind."""
         usable = host.born_ns >= 0 and not host.lost and not host.avoided
         for kind, free in self.free.items():
             if usable and host.busy[kind] < self.slots[kind]:
@@ -156,7 +157,7 @@ class Job:
                 free.pop(host.id, None)
 
     def finish(self, task: Task, now_ns: int, since_ns: int) -> None:
-        """A task is done."""
+        """Mark a task as done."""
         if task.waiting:
             task.waiting = False
             self.waiting[task.kind] -= 1
@@ -169,7 +170,7 @@ class Job:
             self.mapped_ns = now_ns
 
     def redo(self, task: Task) -> None:
-        """The output of a finished map is gone: it runs again."""
+        """Queue a completed map task again because its output is lost."""
         assert task.output is not None, "only a finished map is redone"
         host = self.hosts.get(task.output.worker)
         if host is not None:
@@ -181,10 +182,10 @@ class Job:
 
     @property
     def maps_done(self) -> int:
-        """Finished maps. Once every reducer is done that is all of them, even if some output has been lost since it was read."""
+        """Completed map tasks. Once all reducers are done this is all of them, even if some output was lost after being fetched."""
         return len(self.maps) if self.done[REDUCE] == len(self.reduces) else self.done[MAP]
 
     def mean_ns(self, kind: str) -> float | None:
-        """How long a finished attempt took; None before the first one."""
+        """The mean duration of successful attempts; None before the first."""
         count, spent_ns = self.took[kind]
         return spent_ns / count if count else None

@@ -1,10 +1,10 @@
-"""What happens in a MapReduce cluster, in sentences."""
+"""Narration of MapReduce's events."""
 
 from simulator.engine.narration import ANY, Line
 from simulator.engine.words import N_
 
 STORY: dict[str, tuple[Line, ...]] = {
-    # The job, and who is in charge of it
+    # Jobs and master election
     "Submit": (N_("{src} submits job {job}."),),
     "Alive": (({"outcome": "done"}, N_("{src} notifies {node} that the job has completed.")),
               ({"outcome": "failed"}, N_("{src} notifies {node} that the job has failed.")),
@@ -23,7 +23,7 @@ STORY: dict[str, tuple[Line, ...]] = {
     "ReadSplit": (N_("{src} reads split {split} from {node}."),),
     "SplitComes": (N_("{node} starts receiving its split from {src}."),),
     "SplitData": (N_("{node} has received its split."),),
-    # Pieces
+    # Shuffle
     "GetMapOutputs": (N_("{attempt} polls for completed map tasks."),),
     "MapOutputs": (N_("{attempt} receives the list of completed map tasks."),),
     "Fetch": (N_("{attempt} fetches map output from {node}."),),

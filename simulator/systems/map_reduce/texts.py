@@ -1,4 +1,4 @@
-"""A text to count words in: Abraham Lincoln's address at Gettysburg, 19 November 1863 (the Bliss copy), which is in the public domain."""
+"""Sample input: Abraham Lincoln's Gettysburg Address, 19 November 1863 (the Bliss copy), which is in the public domain."""
 
 GETTYSBURG = """\
 Four score and seven years ago our fathers brought forth

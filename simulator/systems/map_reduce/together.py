@@ -1,9 +1,9 @@
-"""Pieces of very many maps, copied together instead of one by one.
+"""The shuffle of large jobs, computed in batches instead of one fetch at a time.
 
-In a job with very many pieces a reducer hears of many finished maps at once, and copies from all of them in the time that they would take
-one after the other. Nothing depends on their order. Pieces from workers with which anything is wrong are fetched by messages all the same.
+A reducer learns of many completed map tasks at once and copies their partitions in the total time that the fetches would take. Nothing
+depends on their order. Partitions on a worker affected by any fault are still fetched with messages.
 
-This file stands between reducers and other workers in place of those messages, and so it looks at both.
+This module replaces those messages, so it reads the state of both the reducer and the other workers.
 """
 
 from dataclasses import dataclass
@@ -19,28 +19,28 @@ from simulator.systems.map_reduce.plan import plan
 from simulator.systems.map_reduce.state import Job
 
 PIECES = 20_000
-"""Of a job, up to which each is told of and fetched by itself."""
+"""Jobs with up to this many partitions announce and fetch each one individually."""
 
 
 def batch(config: Any) -> int:
-    """Of how many finished maps a reducer is told at a time."""
+    """The number of completed map tasks announced to a reducer at a time."""
     return max(1, ceil(config.splits * config.reducers / PIECES))
 
 
 def is_large(config: Any) -> bool:
-    """Whether there are so many pieces that they are not told of one by one."""
+    """Whether the job has too many partitions to announce individually."""
     return batch(config) > 1
 
 
 def is_worth_telling(job: Job, first: int) -> bool:
-    """Whether enough maps are finished since a reducer was told of the first so many."""
+    """Whether enough map tasks have completed for a reducer that has seen the `first` ones."""
     news = len(job.told) - first
     return news >= batch(job.plan.config) or (news > 0 and bool(job.mapped_ns))
 
 
 @dataclass(slots=True)
 class Bundle:
-    """Finished maps that a reducer is told of at once: a bit for each, who holds their output, and how much it is."""
+    """Map outputs announced together: a bit mask of their tasks, the workers that store them, and their total size."""
 
     outputs: tuple[MapOutput, ...]
     mask: int
@@ -49,11 +49,12 @@ class Bundle:
 
 
 def bundle(worker: Worker, first: int, until: int) -> Bundle:
-    """Of the job that the worker works at; worked out once for all reducers."""
+    """A batch of the worker's current job, computed once for all reducers."""
     cluster = worker.cluster
     known, key = cluster.ghost.setdefault("bundles", {}), (worker.epoch, first, until)
     if key not in known:
-        latest = {output.map: output for output in cluster.nodes[worker.master].job.told[first:until]}  # a map may have run again
+        # a map task may have been re-executed
+        latest = {output.map: output for output in cluster.nodes[worker.master].job.told[first:until]}
         outputs = tuple(latest.values())
         mask = 0
         for output in outputs:
@@ -63,7 +64,7 @@ def bundle(worker: Worker, first: int, until: int) -> Bundle:
 
 
 def told(worker: Worker, errand: Errand, m: MapOutputs) -> None:
-    """Copy from all workers that are well in the time that it takes; fetch the rest."""
+    """Schedule the batched copy from all healthy workers, and fetch the rest individually."""
     if not copying.is_news(errand, m):
         return
     first, until = m.first, m.until
@@ -77,7 +78,7 @@ def told(worker: Worker, errand: Errand, m: MapOutputs) -> None:
 
 
 def _fetch_apart(worker: Worker, errand: Errand, found: Bundle) -> dict[str, None]:
-    """Have pieces fetched by messages from workers with which anything is wrong; who they are."""
+    """Queue individual fetches from the workers affected by a fault, and return those workers."""
     cluster = worker.cluster
     ill = {id: None for id in unwell(cluster) if id in found.workers}
     if cluster.cut or cluster.altered:
@@ -89,7 +90,7 @@ def _fetch_apart(worker: Worker, errand: Errand, found: Bundle) -> dict[str, Non
 
 
 def arrived(worker: Worker, errand: Errand, first: int, until: int) -> None:
-    """They are there, but for those of workers that fell ill meanwhile."""
+    """Store the batch, except the partitions on workers that have been affected by a fault since it started."""
     if errand.phase != COPY:
         return
     found, nodes = bundle(worker, first, until), worker.cluster.nodes
@@ -110,7 +111,7 @@ def arrived(worker: Worker, errand: Errand, first: int, until: int) -> None:
 
 
 def is_calm(cluster: Any, worker: Worker, other: str) -> bool:
-    """Whether a message from one to the other and its answer are certain to arrive."""
+    """Whether a request from `worker` to `other` and its response are certain to arrive."""
     node = cluster.nodes[other]
     if node is worker:
         return True
@@ -119,7 +120,7 @@ def is_calm(cluster: Any, worker: Worker, other: str) -> bool:
 
 
 def unwell(cluster: Any) -> dict[str, None]:
-    """Workers that do not run, or are slow to answer; only an Action makes others of them."""
+    """The workers that are not up, or are slow. Cached, because only an action changes the set."""
     if "unwell" not in cluster.ghost:
         usual_ns = cluster.setup.fsync_ns
         cluster.ghost["unwell"] = {worker.id: None for worker in cluster.of("worker")

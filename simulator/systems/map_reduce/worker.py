@@ -1,4 +1,4 @@
-"""A worker: it runs map and reduce tasks, keeps the output of its maps on its own disk, and holds some of the input."""
+"""The worker: runs map and reduce attempts, stores map output on its local disk, and holds part of the input."""
 
 from math import ceil
 from typing import Any
@@ -36,19 +36,20 @@ from simulator.systems.map_reduce.plan import plan
 from simulator.systems.map_reduce.state import MAP, REDUCE
 
 SOON = 0.1
-"""The part of its time after which a task fails on a worker on which all tasks fail."""
+"""On a worker where all tasks fail, an attempt fails after this fraction of its duration."""
 
 
 KEPT = ("born_ns", "check_ns", "errands", "fsync_ns", "number", "pace", "phase_ns", "rests", "transfers")
-"""What a worker has beside its fields."""
+"""Working state, held in slots and not traced."""
 
 
 class Worker(Node):
-    """running: attempt -> how far it is. outputs: maps whose output lies here. slowness: how many times as long as others it needs.
+    """A worker node.
 
-    ailment: "fail" or "hang", what all of its tasks do, or "". copied_mb: what its reducers have copied. _held: map -> Held, on the disk.
-    errands: attempt -> Errand. transfers: see serving.py. rests: see quiet.py. pace: slowness, which outlives a crash.
-    phase_ns: see heartbeats.py. check_ns: when the timer "check" is due.
+    running: attempt ID -> progress. outputs: the map tasks whose output it stores; `_held` has the data, on disk.
+    slowness: its slowdown factor; `pace` preserves it across crashes. ailment: "fail" or "hang" for all its tasks, or "".
+    copied_mb: the data that its reducers have fetched. check_ns: when the timer "check" is due.
+    transfers: see serving.py. suspension: see elision.py. phase_ns: see heartbeats.py.
     """
 
     role = "worker"
@@ -65,7 +66,7 @@ class Worker(Node):
     transfers: dict[tuple[str, Any], serving.Transfer]
 
     def begin(self) -> None:
-        """Nothing runs; what is on the disk is found when it starts."""
+        """Initialise the fields. Stored map output is recovered in `on_start`."""
         if not hasattr(self, "pace"):
             self.number = int(self.id.rpartition("-")[2])
             self.pace = self.options.slowness if self.number < self.options.slow_workers else 1.0
@@ -81,16 +82,16 @@ class Worker(Node):
         self.phase_ns, self.check_ns = heartbeats.draw_phase_ns(self), 0
 
     def on_start(self) -> None:
-        """A worker that restarts or joins registers at once; the first ones wait for a master."""
+        """A worker that restarts or joins registers immediately; the initial workers wait for a master."""
         self.outputs = tuple(sorted(self._held))
         if self.born_ns or self.id not in self.roster["worker"]:
             self.broadcast(self.heartbeat(), self.roster["master"])
         heartbeats.schedule(self)
 
-    # The master
+    # Communication with the master
 
     def on_hello(self, m: Hello, src: str) -> None:
-        """A master is in charge: what ran for another one stops; what is finished is kept for the same job."""
+        """Follow a new master: stop the previous master's attempts, and keep completed work if the job is the same."""
         if m.epoch < self.epoch:
             return
         quiet.wake(self)
@@ -104,12 +105,12 @@ class Worker(Node):
         self.broadcast(self.heartbeat(), self.roster["master"])
 
     def heartbeat(self) -> Heartbeat:
-        """What it is doing and what it has done."""
+        """A heartbeat that lists the running and completed attempts."""
         running = tuple(errand.progress() for errand in self.errands.values())
         return Heartbeat(self.epoch, self.born_ns, running, tuple(held.output for held in self._held.values()), self._committed)
 
     def on_heartbeat_timeout(self) -> None:
-        """Send a heartbeat and repeat open requests, unless that can be skipped."""
+        """Send a heartbeat and repeat pending requests, or suspend them if they carry no news."""
         messages, steady = heartbeats.periodic(self)
         if steady and quiet.may_rest(self, messages):
             self.rests = quiet.Rest(self.cluster.now_ns, messages)
@@ -119,25 +120,25 @@ class Worker(Node):
         heartbeats.schedule(self)
 
     def on_report_timeout(self, id: str) -> None:
-        """A progress report: the attempt's expected end has changed."""
+        """Send a progress report with the attempt's new expected end."""
         quiet.wake(self)
         self.errands[id].reported_ns = self.errands[id].expected_end_ns()
         self.send(self.master, self.heartbeat())
 
     def ask(self, errand: Errand, dst: str, m: Any) -> None:
-        """Ask, and remember to ask again if no answer comes."""
+        """Send a request, and keep it for retries until the response arrives."""
         quiet.wake(self)
         errand.asked = Asked(dst, m, self.cluster.now_ns)
         self.send(dst, m)
 
     def on_kill(self, m: Kill, src: str) -> None:
-        """The attempt is not needed, nor is its output."""
+        """Stop the attempt and discard its output."""
         if m.attempt in self.errands:
             self.drop(self.errands[m.attempt])
         self._keep({number: held for number, held in self._held.items() if held.output.attempt != m.attempt})
 
     def drop(self, errand: Errand) -> None:
-        """It does not run any more."""
+        """Remove a running attempt and cancel its timers."""
         quiet.wake(self)
         del self.errands[errand.id]
         for name in ("mapped", "reduced", "report"):
@@ -145,7 +146,7 @@ class Worker(Node):
         self.running = {id: running for id, running in self.running.items() if id != errand.id}
 
     def show(self, errand: Errand) -> None:
-        """Bring the visible state up to date. A new expected end goes into the next progress report."""
+        """Update the attempt in `running`. A new expected end goes into the next progress report."""
         quiet.wake(self)
         self.running = {**self.running, errand.id: errand.shown()}
         if errand.expected_end_ns() != errand.reported_ns and ("report", errand.id) not in self.timers:
@@ -158,16 +159,16 @@ class Worker(Node):
             self._held, self.outputs = held, tuple(sorted(held))
             self.persist("_held")
 
-    # Time
+    # Timing
 
     def check_at(self, due_ns: int) -> None:
-        """Look for timeouts at this time, or earlier if that is planned already."""
+        """Check for timeouts at this time, unless an earlier check is scheduled."""
         if ("check", None) not in self.timers or due_ns < self.check_ns:
             self.check_ns = due_ns
             self.set_timer("check", max(0, due_ns - self.cluster.now_ns))
 
     def on_check_timeout(self) -> None:
-        """Data that is overdue is requested again, and work is rescheduled if the disk's speed has changed."""
+        """Retry overdue transfers, and reschedule work if the disk's speed has changed."""
         for errand in list(self.errands.values()):
             self._plan_anew(errand)
             if errand.phase == COPY:
@@ -177,18 +178,18 @@ class Worker(Node):
         serving.plan_anew(self)
 
     def mb_ns(self) -> float:
-        """What its disk needs for each MB: on a slow one, the time of a forced write more."""
+        """The disk time per MB. A slow disk adds its fsync latency."""
         return S / self.options.disk_mb_s + self.disk.fsync_ns
 
     def wire_ns(self, mb: float, other: str) -> int:
-        """How long so much needs from or to another worker."""
+        """The network time to transfer `mb` to or from another worker."""
         if other == self.id:
             return 0
         near = self.cluster.nodes[other].rack == self.rack
         return round(mb / (self.options.network_mb_s if near else min(self.options.network_mb_s, self.options.rack_mb_s)) * S)
 
     def spend(self, errand: Errand, phase: str, disk_mb: float, wire_ns: int, work_ns: float) -> None:
-        """The next phase of an attempt, which ends after a time of its own."""
+        """Start the next phase of an attempt, and set a timer for its end."""
         now, errand.phase = self.cluster.now_ns, phase
         errand.disk_mb, errand.wire_ns, errand.work_ns = disk_mb, wire_ns, work_ns
         errand.cost_ns = self._cost_ns(errand)
@@ -207,7 +208,7 @@ class Worker(Node):
         self.show(errand)
 
     def _plan_anew(self, errand: Errand) -> None:
-        """Where the worker has become slower or faster, the rest of the phase takes longer or less long."""
+        """Reschedule the remainder of the phase after a change in the worker's speed."""
         now, cost_ns = self.cluster.now_ns, self._cost_ns(errand)
         if errand.phase in (MAPS, REDUCES) and cost_ns != errand.cost_ns and errand.until_ns > now:
             left = (errand.until_ns - now) / errand.cost_ns
@@ -221,13 +222,13 @@ class Worker(Node):
         self.show(errand)
 
     def do_pace(self, factor: float) -> None:
-        """An Action: it needs so many times as long."""
+        """Action: set the slowdown factor."""
         self.pace = self.slowness = factor
         for errand in self.errands.values():
             self._plan_anew(errand)
 
     def do_ail(self, how: str) -> None:
-        """An Action: all of its tasks fail, or hang, or work again."""
+        """Action: make all tasks on this worker fail, hang, or work again."""
         self.ailment = how if how != "work" else ""
         for errand in list(self.errands.values()):
             if how == "hang" and errand.phase in (MAPS, REDUCES):
@@ -235,10 +236,10 @@ class Worker(Node):
             elif how == "fail" and errand.phase in (MAPS, REDUCES):
                 self._fail(errand, 0)
 
-    # Maps
+    # Map tasks
 
     def on_run_map(self, m: RunMap, src: str) -> None:
-        """Begin: with the split from its own disk, or from another worker's."""
+        """Start a map attempt, reading the split locally or from another worker."""
         if m.attempt in self.errands or not self._is_current(m.attempt):
             return
         errand = self.errands[m.attempt] = Errand(m.attempt, MAP, m.split, self.cluster.now_ns, turn=m.turn, skip=m.skip)
@@ -250,21 +251,20 @@ class Worker(Node):
             reading.request(self, errand)
 
     def _is_current(self, attempt: str) -> bool:
-        """Whether the master that began the attempt is still in charge, as far as this worker knows; since it restarted it has heard of
-        none."""
+        """Whether the attempt was started by the latest master known to this worker. After a restart it knows of none."""
         return self.epoch > 0 and number_of(attempt) >= 1000 * (self.epoch - 1)
 
     def on_read_split(self, m: ReadSplit, src: str) -> None:
-        """Somebody else needs a split that lies here: a slow disk makes both wait."""
+        """Serve a split to another worker. A slow disk here delays the reader too."""
         serving.begin(self, "read", (m.attempt, src), src, self.options.split_mb)
 
     def on_read_timeout(self, about: tuple[str, str]) -> None:
-        """All of the split is through."""
+        """Finish sending a split."""
         self.transfers.pop(("read", about), None)
         self.send(about[1], SplitData(about[0]))
 
     def on_split_comes(self, m: SplitComes, src: str) -> None:
-        """It will take so long."""
+        """Extend the read timeout to the announced end of the transfer."""
         errand = self.errands.get(m.attempt)
         if errand is not None and errand.phase == READ and errand.asked is not None and errand.asked.dst == src:
             errand.until_ns = m.until_ns
@@ -272,14 +272,14 @@ class Worker(Node):
             self.show(errand)
 
     def on_split_data(self, m: SplitData, src: str) -> None:
-        """Now it can map."""
+        """Start mapping the split that has arrived."""
         errand = self.errands.get(m.attempt)
         if errand is not None and errand.phase == READ:
             errand.asked = None
             self._map(errand, 0.0)
 
     def _map(self, errand: Errand, read_mb: float) -> None:
-        """Run the map function, and reckon how long that takes: reading, working, and writing what comes of it."""
+        """Run the map function, and compute the time for reading, processing and writing."""
         known, config = plan(self.cluster), self.options
         salt = self.id if known.has_records and self.lacks("hash_differs_by_worker") else ""
         averages = config.job == "mean" and config.combiner and self.lacks("averages_averages")
@@ -290,11 +290,11 @@ class Worker(Node):
             numbers = [record.number for record in known.records(errand.number)] if known.has_records else []
             if config.crashing_record in numbers:
                 errand.crash, share = config.crashing_record, (numbers.index(config.crashing_record) + 1) / len(numbers)
-        written_mb = mapped.mb * (1 if spills <= 1 else 3)  # several spills are read again, and written once more
+        written_mb = mapped.mb * (1 if spills <= 1 else 3)  # multiple spills are read back and written again
         self.spend(errand, MAPS, share * (read_mb + written_mb), 0, share * known.map_ns(errand.number))
 
     def on_mapped_timeout(self, id: str) -> None:
-        """The output is on its own disk, and the master hears of it; or it has crashed."""
+        """Store the output on the local disk and notify the master, or fail if the attempt crashes."""
         errand = self.errands[id]
         if errand.crash >= 0:
             return self._fail(errand, errand.crash)
@@ -311,10 +311,10 @@ class Worker(Node):
         self.drop(errand)
         self.send(self.master, TaskFailed(errand.id, record))
 
-    # Reducers
+    # Reduce tasks
 
     def on_run_reduce(self, m: RunReduce, src: str) -> None:
-        """Begin to copy."""
+        """Start a reduce attempt with its shuffle phase."""
         if m.attempt in self.errands or not self._is_current(m.attempt):
             return
         errand = self.errands[m.attempt] = Errand(m.attempt, REDUCE, m.part, self.cluster.now_ns, phase=COPY, from_ns=self.cluster.now_ns)
@@ -323,12 +323,12 @@ class Worker(Node):
         self.show(errand)
 
     def on_map_outputs(self, m: MapOutputs, src: str) -> None:
-        """These maps are finished."""
+        """Handle the master's list of completed map tasks."""
         if m.attempt in self.errands:
             (copying if m.outputs else together).told(self, self.errands[m.attempt], m)
 
     def on_fetch(self, m: Fetch, src: str) -> None:
-        """A reducer wants its pieces: they are read from the disk and sent."""
+        """Read a reducer's partitions from the disk and send them."""
         mb = serving.pieces(self, m).mb
         if mb:
             serving.begin(self, "sent", (src, m), src, mb)
@@ -336,31 +336,31 @@ class Worker(Node):
             self.send(src, serving.pieces(self, m))
 
     def on_sent_timeout(self, about: tuple[str, Fetch]) -> None:
-        """They are through."""
+        """Finish sending partitions."""
         self.transfers.pop(("sent", about), None)
         self.send(about[0], serving.pieces(self, about[1]))
 
     def held(self, number: int) -> Held | None:
-        """The output of a map, if it lies here."""
+        """A map task's output, if this worker stores it."""
         return self._held.get(number)
 
     def on_pieces(self, m: Pieces, src: str) -> None:
-        """Pieces are there."""
+        """Receive fetched partitions."""
         if m.attempt in self.errands:
             copying.arrived(self, self.errands[m.attempt], m, src)
 
     def on_pieces_coming(self, m: PiecesComing, src: str) -> None:
-        """They will take long."""
+        """Extend the timeout of a long fetch."""
         if m.attempt in self.errands:
             copying.coming(self, self.errands[m.attempt], m, src)
 
     def on_together_timeout(self, about: tuple[str, int, int]) -> None:
-        """Many pieces are there at once."""
+        """Finish a batched copy."""
         if about[0] in self.errands:
             together.arrived(self, self.errands[about[0]], about[1], about[2])
 
     def on_reduced_timeout(self, id: str) -> None:
-        """Write the result into a file of its own."""
+        """Write the result to a temporary file."""
         errand = self.errands[id]
         if errand.crash >= 0:
             return self._fail(errand, errand.crash)
@@ -375,7 +375,7 @@ class Worker(Node):
         self.show(errand)
 
     def on_written(self, m: Written, src: str) -> None:
-        """Ask whether the file may become a part of the output."""
+        """Request permission to commit."""
         errand = self.errands.get(m.attempt)
         if errand is not None and errand.phase == WRITE:
             errand.phase = COMMIT
@@ -383,13 +383,13 @@ class Worker(Node):
             self.show(errand)
 
     def on_commit(self, m: Commit, src: str) -> None:
-        """It may."""
+        """Commit by renaming the temporary file."""
         errand = self.errands.get(m.attempt)
         if errand is not None and errand.phase == COMMIT:
             self.ask(errand, self.roster["file_system"][0], Rename(errand.id, errand.number))
 
     def on_renamed(self, m: Renamed, src: str) -> None:
-        """The part is there: done."""
+        """Report completion, or write the file again if it was missing."""
         errand = self.errands.get(m.attempt)
         if errand is None or errand.phase != COMMIT:
             return

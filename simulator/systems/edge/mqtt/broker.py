@@ -1,4 +1,4 @@
-"""A broker: it accepts connections, keeps sessions, routes by topic, retains, and publishes wills (MQTT 5.0, 3.1, 3.3, 3.8, 4.1)."""
+"""The broker side: connections, sessions, topic routing, retained messages and will messages (MQTT 5.0, 3.1, 3.3, 3.8, 4.1)."""
 
 from collections import deque
 from dataclasses import dataclass, field
@@ -16,10 +16,10 @@ from simulator.systems.edge.payloads import Message
 
 @dataclass(slots=True)
 class Broker:
-    """Topics have two levels, and a filter is a topic or "<first level>/#".
+    """Broker state. Topics have two levels, and a filter is either a topic or "<first level>/#".
 
-    subscribers: filter -> client -> QoS. retained: first level -> topic -> its last retained message.
-    line: CONNECTs that wait, each with its node. latest: the newest connection of each client; TCP's handshake refuses older ones.
+    subscribers: filter -> client ID -> QoS. retained: first level -> topic -> retained message.
+    backlog: queued CONNECTs, each with its sender. latest: each client's newest connection; the TCP handshake rejects older ones.
     """
 
     subscribers: dict[str, dict[str, int]] = field(default_factory=dict)
@@ -32,7 +32,7 @@ class Broker:
 
 
 def on_connect(node: Any, m: Connect, src: str) -> None:
-    """It joins the line. Nobody looks whether its client still waits."""
+    """Queue a connection request. It is processed even if the client has timed out by then."""
     node.broker.line.append((m, src))
     node.knocking += 1
     if ("accept", None) not in node.timers:
@@ -40,7 +40,7 @@ def on_connect(node: Any, m: Connect, src: str) -> None:
 
 
 def accept_next(node: Any) -> None:
-    """The first of the line is accepted, which keeps the broker busy for a while."""
+    """Accept the first queued request. The accept rate determines when the next one is processed."""
     if not node.broker.line:
         return
     node.knocking -= 1
@@ -54,7 +54,7 @@ def _accept(node: Any, m: Connect, src: str) -> None:
         return
     node.broker.latest[m.client] = m.connection
     options = node.options.mqtt
-    if m.client in node.sessions and node.sessions[m.client].open:  # the new connection takes over
+    if m.client in node.sessions and node.sessions[m.client].open:  # session takeover
         if options.takeover_cancels_will and options.kept_sessions:
             node.sessions[m.client].will = None
         close(node, node.sessions[m.client])
@@ -76,7 +76,7 @@ def _accept(node: Any, m: Connect, src: str) -> None:
 
 
 def watch(node: Any, session: Session) -> None:
-    """Close the connection if the client has been silent for too long; else look again when it would be."""
+    """Close the connection if its keep-alive has expired; otherwise set a timer for when it would."""
     left_ns = session.heard_ns + ns_from_s(GRACE * node.options.mqtt.keep_alive_s) - node.cluster.now_ns
     if left_ns > 0:
         node.set_timer("silence", left_ns, session.client)
@@ -85,7 +85,7 @@ def watch(node: Any, session: Session) -> None:
 
 
 def close(node: Any, session: Session) -> None:
-    """The connection is over. The will is published, now or after its delay, and the session ends now, later or never."""
+    """Close a connection. The will is published now or after its delay; the session ends now, on expiry or never."""
     options = node.options.mqtt
     if quiet.is_silent(node, session):
         device = node.cluster.nodes[session.peer]
@@ -102,7 +102,7 @@ def close(node: Any, session: Session) -> None:
 
 
 def close_all(node: Any) -> int:
-    """Every connection is reset at once; how many there were."""
+    """Reset all client connections and return their number."""
     connected = [session for session in node.sessions.values() if session.open and not session.calls]
     for session in connected:
         node.send(session.peer, Reset(session.client, session.connection))
@@ -114,13 +114,13 @@ def close_all(node: Any) -> int:
 
 
 def expire_later(node: Any, session: Session) -> None:
-    """In version 5 a session without a connection has its time."""
+    """Start the expiry timer of a disconnected session (version 5 only)."""
     if node.options.mqtt.version == "v5":
         node.set_timer("expiry", ns_from_s(node.options.mqtt.session_expiry_s), session.client)
 
 
 def end(node: Any, session: Session, cause: str = SESSION) -> None:
-    """The session is forgotten with its subscriptions and messages. A will that waits is published."""
+    """Discard a session with its subscriptions and messages, and publish its pending will."""
     del node.sessions[session.client]
     for wanted in session.filters:
         del node.broker.subscribers[wanted][session.client]
@@ -130,7 +130,7 @@ def end(node: Any, session: Session, cause: str = SESSION) -> None:
 
 
 def publish_will(node: Any, session: Session) -> None:
-    """Once at most."""
+    """Publish the session's will message, at most once."""
     will, session.will = session.will, None
     if will is not None:
         node.mourn(will, session)
@@ -140,7 +140,7 @@ def publish_will(node: Any, session: Session) -> None:
 
 
 def on_subscribe(node: Any, session: Session, m: Subscribe) -> None:
-    """The subscriber gets the retained message of each topic that matches."""
+    """Add the subscriptions and send the retained message of every matching topic."""
     broker = node.broker
     session.filters = m.filters
     node.stored(session)
@@ -154,7 +154,7 @@ def on_subscribe(node: Any, session: Session, m: Subscribe) -> None:
 
 
 def route(node: Any, message: Message) -> None:
-    """Each subscriber gets it with the lower of two QoS: that of the message, and that of the subscription."""
+    """Send a message to its subscribers, each at the lower of the message's QoS and the subscription's."""
     broker, level = node.broker, message.topic.partition("/")[0]
     if message.retain:
         broker.retained.setdefault(level, {})[message.topic] = message

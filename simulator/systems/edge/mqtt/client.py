@@ -1,4 +1,4 @@
-"""A client's side of a connection: connecting, pinging, giving up and trying again (MQTT 5.0, 3.1 and 3.1.2.10)."""
+"""The client side of a connection: connecting, keep-alive, timeouts and retries (MQTT 5.0, 3.1 and 3.1.2.10)."""
 
 from typing import Any
 
@@ -11,13 +11,13 @@ DOUBLINGS_AT_MOST = 30
 
 
 def connect_soon(node: Any, session: Session, after_s: float = 0.0) -> None:
-    """The first try comes at a random time, so that not all come at once."""
+    """Schedule the first connection attempt, with jitter so that clients do not all connect at once."""
     session.tries = 0
     node.set_timer("connect", ns_from_s(after_s + node.options.reconnect.first_within_s * node.uniform()), session.client)
 
 
 def connect(node: Any, session: Session) -> None:
-    """One more try."""
+    """Start a connection attempt."""
     session.connection = node.books.next_connection()
     session.tries += 1
     node.send(session.peer, Connect(session.client, session.connection, node.will(session)))
@@ -25,7 +25,7 @@ def connect(node: Any, session: Session) -> None:
 
 
 def give_up(node: Any, session: Session) -> None:
-    """The broker has not answered. The next try comes after a random part of a pause that doubles."""
+    """Abandon an attempt that has timed out, and retry after an exponential backoff with full jitter."""
     options = node.options.reconnect
     session.connection, session.subscribed = 0, False
     pause_s = min(options.longest_pause_s, options.pause_s * 2 ** min(session.tries - 1, DOUBLINGS_AT_MOST))
@@ -33,7 +33,10 @@ def give_up(node: Any, session: Session) -> None:
 
 
 def on_connack(node: Any, session: Session, m: Connack) -> None:
-    """It subscribes where the session is new, and after a try that failed: the CONNACK that told of a new one may have been lost."""
+    """Open the connection, and subscribe if the session is new.
+
+    The client also subscribes after a failed attempt, because the CONNACK that announced a new session may have been lost.
+    """
     node.cancel_timer("connack", session.client)
     begin_connection(node, session, m.connection)
     if not (m.session_present and session.subscribed):
@@ -45,7 +48,7 @@ def on_connack(node: Any, session: Session, m: Connack) -> None:
 
 
 def subscribe(node: Any, session: Session) -> None:
-    """Ask for the topics of this client."""
+    """Subscribe to the client's topics."""
     session.subscribed = False
     transmit(node, session, Subscribe, node.wants(session))
     if session.policy.resend_ns:
@@ -53,7 +56,7 @@ def subscribe(node: Any, session: Session) -> None:
 
 
 def keep_alive(node: Any, session: Session) -> None:
-    """Ping if either side has been silent for the keep-alive; close if the broker stays silent for as long again."""
+    """Ping if either direction has been idle for the keep-alive interval; close if there is no response within another interval."""
     if session.pinged:
         return node.break_off(session)
     interval_ns = ns_from_s(node.options.mqtt.keep_alive_s)
@@ -67,7 +70,7 @@ def keep_alive(node: Any, session: Session) -> None:
 
 
 def close(node: Any, session: Session, last_word: type[Disconnect] | type[Reset] | None = None) -> None:
-    """The connection is over, or the try for one. Without a `last_word` the broker has to find out by itself."""
+    """Close the connection or cancel the attempt. Without a `final_packet` the broker has to detect this itself."""
     quiet.wake(node, session)
     if last_word is not None and session.connection:
         node.send(session.peer, last_word(session.client, session.connection))

@@ -1,8 +1,8 @@
-"""How a message gets across one hop (MQTT 5.0, 4.3 and 4.4). Clients and brokers do the same.
+"""Message delivery over one hop (MQTT 5.0, 4.3 and 4.4), identical for clients and brokers.
 
 QoS 0  PUBLISH                                 at most once
-QoS 1  PUBLISH, PUBACK                         at least once: it is kept until the answer comes
-QoS 2  PUBLISH, PUBREC, PUBREL, PUBCOMP        exactly once: the receiver remembers the packet id until PUBREL
+QoS 1  PUBLISH, PUBACK                         at least once: the sender keeps the message until it is acknowledged
+QoS 2  PUBLISH, PUBREC, PUBREL, PUBCOMP        exactly once: the receiver stores the packet ID until PUBREL
 """
 
 from itertools import chain
@@ -16,14 +16,14 @@ from simulator.systems.edge.outcomes import FULL, LOST, OFFLINE, SESSION
 from simulator.systems.edge.payloads import Message, Reading
 
 SOCKET_NS = 100 * MS
-"""A bridge gives its uplink no more than that can send in this time. The rest stays in the spool, where it can be dropped or overtaken."""
+"""A bridge's socket buffer, as transmission time. Further messages stay in the spool, where they can be dropped or reordered."""
 
 
-# The sender
+# Sender
 
 
 def publish(node: Any, session: Session, message: Message, qos: int) -> None:
-    """Send `message` with this QoS as soon as it is its turn."""
+    """Send `message` at this QoS, or queue it."""
     copy = node.books.queued(node.role, session.account, message, qos)
     session.held_bytes += message.size
     spool, policy = session.spool, session.policy
@@ -31,7 +31,7 @@ def publish(node: Any, session: Session, message: Message, qos: int) -> None:
         node.stored(session)
     if not qos and not session.open and not node.options.mqtt.queue_qos_0:
         drop(node, session, copy, OFFLINE)
-    elif message.size > policy.most_bytes:  # no room can be made for it
+    elif message.size > policy.most_bytes:  # larger than the whole spool
         _overflow(node, session, copy)
     elif session.held_bytes <= policy.most_bytes and _is_next(node, session, qos):
         _launch(node, session, copy)
@@ -43,7 +43,7 @@ def publish(node: Any, session: Session, message: Message, qos: int) -> None:
 
 
 def pump(node: Any, session: Session) -> None:
-    """Send what waits, as far as the connection takes it."""
+    """Send queued messages while the connection has room."""
     spool = session.spool
     while spool.count and _takes_more(node, session):
         node.queued -= 1
@@ -54,7 +54,7 @@ def pump(node: Any, session: Session) -> None:
 
 
 def resume(node: Any, session: Session) -> None:
-    """On a new connection: what was unanswered is sent again in its order, and then what waits."""
+    """On a new connection, resend the unacknowledged packets in order, then send the queued messages."""
     if missing := node.books.missing(session.account, chain(session.spool, session.flying.values())):
         node._missing = session.peer, missing
     for packet in session.flying:
@@ -65,7 +65,7 @@ def resume(node: Any, session: Session) -> None:
 
 
 def send_again(node: Any, session: Session, packet: int) -> None:
-    """The last packet of this exchange is sent once more."""
+    """Retransmit the last packet of an exchange."""
     if packet in session.released:
         _release(node, session, packet)
     else:
@@ -73,7 +73,7 @@ def send_again(node: Any, session: Session, packet: int) -> None:
 
 
 def on_pubrec(node: Any, session: Session, packet: int) -> None:
-    """The receiver has it. From now on only PUBREL is sent again."""
+    """Handle PUBREC: the receiver has the message, so from now on only PUBREL is retransmitted."""
     if packet in session.flying:
         session.released.add(packet)
         node.books.released(node.role, session.flying[packet])
@@ -82,7 +82,7 @@ def on_pubrec(node: Any, session: Session, packet: int) -> None:
 
 
 def on_last_answer(node: Any, session: Session, packet: int) -> None:
-    """PUBACK or PUBCOMP: there is room for the next message."""
+    """Handle PUBACK or PUBCOMP, which frees a slot in the in-flight window."""
     copy = session.flying.pop(packet, None)
     if copy is None:
         return
@@ -96,14 +96,14 @@ def on_last_answer(node: Any, session: Session, packet: int) -> None:
 
 
 def drop(node: Any, session: Session, copy: Copy, cause: str = SESSION) -> None:
-    """`copy` is in no queue any more, and will not be sent. cause: see outcomes.py."""
+    """Count `entry`, already removed from its queue, as dropped. See outcomes.py for the causes."""
     session.held_bytes -= copy.message.size
     node.dropped += 1
     node.books.dropped(node.role, session.account, copy, cause)
 
 
 def abandon(node: Any, session: Session, cause: str = SESSION) -> None:
-    """The session ends with its connection: nothing that was unanswered is sent again."""
+    """Drop the unacknowledged messages of a session that ends with its connection."""
     for copy in session.flying.values():
         drop(node, session, copy, cause)
     session.flying, session.released, session.received = {}, set(), set()
@@ -111,7 +111,7 @@ def abandon(node: Any, session: Session, cause: str = SESSION) -> None:
 
 
 def discard(node: Any, session: Session, cause: str = SESSION) -> None:
-    """The session is gone with all that it held."""
+    """Drop all messages of a session that has ended."""
     abandon(node, session, cause)
     node.queued -= session.spool.count
     while session.spool.count:
@@ -119,7 +119,7 @@ def discard(node: Any, session: Session, cause: str = SESSION) -> None:
 
 
 def _is_next(node: Any, session: Session, qos: int) -> bool:
-    """Whether a new message with this QoS can be sent at once."""
+    """Whether a new message with this QoS can be sent immediately."""
     if not qos and node.options.mqtt.qos_0_skips_window:
         return not session.spool.qos_0 and _is_writable(node, session)
     return not session.spool.count and _takes_more(node, session)
@@ -131,7 +131,7 @@ def _takes_more(node: Any, session: Session) -> bool:
 
 
 def _is_writable(node: Any, session: Session) -> bool:
-    """Whether the connection has room for a message. A bridge whose uplink has enough to do is woken when it has not."""
+    """Whether the connection has room for a message. If a bridge's uplink is busy, set a timer for when it has room again."""
     if not session.open:
         return False
     if session is not node.bridge:
@@ -193,11 +193,11 @@ def _overflow(node: Any, session: Session, copy: Copy) -> None:
     node.audit(session)
 
 
-# The receiver
+# Receiver
 
 
 def on_publish(node: Any, session: Session, m: Publish) -> None:
-    """The message is taken, unless it is known by its packet id, and then answered."""
+    """Accept the message unless its packet ID marks it as a duplicate, then acknowledge it."""
     _client, _connection, _number, packet, qos, _dup, message = m
     books = node.books
     if qos < 2 or packet not in session.received or node.lacks("forgets_packet_ids"):
@@ -214,7 +214,7 @@ def on_publish(node: Any, session: Session, m: Publish) -> None:
 
 
 def on_pubrel(node: Any, session: Session, packet: int) -> None:
-    """The packet id is forgotten. PUBCOMP is sent even if it was not known."""
+    """Release the packet ID. PUBCOMP is sent even if the ID is unknown."""
     session.received.discard(packet)
     node.books.packets += node.books.local[packet]
     transmit(node, session, Pubcomp, (packet,))

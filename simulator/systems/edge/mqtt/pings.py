@@ -1,16 +1,16 @@
-"""The keep-alive of one healthy connection, computed instead of sent. quiet.py decides when."""
+"""The keep-alive of one healthy connection, computed instead of sent. elision.py decides when."""
 
 from dataclasses import dataclass
 from typing import Protocol
 
 GRACE = 1.5
-"""A client is closed after so many keep-alives of silence."""
+"""The broker disconnects a client after this many keep-alive intervals without a packet."""
 PERIODIC_AFTER = 3
-"""After so many pings without other traffic, the timers of both sides repeat with the period of the keep-alive."""
+"""After this many pings without other traffic, the timers of both sides are periodic with the keep-alive interval."""
 
 
 class Side(Protocol):
-    """When one side of a connection last sent and received a packet."""
+    """The times at which one side of a connection last sent and received a packet."""
 
     sent_ns: int
     heard_ns: int
@@ -18,10 +18,10 @@ class Side(Protocol):
 
 @dataclass(slots=True, eq=False)
 class Pings:
-    """Stands in for the timers of `client.keep_alive` and `broker.watch`, and for the packets between them.
+    """Replaces the timers of `client.keep_alive` and `broker.check_keep_alive`, and the packets between them.
 
-    there_ns, back_ns: the delays of PINGREQ and PINGRESP. client_due_ns, broker_due_ns: when each side's timer goes off next.
-    skews_ns: of the clocks of client and broker when the timers were taken over. last_ns: when the last PINGREQ left.
+    request_ns, response_ns: the delays of PINGREQ and PINGRESP. client_due_ns, broker_due_ns: when each side's timer fires next.
+    skews_ns: the clock skews of client and broker at suspension. last_ns: when the last PINGREQ was sent.
     """
 
     client: Side
@@ -35,9 +35,9 @@ class Pings:
     last_ns: int | None = None
 
     def advance(self, now_ns: int) -> None:
-        """Bring the times of both sides up to date. Call it before any real packet changes them."""
+        """Advance the timestamps of both sides to `now_ns`. Call this before a real packet changes them."""
         client, broker, interval_ns, pings = self.client, self.broker, self.interval_ns, 0
-        while True:  # this runs for every packet, hence no calls of min and max
+        while True:  # hot path: avoids calls of min and max
             due_ns = self.client_due_ns if self.client_due_ns <= self.broker_due_ns else self.broker_due_ns
             at_ns = due_ns if due_ns < now_ns else now_ns
             if self.last_ns is not None:

@@ -1,8 +1,8 @@
-"""Pings that are computed instead of sent: ten thousand devices ping fourteen million times a day, and nothing comes of it.
+"""Heartbeat elision for MQTT pings: ten thousand devices would send fourteen million a day, with no effect.
 
-A connection of a batch of devices falls silent while nothing can go wrong with it: both nodes run, and the links between them lose
-and delay nothing. pings.py then stands in for the timers of both sides. As soon as that is no longer so, both get their timers back,
-and a ping that would be in flight is put on its link. Single devices, bridges and the cloud send every ping.
+The pings of a device batch are suspended while they cannot fail: both nodes are up, and the links between them neither lose nor delay
+packets. pings.py then replaces the timers of both sides. When that no longer holds, the timers are restored and a ping that would be in
+flight is put on its link. Single devices, bridges and the cloud send every ping. See engine/heartbeat_elision.py.
 """
 
 from typing import Any
@@ -13,21 +13,21 @@ from simulator.systems.edge.mqtt.pings import GRACE, Pings
 from simulator.systems.edge.mqtt.session import Session
 
 SLOW_LINK = 0.1
-"""A link on which a ping needs more than this share of the keep-alive carries real pings."""
+"""Pings are never suspended on a link whose delay exceeds this fraction of the keep-alive interval."""
 
 
 def fall_silent(node: Any, session: Session) -> bool:
-    """Whether the pings of this client are computed from now on. Asked when its timer goes off."""
+    """Suspend this client's pings if that is safe, and return whether it was. Called when its keep-alive timer fires."""
     if node.role != "device" or node.options.batches == node.options.devices.count:
         return False
     if not (_calm(node, session.peer) and _in_step(node, session)):
         return False
     broker, other = _other_side(node, session)
-    if other is None or ("silence", session.client) not in broker.timers:  # it has crashed, and has yet to recover
+    if other is None or ("silence", session.client) not in broker.timers:  # the broker has crashed and not yet recovered
         return False
     now_ns, interval_ns = node.cluster.now_ns, ns_from_s(node.options.mqtt.keep_alive_s)
     there_ns, back_ns = map(_delay_ns, _links(node, session.peer))
-    if now_ns + there_ns >= other.heard_ns + GRACE * interval_ns:  # the ping comes too late
+    if now_ns + there_ns >= other.heard_ns + GRACE * interval_ns:  # the next ping would arrive too late
         return False
     broker_due_ns = broker.timers["silence", session.client].due_ns - broker.skew_ns
     broker.cancel_timer("silence", session.client)
@@ -38,12 +38,12 @@ def fall_silent(node: Any, session: Session) -> bool:
 
 
 def is_silent(broker: Any, session: Session) -> bool:
-    """Whether the other side of a broker's session has fallen silent."""
+    """Whether the session's pings are being computed."""
     return session.pings is not None
 
 
 def wake(node: Any, session: Session) -> None:
-    """Pings are sent and expected again, from where they would be now."""
+    """Restore the timers of both sides, and any ping in flight, as if pings had been sent all along."""
     pings = session.pings
     if pings is None:
         return
@@ -68,7 +68,7 @@ def wake(node: Any, session: Session) -> None:
 
 
 def wake_if_congested(node: Any) -> None:
-    """A batch has sent something: behind a long backlog its pings may come too late."""
+    """Resume a batch's pings if they could arrive late behind the backlog on its link. Called after the batch has sent data."""
     sessions = node.books.silent.get(node.id)
     if sessions and _is_congested(node, node.site):
         for session in list(sessions.values()):
@@ -76,7 +76,7 @@ def wake_if_congested(node: Any) -> None:
 
 
 def disturbed(cluster: Any) -> None:
-    """An Action is about to be done: right after it, the connections that it has put at risk are woken."""
+    """Called before an action. Right after the action, resume the connections that it has put at risk."""
     silent, skews_ns = cluster.ordered[0].books.silent, {node.id: node.skew_ns for node in cluster.ordered}
 
     def look() -> None:
@@ -86,7 +86,7 @@ def disturbed(cluster: Any) -> None:
             node, peer = cluster.nodes[name], next(iter(sessions.values())).peer
             calm = _calm(node, peer) and all(cluster.nodes[end].skew_ns == skews_ns[end] for end in (name, peer))
             if not calm or cluster.stale:  # stale: a message was dropped or delayed
-                for session in [one for one in sessions.values() if not (calm and _in_step(node, one))]:
+                for session in [session for session in sessions.values() if not (calm and _in_step(node, session))]:
                     wake(node, session)
 
     if any(silent.values()):
@@ -99,7 +99,8 @@ def _put_in_flight(link: Any, session: Session, kind: type, arrives_ns: int) -> 
     session.sent += 1
     event = cluster.on_its_way(link, kind(session.client, session.connection, session.sent), cluster.event)
     receiver = link.node.sessions[session.client]
-    cluster.move(event, arrives_ns if receiver.heard == session.sent - 1 else max(arrives_ns, last_ns + 1))  # it overtakes no packet
+    # FIFO: it must not overtake a packet
+    cluster.move(event, arrives_ns if receiver.heard == session.sent - 1 else max(arrives_ns, last_ns + 1))
     link.busy_ns, link.last_ns = busy_ns, last_ns
 
 
@@ -130,13 +131,13 @@ def _links(node: Any, peer: str) -> tuple[Any, Any]:
 
 
 def _delay_ns(link: Any) -> int:
-    """Of a ping on an idle link. A random delay is stood in for by a fixed draw, which leaves the link's stream alone."""
+    """The delay of a ping on an idle link. A fixed draw replaces a random delay, so the link's random stream is not consumed."""
     bandwidth = link.network.bandwidth
     return link.delay(lambda: 0.5) + (round(SHORT_BYTES * S / bandwidth) if bandwidth else 0)
 
 
 def _in_step(node: Any, session: Session) -> bool:
-    """Whether each side has heard all that the other has said."""
+    """Whether each side has received every packet that the other has sent."""
     other = _other_side(node, session)[1]
     return other is not None and (other.heard, other.sent) == (session.sent, session.heard)
 

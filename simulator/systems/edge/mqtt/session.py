@@ -1,7 +1,7 @@
-"""One side of a session, and the connection that it has at present.
+"""One side of a session, and its current connection.
 
-A connection hands packets on in their order and once, as TCP does. If a packet is missing, the connection is broken; only where
-packets are sent again by a timer does it go on across the gap.
+Like TCP, a connection delivers packets in order and once. A missing packet breaks the connection, unless packets are retransmitted on a
+timer: then the connection continues across the gap.
 """
 
 from dataclasses import dataclass, field
@@ -17,9 +17,10 @@ from simulator.systems.edge.payloads import Message
 
 @dataclass(frozen=True, slots=True)
 class Policy:
-    """How a session sends. resend_ns: 0 where nothing is sent again on the same connection. drop: see SpoolOptions.
+    """A session's limits and send policy.
 
-    most_waiting: messages beside those in flight. most_bytes: with those in flight.
+    resend_ns: the retransmission timeout; 0 if nothing is resent on the same connection. drop: see SpoolOptions.
+    max_queued excludes the messages in flight; max_bytes includes them.
     """
 
     in_flight: int
@@ -31,20 +32,23 @@ class Policy:
 
 
 def policy_of(node: Any, drop: str, **limits: Any) -> Policy:
-    """That of a queue of `node`."""
+    """The policy of a queue on `node`."""
     return Policy(node.options.mqtt.in_flight, ns_from_s(node.options.mqtt.resend_s or 0), drop, **limits)
 
 
 @dataclass(slots=True, eq=False)
 class Session:
-    """client: its client id. calls: this is the client's side. peer: the node at the other side.
+    """Session state. client: the client ID. is_client: whether this is the client's side. peer: the node on the other side.
 
-    flying:   messages that are sent and not yet answered, by packet id. released: those of them for which PUBREC has come.
-    received: the packet ids of messages with QoS 2 for which PUBREL has not come. held_bytes: of all that waits or flies.
-    connection: the number of the present one, 0 if there is none; `open` once the broker has accepted it.
-    sent, heard: the number of the last packet in each direction; sent_ns, heard_ns: when that was.
-    Of a client: tries since it was connected; pinged: it waits for an answer; subscribed: it is sure that its peer has its
-    subscriptions, as long as that has its session. At a broker: its filters and its will. pings: while they are computed.
+    in_flight: unacknowledged messages by packet ID. released: those for which PUBREC has arrived.
+    received: the IDs of QoS 2 packets for which PUBREL has not arrived. held_bytes: the size of all queued and in-flight messages.
+    connection: the current connection's number, 0 if there is none. open: whether the broker has accepted it.
+    last_sent, last_received: the latest sequence number in each direction. sent_ns, received_ns: their times.
+    pings: set while pings are computed.
+
+    Client only: attempts: connection attempts since the last disconnection. pinged: a PINGRESP is outstanding. subscribed: the broker is
+    known to have the subscriptions for as long as it has the session.
+    Broker only: filters, will.
     """
 
     client: str
@@ -72,7 +76,7 @@ class Session:
 
 
 def transmit(node: Any, session: Session, kind: type, fields: tuple[Any, ...] = ()) -> None:
-    """Send the next packet of the connection. fields: those after its number."""
+    """Send the next packet on the connection. `fields` are those after the sequence number."""
     if session.pings is not None:
         session.pings.advance(node.cluster.now_ns)
     session.sent += 1
@@ -81,7 +85,7 @@ def transmit(node: Any, session: Session, kind: type, fields: tuple[Any, ...] = 
 
 
 def begin_connection(node: Any, session: Session, connection: int) -> None:
-    """Nothing has been said on it yet."""
+    """Open a connection and reset its sequence numbers."""
     session.connection, session.open, session.pinged = connection, True, False
     session.sent = session.heard = 0
     session.sent_ns = session.heard_ns = node.cluster.now_ns

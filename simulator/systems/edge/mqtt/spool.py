@@ -1,4 +1,4 @@
-"""The messages of a session that wait to be sent, and which of them goes when there is no room."""
+"""A session's message queue and its drop policies."""
 
 from collections import deque
 from collections.abc import Iterator
@@ -9,7 +9,7 @@ from simulator.systems.edge.payloads import Message
 
 
 class Copy(NamedTuple):
-    """A message in one queue. packet: its packet id; they rise, and none is used twice in a run. qos: on this hop."""
+    """A queue entry. packet: its packet ID; IDs increase and are never reused in a run. qos: the QoS on this hop."""
 
     packet: int
     qos: int
@@ -18,7 +18,7 @@ class Copy(NamedTuple):
 
 @dataclass(slots=True)
 class Spool:
-    """Two lines, each oldest first, so that the oldest message of the lower priority is found at once. qos_0: how many have QoS 0."""
+    """One FIFO queue per priority, so the oldest non-urgent message is found in constant time. qos_0: the number of QoS 0 entries."""
 
     usual: deque[Copy] = field(default_factory=deque)
     urgent: deque[Copy] = field(default_factory=deque)
@@ -30,29 +30,29 @@ class Spool:
         yield from self.urgent
 
     def put(self, copy: Copy) -> None:
-        """`copy` is the newest."""
+        """Append an entry."""
         self.count += 1
         self.qos_0 += not copy.qos
         (self.urgent if copy.message.urgent else self.usual).append(copy)
 
     def oldest(self) -> Copy:
-        """Take the oldest out."""
+        """Remove and return the oldest entry."""
         usual, urgent = self.usual, self.urgent
         return self._taken((usual if not urgent or (usual and usual[0].packet < urgent[0].packet) else urgent).popleft())
 
     def newest(self) -> Copy:
-        """Take the newest out."""
+        """Remove and return the newest entry."""
         usual, urgent = self.usual, self.urgent
         return self._taken((usual if not urgent or (usual and usual[-1].packet > urgent[-1].packet) else urgent).pop())
 
     def next(self, newest_first: bool) -> Copy:
-        """Take out the one that is sent next. Urgent ones never overtake each other: the last word of a device must stay the last."""
+        """Remove and return the entry to send next. Urgent entries keep their order, so a device's latest status arrives last."""
         if not newest_first:
             return self.oldest()
         return self._taken(self.urgent.popleft() if self.urgent else self.usual.pop())
 
     def next_qos_0(self, newest_first: bool) -> Copy:
-        """The same among the messages with QoS 0, of which there must be one."""
+        """Like `next`, among the QoS 0 entries. There must be at least one."""
         lines = (self.urgent, reversed(self.usual) if newest_first else self.usual)
         firsts = [copy for line in lines if (copy := next((copy for copy in line if not copy.qos), None))]
         copy = firsts[0] if newest_first else min(firsts)
@@ -64,7 +64,7 @@ class Spool:
         return self._taken(copy)
 
     def victim(self, drop: str) -> Copy:
-        """Take out the one that goes when there is no room."""
+        """Remove and return the entry that the policy drops from a full queue."""
         if drop == "lowest_priority" and self.usual:
             return self._taken(self.usual.popleft())
         if drop == "qos_0_then_newest" and self.qos_0:
