@@ -11,7 +11,7 @@ AWAY = [(5, "crash", "cloud-0"), (25, "restart", "cloud-0")]
 
 
 def readings(found, src):
-    return [one for one in found if one["kind"] == "Publish" and one["src"] == src and one["message"]["topic"].startswith("reading/")]
+    return [packet for packet in found if packet["kind"] == "Publish" and packet["src"] == src and packet["message"]["topic"].startswith("reading/")]
 
 
 @pytest.mark.parametrize(("qos", "exchange"), [(0, ["Publish"]), (1, ["Publish", "Puback"]),
@@ -20,20 +20,20 @@ def test_each_qos_has_its_exchange_on_every_hop(qos, exchange):
     found = packets(laid(WATCHED, {"readings": {"qos": qos, "at_most": 3}}), 5)
     for src in ("device-0", "site-0", "region-0"):
         packet = readings(found, src)[-1]["packet"]
-        assert [one["kind"] for one in found if one.get("packet") == packet] == exchange
+        assert [row["kind"] for row in found if row.get("packet") == packet] == exchange
 
 
 @pytest.mark.parametrize("published", [0, 1, 2])
 @pytest.mark.parametrize("subscribed", [0, 1, 2])
 def test_a_subscriber_gets_the_lower_of_two_qos(published, subscribed):
     found = packets(laid(WATCHED, {"readings": {"qos": published}, "cloud": {"qos": subscribed}}), 4)
-    assert {one["qos"] for one in readings(found, "region-0")} == {min(published, subscribed)}
+    assert {packet["qos"] for packet in readings(found, "region-0")} == {min(published, subscribed)}
 
 
 def test_version_5_sends_again_only_on_a_new_connection():
     found = readings(packets(laid(QUICK, {"network": {"local": {"loss": 0.1}}}), 60), "device-0")
-    sendings = [(one["packet"], one["connection"]) for one in found]
-    assert any(one["dup"] for one in found) and len(set(sendings)) == len(sendings)
+    sendings = [(packet["packet"], packet["connection"]) for packet in found]
+    assert any(packet["dup"] for packet in found) and len(set(sendings)) == len(sendings)
 
 
 @pytest.mark.parametrize(("mqtt", "said"), [({"resend_s": 1}, "only on a new connection"),
@@ -47,7 +47,7 @@ def test_what_a_version_does_not_have_is_refused(mqtt, said):
     ({}, True), ({"kept_sessions": False}, False), ({"session_expiry_s": 5}, False), ({"version": "v3_1_1", "session_expiry_s": 5}, True)])
 def test_a_session_collects_messages_for_an_absent_client_until_it_ends(mqtt, kept):
     config = laid(WATCHED, {"mqtt": mqtt, "readings": {"at_most": 28}})
-    assert [one["session_present"] for one in packets(config, 30, AWAY) if one["kind"] == "Connack" and one["dst"] == "cloud-0"] == [False,
+    assert [packet["session_present"] for packet in packets(config, 30, AWAY) if packet["kind"] == "Connack" and packet["dst"] == "cloud-0"] == [False,
                                                                                                                                      kept]
     assert summary(config, 30, AWAY)["at_cloud"] == (28 if kept else 8)
 
@@ -72,15 +72,15 @@ def test_a_new_subscriber_gets_the_last_retained_value_only():
     actions = [(1, "crash", "device-0"), *((at_s, "set_value", "site-0", {"value": at_s}) for at_s in (6, 7, 8)),
                (10, "restart", "device-0")]
     found = packets(laid(QUICK, {"mqtt": {"kept_sessions": False}}), 12, actions)
-    assert [one["message"]["payload"] for one in found if one["kind"] == "Publish" and one["dst"] == "device-0"] == [{"value": 8}]
+    assert [packet["message"]["payload"] for packet in found if packet["kind"] == "Publish" and packet["dst"] == "device-0"] == [{"value": 8}]
 
 
 @pytest.mark.parametrize(("persistence", "restart", "kept"),
                          [(False, "restart", False), (True, "restart", True), (True, "restart_wiped", False)])
 def test_a_broker_keeps_sessions_and_retained_messages_over_a_crash_only_on_its_disk(persistence, restart, kept):
     config, actions = laid(QUICK, {"mqtt": {"persistence": persistence}}), [(5, "crash", "region-0"), (6, restart, "region-0")]
-    assert [one["session_present"] for one in packets(config, 12,
-                                                      actions) if one["kind"] == "Connack" and one["dst"] == "site-0"] == [False, kept]
+    assert [packet["session_present"] for packet in packets(config, 12,
+                                                      actions) if packet["kind"] == "Connack" and packet["dst"] == "site-0"] == [False, kept]
     assert ("status" in played(config, 12, actions)["region-0"].broker.retained) == kept
 
 
@@ -92,13 +92,13 @@ def test_an_answer_waits_for_a_disk_that_holds_the_session():
 
 def test_a_client_whose_session_is_present_does_not_ask_for_all_retained_messages_again():
     found = packets(QUICK, 10, [(5, "reset", "region-0")])
-    assert [one["kind"] for one in found if one["src"] == "cloud-0" and one["kind"] in ("Connect", "Subscribe")] == [
+    assert [packet["kind"] for packet in found if packet["src"] == "cloud-0" and packet["kind"] in ("Connect", "Subscribe")] == [
         "Connect", "Subscribe", "Connect"]
 
 
 def test_a_client_subscribes_again_if_the_connack_that_told_of_a_new_session_was_lost():
     actions = [(5, "crash", "region-0"), (5.1, "restart", "region-0")]
-    lost = [one for one in packets(QUICK, 12, actions) if one["kind"] == "Connack" and one["dst"] == "cloud-0"][1]
+    lost = [packet for packet in packets(QUICK, 12, actions) if packet["kind"] == "Connack" and packet["dst"] == "cloud-0"][1]
     nodes = played(QUICK, 12, [*actions, (lost["at_s"] + 0.001, "drop", str(lost["id"]))])
     assert nodes["region-0"].sessions["cloud-0"].filters == ("status/#", "value/#")
 
@@ -114,17 +114,17 @@ SMALL = laid(QUICK, {"readings": {"at_most": 30}, "mqtt": {"in_flight": 1, "will
 
 
 def forwarded(config):
-    return [one["message"] for one in readings(packets(laid(SMALL, config), 40, outage(0, 35)), "site-0")]
+    return [packet["message"] for packet in readings(packets(laid(SMALL, config), 40, outage(0, 35)), "site-0")]
 
 
 @pytest.mark.parametrize(("spool", "serials"), [
     ({"drop": "oldest"}, range(20, 30)), ({"drop": "newest"}, range(10)), ({"newest_first": True}, range(29, 19, -1))])
 def test_a_full_spool_keeps_and_sends_what_the_options_say(spool, serials):
-    assert [one["payload"]["serial"] for one in forwarded({"sites": {"spool": spool}})] == list(serials)
+    assert [message["payload"]["serial"] for message in forwarded({"sites": {"spool": spool}})] == list(serials)
 
 
 def test_a_spool_that_drops_the_lowest_priority_keeps_every_alarm():
-    alarms = [sum(one["urgent"] for one in forwarded({"readings": {"alarm_share": 0.2}, "sites": {"spool": spool}}))
+    alarms = [sum(message["urgent"] for message in forwarded({"readings": {"alarm_share": 0.2}, "sites": {"spool": spool}}))
               for spool in ({"size_bytes": 10**6}, {"drop": "lowest_priority"}, {"drop": "oldest"})]
     assert alarms[0] == alarms[1] > alarms[2]
 
@@ -202,9 +202,9 @@ IDLE = laid(AT_ONCE, {"sites": {"count": 1}, "readings": {"at_most": 0}, "mqtt":
 def connections(count, actions):
     """When device 0 sent which packets that begin or end a connection, and when the site published a will."""
     found = packets(laid(IDLE, {"devices": {"count": count, "nodes": 1}}), 150, actions)
-    return [(one["kind"], one["src"], one["at_s"]) for one in found
-            if (one["client"] == "d0" and one["kind"] in ("Connect", "Connack", "Reset"))
-            or (one["kind"] == "Publish" and one["src"] == "site-0" and one["message"]["topic"] == "status/d0")]
+    return [(packet["kind"], packet["src"], packet["at_s"]) for packet in found
+            if (packet["client"] == "d0" and packet["kind"] in ("Connect", "Connack", "Reset"))
+            or (packet["kind"] == "Publish" and packet["src"] == "site-0" and packet["message"]["topic"] == "status/d0")]
 
 
 @pytest.mark.quick_rows("54-cut-device-0->site-0")
@@ -217,13 +217,13 @@ def connections(count, actions):
 def test_computed_pings_notice_a_fault_when_sent_ones_do(fault, until_s):
     actions = [(at_s, *action) for at_s, action in zip((53, until_s), fault, strict=False)]
     sent, computed = connections(1, actions), connections(2, actions)
-    assert [one[:2] for one in computed] == [one[:2] for one in sent]
-    assert [one[2] for one in computed] == pytest.approx([one[2] for one in sent], abs=0.2)
+    assert [row[:2] for row in computed] == [row[:2] for row in sent]
+    assert [row[2] for row in computed] == pytest.approx([row[2] for row in sent], abs=0.2)
 
 
 def test_a_batch_sends_no_pings_while_nothing_is_wrong():
     found = packets(laid(IDLE, {"devices": {"count": 4, "nodes": 2}}), 200, [(50, "pause", "device-1"), (51, "resume", "device-1")])
-    assert [one for one in found if one["kind"] == "Pingreq" and one["src"].startswith("device")] == []
+    assert [packet for packet in found if packet["kind"] == "Pingreq" and packet["src"].startswith("device")] == []
 
 
 def test_a_dropped_packet_of_a_batch_is_noticed_within_a_keep_alive():

@@ -16,7 +16,7 @@ SINGLE = laid(ONE, AT_ONCE, {"stagger_ms": 0, "readings": {"every_s": 20, "at_mo
 def losing(qos: int, kind: str, forgets: bool = False) -> dict:
     """The first packet of this kind is lost. forgets: the broker restarts before the device is back."""
     config = laid(SINGLE, {"readings": {"qos": qos}})
-    lost = next(one for one in packets(config, 21) if one["kind"] == kind and "device-0" in (one["src"], one["dst"]))
+    lost = next(packet for packet in packets(config, 21) if packet["kind"] == kind and "device-0" in (packet["src"], packet["dst"]))
     at_s = lost["at_s"] + 0.001
     restart = [(at_s + 1, "crash", "site-0"), (at_s + 1.1, "restart", "site-0")] if forgets else []
     return summary(config, 60, [(at_s, "drop", str(lost["id"])), *restart])

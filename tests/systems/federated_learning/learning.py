@@ -60,4 +60,4 @@ def fingerprints() -> list[str]:
     configs = [lying | {"algorithm": "scaffold", "aggregator": "krum"}, lying | {"algorithm": "fedprox", "aggregator": "trimmed_mean"},
                {"fraction": 0.5, "privacy": {"protection": "noise"}}, {"secure": {"enabled": True}, "data": {"split": "shards"}}]
     servers = [server(short | config) for config in configs]
-    return [sha256(repr((one.weights, one.curve, one.directions, one.model)).encode()).hexdigest() for one in servers]
+    return [sha256(repr((node.weights, node.curve, node.directions, node.model)).encode()).hexdigest() for node in servers]

@@ -120,7 +120,7 @@ def of_the_processor(source: str) -> list[str]:
     loose = {"exp", "log", "power", "pow", "sin", "cos", "tanh", "dot", "matmul", "linalg", "sum", "mean", "average", "default_rng"}
     nodes = list(ast.walk(ast.parse(source)))
     used = [node.attr for node in nodes if isinstance(node, ast.Attribute) and ast.unparse(node.value) in ("np", "np.random", "math")]
-    used += [one.name for node in nodes if isinstance(node, ast.ImportFrom) and node.module in ("math", "numpy") for one in node.names]
+    used += [alias.name for node in nodes if isinstance(node, ast.ImportFrom) and node.module in ("math", "numpy") for alias in node.names]
     return [name for name in used if name in loose]
 
 

@@ -112,7 +112,7 @@ def test_aggregators_on_a_small_example():
 @pytest.mark.parametrize("malicious", range(5))
 def test_krum_takes_the_update_nearest_to_its_neighbours(malicious):
     for updates in np.random.default_rng(1).normal(size=(20, 11, 3)):
-        distances = [sorted(((one - other) ** 2).sum() for other in updates if (one != other).any()) for one in updates]
+        distances = [sorted(((update - other) ** 2).sum() for other in updates if (update != other).any()) for update in updates]
         scores = [sum(row[:11 - malicious - 2]) for row in distances]
         assert aggregation.krum(updates, malicious).step.tolist() == updates[np.argmin(scores)].tolist()
 

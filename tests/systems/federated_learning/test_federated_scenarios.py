@@ -23,7 +23,7 @@ class Played:
         self.curve = [round(100 * score.accuracy) for score in self.server.curve]
 
     def rounds_by(self, at_ns: int) -> int:
-        return sum(one.outcome == "ok" and one.completed_ns <= at_ns for one in self.world.operations)
+        return sum(operation.outcome == "ok" and operation.completed_ns <= at_ns for operation in self.world.operations)
 
 
 def scenario(key: str):
@@ -90,8 +90,8 @@ def thin_uplink():
     found = lanes("thin-uplink")
     assert rounds_at_beats("thin-uplink") == [0, 5, 14] and found[0].curve[5] == 87
     assert {client.doing for client in at_beat("thin-uplink", 0).clients} == {"sending"}
-    costs = [(one["target_round"], round(one["target_s"]), round(one["bytes"] / 1e6, 1), round(one["energy_j"]))
-             for one in (run.metrics for run in found)]
+    costs = [(metrics["target_round"], round(metrics["target_s"]), round(metrics["bytes"] / 1e6, 1), round(metrics["energy_j"]))
+             for metrics in (run.metrics for run in found)]
     assert costs == [(14, 23, 2.9, 435), (5, 11, 1.0, 255)]
 
 
@@ -127,6 +127,6 @@ CHECKS = {check.__name__.replace("_", "-"): check for check in (
 
 
 @pytest.mark.proof
-@pytest.mark.parametrize("key", [key.removeprefix("federated-") for key, one in builtin().items() if one.system == "federated_learning"])
+@pytest.mark.parametrize("key", [key.removeprefix("federated-") for key, scenario in builtin().items() if scenario.system == "federated_learning"])
 def test_what_a_scenario_says_is_so(key):
     CHECKS[key]()

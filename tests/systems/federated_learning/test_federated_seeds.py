@@ -31,7 +31,7 @@ def test_whatever_breaks_the_training_ends_and_keeps_its_promises(kind, some):
         if kind == "scaffold":
             own = [client._proposed[1] if client._proposed and client._proposed[0] == found._counted_ns.get(client.id) else client._control
                    for client in world.of("client")]
-            assert np.abs(np.mean([one.content for one in own], axis=0) - found._control.content).max() < 1e-12, seed
+            assert np.abs(np.mean([control.content for control in own], axis=0) - found._control.content).max() < 1e-12, seed
 
 
 def test_a_server_that_sends_the_model_twice_is_caught_by_its_bytes(monkeypatch):

@@ -45,8 +45,8 @@ def test_no_number_of_reducers_cures_a_frequent_key():
 def test_a_combiner_sends_a_third_of_the_records():
     drawn = {"input": {"name": "drawn"}, "splits": 20, "workers": 10, "reducers": 10}
     found = [summary(drawn, 40, seed=seed) for seed in range(1, 4)]
-    assert {one["pairs"] for one in found} == {20_000}
-    assert sum(one["records"] for one in found) / 3 == pytest.approx(6675, rel=0.01)
+    assert {metrics["pairs"] for metrics in found} == {20_000}
+    assert sum(metrics["records"] for metrics in found) / 3 == pytest.approx(6675, rel=0.01)
     assert summary(drawn | {"combiner": False}, 40)["records"] == 20_000
     assert summary(drawn | {"combiner": False}, 40)["largest"] == pytest.approx(0.19818, rel=0.02)
 

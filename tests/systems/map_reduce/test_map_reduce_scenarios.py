@@ -11,8 +11,8 @@ def lanes(name: str) -> list[dict]:
     """The summaries of a scenario as it is and of the lanes that its last beat offers beside it, with the system's own numbers by key."""
     scenario = builtin()[f"mapreduce-{name}"]
     others = scenario.story("en")[-1]["turn"].get("compare", [])[1:]
-    found = [simulate(one) for one in (scenario, *(with_config(scenario, lane["config"]) for lane in others))]
-    return [one | {metric["key"]: metric["value"] for metric in one["metrics"]} for one in found]
+    found = [simulate(variant) for variant in (scenario, *(with_config(scenario, lane["config"]) for lane in others))]
+    return [summary | {metric["key"]: metric["value"] for metric in summary["metrics"]} for summary in found]
 
 
 def test_one_slow_disk():
@@ -32,21 +32,21 @@ def test_the_skewed_key():
 def test_map_output_died_with_its_worker():
     right, wrong = lanes("lost-output")
     assert (right["again"], round(right["job_s"])) == (2, 61)
-    assert wrong["job_s"] is None and [one["property"] for one in wrong["breaches"]] == ["lost_output_is_made_again"]
+    assert wrong["job_s"] is None and [breach["property"] for breach in wrong["breaches"]] == ["lost_output_is_made_again"]
 
 
 def test_the_record_that_always_crashes():
     given_up, skipped = lanes("crashing-record")
-    assert [(one["failed"], one["skipped"], one["operations"]["ok"]) for one in (given_up, skipped)] == [(4, 0, 0), (2, 1, 1)]
+    assert [(metrics["failed"], metrics["skipped"], metrics["operations"]["ok"]) for metrics in (given_up, skipped)] == [(4, 0, 0), (2, 1, 1)]
 
 
 def test_the_mean_as_a_combiner():
-    assert [one["value"] for one in lanes("mean-combiner")] == [6, 4, 4]
+    assert [lane["value"] for lane in lanes("mean-combiner")] == [6, 4, 4]
 
 
 def test_two_attempts_one_output():
     doubled, right = lanes("two-attempts")
-    assert {one["property"] for one in doubled["breaches"]} == {"output_as_in_sequence", "each_part_once"} and right["breaches"] == []
+    assert {breach["property"] for breach in doubled["breaches"]} == {"output_as_in_sequence", "each_part_once"} and right["breaches"] == []
 
 
 def test_the_master_dies():
