@@ -19,7 +19,7 @@ from simulator.systems.edge.costs import costs, estimate
 from simulator.systems.edge.device import Device
 from simulator.systems.edge.measures import GAUGES, MEASURES, STUDIED, metrics
 from simulator.systems.edge.messages import MESSAGES
-from simulator.systems.edge.mqtt.quiet import disturbed
+from simulator.systems.edge.mqtt.elision import disturbed
 from simulator.systems.edge.properties import PROPERTIES
 from simulator.systems.edge.region import Region
 from simulator.systems.edge.site import Site

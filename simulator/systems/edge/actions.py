@@ -5,7 +5,7 @@ from typing import Any
 from simulator.engine.action import ActionRefused, ActionSpec, Param
 from simulator.engine.faults import PRESENT, cut_between, mend_between
 from simulator.engine.words import N_
-from simulator.systems.edge.station import REGION
+from simulator.systems.edge.endpoint import REGION
 
 _UP = ("up",)
 _NOT_UP = N_("{target} is {state} and cannot perform this action.")

@@ -4,13 +4,13 @@ from simulator.engine.action import ActionRefused
 from simulator.engine.clock import ns_from_s
 from simulator.engine.words import N_
 from simulator.systems.edge import placement, register, rollout
-from simulator.systems.edge.books import AT_CLOUD
+from simulator.systems.edge.endpoint import REGION, Station
 from simulator.systems.edge.messages import Result, Task
 from simulator.systems.edge.mqtt import client, delivery
 from simulator.systems.edge.mqtt.session import Session, policy_of
+from simulator.systems.edge.observer import AT_CLOUD
 from simulator.systems.edge.payloads import Firmware, Message, Reading, Status
 from simulator.systems.edge.rollout import FIRST_FIRMWARE, Rollout
-from simulator.systems.edge.station import REGION, Station
 
 KEPT = ("statuses",)
 """Working state, held in slots and not traced."""

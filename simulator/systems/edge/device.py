@@ -7,12 +7,12 @@ from simulator.engine.action import ActionRefused
 from simulator.engine.clock import S, ns_from_s
 from simulator.engine.words import N_
 from simulator.systems.edge import placement
+from simulator.systems.edge.endpoint import Station
 from simulator.systems.edge.messages import Disconnect, Result, Task
-from simulator.systems.edge.mqtt import client, delivery, quiet
+from simulator.systems.edge.mqtt import client, delivery, elision
 from simulator.systems.edge.mqtt.session import Session, policy_of
 from simulator.systems.edge.payloads import Command, Firmware, Message, Reading, Setpoint, Status
 from simulator.systems.edge.rollout import FIRST_FIRMWARE
-from simulator.systems.edge.station import Station
 
 KEPT = ("gaps_ns", "line", "tasks", "turns", "units", "whereabouts")
 """Working state, held in slots and not traced."""
@@ -142,7 +142,7 @@ class Device(Station):
         self.books.outcomes.to_region.begin(reading, alarm)
         message = Message("reading/" + unit.client, reading, options.size_bytes, options.qos, False, alarm)
         delivery.publish(self, self.sessions[unit.client], message, options.qos)
-        quiet.wake_if_congested(self)
+        elision.wake_if_congested(self)
 
     def _next(self, timer: str) -> Unit:
         self.turns[timer] += 1
@@ -225,7 +225,7 @@ class Device(Station):
             unit.free_ns = max(unit.free_ns, now_ns) + placement.work_ns(options, "device")
             return self.set_timer("done", unit.free_ns - now_ns, operation)
         self.send(self.site, Task(operation, self.id, self.site, self.place, round(options.tasks.data_kb * 1000)))
-        quiet.wake_if_congested(self)
+        elision.wake_if_congested(self)
         return self.set_timer("overdue", ns_from_s(options.tasks.give_up_s), operation)
 
     def on_done_timeout(self, operation: int) -> None:

@@ -6,12 +6,12 @@ They are computed on demand. The result depends only on the state of the run, no
 from simulator.engine.agenda import BIRTH
 from simulator.engine.cluster import Cluster
 from simulator.engine.rows import IN_FLIGHT, ROW, SIZE, WAITING
-from simulator.systems.edge.books import books_of
+from simulator.systems.edge.endpoint import Station
 from simulator.systems.edge.messages import Publish
+from simulator.systems.edge.observer import books_of
 from simulator.systems.edge.outcomes import CRASH, Outcomes
 from simulator.systems.edge.payloads import Reading
 from simulator.systems.edge.site import Site
-from simulator.systems.edge.station import Station
 
 
 def outcomes_of(world: Cluster) -> Outcomes:

@@ -8,8 +8,8 @@ from simulator.engine.clock import S
 from simulator.engine.measure import Measure
 from simulator.engine.totals import latency_ms
 from simulator.engine.words import N_
-from simulator.systems.edge.books import books_of
 from simulator.systems.edge.losses import has_crashed, outcomes_of
+from simulator.systems.edge.observer import books_of
 from simulator.systems.edge.outcomes import CRASH, DROP_CAUSES, FULL, LOST, OFFLINE, ON_LINK, QUEUED, SESSION, UNSUBSCRIBED
 from simulator.systems.edge.rollout import FIRST_FIRMWARE
 

@@ -5,7 +5,7 @@ from typing import Any
 from simulator.engine.properties import Breach, always, sometimes
 from simulator.engine.words import N_
 from simulator.systems.edge import rollout
-from simulator.systems.edge.books import books_of
+from simulator.systems.edge.observer import books_of
 
 
 @always(N_("Exactly-once delivery: within a session, a QoS 2 message is forwarded only once."), watch=("twice",))

@@ -2,12 +2,12 @@
 
 from math import ceil
 
-from simulator.systems.edge.books import AT_REGION
+from simulator.systems.edge.endpoint import CLOUD, Station
 from simulator.systems.edge.messages import Result, Task
 from simulator.systems.edge.mqtt import broker
 from simulator.systems.edge.mqtt.session import Session
+from simulator.systems.edge.observer import AT_REGION
 from simulator.systems.edge.payloads import Message, Reading
-from simulator.systems.edge.station import CLOUD, Station
 
 STEPS = 8
 """`heard` shows a batch's timestamps as this many quantile intervals, refreshed whenever 1/STEPS of the batch has reported."""

@@ -7,8 +7,8 @@ all replicas converge. (Version vectors: Parker et al., Detection of mutual inco
 from typing import Any
 
 from simulator.engine.clock import ns_from_s
+from simulator.systems.edge.endpoint import CLOUD
 from simulator.systems.edge.payloads import Message, Version
-from simulator.systems.edge.station import CLOUD
 
 Versions = tuple[Version, ...]
 

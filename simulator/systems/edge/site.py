@@ -5,12 +5,12 @@ from array import array
 from simulator.engine.clock import ns_from_s
 from simulator.engine.words import N_
 from simulator.systems.edge import placement, register
-from simulator.systems.edge.books import AT_SITE, IN_WINDOW
+from simulator.systems.edge.endpoint import REGION, Station
 from simulator.systems.edge.messages import Puback, Pubcomp, Result, Task
 from simulator.systems.edge.mqtt import broker, client, delivery
 from simulator.systems.edge.mqtt.session import Session, policy_of
+from simulator.systems.edge.observer import AT_SITE, IN_WINDOW
 from simulator.systems.edge.payloads import Command, Firmware, Message, Reading, Setpoint, Status
-from simulator.systems.edge.station import REGION, Station
 
 KEPT = ("backlog_ns", "busy_ns", "filling_ns", "window")
 """Working state, held in slots and not traced."""

@@ -18,17 +18,17 @@ from simulator.engine.actor import Node
 from simulator.engine.clock import S
 from simulator.engine.protocol import actors
 from simulator.engine.words import N_
+from simulator.systems.map_reduce.batched_shuffle import PIECES
 from simulator.systems.map_reduce.client import Client
 from simulator.systems.map_reduce.config import TWINS, Config
 from simulator.systems.map_reduce.costs import costs
+from simulator.systems.map_reduce.elision import wake_all
 from simulator.systems.map_reduce.file_system import FileSystem
 from simulator.systems.map_reduce.master import Master
 from simulator.systems.map_reduce.measures import GAUGES, MEASURES, metrics
 from simulator.systems.map_reduce.messages import MESSAGES
 from simulator.systems.map_reduce.properties import PROPERTIES
-from simulator.systems.map_reduce.quiet import wake_all
 from simulator.systems.map_reduce.story import STORY
-from simulator.systems.map_reduce.together import PIECES
 from simulator.systems.map_reduce.worker import Worker
 
 _UP = ("up",)

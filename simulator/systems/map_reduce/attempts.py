@@ -5,7 +5,7 @@ These functions modify the master's `job`; the handlers in master.py call them.
 
 from simulator.engine.clock import MS, ns_from_s
 from simulator.engine.words import N_
-from simulator.systems.map_reduce import heartbeats, quiet, rules, together
+from simulator.systems.map_reduce import batched_shuffle, elision, heartbeats, rules
 from simulator.systems.map_reduce.messages import Heartbeat, Kill, MapOutput, MapOutputs, NoteMap, RunMap, RunReduce
 from simulator.systems.map_reduce.state import KINDS, REDUCE, Attempt, Host, Master, Task
 
@@ -40,7 +40,7 @@ def assign(master: Master) -> None:
 def run(master: Master, task: Task, host: Host) -> None:
     """Start an attempt of the task on the worker."""
     job = master.job
-    quiet.wake_host(master, host.id)
+    elision.wake_host(master, host.id)
     attempt = job.begin(task, host, master.cluster.now_ns)
     master.count("attempts")
     if task.redone:
@@ -58,7 +58,7 @@ def run(master: Master, task: Task, host: Host) -> None:
 def end(master: Master, attempt: Attempt, how: str) -> None:
     """End an attempt. Its task is queued again unless it is done or has another running attempt."""
     task = attempt.task
-    quiet.wake_host(master, attempt.host.id)
+    elision.wake_host(master, attempt.host.id)
     master.job.end(attempt)
     master.count(how)
     master.remember(attempt, how)
@@ -130,7 +130,7 @@ def failed(master: Master, attempt: Attempt, record: int) -> None:
 def lose(master: Master, host: Host) -> None:
     """Rule 2: re-execute the running attempts of a lost worker, and the map tasks whose output it holds."""
     master.note(N_("marks {worker} as lost"), worker=host.id)
-    quiet.wake_host(master, host.id)
+    elision.wake_host(master, host.id)
     host.lost, master.lost = True, (*master.lost, host.id)
     master.job.see_room(host)
     lose_attempts(master, host)
@@ -149,7 +149,7 @@ def redo(master: Master, tasks: list[Task], spurn: bool = False) -> None:
         return
     for task in tasks:
         assert task.output is not None, "only a finished map is redone"
-        quiet.wake_host(master, task.output.worker)
+        elision.wake_host(master, task.output.worker)
         if spurn:
             master.job.spurned[task.output.attempt] = None
         master.job.redo(task)
@@ -196,11 +196,11 @@ def compare(master: Master, host: Host, m: Heartbeat) -> None:
 def tell_reducers(master: Master) -> None:
     """Respond to the reducers that are waiting for more completed map tasks."""
     job = master.job
-    if len(job.told) % together.batch(master.options) and not job.mapped_ns:
+    if len(job.told) % batched_shuffle.batch(master.options) and not job.mapped_ns:
         return
     for attempt, (src, first) in list(job.askers.items()):
-        if together.is_worth_telling(job, first):
-            quiet.wake_host(master, src)
+        if batched_shuffle.is_worth_telling(job, first):
+            elision.wake_host(master, src)
             del job.askers[attempt]
             answer(master, attempt, src, first)
 
@@ -208,7 +208,7 @@ def tell_reducers(master: Master) -> None:
 def answer(master: Master, attempt: str, src: str, first: int) -> None:
     """Send a reducer the map outputs from index `first` on."""
     told = master.job.told
-    outputs = () if together.is_large(master.options) else tuple(told[first:])
+    outputs = () if batched_shuffle.is_large(master.options) else tuple(told[first:])
     master.send(src, MapOutputs(attempt, first, len(told), outputs))
 
 

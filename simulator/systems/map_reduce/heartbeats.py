@@ -11,8 +11,8 @@ from typing import TYPE_CHECKING, NamedTuple
 from simulator.engine.chance import Stream
 from simulator.engine.clock import ns_from_s
 from simulator.engine.rows import MESSAGE
-from simulator.systems.map_reduce.errand import READ
 from simulator.systems.map_reduce.messages import GetMapOutputs, Heartbeat
+from simulator.systems.map_reduce.task_attempt import READ
 
 if TYPE_CHECKING:
     from simulator.engine.cluster import Cluster

@@ -7,7 +7,7 @@ from simulator.engine.actor import Node
 from simulator.engine.clock import ns_from_s
 from simulator.engine.log import Log
 from simulator.engine.words import N_
-from simulator.systems.map_reduce import attempts, heartbeats, quiet, rules, together
+from simulator.systems.map_reduce import attempts, batched_shuffle, elision, heartbeats, rules
 from simulator.systems.map_reduce.messages import (
     Alive,
     Commit,
@@ -120,7 +120,7 @@ class Master(Node):
 
     def _begin(self, outputs: Iterable[MapOutput], parts: Iterable[int]) -> None:
         """Become active, resuming from the work completed under the previous master."""
-        quiet.wake_workers(self.cluster)
+        elision.wake_workers(self.cluster)
         if hasattr(self, "job"):
             self.count("abandoned", sum(map(len, self.job.running.values())))
         now, self.active, self.phase, self.lost = self.cluster.now_ns, True, "map", ()
@@ -201,7 +201,7 @@ class Master(Node):
             return self.send(src, Hello(self.epoch, self.number))
         news = heartbeats.is_news(self, src, m)
         if news:
-            quiet.wake_host(self, src)
+            elision.wake_host(self, src)
         host = self.job.hosts.get(src) or self._meet(src)
         host.heard_ns = self.cluster.now_ns
         if host.lost:
@@ -228,7 +228,7 @@ class Master(Node):
     def on_watch_timeout(self) -> None:
         """Mark workers whose heartbeats have timed out as lost, and set the timer for the next possible timeout."""
         after_ns, now = ns_from_s(self.options.failures.lost_worker_s), self.cluster.now_ns
-        heard = {host.id: quiet.last_heard_ns(self, host) for host in self.job.hosts.values() if not host.lost}
+        heard = {host.id: elision.last_heard_ns(self, host) for host in self.job.hosts.values() if not host.lost}
         for id, heard_ns in heard.items():
             if now - heard_ns >= after_ns:
                 attempts.lose(self, self.job.hosts[id])
@@ -286,8 +286,8 @@ class Master(Node):
         """Respond to a reducer's poll now, or as soon as more map tasks have completed."""
         if self.running(m.attempt, src) is None or self.job.askers.get(m.attempt) == (src, m.first):
             return
-        quiet.wake_host(self, src)
-        if together.is_worth_telling(self.job, m.first):
+        elision.wake_host(self, src)
+        if batched_shuffle.is_worth_telling(self.job, m.first):
             attempts.answer(self, m.attempt, src, m.first)
         else:
             self.job.askers[m.attempt] = (src, m.first)

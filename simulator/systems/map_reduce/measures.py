@@ -7,9 +7,9 @@ from simulator.engine.clock import S
 from simulator.engine.measure import Measure
 from simulator.engine.words import N_
 from simulator.parts.hashing import hadoop_hash
-from simulator.systems.map_reduce.errand import Errand, Worker
 from simulator.systems.map_reduce.plan import Mapped, plan
 from simulator.systems.map_reduce.state import MAP, REDUCE, Job
+from simulator.systems.map_reduce.task_attempt import Errand, Worker
 
 ALIVE = ("up", "paused")
 

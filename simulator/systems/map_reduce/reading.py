@@ -5,9 +5,9 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from simulator.engine.clock import ns_from_s
-from simulator.systems.map_reduce.errand import READ, Errand
 from simulator.systems.map_reduce.messages import ReadSplit
 from simulator.systems.map_reduce.plan import plan
+from simulator.systems.map_reduce.task_attempt import READ, Errand
 
 if TYPE_CHECKING:
     from simulator.systems.map_reduce.worker import Worker

@@ -7,9 +7,9 @@ from dataclasses import dataclass
 from typing import Any
 
 from simulator.engine.clock import ns_from_s
-from simulator.systems.map_reduce.copying import piece_mb
-from simulator.systems.map_reduce.errand import Worker
 from simulator.systems.map_reduce.messages import Fetch, Pieces, PiecesComing, SplitComes
+from simulator.systems.map_reduce.shuffle import piece_mb
+from simulator.systems.map_reduce.task_attempt import Worker
 
 
 @dataclass(slots=True)

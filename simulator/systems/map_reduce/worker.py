@@ -5,8 +5,7 @@ from typing import Any
 
 from simulator.engine.actor import Node
 from simulator.engine.clock import S
-from simulator.systems.map_reduce import copying, heartbeats, measures, quiet, reading, serving, together
-from simulator.systems.map_reduce.errand import COMMIT, COPY, MAPS, READ, REDUCES, WRITE, Asked, Errand, Held, Running
+from simulator.systems.map_reduce import batched_shuffle, elision, heartbeats, measures, reading, serving, shuffle
 from simulator.systems.map_reduce.file_system import number_of
 from simulator.systems.map_reduce.messages import (
     Commit,
@@ -34,6 +33,7 @@ from simulator.systems.map_reduce.messages import (
 )
 from simulator.systems.map_reduce.plan import plan
 from simulator.systems.map_reduce.state import MAP, REDUCE
+from simulator.systems.map_reduce.task_attempt import COMMIT, COPY, MAPS, READ, REDUCES, WRITE, Asked, Errand, Held, Running
 
 SOON = 0.1
 """On a worker where all tasks fail, an attempt fails after this fraction of its duration."""
@@ -62,7 +62,7 @@ class Worker(Node):
     number: int
     pace: float
     phase_ns: int
-    rests: quiet.Rest | None
+    rests: elision.Rest | None
     transfers: dict[tuple[str, Any], serving.Transfer]
 
     def begin(self) -> None:
@@ -94,7 +94,7 @@ class Worker(Node):
         """Follow a new master: stop the previous master's attempts, and keep completed work if the job is the same."""
         if m.epoch < self.epoch:
             return
-        quiet.wake(self)
+        elision.wake(self)
         if m.epoch > self.epoch:
             for errand in list(self.errands.values()):
                 self.drop(errand)
@@ -112,8 +112,8 @@ class Worker(Node):
     def on_heartbeat_timeout(self) -> None:
         """Send a heartbeat and repeat pending requests, or suspend them if they carry no news."""
         messages, steady = heartbeats.periodic(self)
-        if steady and quiet.may_rest(self, messages):
-            self.rests = quiet.Rest(self.cluster.now_ns, messages)
+        if steady and elision.may_rest(self, messages):
+            self.rests = elision.Rest(self.cluster.now_ns, messages)
             return
         for item in messages:
             heartbeats.send(self, item)
@@ -121,13 +121,13 @@ class Worker(Node):
 
     def on_report_timeout(self, id: str) -> None:
         """Send a progress report with the attempt's new expected end."""
-        quiet.wake(self)
+        elision.wake(self)
         self.errands[id].reported_ns = self.errands[id].expected_end_ns()
         self.send(self.master, self.heartbeat())
 
     def ask(self, errand: Errand, dst: str, m: Any) -> None:
         """Send a request, and keep it for retries until the response arrives."""
-        quiet.wake(self)
+        elision.wake(self)
         errand.asked = Asked(dst, m, self.cluster.now_ns)
         self.send(dst, m)
 
@@ -139,7 +139,7 @@ class Worker(Node):
 
     def drop(self, errand: Errand) -> None:
         """Remove a running attempt and cancel its timers."""
-        quiet.wake(self)
+        elision.wake(self)
         del self.errands[errand.id]
         for name in ("mapped", "reduced", "report"):
             self.cancel_timer(name, errand.id)
@@ -147,7 +147,7 @@ class Worker(Node):
 
     def show(self, errand: Errand) -> None:
         """Update the attempt in `running`. A new expected end goes into the next progress report."""
-        quiet.wake(self)
+        elision.wake(self)
         self.running = {**self.running, errand.id: errand.shown()}
         if errand.expected_end_ns() != errand.reported_ns and ("report", errand.id) not in self.timers:
             every_ns = self.options.report_ns
@@ -155,7 +155,7 @@ class Worker(Node):
 
     def _keep(self, held: dict[int, Held]) -> None:
         if len(held) != len(self._held):
-            quiet.wake(self)
+            elision.wake(self)
             self._held, self.outputs = held, tuple(sorted(held))
             self.persist("_held")
 
@@ -172,7 +172,7 @@ class Worker(Node):
         for errand in list(self.errands.values()):
             self._plan_anew(errand)
             if errand.phase == COPY:
-                copying.look_after(self, errand)
+                shuffle.look_after(self, errand)
             elif errand.phase == READ:
                 reading.look_after(self, errand)
         serving.plan_anew(self)
@@ -319,13 +319,13 @@ class Worker(Node):
             return
         errand = self.errands[m.attempt] = Errand(m.attempt, REDUCE, m.part, self.cluster.now_ns, phase=COPY, from_ns=self.cluster.now_ns)
         measures.note_attempt(self, errand)
-        copying.ask_for_maps(self, errand)
+        shuffle.ask_for_maps(self, errand)
         self.show(errand)
 
     def on_map_outputs(self, m: MapOutputs, src: str) -> None:
         """Handle the master's list of completed map tasks."""
         if m.attempt in self.errands:
-            (copying if m.outputs else together).told(self, self.errands[m.attempt], m)
+            (shuffle if m.outputs else batched_shuffle).told(self, self.errands[m.attempt], m)
 
     def on_fetch(self, m: Fetch, src: str) -> None:
         """Read a reducer's partitions from the disk and send them."""
@@ -347,17 +347,17 @@ class Worker(Node):
     def on_pieces(self, m: Pieces, src: str) -> None:
         """Receive fetched partitions."""
         if m.attempt in self.errands:
-            copying.arrived(self, self.errands[m.attempt], m, src)
+            shuffle.arrived(self, self.errands[m.attempt], m, src)
 
     def on_pieces_coming(self, m: PiecesComing, src: str) -> None:
         """Extend the timeout of a long fetch."""
         if m.attempt in self.errands:
-            copying.coming(self, self.errands[m.attempt], m, src)
+            shuffle.coming(self, self.errands[m.attempt], m, src)
 
     def on_together_timeout(self, about: tuple[str, int, int]) -> None:
         """Finish a batched copy."""
         if about[0] in self.errands:
-            together.arrived(self, self.errands[about[0]], about[1], about[2])
+            batched_shuffle.arrived(self, self.errands[about[0]], about[1], about[2])
 
     def on_reduced_timeout(self, id: str) -> None:
         """Write the result to a temporary file."""

@@ -9,7 +9,7 @@ from simulator.scenarios.hunts.search import hunted
 from simulator.scenarios.library import builtin
 from simulator.scenarios.play import prepare
 from simulator.systems.edge import losses
-from simulator.systems.edge.books import Books
+from simulator.systems.edge.observer import Books
 from simulator.systems.edge.outcomes import DROP_CAUSES, Leg
 from tests.proof import seeds
 from tests.systems.edge.running import UPDATE, document, laid, numbers

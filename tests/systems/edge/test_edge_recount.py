@@ -8,7 +8,7 @@ import pytest
 from simulator.engine.chronicle import Chronicle
 from simulator.engine.clock import MS, S
 from simulator.scenarios.play import prepare
-from simulator.systems.edge import books, outcomes
+from simulator.systems.edge import observer, outcomes
 from tests.proof import seeds
 from tests.systems.edge.running import document, laid, numbers, rough
 
@@ -113,7 +113,7 @@ def test_a_recount_agrees_with_the_summary_and_the_gauges(some):
 
 @pytest.mark.proof
 @pytest.mark.parametrize(("owner", "name", "bug"), [
-    (books.Ages, "oldest_ns", lambda ages, now_ns: now_ns - max(ages.newest_ns)), (outcomes.Leg, "hold", lambda *_: None),
+    (observer.Ages, "oldest_ns", lambda ages, now_ns: now_ns - max(ages.newest_ns)), (outcomes.Leg, "hold", lambda *_: None),
     (outcomes.Outcomes, "readings", lambda self, *wanted: sum(self.to_region.readings[outcome] for outcome in wanted))])
 def test_the_recount_catches_a_planted_bug(monkeypatch, owner, name, bug):
     monkeypatch.setattr(owner, name, bug)

@@ -3,7 +3,7 @@
 import pytest
 
 from simulator.engine.nemesis import PALETTE
-from simulator.systems.map_reduce import together
+from simulator.systems.map_reduce import batched_shuffle
 from simulator.systems.map_reduce.plan import plan
 from tests.systems.map_reduce.running import document, output, played, rough
 
@@ -32,8 +32,8 @@ def test_a_thousand_seeds_of_everything_break_no_promise(job, seeds):
 
 def test_pieces_copied_together_give_the_same_output(monkeypatch):
     """As in a job with very many of them, whatever breaks meanwhile."""
-    monkeypatch.setattr(together, "PIECES", 10)
-    assert together.is_large(document().options)
+    monkeypatch.setattr(batched_shuffle, "PIECES", 10)
+    assert batched_shuffle.is_large(document().options)
     for seed in range(1, 21):
         cluster = played(rough(faults=tuple(PALETTE)), 40, seed=seed)
         if cluster.of("client")[0].outcome == "done":

@@ -7,7 +7,7 @@ from typing import Any
 
 from simulator.engine.clock import ns_from_s
 from simulator.systems.edge.messages import Connack, Connect, Reset, Suback, Subscribe
-from simulator.systems.edge.mqtt import delivery, quiet
+from simulator.systems.edge.mqtt import delivery, elision
 from simulator.systems.edge.mqtt.pings import GRACE
 from simulator.systems.edge.mqtt.session import Session, begin_connection, policy_of, transmit
 from simulator.systems.edge.outcomes import SESSION
@@ -87,9 +87,9 @@ def watch(node: Any, session: Session) -> None:
 def close(node: Any, session: Session) -> None:
     """Close a connection. The will is published now or after its delay; the session ends now, on expiry or never."""
     options = node.options.mqtt
-    if quiet.is_silent(node, session):
+    if elision.is_silent(node, session):
         device = node.cluster.nodes[session.peer]
-        quiet.wake(device, device.sessions[session.client])
+        elision.wake(device, device.sessions[session.client])
     session.connection, session.open = 0, False
     node.clients -= 1
     node.cancel_timer("silence", session.client)

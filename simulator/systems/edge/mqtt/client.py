@@ -4,7 +4,7 @@ from typing import Any
 
 from simulator.engine.clock import ns_from_s
 from simulator.systems.edge.messages import Connack, Connect, Disconnect, Pingreq, Reset, Subscribe
-from simulator.systems.edge.mqtt import delivery, quiet
+from simulator.systems.edge.mqtt import delivery, elision
 from simulator.systems.edge.mqtt.session import Session, begin_connection, transmit
 
 DOUBLINGS_AT_MOST = 30
@@ -61,7 +61,7 @@ def keep_alive(node: Any, session: Session) -> None:
         return node.break_off(session)
     interval_ns = ns_from_s(node.options.mqtt.keep_alive_s)
     left_ns = min(session.sent_ns, session.heard_ns) + interval_ns - node.cluster.now_ns
-    if quiet.fall_silent(node, session):
+    if elision.fall_silent(node, session):
         return None
     if left_ns <= 0:
         session.pinged = True
@@ -71,7 +71,7 @@ def keep_alive(node: Any, session: Session) -> None:
 
 def close(node: Any, session: Session, last_word: type[Disconnect] | type[Reset] | None = None) -> None:
     """Close the connection or cancel the attempt. Without a `final_packet` the broker has to detect this itself."""
-    quiet.wake(node, session)
+    elision.wake(node, session)
     if last_word is not None and session.connection:
         node.send(session.peer, last_word(session.client, session.connection))
     was_open, session.connection, session.open = session.open, 0, False

@@ -9,9 +9,9 @@ from math import inf
 from typing import Any
 
 from simulator.engine.clock import ns_from_s
-from simulator.systems.edge.books import Account
 from simulator.systems.edge.mqtt.pings import Pings
 from simulator.systems.edge.mqtt.spool import Copy, Spool
+from simulator.systems.edge.observer import Account
 from simulator.systems.edge.payloads import Message
 
 

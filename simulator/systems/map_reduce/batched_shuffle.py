@@ -12,11 +12,11 @@ from typing import Any
 
 from simulator.engine.agenda import BIRTH
 from simulator.engine.clock import S
-from simulator.systems.map_reduce import copying
-from simulator.systems.map_reduce.errand import COPY, Errand, Worker
+from simulator.systems.map_reduce import shuffle
 from simulator.systems.map_reduce.messages import MapOutput, MapOutputs
 from simulator.systems.map_reduce.plan import plan
 from simulator.systems.map_reduce.state import Job
+from simulator.systems.map_reduce.task_attempt import COPY, Errand, Worker
 
 PIECES = 20_000
 """Jobs with up to this many partitions announce and fetch each one individually."""
@@ -65,7 +65,7 @@ def bundle(worker: Worker, first: int, until: int) -> Bundle:
 
 def told(worker: Worker, errand: Errand, m: MapOutputs) -> None:
     """Schedule the batched copy from all healthy workers, and fetch the rest individually."""
-    if not copying.is_news(errand, m):
+    if not shuffle.is_news(errand, m):
         return
     first, until = m.first, m.until
     found, cluster, config = bundle(worker, first, until), worker.cluster, worker.options
@@ -73,8 +73,8 @@ def told(worker: Worker, errand: Errand, m: MapOutputs) -> None:
     mb = found.mb * plan(cluster).shares[errand.number]
     each_ns = S / config.disk_mb_s + S / min(config.network_mb_s, config.rack_mb_s)
     worker.set_timer("together", round(mb * each_ns / config.shuffle.parallel_copies), (errand.id, first, until))
-    copying.ask_for_maps(worker, errand)
-    copying.fetch(worker, errand)
+    shuffle.ask_for_maps(worker, errand)
+    shuffle.fetch(worker, errand)
 
 
 def _fetch_apart(worker: Worker, errand: Errand, found: Bundle) -> dict[str, None]:
@@ -85,7 +85,7 @@ def _fetch_apart(worker: Worker, errand: Errand, found: Bundle) -> dict[str, Non
         ill |= {id: None for id in found.workers if not is_calm(cluster, worker, id)}
     for output in found.outputs if ill else ():
         if output.worker in ill:
-            copying.learn(worker, errand, output)
+            shuffle.learn(worker, errand, output)
     return ill
 
 
@@ -101,13 +101,13 @@ def arrived(worker: Worker, errand: Errand, first: int, until: int) -> None:
         if output.worker in ill or held is None:
             mask &= ~(1 << output.map)
             if output.worker not in ill:
-                copying.learn(worker, errand, output)
-        elif held.pieces is not None and held.pieces[errand.number] and not copying.has(errand, output.map):
+                shuffle.learn(worker, errand, output)
+        elif held.pieces is not None and held.pieces[errand.number] and not shuffle.has(errand, output.map):
             state.pieces[output.map] = held.pieces[errand.number]
-    copying.weigh(worker, errand, found.mb * plan(worker.cluster).shares[errand.number])
-    copying.take(errand, mask)
-    copying.fetch(worker, errand)
-    copying.go_on(worker, errand)
+    shuffle.weigh(worker, errand, found.mb * plan(worker.cluster).shares[errand.number])
+    shuffle.take(errand, mask)
+    shuffle.fetch(worker, errand)
+    shuffle.go_on(worker, errand)
 
 
 def is_calm(cluster: Any, worker: Worker, other: str) -> bool:

@@ -4,11 +4,11 @@ from typing import Any
 
 from simulator.engine.actor import Node
 from simulator.systems.edge import messages as packets
-from simulator.systems.edge.books import Books, books_of
 from simulator.systems.edge.messages import Reset
 from simulator.systems.edge.mqtt import broker, client, delivery
 from simulator.systems.edge.mqtt.broker import Broker
 from simulator.systems.edge.mqtt.session import Session, transmit
+from simulator.systems.edge.observer import Books, books_of
 from simulator.systems.edge.outcomes import CRASH
 from simulator.systems.edge.payloads import Message
 

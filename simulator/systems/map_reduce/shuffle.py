@@ -4,9 +4,9 @@ from typing import Any
 
 from simulator.engine.clock import S, ns_from_s
 from simulator.engine.words import N_
-from simulator.systems.map_reduce.errand import COPY, REDUCES, Errand, Fetching, Held, Worker
 from simulator.systems.map_reduce.messages import Copied, Fetch, FetchFailed, GetMapOutputs, MapOutput, MapOutputs, Pieces, PiecesComing
 from simulator.systems.map_reduce.plan import plan
+from simulator.systems.map_reduce.task_attempt import COPY, REDUCES, Errand, Fetching, Held, Worker
 
 PENALTY_NS = 10 * S
 """The delay before retrying a worker that lacked the requested output (Hadoop, ShuffleSchedulerImpl: initially 10 s)."""
