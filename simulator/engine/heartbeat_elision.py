@@ -33,6 +33,11 @@ def is_reliable(link: Link) -> bool:
     return not (link.cut or link.loss or link.extra_ns)
 
 
+def is_ordered(link: Link) -> bool:
+    """Whether messages on the link arrive in the order in which they were sent."""
+    return link.fifo and not link.network.reorder
+
+
 def is_plain(link: Link) -> bool:
     """Whether nothing but its delay happens to a message: no loss, duplication, ordering or bandwidth limit."""
     return not link.special

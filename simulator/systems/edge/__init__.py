@@ -14,12 +14,12 @@ from simulator.engine.protocol import actors
 from simulator.engine.words import N_
 from simulator.systems.edge.actions import ACTIONS, PERFORMS
 from simulator.systems.edge.cloud import Cloud
-from simulator.systems.edge.config import TWINS, Config
+from simulator.systems.edge.config import PLANTED_BUGS, Config
 from simulator.systems.edge.costs import costs, estimate
 from simulator.systems.edge.device import Device
-from simulator.systems.edge.measures import GAUGES, MEASURES, STUDIED, metrics
+from simulator.systems.edge.measures import EXPERIMENT_METRICS, GAUGES, MEASURES, metrics
 from simulator.systems.edge.messages import MESSAGES
-from simulator.systems.edge.mqtt.elision import disturbed
+from simulator.systems.edge.mqtt.elision import resume_after_action
 from simulator.systems.edge.properties import PROPERTIES
 from simulator.systems.edge.region import Region
 from simulator.systems.edge.site import Site
@@ -75,7 +75,7 @@ from simulator.systems.edge.story import STORY
     timers=("connect", "connack", "subscribe", "keep_alive", "resend", "accept", "silence", "will", "expiry", "writable", "reading",
             "summary", "move", "change", "install", "installed", "wave", "task", "done", "computed", "overdue"),
     properties=PROPERTIES,
-    twins=TWINS,
+    planted_bugs=PLANTED_BUGS,
     times=("heard",),
     status=("uplink",),
     committed=(),
@@ -85,9 +85,9 @@ from simulator.systems.edge.story import STORY
     gauges=GAUGES,
     metrics=metrics,
     measures=MEASURES,
-    experiment_metrics=STUDIED,
+    experiment_metrics=EXPERIMENT_METRICS,
     default_axes={"readings.qos": (0, 1, 2), "network.local.loss": (0.0, 0.01, 0.05)},
-    disturbed=disturbed,
+    disturbed=resume_after_action,
     sample=2000,
     unjudged=N_("Devices publish readings and submit tasks; they do not read or write keys, so consistency models do not apply."),
     check_nodes=False,

@@ -1,9 +1,11 @@
 """Actions specific to the edge system, in addition to the standard faults."""
 
-from typing import Any
 
 from simulator.engine.action import ActionRefused, ActionSpec, Param
+from simulator.engine.actor import Node
+from simulator.engine.cluster import Cluster
 from simulator.engine.faults import PRESENT, cut_between, mend_between
+from simulator.engine.heartbeat_elision import round_trip
 from simulator.engine.words import N_
 from simulator.systems.edge.endpoint import REGION
 
@@ -28,17 +30,16 @@ ACTIONS = (
 )
 
 
-def cut_uplink(cluster: Any, site: Any) -> None:
+def cut_uplink(cluster: Cluster, site: Node) -> None:
     """Take down both directions of the link between `site` and the region."""
     if (site.id, REGION) in cluster.cut and (REGION, site.id) in cluster.cut:
         raise ActionRefused("target", N_("The uplink of {target} is already down."), target=site.id)
     cut_between(cluster, site.id, REGION)
 
 
-def mend_uplink(cluster: Any, site: Any) -> None:
+def mend_uplink(cluster: Cluster, site: Node) -> None:
     """Restore both directions of the link between `site` and the region."""
-    links = cluster.link(site, REGION), cluster.link(cluster.nodes[REGION], site.id)
-    if not any(link.cut or link.altered for link in links):
+    if not any(link.cut or link.altered for link in round_trip(site, REGION)):
         raise ActionRefused("target", N_("The uplink of {target} is already healthy."), target=site.id)
     mend_between(cluster, site.id, REGION)
 

@@ -1,27 +1,29 @@
 """The cloud: an MQTT client of the region that monitors devices, rolls out firmware and runs offloaded tasks."""
 
+from typing import cast
+
 from simulator.engine.action import ActionRefused
 from simulator.engine.clock import ns_from_s
 from simulator.engine.words import N_
 from simulator.systems.edge import placement, register, rollout
-from simulator.systems.edge.endpoint import REGION, Station
+from simulator.systems.edge.endpoint import REGION, MqttEndpoint
 from simulator.systems.edge.messages import Result, Task
 from simulator.systems.edge.mqtt import client, delivery
 from simulator.systems.edge.mqtt.session import Session, policy_of
 from simulator.systems.edge.observer import AT_CLOUD
-from simulator.systems.edge.payloads import Firmware, Message, Reading, Status
+from simulator.systems.edge.payloads import Firmware, Message, Reading, Status, Versions
 from simulator.systems.edge.rollout import FIRST_FIRMWARE, Rollout
 
-KEPT = ("statuses",)
+UNTRACED = ("statuses",)
 """Working state, held in slots and not traced."""
 
 
-class Cloud(Station):
+class Cloud(MqttEndpoint):
     """The cloud node. `statuses` has the latest status of each device; after a crash the region's retained messages restore it."""
 
     role = "cloud"
     durable = ("starts", "versions", "rollout")
-    __slots__ = KEPT
+    __slots__ = UNTRACED
     statuses: dict[int, Status]
 
     def begin(self) -> None:
@@ -30,80 +32,80 @@ class Cloud(Station):
         self.statuses = {}
         self.uplink = "down"
         self.offline = self.readings = self.computing = 0
-        self.versions: register.Versions = ()
-        self._lost: register.Versions = ()
+        self.versions: Versions = ()
+        self._lost: Versions = ()
         self.rollout: Rollout | None = None
 
     def on_start(self) -> None:
         """Connect to the region and resume an unfinished rollout."""
         self.recover()
         client.connect(self, self.sessions.setdefault(self.id, Session(self.id, True, REGION, policy_of(self, "oldest"))))
-        register.change_later(self)
+        register.schedule_write(self)
         if self.rollout is not None and self.rollout.phase == "rolling":
             self.rollout = self.rollout._replace(healthy=0, broken=0)
             self._watch_wave()
 
     # MQTT client
 
-    def wants(self, session: Session) -> tuple[tuple[str, ...], int]:
+    def subscriptions(self, session: Session) -> tuple[tuple[str, ...], int]:
         """Device status, the shared value and, optionally, readings."""
         return ("status/#", "value/#", *["reading/#"] * self.options.cloud.readings), self.options.cloud.qos
 
-    def keeps(self, session: Session) -> bool:
+    def is_persistent(self, session: Session) -> bool:
         """The cloud's session is always persistent."""
         return True
 
-    def opened(self, session: Session) -> None:
+    def connection_opened(self, session: Session) -> None:
         """Republish the retained messages, which the region may have lost."""
         self.uplink = "up"
         if self.versions:
-            self._publish(register.told(self))
+            self._publish(register.as_message(self))
         if self.rollout is not None:
             self._offer(self.rollout)
 
-    def closed(self, session: Session) -> None:
+    def connection_closed(self, session: Session) -> None:
         """Mark the uplink as down."""
         self.uplink = "down"
 
-    def take(self, message: Message, session: Session) -> None:
+    def handle_message(self, message: Message, session: Session) -> None:
         """Handle a reading, a device status, or versions of the shared value."""
         payload = message.payload
         if isinstance(payload, Reading):
             self.readings += 1
-            self.books.counts["at_cloud"] += payload.readings * (self.books.reached[payload.serial] < AT_CLOUD)
-            self.books.reached[payload.serial] = AT_CLOUD
-            self.books.outcomes.to_cloud.finish(payload.serial)
+            self.observer.counts["at_cloud"] += payload.readings * (self.observer.reached[payload.serial] < AT_CLOUD)
+            self.observer.reached[payload.serial] = AT_CLOUD
+            self.observer.outcomes.to_cloud.finish(payload.serial)
         elif isinstance(payload, Status):
-            self._tally(self.statuses.get(payload.device), -1)
+            self._count_status(self.statuses.get(payload.device), -1)
             self.statuses[payload.device] = payload
-            self._tally(payload, 1)
+            self._count_status(payload, 1)
         else:
-            register.merge(self, payload)
+            register.merge(self, cast("Versions", payload))
 
     def _publish(self, message: Message) -> None:
         """Publish to the region. Before the start there is no session; the first connection republishes everything."""
         if self.id in self.sessions:
             delivery.publish(self, self.sessions[self.id], message, message.qos)
 
-    def _tally(self, status: Status | None, sign: int) -> None:
+    def _count_status(self, status: Status | None, sign: int) -> None:
         if status is None:
             return
         self.offline += sign * (not status.online)
-        now = self.rollout
-        if now is not None and now.phase == "rolling" and status.firmware == now.version:
-            self.rollout = now._replace(healthy=now.healthy + sign * status.healthy, broken=now.broken + sign * (not status.healthy))
+        state = self.rollout
+        if state is not None and state.phase == "rolling" and status.firmware == state.version:
+            self.rollout = state._replace(healthy=state.healthy + sign * status.healthy, broken=state.broken + sign * (not status.healthy))
 
     # Shared value
 
     def do_set_value(self, value: float) -> None:
         """Action: write the shared value in the cloud."""
-        register.change(self, value)
-        self._publish(register.told(self))
+        register.write(self, value)
+        self._publish(register.as_message(self))
 
     def on_change_timeout(self) -> None:
         """Write a random value and schedule the next write."""
-        self.do_set_value(register.drawn(self))
-        register.change_later(self)
+        self.do_set_value(register.random_value(self))
+        register.schedule_write(self)
 
     # Firmware rollouts
 
@@ -113,34 +115,35 @@ class Cloud(Station):
         if last is not None and last.phase == "rolling":
             raise ActionRefused("target", N_("Firmware {version} is still being rolled out."), version=last.version)
         before = FIRST_FIRMWARE if last is None else last.version if last.phase == "done" else last.before
-        self.books.counts["firmwares"] += 1  # versions stay unique even if the disk is wiped
-        version = FIRST_FIRMWARE + self.books.counts["firmwares"]
-        self._go_on(rollout.in_wave(self.options, Rollout(version, 0, 0, 0.0, "rolling", 0, 0, before, breaks), 1))
+        self.observer.counts["firmwares"] += 1  # versions stay unique even if the disk is wiped
+        version = FIRST_FIRMWARE + self.observer.counts["firmwares"]
+        self._set_rollout(rollout.in_wave(self.options, Rollout(version, 0, 0, 0.0, "rolling", 0, 0, before, breaks), 1))
         return {"version": version}
 
     def on_wave_timeout(self) -> None:
         """The bake time is over: roll back, wait for more reports, start the next wave, or finish."""
-        now, options = self.rollout, self.options
-        assert now is not None, "a wave belongs to an update"
-        if rollout.has_failed(options, now):
-            self.note(N_("Firmware {version} is being rolled back (broken devices: {broken})."), version=now.version, broken=now.broken)
-            self._go_on(now._replace(phase="halted"))
-        elif not rollout.is_heard(options, now) and not self.lacks("silence_is_health"):
-            self._go_on(now)  # the offer or the reports may have been lost
+        state, options = self.rollout, self.options
+        assert state is not None, "a wave belongs to an update"
+        if rollout.has_failed(options, state):
+            self.note(N_("Firmware {version} is being rolled back (broken devices: {broken})."), version=state.version, broken=state.broken)
+            self._set_rollout(state._replace(phase="halted"))
+        elif not rollout.has_enough_reports(options, state) and not self.lacks("silence_is_health"):
+            self._set_rollout(state)  # the offer or the reports may have been lost
         else:
-            self._go_on(now._replace(phase="done") if now.wave == now.waves else rollout.in_wave(options, now, now.wave + 1))
+            self._set_rollout(state._replace(phase="done") if state.wave == state.waves
+                              else rollout.in_wave(options, state, state.wave + 1))
 
-    def _go_on(self, now: Rollout) -> None:
-        self.rollout = now
+    def _set_rollout(self, state: Rollout) -> None:
+        self.rollout = state
         self.persist("rollout")
-        if now.phase != "done":
-            self._offer(now)
-        if now.phase == "rolling":
+        if state.phase != "done":
+            self._offer(state)
+        if state.phase == "rolling":
             self._watch_wave()
 
-    def _offer(self, now: Rollout) -> None:
-        version, breaks = (now.before, 0.0) if now.phase == "halted" else (now.version, now.breaks)
-        firmware = Firmware(version, rollout.reach(self.options, now), breaks)
+    def _offer(self, state: Rollout) -> None:
+        version, breaks = (state.before, 0.0) if state.phase == "halted" else (state.version, state.breaks)
+        firmware = Firmware(version, rollout.reach(self.options, state), breaks)
         self._publish(Message("firmware/all", firmware, self.options.network.message_bytes, retain=True))
 
     def _watch_wave(self) -> None:

@@ -1,7 +1,7 @@
 """Options of the edge system, with the source of each default."""
 
 from dataclasses import replace
-from typing import Any, Literal
+from typing import Literal, TypeVar
 
 from pydantic import Field, model_validator
 
@@ -15,7 +15,7 @@ DAY_S = 86_400
 MOSQUITTO = "mosquitto.conf, "
 GREENGRASS = "AWS IoT Greengrass, nucleus, mqtt.spooler."
 
-TWINS = {
+PLANTED_BUGS = {
     "forgets_packet_ids": N_("The receiver of a QoS 2 message does not store its packet ID, so it forwards every duplicate."),
     "forgets_when_sent": N_("A queue discards a message when it is sent instead of when it is acknowledged."),
     "drops_silently": N_("A full queue drops messages without counting them."),
@@ -28,7 +28,10 @@ DROPS = {"oldest": N_("the oldest message"), "newest": N_("the newest message"),
          "qos_0_then_newest": N_("the oldest QoS 0 message, else the newest (Greengrass)")}
 
 
-def group(default: Option, title: str) -> Any:
+Group = TypeVar("Group", bound=Option)
+
+
+def group(default: Group, title: str) -> Group:
     """A field for a group of options, described by the group's docstring."""
     return Field(default, title=title, description=default.__doc__)
 
@@ -94,7 +97,7 @@ class Mqtt(Option, title=N_("MQTT")):
                                                      "timed out. Empty: unlimited."))
 
     @model_validator(mode="after")
-    def _as_its_version_allows(self) -> "Mqtt":
+    def _check_version(self) -> "Mqtt":
         if self.version == "v5" and self.resend_s is not None:
             raise ValueError(N_("MQTT 5 resends packets only after reconnecting. Leave resend_s empty, or choose version 3.1.1."))
         if self.version == "v3_1_1" and self.will_delay_s:
@@ -177,15 +180,15 @@ class Tiers(NetworkOptions, title=N_("Network")):
 
     def law(self) -> Network:
         """Build the engine's network model, with separate parameters for each hop."""
-        usual = replace(super().law(), sized=size_of)
+        base = replace(super().law(), sized=size_of)
         hops = {("device", "site"): self.local, ("site", "region"): self.uplink, ("region", "cloud"): self.backbone}
-        return replace(usual, between={way: self._of(hop, usual) for ends, hop in hops.items() for way in (ends, (ends[1], ends[0]))})
+        return replace(base, between={way: self._for_hop(hop, base) for ends, hop in hops.items() for way in (ends, (ends[1], ends[0]))})
 
-    def _of(self, hop: LocalLink, usual: Network) -> Network:
-        delay_ns, more = ns_from_ms(hop.delay_ms), usual.delay
-        delay = constant(delay_ns + more(None)) if isinstance(self.delay, ConstantDelay) else lambda random: delay_ns + more(random)
-        rates = [rate for rate in (usual.bandwidth, hop.rate_kb_s and hop.rate_kb_s * 1000) if rate]
-        return replace(usual, delay=delay, bandwidth=min(rates, default=None), loss=usual.loss + hop.loss - usual.loss * hop.loss)
+    def _for_hop(self, hop: LocalLink, base: Network) -> Network:
+        delay_ns, extra = ns_from_ms(hop.delay_ms), base.delay
+        delay = constant(delay_ns + extra(None)) if isinstance(self.delay, ConstantDelay) else lambda random: delay_ns + extra(random)
+        rates = [rate for rate in (base.bandwidth, hop.rate_kb_s and hop.rate_kb_s * 1000) if rate]
+        return replace(base, delay=delay, bandwidth=min(rates, default=None), loss=base.loss + hop.loss - base.loss * hop.loss)
 
 
 class Tasks(Option, title=N_("Tasks")):

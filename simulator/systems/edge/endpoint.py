@@ -1,34 +1,40 @@
 """The base class of devices, sites, the region and the cloud: sessions, and a handler for each MQTT packet."""
 
-from typing import Any
+from typing import ClassVar, cast
 
 from simulator.engine.actor import Node
+from simulator.engine.cluster import Cluster
 from simulator.systems.edge import messages as packets
+from simulator.systems.edge.config import Config
 from simulator.systems.edge.messages import Reset
 from simulator.systems.edge.mqtt import broker, client, delivery
 from simulator.systems.edge.mqtt.broker import Broker
 from simulator.systems.edge.mqtt.session import Session, transmit
-from simulator.systems.edge.observer import Books, books_of
+from simulator.systems.edge.observer import Observer, observer_of
 from simulator.systems.edge.outcomes import CRASH
 from simulator.systems.edge.payloads import Message
 
 REGION, CLOUD = "region-0", "cloud-0"
 
-KEPT = ("books", "bridge", "broker", "sessions")
+UNTRACED = ("bridge", "broker", "observer", "sessions")
 """Working state, held in slots and not traced."""
 
 
-class Station(Node):
+class MqttEndpoint(Node[Config]):
     """A node that is an MQTT client, a broker, or both.
 
     Sessions are not traced fields, because a broker has thousands and changes one with every packet. `recover` determines which of them
     survive a crash, and the fields hold their counts. bridge: a site's session with the region.
     """
 
-    durable: tuple[str, ...] = ("starts",)
-    __slots__ = KEPT
-    books: Books
+    durable: ClassVar[tuple[str, ...]] = ("starts",)
+    __slots__ = UNTRACED
+    observer: Observer
     bridge: Session | None
+
+    # Fields of the roles that run a broker: connected clients, and queued CONNECTs.
+    clients: int
+    knocking: int
 
     def __init__(self) -> None:
         self.sessions: dict[str, Session] = {}
@@ -42,7 +48,7 @@ class Station(Node):
         _missing: (peer, count) of messages that a session has lost silently.
         _audited: (event, the sessions whose counters are checked after it).
         """
-        self.books = books_of(self.cluster)
+        self.observer = observer_of(self.cluster)
         self.starts = self.queued = self.dropped = 0
         self.twice: tuple[str, int] | None = None
         self._missing: tuple[str, int] | None = None
@@ -50,29 +56,33 @@ class Station(Node):
 
     # Hooks for the roles
 
-    def take(self, message: Message, session: Session) -> None:
+    def handle_message(self, message: Message, session: Session) -> None:
         """Handle an application message that has arrived on this session."""
         raise NotImplementedError
 
-    def wants(self, session: Session) -> tuple[tuple[str, ...], int]:
+    def subscriptions(self, session: Session) -> tuple[tuple[str, ...], int]:
         """The client's topic filters and their QoS."""
         raise NotImplementedError
 
-    def keeps(self, session: Session) -> bool:
+    def is_persistent(self, session: Session) -> bool:
         """Whether this session is stored on disk."""
-        return not session.calls and self.options.mqtt.persistence and self.options.mqtt.kept_sessions
+        return not session.is_client and self.options.mqtt.persistence and self.options.mqtt.kept_sessions
 
     def will(self, session: Session) -> Message | None:
         """The will message that the client registers with the broker."""
         return None
 
-    def opened(self, session: Session) -> None:
+    def send_will(self, will: Message, session: Session) -> None:
+        """Publish the will message of this broker's client."""
+        raise NotImplementedError
+
+    def connection_opened(self, session: Session) -> None:
         """Called when the client has connected."""
 
-    def closed(self, session: Session) -> None:
+    def connection_closed(self, session: Session) -> None:
         """Called when the client has disconnected."""
 
-    def overflows(self, session: Session) -> None:
+    def queue_overflowed(self, session: Session) -> None:
         """Called before the session's queue drops a message."""
 
     # Services for the protocol code
@@ -82,22 +92,23 @@ class Station(Node):
         intact, self.starts = self.starts > 0, self.starts + 1
         self.persist("starts")
         self.queued = sum(session.spool.count for session in self.sessions.values())
-        self.broker.line.clear()
-        self.books.outcomes.written_off.pop(self.id, None)
+        self.broker.backlog.clear()
+        self.observer.outcomes.written_off.pop(self.id, None)
         if not (intact and self.options.mqtt.persistence):
             self.broker.retained.clear()
         for session in list(self.sessions.values()):
-            session.connection, session.open, session.will, session.subscribed = 0, False, None, False
-            if not (intact and self.keeps(session)):
+            session.connection, session.open = 0, False
+            session.will, session.subscribed = None, False
+            if not (intact and self.is_persistent(session)):
                 broker.end(self, session, CRASH)
-            elif not session.calls:
-                broker.expire_later(self, session)
+            elif not session.is_client:
+                broker.schedule_expiry(self, session)
             elif not self.options.mqtt.kept_sessions:
                 delivery.abandon(self, session)
 
-    def stored(self, session: Session) -> None:
+    def save_session(self, session: Session) -> None:
         """Write a changed session if it is persistent. On a disk with latency, later sends wait for the write."""
-        if self.disk.fsync_ns and self.keeps(session):
+        if self.disk.fsync_ns and self.is_persistent(session):
             self.persist("starts")
 
     def audit(self, session: Session) -> None:
@@ -105,32 +116,33 @@ class Station(Node):
         event, before = self._audited
         self._audited = self.cluster.event, (*(before if event == self.cluster.event else ()), session.client)
 
-    def break_off(self, session: Session, tell: bool = True) -> None:
+    def abort_connection(self, session: Session, send_reset: bool = True) -> None:
         """Close a broken connection. A client then reconnects."""
-        if session.calls:
-            client.close(self, session, Reset if tell else None)
-            return client.connect_soon(self, session)
-        if tell:
+        if session.is_client:
+            client.close(self, session, Reset if send_reset else None)
+            client.schedule_connect(self, session)
+            return
+        if send_reset:
             self.send(session.peer, Reset(session.client, session.connection))
-        return broker.close(self, session)
+        broker.close(self, session)
 
-    def arrived(self, m: Any, src: str) -> Session | None:
+    def receive(self, m: packets.Sequenced, src: str) -> Session | None:
         """Return the session if `m` is the next packet on its connection, or None if `m` must be ignored."""
         session = self.sessions.get(m.client)
         if session is None or session.connection != m.connection:
             self.send(src, Reset(m.client, m.connection))
             return None
-        if not session.open or m.number <= session.heard:
+        if not session.open or m.number <= session.last_received:
             return None
-        if m.number > session.heard + 1 and not session.policy.resend_ns:
-            self.break_off(session)
+        if m.number > session.last_received + 1 and not session.policy.resend_ns:
+            self.abort_connection(session)
             return None
         if session.pings is not None:
             session.pings.advance(self.cluster.now_ns)
-        session.heard, session.heard_ns, session.pinged = m.number, self.cluster.now_ns, False
+        session.last_received, session.received_ns, session.pinged = m.number, self.cluster.now_ns, False
         return session
 
-    def _present(self, m: Any) -> Session | None:
+    def _current_session(self, m: packets.Connack | packets.Disconnect | Reset) -> Session | None:
         session = self.sessions.get(m.client)
         return session if session is not None and session.connection == m.connection else None
 
@@ -138,37 +150,37 @@ class Station(Node):
 
     def on_publish(self, m: packets.Publish, src: str) -> None:
         """Receive an application message."""
-        self.books.outcomes.packet_ended(self.cluster.event)
-        if session := self.arrived(m, src):
+        self.observer.outcomes.packet_ended(self.cluster.event)
+        if session := self.receive(m, src):
             delivery.on_publish(self, session, m)
 
     def on_puback(self, m: packets.Puback | packets.Pubcomp, src: str) -> None:
         """Complete a QoS 1 or QoS 2 exchange."""
-        if session := self.arrived(m, src):
-            delivery.on_last_answer(self, session, m.packet)
+        if session := self.receive(m, src):
+            delivery.on_final_ack(self, session, m.packet)
 
     on_pubcomp = on_puback
 
     def on_pubrec(self, m: packets.Pubrec, src: str) -> None:
         """Complete the first half of a QoS 2 exchange."""
-        if session := self.arrived(m, src):
+        if session := self.receive(m, src):
             delivery.on_pubrec(self, session, m.packet)
 
     def on_pubrel(self, m: packets.Pubrel, src: str) -> None:
         """Start the second half of a QoS 2 exchange."""
-        if session := self.arrived(m, src):
+        if session := self.receive(m, src):
             delivery.on_pubrel(self, session, m.packet)
 
     def on_resend_timeout(self, about: tuple[str, int]) -> None:
         """Retransmit a packet that is still unacknowledged."""
         session = self.sessions.get(about[0])
-        if session is not None and session.open and about[1] in session.flying:
-            delivery.send_again(self, session, about[1])
+        if session is not None and session.open and about[1] in session.in_flight:
+            delivery.retransmit(self, session, about[1])
 
     def on_reset(self, m: Reset, src: str) -> None:
         """Close a connection that the peer has reset."""
-        if session := self._present(m):
-            self.break_off(session, tell=False)
+        if session := self._current_session(m):
+            self.abort_connection(session, send_reset=False)
 
     # Client
 
@@ -178,11 +190,11 @@ class Station(Node):
 
     def on_connack_timeout(self, name: str) -> None:
         """Abandon a connection attempt that has timed out."""
-        client.give_up(self, self.sessions[name])
+        client.abandon_attempt(self, self.sessions[name])
 
     def on_connack(self, m: packets.Connack, src: str) -> None:
         """Open the connection, or reset it if the attempt has been abandoned."""
-        session = self._present(m)
+        session = self._current_session(m)
         if session is None:
             self.send(src, Reset(m.client, m.connection))
         elif not session.open:
@@ -190,7 +202,7 @@ class Station(Node):
 
     def on_suback(self, m: packets.Suback, src: str) -> None:
         """Mark the subscriptions as acknowledged."""
-        if session := self.arrived(m, src):
+        if session := self.receive(m, src):
             session.subscribed = True
             self.cancel_timer("subscribe", m.client)
 
@@ -204,7 +216,7 @@ class Station(Node):
 
     def on_pingresp(self, m: packets.Pingresp, src: str) -> None:
         """Record the activity on the connection."""
-        self.arrived(m, src)
+        self.receive(m, src)
 
     # Broker
 
@@ -218,23 +230,23 @@ class Station(Node):
 
     def on_subscribe(self, m: packets.Subscribe, src: str) -> None:
         """Add a client's subscriptions."""
-        if session := self.arrived(m, src):
+        if session := self.receive(m, src):
             broker.on_subscribe(self, session, m)
 
     def on_pingreq(self, m: packets.Pingreq, src: str) -> None:
         """Respond to a ping immediately."""
-        if session := self.arrived(m, src):
+        if session := self.receive(m, src):
             transmit(self, session, packets.Pingresp)
 
     def on_disconnect(self, m: packets.Disconnect, src: str) -> None:
         """Close the connection and discard the client's will."""
-        if session := self._present(m):
+        if session := self._current_session(m):
             session.will = None
             broker.close(self, session)
 
     def on_silence_timeout(self, name: str) -> None:
         """Check whether a client's keep-alive has expired."""
-        broker.watch(self, self.sessions[name])
+        broker.check_keep_alive(self, self.sessions[name])
 
     def on_will_timeout(self, name: str) -> None:
         """Publish the will of a client that has not reconnected within the will delay."""
@@ -247,3 +259,8 @@ class Station(Node):
     def do_reset(self) -> dict[str, int]:
         """Action: reset all client connections."""
         return {"count": broker.close_all(self)}
+
+
+def endpoints(cluster: Cluster[Config]) -> list[MqttEndpoint]:
+    """All nodes of a run: every role is an MQTT endpoint."""
+    return cast("list[MqttEndpoint]", cluster.ordered)

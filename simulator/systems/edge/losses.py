@@ -6,48 +6,49 @@ They are computed on demand. The result depends only on the state of the run, no
 from simulator.engine.agenda import BIRTH
 from simulator.engine.cluster import Cluster
 from simulator.engine.rows import IN_FLIGHT, ROW, SIZE, WAITING
-from simulator.systems.edge.endpoint import Station
+from simulator.systems.edge.config import Config
+from simulator.systems.edge.endpoint import MqttEndpoint, endpoints
 from simulator.systems.edge.messages import Publish
-from simulator.systems.edge.observer import books_of
+from simulator.systems.edge.observer import observer_of
 from simulator.systems.edge.outcomes import CRASH, Outcomes
 from simulator.systems.edge.payloads import Reading
 from simulator.systems.edge.site import Site
 
 
-def outcomes_of(world: Cluster) -> Outcomes:
+def outcomes_of(world: Cluster[Config]) -> Outcomes:
     """The outcomes of all readings so far."""
-    outcomes = books_of(world).outcomes
+    outcomes = observer_of(world).outcomes
     if outcomes.resolved == (world.events, world.next_event):
         return outcomes
     outcomes.resolved = world.events, world.next_event
-    for node in world.ordered:
-        if node.hindered and has_crashed(node) and outcomes.written_off.get(node.id) != (node.state == "removed"):
-            outcomes.written_off[node.id] = node.state == "removed"
+    for node in endpoints(world):
+        if node.hindered and has_crashed(node) and outcomes.written_off.get(node.id) != (node.engine_state == "removed"):
+            outcomes.written_off[node.id] = node.engine_state == "removed"
             _write_off(node)
     _forget_lost_packets(world, outcomes)
     for leg in (outcomes.to_region, outcomes.to_cloud):
         if leg.unheld:
             _find_new_packets(world, outcomes)
-            leg.resolve({m.message.payload.serial for node in world.ordered for *_rest, m in node.disk.outbox
-                         if _carries_reading(m) and outcomes.legs[node.role] is leg})
+            leg.resolve({reading.serial for node in world.ordered for *_rest, m in node.disk.outbox
+                         if (reading := _reading_in(m)) and outcomes.legs[node.role] is leg})
     return outcomes
 
 
-def has_crashed(node: Station) -> bool:
+def has_crashed(node: MqttEndpoint) -> bool:
     """Whether the node is down or removed, or has restarted and not yet recovered."""
-    return node.state in ("down", "removed") or BIRTH in node.timers
+    return node.engine_state in ("down", "removed") or BIRTH in node.timers
 
 
-def _write_off(node: Station) -> None:
+def _write_off(node: MqttEndpoint) -> None:
     for session in node.sessions.values():
-        if node.state == "removed" or not node.keeps(session):
-            for copy in (*session.spool, *session.flying.values()):
-                node.books.released(node.role, copy, CRASH)
+        if node.engine_state == "removed" or not node.is_persistent(session):
+            for entry in (*session.spool, *session.in_flight.values()):
+                node.observer.released(node.role, entry, CRASH)
     if isinstance(node, Site):
-        node.books.window_lost(node.window.values())
+        node.observer.window_lost(node.window.values())
 
 
-def _forget_lost_packets(world: Cluster, outcomes: Outcomes) -> None:
+def _forget_lost_packets(world: Cluster[Config], outcomes: Outcomes) -> None:
     """Stop tracking the packets that the network has lost. Delivered packets are reported by their receiver."""
     undeliverable = world.counts.lost + world.counts.cut + world.counts.down + world.counts.dropped
     if undeliverable != outcomes.undeliverable:
@@ -56,15 +57,15 @@ def _forget_lost_packets(world: Cluster, outcomes: Outcomes) -> None:
             outcomes.packet_ended(event)
 
 
-def _find_new_packets(world: Cluster, outcomes: Outcomes) -> None:
+def _find_new_packets(world: Cluster[Config], outcomes: Outcomes) -> None:
     """Start tracking new packets that carry readings. The engine discards only final rows, so every row needed here is available."""
     first, outcomes.scanned = max(outcomes.scanned, world.base), world.next_event
     for event, m in enumerate(world.bodies[first - world.base:], first):
-        if _carries_reading(m) and world.fate(event) in (IN_FLIGHT, WAITING):
+        if (reading := _reading_in(m)) and world.fate(event) in (IN_FLIGHT, WAITING):
             sender = world.ordered[ROW.unpack_from(world.rows, (event - world.base) * SIZE)[3]]
-            leg, serial = outcomes.packets[event] = outcomes.legs[sender.role], m.message.payload.serial
+            leg, serial = outcomes.packets[event] = outcomes.legs[sender.role], reading.serial
             leg.in_transit[serial] += 1
 
 
-def _carries_reading(m: object) -> bool:
-    return isinstance(m, Publish) and isinstance(m.message.payload, Reading)
+def _reading_in(m: object) -> Reading | None:
+    return m.message.payload if isinstance(m, Publish) and isinstance(m.message.payload, Reading) else None

@@ -2,18 +2,23 @@
 
 from collections.abc import Callable
 from math import nan
-from typing import Any
 
 from simulator.engine.clock import S
+from simulator.engine.cluster import Cluster
 from simulator.engine.measure import Measure
 from simulator.engine.totals import latency_ms
 from simulator.engine.words import N_
+from simulator.systems.edge.cloud import Cloud
+from simulator.systems.edge.config import Config
+from simulator.systems.edge.device import Device
+from simulator.systems.edge.endpoint import MqttEndpoint, endpoints
 from simulator.systems.edge.losses import has_crashed, outcomes_of
-from simulator.systems.edge.observer import books_of
+from simulator.systems.edge.observer import observer_of
 from simulator.systems.edge.outcomes import CRASH, DROP_CAUSES, FULL, LOST, OFFLINE, ON_LINK, QUEUED, SESSION, UNSUBSCRIBED
 from simulator.systems.edge.rollout import FIRST_FIRMWARE
+from simulator.systems.edge.site import Site
 
-Row = tuple[str, str, Any, str]
+Row = tuple[str, str, float | None, str]
 
 LOSSES = {
     FULL["device"]: N_("Readings dropped by a full device queue"), FULL["site"]: N_("Readings dropped by a full spool"),
@@ -24,28 +29,28 @@ LOSSES = {
 """The title of each kind of loss. All but the last add up to the dropped readings."""
 
 
-def summed(role: str, name: str) -> Callable[[Any], int]:
-    """A field of all nodes of a role that have not crashed, together."""
-    return lambda world: sum(getattr(node, name) for node in world.playing[role] if node.state in ("up", "paused"))
+def _connected(world: Cluster[Config]) -> int:
+    """Connected devices on nodes that have not crashed."""
+    return sum(node.connected for node in world.of(Device) if node.engine_state in ("up", "paused"))
 
 
-def counted(name: str) -> Callable[[Any], int]:
+def counter_gauge(name: str) -> Callable[[Cluster[Config]], int]:
     """A gauge that reads one of the observer's counters."""
-    return lambda world: books_of(world).counts[name]
+    return lambda world: observer_of(world).counts[name]
 
 
-def oldest_s(world: Any) -> float:
+def oldest_s(world: Cluster[Config]) -> float:
     """The maximum data age over all devices; NaN until the region has a reading."""
-    books = books_of(world)
-    return books.ages.oldest_ns(world.now_ns) / S if books.counts["arrived"] else nan
+    observer = observer_of(world)
+    return observer.ages.oldest_ns(world.now_ns) / S if observer.counts["arrived"] else nan
 
 
-def _age_s(world: Any) -> float:
-    books = books_of(world)
-    return books.ages.mean_ns(world.now_ns) / S if books.counts["arrived"] else nan
+def _age_s(world: Cluster[Config]) -> float:
+    observer = observer_of(world)
+    return observer.ages.mean_ns(world.now_ns) / S if observer.counts["arrived"] else nan
 
 
-def _can_happen(options: Any, loss: str) -> bool:
+def _can_happen(options: Config, loss: str) -> bool:
     """Whether this kind of loss is possible with these options."""
     if loss in (OFFLINE, LOST):
         qos_0 = 0 in (options.readings.qos, options.sites.qos) or (options.cloud.readings and not options.cloud.qos)
@@ -53,42 +58,44 @@ def _can_happen(options: Any, loss: str) -> bool:
     return loss not in (FULL["region"], UNSUBSCRIBED) or options.cloud.readings
 
 
-def _loss_gauge(loss: str) -> Callable[[Any], float]:
+def _loss_gauge(loss: str) -> Callable[[Cluster[Config]], float]:
     return lambda world: outcomes_of(world).readings(loss) if _can_happen(world.options, loss) else nan
 
 
-def _waiting(world: Any) -> int:
+def _queued_messages(world: Cluster[Config]) -> int:
     """Unsent messages of any kind. A crashed node counts only those on its disk."""
-    return sum([_on_disk(node) if node.hindered and has_crashed(node) else node.queued for node in world.ordered])
+    return sum([_on_disk(node) if node.hindered and has_crashed(node) else node.queued for node in endpoints(world)])
 
 
-def _on_disk(node: Any) -> int:
-    return 0 if node.state == "removed" else sum(session.spool.count for session in node.sessions.values() if node.keeps(session))
+def _on_disk(node: MqttEndpoint) -> int:
+    if node.engine_state == "removed":
+        return 0
+    return sum(session.spool.count for session in node.sessions.values() if node.is_persistent(session))
 
 
-def _broken(world: Any) -> int:
+def _broken(world: Cluster[Config]) -> int:
     """Broken devices, including crashed ones: a crash does not repair the firmware."""
-    return sum(node.broken for node in world.playing["device"])
+    return sum(node.broken for node in world.of(Device))
 
 
-def _down(world: Any) -> int:
-    return sum(node.devices for node in world.playing["device"] if node.state in ("down", "removed"))
+def _down(world: Cluster[Config]) -> int:
+    return sum(node.devices for node in world.of(Device) if node.engine_state in ("down", "removed"))
 
 
-def metrics(world: Any) -> list[Row]:
+def metrics(world: Cluster[Config]) -> list[Row]:
     """The system's rows of the summary. Most appear only if the run uses the feature."""
-    return [*_of_readings(world), *_of_connections(world), *(_of_tasks(world) if world.options.tasks.every_s else ()),
-            *_of_value(world), *_of_updates(world)]
+    return [*_reading_rows(world), *_connection_rows(world), *(_task_rows(world) if world.options.tasks.every_s else ()),
+            *_value_rows(world), *_rollout_rows(world)]
 
 
-def _of_readings(world: Any) -> list[Row]:
-    books, now_ns = books_of(world), world.now_ns
-    counts, delays = books.counts, latency_ms(books.delays_ns)
+def _reading_rows(world: Cluster[Config]) -> list[Row]:
+    observer, now_ns = observer_of(world), world.now_ns
+    counts, delays = observer.counts, latency_ms(observer.delays_ns)
     outcomes, options = outcomes_of(world), world.options
     delivered = counts["at_cloud" if options.cloud.readings else "arrived"]
-    full_ns, drained_ns = books.times_ns.get("full"), books.times_ns.get("drained")
+    full_ns, drained_ns = observer.times_ns.get("full"), observer.times_ns.get("drained")
     return [
-        ("age_s", N_("Mean data age"), books.ages.lasting_mean_ns(now_ns) / S if counts["arrived"] else None, "s"),
+        ("age_s", N_("Mean data age"), observer.ages.time_average_ns(now_ns) / S if counts["arrived"] else None, "s"),
         ("made", N_("Readings taken"), counts["made"], ""),
         ("delivered_share", N_("Fraction of readings delivered"), _ratio(delivered, counts["made"]), "share"),
         ("arrived", N_("Readings received by the region"), counts["arrived"], ""),
@@ -98,14 +105,14 @@ def _of_readings(world: Any) -> list[Row]:
         *((loss, title, outcomes.readings(loss), "") for loss, title in LOSSES.items() if _can_happen(options, loss)),
         *([("alarms_dropped", N_("Dropped alarms"), outcomes.alarms(*DROP_CAUSES), ""),
            *[("alarms_lost", N_("Alarms lost in transit"), outcomes.alarms(LOST), "")] * _can_happen(options, LOST),
-           ("commands", N_("Commands delivered to devices"), len(books.commanded), "")] if options.readings.alarm_share else ()),
+           ("commands", N_("Commands delivered to devices"), len(observer.commanded), "")] if options.readings.alarm_share else ()),
         *([("at_cloud", N_("Readings received by the cloud"), counts["at_cloud"], "")] if options.cloud.readings else ()),
         ("queued", N_("Readings still queued"), outcomes.readings(QUEUED), ""),
         ("on_link", N_("Readings in flight, not held in any queue"), outcomes.readings(ON_LINK), ""),
         ("delay_ms", N_("Mean device-to-region latency"), delays["mean"], "ms"),
         ("delay_p99_ms", N_("p99 device-to-region latency"), delays["p99"], "ms"),
         ("deliveries", N_("Deliveries to the site per reading"), _ratio(counts["delivered"], counts["published"]), ""),
-        ("packets", N_("Packets per reading between device and site"), _ratio(books.packets, counts["published"]), ""),
+        ("packets", N_("Packets per reading between device and site"), _ratio(observer.packets, counts["published"]), ""),
         ("uplink_b_s", N_("Uplink traffic from readings"), _ratio(counts["uplink_bytes"] * S, now_ns), "B/s"),
         ("spool_most", N_("Peak messages in a spool"), counts["spool_most"], ""),
         ("full_s", N_("Time until a spool filled up"), None if full_ns is None else full_ns / S, "s"),
@@ -113,18 +120,18 @@ def _of_readings(world: Any) -> list[Row]:
     ]
 
 
-def _of_connections(world: Any) -> list[Row]:
-    counts = books_of(world).counts
+def _connection_rows(world: Cluster[Config]) -> list[Row]:
+    counts = observer_of(world).counts
     return [
-        ("connected", N_("Connected devices"), summed("device", "connected")(world), ""),
+        ("connected", N_("Connected devices"), _connected(world), ""),
         ("connects", N_("Connection attempts"), counts["connects"], ""),
         ("wills", N_("Will messages published"), counts["wills"], ""),
         ("false_wills", N_("Will messages for live devices"), counts["false_wills"], ""),
     ]
 
 
-def _of_tasks(world: Any) -> list[Row]:
-    counts = books_of(world).counts
+def _task_rows(world: Cluster[Config]) -> list[Row]:
+    counts = observer_of(world).counts
     return [
         ("task_ms", N_("Mean task latency"), latency_ms(world.telling.latencies_ns)["mean"], "ms"),
         ("tasks_device", N_("Tasks run on devices"), counts["tasks_device"], ""),
@@ -133,23 +140,24 @@ def _of_tasks(world: Any) -> list[Row]:
     ]
 
 
-def _of_value(world: Any) -> list[Row]:
-    kept = [node.versions for node in (*world.of("site"), *world.of("cloud")) if node.state != "removed"]
+def _value_rows(world: Cluster[Config]) -> list[Row]:
+    replicas: list[Site | Cloud] = [*world.of(Site), *world.of(Cloud)]
+    states = [node.versions for node in replicas if node.engine_state != "removed"]
     return [
-        ("changes_lost", N_("Lost writes to the shared value"), len(books_of(world).lost_changes), ""),
-        *([("views", N_("Distinct replica states of the shared value"), len(dict.fromkeys(kept)), ""),
-           ("versions", N_("Most concurrent versions on one node"), max(map(len, kept)), "")] if any(kept) else ()),
+        ("changes_lost", N_("Lost writes to the shared value"), len(observer_of(world).lost_changes), ""),
+        *([("views", N_("Distinct replica states of the shared value"), len(dict.fromkeys(states)), ""),
+           ("versions", N_("Most concurrent versions on one node"), max(map(len, states)), "")] if any(states) else ()),
     ]
 
 
-def _of_updates(world: Any) -> list[Row]:
+def _rollout_rows(world: Cluster[Config]) -> list[Row]:
     """Rollout metrics. Each device runs the newest firmware, is installing, or runs an older version."""
-    books = books_of(world)
-    rows: list[Row] = [("ever_broken", N_("Devices ever broken by an update"), len(books.broken), "")]
-    if not books.counts["firmwares"]:
+    observer = observer_of(world)
+    rows: list[Row] = [("ever_broken", N_("Devices ever broken by an update"), len(observer.broken), "")]
+    if not observer.counts["firmwares"]:
         return rows
-    settled = [unit.firmware for node in world.playing["device"] for unit in node.line if unit.coming is None or has_crashed(node)]
-    updated = settled.count(FIRST_FIRMWARE + books.counts["firmwares"])
+    settled = [unit.firmware for node in world.of(Device) for unit in node.batch if unit.pending is None or has_crashed(node)]
+    updated = settled.count(FIRST_FIRMWARE + observer.counts["firmwares"])
     return [*rows, ("updated", N_("Updated devices"), updated, ""),
             ("installing", N_("Devices installing firmware"), world.options.devices.count - len(settled), ""),
             ("not_updated", N_("Devices on older firmware"), len(settled) - updated, ""),
@@ -171,16 +179,16 @@ MEASURES = (
     Measure("metrics.delivered_share", better=1), Measure("metrics.lost", better=-1, grows=True),
 )
 
-STUDIED = ("age_s", "arrived_share", "twice", "dropped", "delay_ms", "packets", "uplink_b_s", "connected", "false_wills", "task_ms",
-           "changes_lost", "ever_broken", "delivered_share")
+EXPERIMENT_METRICS = ("age_s", "arrived_share", "twice", "dropped", "delay_ms", "packets", "uplink_b_s", "connected", "false_wills",
+                      "task_ms", "changes_lost", "ever_broken", "delivered_share")
 
 GAUGES = {
     "age": (N_("Data age"), "s", _age_s),
     "oldest": (N_("Max data age"), "s", oldest_s),
-    "connected": (N_("Connected devices"), "", summed("device", "connected")),
-    "queued": (N_("Queued messages"), "", _waiting),
+    "connected": (N_("Connected devices"), "", _connected),
+    "queued": (N_("Queued messages"), "", _queued_messages),
     "dropped": (N_("Dropped readings"), "", lambda world: outcomes_of(world).readings(*DROP_CAUSES)),
-    "twice": (N_("Duplicate readings"), "", counted("twice")),
+    "twice": (N_("Duplicate readings"), "", counter_gauge("twice")),
     "broken": (N_("Devices currently broken by an update"), "", _broken),
     "down": (N_("Devices down"), "", _down),
     "readings_queued": (N_("Readings still queued"), "", lambda world: outcomes_of(world).readings(QUEUED)),

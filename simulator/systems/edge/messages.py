@@ -3,7 +3,7 @@
 Each packet has a client ID, a connection number and a sequence `number`. These model TCP's ports and sequence numbers.
 """
 
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 from simulator.systems.edge.payloads import Message
 
@@ -144,7 +144,10 @@ class Result(NamedTuple):
 MESSAGES = (Connect, Connack, Subscribe, Suback, Publish, Puback, Pubrec, Pubrel, Pubcomp, Pingreq, Pingresp, Disconnect, Reset, Task,
             Result)
 
+Sequenced = Subscribe | Suback | Publish | Puback | Pubrec | Pubrel | Pubcomp | Pingreq | Pingresp
+"""The packets that have a sequence number."""
 
-def size_of(m: Any) -> int:
+
+def size_of(m: object) -> int:
     """The size of a message on a link, in bytes."""
-    return m.message.size if m.__class__ is Publish else m.size if m.__class__ is Task else SHORT_BYTES
+    return m.message.size if type(m) is Publish else m.size if type(m) is Task else SHORT_BYTES

@@ -3,16 +3,23 @@
 Nodes read only two things from it: unique numbers, and whether a reading's serial has been seen before.
 """
 
+from __future__ import annotations
+
 from array import array
 from collections import defaultdict
 from collections.abc import Iterable
 from dataclasses import dataclass, field
 from heapq import heapreplace
-from typing import Any
+from typing import TYPE_CHECKING
 
-from simulator.systems.edge.mqtt.spool import Copy
+from simulator.engine.world import World
+from simulator.systems.edge.config import Config
+from simulator.systems.edge.mqtt.spool import QueueEntry
 from simulator.systems.edge.outcomes import CRASH, Outcomes
 from simulator.systems.edge.payloads import Message, Reading
+
+if TYPE_CHECKING:
+    from simulator.systems.edge.mqtt.session import Session
 
 AT_SITE, AT_REGION, AT_CLOUD = 1, 2, 3
 IN_WINDOW = -1
@@ -20,22 +27,22 @@ IN_WINDOW = -1
 
 
 @dataclass(slots=True, eq=False)
-class Account:
+class QueueCounters:
     """Message counts for one side of a session: enqueued, passed on to the peer, and dropped.
 
     undelivered: QoS 1 and 2 messages that have been neither received by the peer nor dropped.
     accepted_ids: the QoS 2 packet IDs that this side has accepted.
     """
 
-    taken: int = 0
+    enqueued: int = 0
     passed: int = 0
     dropped: int = 0
-    owed: int = 0
-    handed: set[int] = field(default_factory=set)
+    undelivered: int = 0
+    accepted_ids: set[int] = field(default_factory=set)
 
 
 @dataclass(slots=True)
-class Ages:
+class DataAges:
     """The age of each device's data at the region.
 
     newest_ns: per device, when its newest stored reading was taken; 0 if there is none.
@@ -48,7 +55,7 @@ class Ages:
     moment_ns2: int = 0
     heap: list[tuple[int, int]] = field(default_factory=list)
 
-    def hear(self, reading: Reading, now_ns: int) -> None:
+    def record(self, reading: Reading, now_ns: int) -> None:
         """Record the arrival of a reading."""
         gain_ns = reading.made_ns - self.newest_ns[reading.device]
         if gain_ns > 0:
@@ -67,13 +74,13 @@ class Ages:
             heapreplace(heap, (self.newest_ns[device], device))
         return now_ns - heap[0][0]
 
-    def lasting_mean_ns(self, now_ns: int) -> float:
+    def time_average_ns(self, now_ns: int) -> float:
         """The age averaged over all devices and over the run so far."""
         return now_ns / 2 - (self.total_ns * now_ns - self.moment_ns2) / (len(self.newest_ns) * now_ns) if now_ns else 0.0
 
 
 @dataclass(slots=True)
-class Books:
+class Observer:
     """Measurements of one run.
 
     counts: event counters by name. times_ns: durations by name, either the first or the longest.
@@ -86,16 +93,16 @@ class Books:
     commanded: the serials of the alarms whose command has reached the device.
     """
 
-    ages: Ages
+    ages: DataAges
     counts: defaultdict[str, int] = field(default_factory=lambda: defaultdict(int))
     times_ns: dict[str, int] = field(default_factory=dict)
-    owed: dict[int, Account] = field(default_factory=dict)
+    undelivered: dict[int, QueueCounters] = field(default_factory=dict)
     local: bytearray = field(default_factory=bytearray)
     packets: int = 0
     reached: bytearray = field(default_factory=bytearray)
-    delays_ns: "array[int]" = field(default_factory=lambda: array("q"))
-    summarised: dict[int, "array[int]"] = field(default_factory=dict)
-    silent: dict[str, dict[str, Any]] = field(default_factory=dict)
+    delays_ns: array[int] = field(default_factory=lambda: array("q"))
+    summarised: dict[int, array[int]] = field(default_factory=dict)
+    suspended: dict[str, dict[str, Session]] = field(default_factory=dict)
     lost_changes: set[tuple[str, int]] = field(default_factory=set)
     installed: dict[int, set[int]] = field(default_factory=dict)
     broken: set[int] = field(default_factory=set)
@@ -112,28 +119,28 @@ class Books:
         self.reached.append(0)
         return len(self.reached) - 1
 
-    def queued(self, role: str, account: Account, message: Message, qos: int) -> Copy:
+    def queued(self, role: str, counters: QueueCounters, message: Message, qos: int) -> QueueEntry:
         """Record that a node with this role has enqueued a message, and assign its packet ID."""
         packet = len(self.local)
         self.local.append(False)
-        account.taken += 1
+        counters.enqueued += 1
         if qos:
-            account.owed += 1
-            self.owed[packet] = account
-        if message.payload.__class__ is Reading:
+            counters.undelivered += 1
+            self.undelivered[packet] = counters
+        if type(message.payload) is Reading:
             self.outcomes.legs[role].hold(message.payload.serial, packet)
-        return tuple.__new__(Copy, (packet, qos, message))
+        return tuple.__new__(QueueEntry, (packet, qos, message))
 
-    def dropped(self, role: str, account: Account, copy: Copy, cause: str) -> None:
+    def dropped(self, role: str, counters: QueueCounters, entry: QueueEntry, cause: str) -> None:
         """Record that a session has dropped a message."""
-        account.dropped += 1
-        self.released(role, copy, cause)
-        self.settle(copy.packet)
+        counters.dropped += 1
+        self.released(role, entry, cause)
+        self.settle(entry.packet)
 
-    def released(self, role: str, copy: Copy, cause: str = "") -> None:
+    def released(self, role: str, entry: QueueEntry, cause: str = "") -> None:
         """Record that a node will not send `entry` again. `cause` is the outcome if the reading never arrives; see outcomes.py."""
-        if copy.message.payload.__class__ is Reading:
-            self.outcomes.legs[role].release(copy.message.payload.serial, copy.packet, role, cause)
+        if type(entry.message.payload) is Reading:
+            self.outcomes.legs[role].release(entry.message.payload.serial, entry.packet, role, cause)
 
     def window_lost(self, window: Iterable[list[Reading]]) -> None:
         """Record that a site has crashed with readings in its aggregation window."""
@@ -141,35 +148,35 @@ class Books:
             for reading in readings:
                 self.outcomes.to_region.release(reading.serial, IN_WINDOW, "site", CRASH)
 
-    def is_handed_again(self, account: Account, packet: int) -> bool:
+    def accept_qos_2(self, counters: QueueCounters, packet: int) -> bool:
         """Record that a session accepts a QoS 2 packet, and return whether it has accepted it before."""
-        again = packet in account.handed
-        account.handed.add(packet)
-        return again
+        duplicate = packet in counters.accepted_ids
+        counters.accepted_ids.add(packet)
+        return duplicate
 
-    def missing(self, account: Account, held: Iterable[Copy]) -> int:
+    def missing(self, counters: QueueCounters, held: Iterable[QueueEntry]) -> int:
         """Count the undelivered messages that a session no longer holds. Called when a connection opens, when none is in transit."""
-        return account.owed and account.owed - sum(copy.packet in self.owed for copy in held)
+        return counters.undelivered and counters.undelivered - sum(entry.packet in self.undelivered for entry in held)
 
-    def count_reading(self, role: str, copy: Copy, dup: bool) -> None:
+    def count_reading(self, role: str, entry: QueueEntry, dup: bool) -> None:
         """Record that a node with this role sends a PUBLISH that carries a reading."""
         if role == "device":
-            self.local[copy.packet] = True
+            self.local[entry.packet] = True
             self.packets += 1
             self.counts["published"] += not dup
         elif role == "site":
-            self.counts["uplink_bytes"] += copy.message.size
+            self.counts["uplink_bytes"] += entry.message.size
 
     def settle(self, packet: int) -> None:
         """Mark a message as delivered or dropped."""
-        account = self.owed.pop(packet, None)
-        if account is not None:
-            account.owed -= 1
+        counters = self.undelivered.pop(packet, None)
+        if counters is not None:
+            counters.undelivered -= 1
 
 
-def books_of(cluster: Any) -> Books:
+def observer_of(world: World[Config]) -> Observer:
     """The run's observer, created on first use."""
-    if "books" not in cluster.ghost:
-        cluster.ghost["books"] = Books(Ages([0] * cluster.options.devices.count))
-    books: Books = cluster.ghost["books"]
-    return books
+    if "observer" not in world.ghost:
+        world.ghost["observer"] = Observer(DataAges([0] * world.options.devices.count))
+    observer: Observer = world.ghost["observer"]
+    return observer

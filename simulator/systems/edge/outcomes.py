@@ -13,7 +13,10 @@ from simulator.systems.edge.payloads import Reading
 QUEUED, ON_LINK, LOST = "queued", "on_link", "lost"
 FULL = {"device": "dropped_at_device", "site": "dropped_at_site", "region": "dropped_at_region", "cloud": ""}
 """The cause of a drop from a full queue, by the role of its node. The cloud sends no readings."""
-CRASH, SESSION, OFFLINE, UNSUBSCRIBED = "dropped_in_crash", "dropped_with_session", "dropped_offline", "dropped_unsubscribed"
+CRASH = "dropped_in_crash"
+SESSION = "dropped_with_session"
+OFFLINE = "dropped_offline"
+UNSUBSCRIBED = "dropped_unsubscribed"
 DROP_CAUSES = (FULL["device"], FULL["site"], FULL["region"], CRASH, SESSION, OFFLINE, UNSUBSCRIBED)
 
 TIERS = {"device": 1, "site": 2, "region": 3}
@@ -37,9 +40,9 @@ class Leg:
     unheld: readings that no node holds and whose last packet may have been lost.
     """
 
-    def __init__(self, unclaimed: str) -> None:
+    def __init__(self, default_loss: str) -> None:
         """`default_loss` is the outcome of a reading that disappears without having been dropped or sent at QoS 0."""
-        self._unclaimed = 0, unclaimed
+        self._default_loss = 0, default_loss
         self._tracked: dict[int, Tracked] = {}
         self.unheld: dict[int, Tracked] = {}
         self.in_transit: Counter[int] = Counter()
@@ -48,7 +51,7 @@ class Leg:
 
     def begin(self, reading: Reading, alarm: bool) -> None:
         """Start tracking a reading on this leg."""
-        tracked = self._tracked[reading.serial] = self.unheld[reading.serial] = Tracked(reading.readings, alarm, self._unclaimed)
+        tracked = self._tracked[reading.serial] = self.unheld[reading.serial] = Tracked(reading.readings, alarm, self._default_loss)
         self._count(tracked, 1)
 
     def hold(self, serial: int, holder: int) -> None:

@@ -1,17 +1,6 @@
 """Application messages: their topics and payloads."""
 
-from typing import Any, NamedTuple
-
-
-class Message(NamedTuple):
-    """An application message. size: bytes on a link and in a spool. urgent: whether it has the higher of the two priorities."""
-
-    topic: str
-    payload: Any
-    size: int
-    qos: int = 1
-    retain: bool = False
-    urgent: bool = True
+from typing import NamedTuple
 
 
 class Reading(NamedTuple):
@@ -67,3 +56,17 @@ class Firmware(NamedTuple):
     version: int
     reach: int
     breaks: float
+
+
+Versions = tuple[Version, ...]
+
+
+class Message(NamedTuple):
+    """An application message. size: bytes on a link and in a spool. urgent: whether it has the higher of the two priorities."""
+
+    topic: str
+    payload: Reading | Status | Command | Setpoint | Versions | Firmware
+    size: int
+    qos: int = 1
+    retain: bool = False
+    urgent: bool = True

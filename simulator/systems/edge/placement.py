@@ -31,20 +31,20 @@ def expected_ms(config: Config, place: str) -> float:
 
 def choose(config: Config, costs: dict[str, Cost], number: int) -> str:
     """Place a node's task number `number` (from 1). Ties go to the nearer placement."""
-    wanted = config.tasks.place
-    if wanted == "rule":
+    policy = config.tasks.place
+    if policy == "rule":
         return min(PLACES, key=lambda place: expected_ms(config, place))
-    if wanted != "measured":
-        return wanted
+    if policy != "measured":
+        return policy
     known = {place: cost.ms for place, cost in costs.items() if cost.ms is not None}
     if number <= len(PLACES) or number % config.tasks.probe_every == 0 or not known:
         return min(PLACES, key=lambda place: costs[place].tried)
     return min(known, key=known.__getitem__)
 
 
-def measured(cost: Cost, took_ns: int) -> Cost:
+def with_sample(cost: Cost, latency_ns: int) -> Cost:
     """Update `cost` with the latency of one more task."""
-    ms = took_ns / MS
+    ms = latency_ns / MS
     return cost._replace(ms=round(ms if cost.ms is None else WEIGHT * ms + (1 - WEIGHT) * cost.ms, 3))
 
 

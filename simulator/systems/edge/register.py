@@ -4,61 +4,66 @@ Each site and the cloud keep a set of versions, and publish it on every write an
 all replicas converge. (Version vectors: Parker et al., Detection of mutual inconsistency in distributed systems, 1983.)
 """
 
-from typing import Any
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
 
 from simulator.engine.clock import ns_from_s
 from simulator.systems.edge.endpoint import CLOUD
-from simulator.systems.edge.payloads import Message, Version
+from simulator.systems.edge.payloads import Message, Version, Versions
 
-Versions = tuple[Version, ...]
+if TYPE_CHECKING:
+    from simulator.systems.edge.cloud import Cloud
+    from simulator.systems.edge.site import Site
 
 
-def change(node: Any, value: float) -> None:
+
+def write(node: Site | Cloud, value: float) -> None:
     """Write a version that supersedes all that `node` keeps. With last-write-wins it can lose immediately to a clock that is ahead."""
-    books, seen = node.books, dict[str, int]()
+    observer, seen = node.observer, dict[str, int]()
     for writer, count in (pair for version in node.versions for pair in version.seen):
         seen[writer] = max(count, seen.get(writer, 0))
-    books.counts[node.id] += 1  # sequence numbers stay unique even if the disk is wiped
-    number = seen[node.id] = books.counts[node.id]
+    observer.counts[node.id] += 1  # sequence numbers stay unique even if the disk is wiped
+    number = seen[node.id] = observer.counts[node.id]
     merge(node, (Version(value, node.id, number, node.clock(), tuple(sorted(seen.items()))),))
 
 
-def merge(node: Any, others: Versions) -> bool:
+def merge(node: Site | Cloud, others: Versions) -> bool:
     """Merge another replica's versions, and return whether the node's versions have changed."""
-    both = sorted({(version.writer, version.change): version for version in (*node.versions, *others)}.values(), key=_by_time)
+    merged = sorted({(version.writer, version.change): version for version in (*node.versions, *others)}.values(), key=_by_time)
     winner = node.options.value.winner
     if winner == "version_vector":
-        kept = tuple(version for version in both if not any(follows(other, version) for other in both))
-        if len(kept) > 1 and node.lacks("vectors_are_summed"):
-            kept = (max(kept, key=_changes),)
+        winners = tuple(version for version in merged if not any(supersedes(other, version) for other in merged))
+        if len(winners) > 1 and node.lacks("vectors_are_summed"):
+            winners = (max(winners, key=_by_write_count),)
     else:
-        kept = (max(both, key=_by_time if winner == "later_time" else _by_cloud),)
-    node._lost = tuple(version for version in both if version not in kept and not any(follows(other, version) for other in both))
-    node.books.lost_changes.update((version.writer, version.change) for version in node._lost)
-    if kept == node.versions:
+        winners = (max(merged, key=_by_time if winner == "later_time" else _by_cloud),)
+    node._lost = tuple(version for version in merged if version not in winners and not any(supersedes(other, version) for other in merged))
+    node.observer.lost_changes.update((version.writer, version.change) for version in node._lost)
+    if winners == node.versions:
         return False
-    node.versions = kept
+    node.versions = winners
     node.persist("versions")
     return True
 
 
-def follows(version: Version, other: Version) -> bool:
+def supersedes(version: Version, other: Version) -> bool:
     """Whether the writer of `version` had seen `other`."""
     return version != other and dict(version.seen).get(other.writer, 0) >= other.change
 
 
-def told(node: Any) -> Message:
+def as_message(node: Site | Cloud) -> Message:
     """The retained message that publishes the node's versions."""
     return Message(f"value/{node.id}", node.versions, node.options.network.message_bytes, retain=True)
 
 
-def change_later(node: Any) -> None:
+def schedule_write(node: Site | Cloud) -> None:
     """Schedule the next random write, if random writes are enabled."""
     if node.options.value.change_every_s:
         node.set_timer("change", ns_from_s(node.exponential(node.options.value.change_every_s)))
 
 
-def drawn(node: Any) -> float:
+def random_value(node: Site | Cloud) -> float:
     """A random room temperature."""
     return float(16 + node.below(10))
 
@@ -67,10 +72,10 @@ def _by_time(version: Version) -> tuple[int, str, int]:
     return version.stamp_ns, version.writer, version.change
 
 
-def _changes(version: Version) -> tuple[int, str, int]:
+def _by_write_count(version: Version) -> tuple[int, str, int]:
     return sum(count for _writer, count in version.seen), version.writer, version.change
 
 
 def _by_cloud(version: Version) -> tuple[int, ...]:
     """Sort key for "cloud wins": most cloud writes seen, then most writes seen overall, then the lowest-numbered site."""
-    return dict(version.seen).get(CLOUD, 0), _changes(version)[0], -int(version.writer.partition("-")[2]), version.change
+    return dict(version.seen).get(CLOUD, 0), _by_write_count(version)[0], -int(version.writer.partition("-")[2]), version.change

@@ -26,21 +26,21 @@ class Rollout(NamedTuple):
     breaks: float
 
 
-def reaches(config: Config) -> list[int]:
+def wave_sizes(config: Config) -> list[int]:
     """The cumulative number of devices reached by each wave."""
-    count, found = config.devices.count, list[int]()
-    wanted = config.updates.first_share * count
-    while not found or found[-1] < count:
-        reach = min(count, ceil(round(wanted, 6)))
-        found += [reach] * (reach not in found)
-        wanted *= config.updates.growth
-    return found
+    count, sizes = config.devices.count, list[int]()
+    target = config.updates.first_share * count
+    while not sizes or sizes[-1] < count:
+        reach = min(count, ceil(round(target, 6)))
+        sizes += [reach] * (reach not in sizes)
+        target *= config.updates.growth
+    return sizes
 
 
 def in_wave(config: Config, rollout: Rollout, wave: int) -> Rollout:
     """The state of `rollout` at the start of this wave."""
-    every = reaches(config)
-    return rollout._replace(wave=wave, waves=len(every), share=every[wave - 1] / config.devices.count)
+    sizes = wave_sizes(config)
+    return rollout._replace(wave=wave, waves=len(sizes), share=sizes[wave - 1] / config.devices.count)
 
 
 def reach(config: Config, rollout: Rollout) -> int:
@@ -53,6 +53,6 @@ def has_failed(config: Config, rollout: Rollout) -> bool:
     return rollout.broken > config.updates.broken_share * reach(config, rollout)
 
 
-def is_heard(config: Config, rollout: Rollout) -> bool:
+def has_enough_reports(config: Config, rollout: Rollout) -> bool:
     """Whether enough devices have reported to start the next wave."""
     return rollout.healthy + rollout.broken >= round(config.updates.heard_share * reach(config, rollout), 6)

@@ -13,9 +13,9 @@ from simulator.engine.actor import Node
 from simulator.engine.protocol import actors
 from simulator.engine.words import N_
 from simulator.systems.federated_learning.client import SERVER, Client
-from simulator.systems.federated_learning.config import ROUNDS_AT_MOST, TWINS, Config
+from simulator.systems.federated_learning.config import MAX_ROUNDS, PLANTED_BUGS, Config
 from simulator.systems.federated_learning.costs import costs, estimate
-from simulator.systems.federated_learning.measures import GAUGES, MEASURES, STUDIED, metrics
+from simulator.systems.federated_learning.measures import EXPERIMENT_METRICS, GAUGES, MEASURES, metrics
 from simulator.systems.federated_learning.messages import MESSAGES
 from simulator.systems.federated_learning.properties import PROPERTIES
 from simulator.systems.federated_learning.server import Server
@@ -32,7 +32,7 @@ ACTIONS = (
     ActionSpec("pace", N_("Change speed"), "client", _UP, _NOT_UP, (Param("factor", N_("Slowdown factor"), 5.0, 0.01, 1000.0),),
                "", N_("set the slowdown factor of {target} to {factor}")),
     ActionSpec("train", N_("Train for more rounds"), "server", _UP, _NOT_UP,
-               (Param("rounds", N_("Training rounds"), 5, 1, ROUNDS_AT_MOST, integer=True),), "",
+               (Param("rounds", N_("Training rounds"), 5, 1, MAX_ROUNDS, integer=True),), "",
                N_("added training rounds on {target}: {rounds}")),
 )
 
@@ -93,16 +93,16 @@ ACTIONS = (
     timers=("deadline", "rest", "trained", "sent"),
     points={"collecting": N_("after receiving an update"), "aggregated": N_("before the new model is saved")},
     properties=PROPERTIES,
-    twins=TWINS,
+    planted_bugs=PLANTED_BUGS,
     status=("phase", "doing"),
     committed=(),
     cards={"server": ("round", "accuracy", "answered"), "client": ("round", "examples", "attack")},
     gauges=GAUGES,
     metrics=metrics,
     measures=MEASURES,
-    experiment_metrics=STUDIED,
+    experiment_metrics=EXPERIMENT_METRICS,
     default_axes={"aggregator": ("mean", "median", "trimmed_mean", "krum"), "attack.attackers": (0, 2, 4),
-           "algorithm": ("fedavg", "fedprox", "scaffold")},
+                  "algorithm": ("fedavg", "fedprox", "scaffold")},
     unjudged=N_("Operations here are training rounds, not reads and writes of keys, so consistency models do not apply."),
     check_nodes=False,
 )

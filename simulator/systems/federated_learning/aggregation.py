@@ -51,6 +51,6 @@ def clipped(update: Floats, bound: float) -> Floats:
 def _middle(updates: Floats, cut: int) -> Aggregate:
     count = len(updates)
     kept = np.argsort(updates, axis=0, kind="stable")[cut:count - cut]
-    disputed = updates.min(axis=0) < updates.max(axis=0)  # weights of blank pixels are equal in all updates and favour no client
-    heard = np.bincount(kept[:, disputed].ravel(), minlength=count) if disputed.any() else np.ones(count, dtype=np.int64)
-    return Aggregate(total(np.take_along_axis(updates, kept, 0)) / len(kept), heard / heard.sum())
+    varying = updates.min(axis=0) < updates.max(axis=0)  # weights of blank pixels are equal in all updates and favour no client
+    used = np.bincount(kept[:, varying].ravel(), minlength=count) if varying.any() else np.ones(count, dtype=np.int64)
+    return Aggregate(total(np.take_along_axis(updates, kept, 0)) / len(kept), used / used.sum())

@@ -1,7 +1,7 @@
 """The client: trains on its local data, one request at a time, and returns the weights."""
 
 from dataclasses import dataclass
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 import numpy as np
 
@@ -11,11 +11,13 @@ from simulator.engine.clock import ns_from_s
 from simulator.engine.words import N_
 from simulator.systems.federated_learning import local, masking
 from simulator.systems.federated_learning.aggregation import clipped
+from simulator.systems.federated_learning.arithmetic import Floats
+from simulator.systems.federated_learning.config import Config
 from simulator.systems.federated_learning.digits import LABELS, examples, held_out_rows
 from simulator.systems.federated_learning.messages import (
     KeyList,
     MaskedUpdate,
-    Parcel,
+    Payload,
     PublicKeys,
     Reveal,
     Shares,
@@ -29,10 +31,10 @@ from simulator.systems.federated_learning.messages import (
     vector,
 )
 from simulator.systems.federated_learning.model import Snapshot, snapshot, untrained
-from simulator.systems.federated_learning.splits import dealt
+from simulator.systems.federated_learning.splits import partition_rows
 
 SERVER = "server-0"
-KEPT = ("meter",)
+UNTRACED = ("meter",)
 """Working state, held in slots and not traced."""
 
 
@@ -54,7 +56,7 @@ class Session(NamedTuple):
     inbox: dict[int, masking.Pair]
 
 
-class Client(Node):
+class Client(Node[Config]):
     """A client node.
 
     labels: the number of examples of each digit. doing: "idle", "keys", "training", "sending" or "dropped", in `round`.
@@ -64,34 +66,35 @@ class Client(Node):
 
     role = "client"
     durable = ("pace", "attack", "scale", "lied_from", "before_attack", "_turned", "_latest_ns", "_control", "_proposed")
-    __slots__ = KEPT
+    __slots__ = UNTRACED
     meter: Meter
 
     def begin(self) -> None:
         """Load the local data and start idle."""
         if not hasattr(self, "meter"):
             self.meter = Meter()
-        options, devices, place = self.options, self.options.devices, number(self.id) - 1
-        rows = dealt(self.cluster.seed, options.data, options.clients, devices.stragglers)[place]
-        self.doing, self.round, self.from_ns, self.until_ns = "idle", 0, 0, 0
-        self._hold(tuple(rows.tolist()))
-        self.pace = devices.straggler_factor if place >= options.clients - devices.stragglers else 1.0
+        options, devices, index = self.options, self.options.devices, number(self.id) - 1
+        rows = partition_rows(self.cluster.seed, options.data, options.clients, devices.stragglers)[index]
+        self.doing, self.round = "idle", 0
+        self.from_ns = self.until_ns = 0
+        self._set_examples(tuple(rows.tolist()))
+        self.pace = devices.straggler_factor if index >= options.clients - devices.stragglers else 1.0
         self.attack, self.scale, self.lied_from = "none", options.attack.scale, 0
         self.before_attack: Snapshot | None = None
-        self._book()
-        self._turned = place >= options.attack.attackers  # whether the configured attack no longer applies
+        self._record_usage()
+        self._turned = index >= options.attack.attackers  # whether the configured attack no longer applies
         self._latest_ns = 0
-        self._asked: Train | None = None
+        self._request: Train | None = None
         self._waiting: Train | None = None
         self._update: Update | None = None
         self._session: Session | None = None
         self._control = vector(untrained())
-        self._proposed: tuple[int, Parcel] | None = None
+        self._proposed: tuple[int, Payload[Floats]] | None = None
 
     def on_start(self) -> None:
         """Wait to be selected."""
         if self.lacks("test_data_in_training"):
-            self._hold((*self._rows, *held_out_rows(self.cluster.seed)[number(self.id) - 1::self.options.clients].tolist()))
+            self._set_examples((*self._rows, *held_out_rows(self.cluster.seed)[number(self.id) - 1::self.options.clients].tolist()))
 
     # Training
 
@@ -103,20 +106,21 @@ class Client(Node):
         if self.doing in ("training", "sending"):
             self._waiting = m
         else:
-            self._take(m)
+            self._start_round(m)
 
-    def _take(self, m: Train) -> None:
-        self._asked, self._waiting, self.round = m, None, m.round
+    def _start_round(self, m: Train) -> None:
+        self._request, self._waiting, self.round = m, None, m.round
         if self._proposed is not None and self._proposed[0] == m.counted_ns:
             self._control = self._proposed[1]  # only once counted: the server's variate must remain the mean of the clients'
         if not self._turned and m.round >= self.options.attack.from_round:
             self.do_attack(self.options.attack.how, self.options.attack.scale)
         if not self.options.secure.enabled:
-            return self._train(m)
+            self._train(m)
+            return
         self.doing = "keys"
         secrets = masking.Secrets(self._draw(), self._draw(), self._draw())
         self._session = Session(m.began_ns, "KeyList", secrets, {}, {})
-        self._tell(PublicKeys(m.round, m.began_ns, numbers(masking.public(secrets), 2)))
+        self._upload(PublicKeys(m.round, m.began_ns, numbers(masking.public(secrets), 2)))
 
     def _train(self, m: Train) -> None:
         devices = self.options.devices
@@ -125,17 +129,17 @@ class Client(Node):
             return
         compute_s = self.examples * local.epochs(self.options) * devices.example_ms / 1000
         compute_s *= self.pace * (1 + devices.spread * self.uniform())
-        self._work("training", "trained", self._receive(m) + compute_s, compute_s)
+        self._start_work("training", "trained", self._receive(m) + compute_s, compute_s)
 
     def on_trained_timeout(self, compute_s: float) -> None:
         """Compute the update and start uploading it."""
-        m, seed = self._asked, self.cluster.seed
+        m, seed = self._request, self.cluster.seed
         assert m is not None
-        self._book(compute_s * self.options.devices.compute_w)
+        self._record_usage(compute_s * self.options.devices.compute_w)
         data, start = examples(np.array(self._rows)), m.weights.content
-        made = local.trained(self.options, m, local.mislabelled(data) if self.attack == "labels" else data, self._control.content,
-                             chance.key(seed, f"batches/{self.id}/{m.round}"))
-        weights = local.forged(start, made.weights, self.attack, self.scale, chance.stream(seed, f"lies/{self.id}/{m.round}"))
+        result = local.trained(self.options, m, local.mislabelled(data) if self.attack == "labels" else data, self._control.content,
+                               chance.key(seed, f"batches/{self.id}/{m.round}"))
+        weights = local.poisoned(start, result.weights, self.attack, self.scale, chance.stream(seed, f"lies/{self.id}/{m.round}"))
         if self.options.secure.enabled and self.options.privacy.protection != "none" and self.attack == "none":
             weights = start + clipped(weights - start, self.options.privacy.clip)  # the server cannot clip a masked update
         if self.attack != "none" and not self.lied_from:
@@ -143,19 +147,19 @@ class Client(Node):
             self.persist("lied_from", "before_attack")
             self.note(N_("{client} starts sending poisoned updates in round {round}."), client=self.id, round=m.round)
         change = None
-        if made.control is not None:
-            self._proposed, change = (m.began_ns, vector(made.control)), vector(made.control - self._control.content)
+        if result.control is not None:
+            self._proposed, change = (m.began_ns, vector(result.control)), vector(result.control - self._control.content)
             self.persist("_latest_ns", "_control", "_proposed")
         self._update = Update(m.round, m.began_ns, vector(weights), self.examples, change)
-        self._work("sending", "sent", self._upload_s(self._update))
+        self._start_work("sending", "sent", self._upload_s(self._update))
 
     def on_sent_timeout(self) -> None:
         """Finish the upload and take the next request."""
         assert self._update is not None
-        self._tell(self._masked(self._update) if self.options.secure.enabled else self._update)
+        self._upload(self._masked(self._update) if self.options.secure.enabled else self._update)
         self.doing = "idle"
         if self._waiting is not None:
-            self._take(self._waiting)
+            self._start_round(self._waiting)
 
     # Secure aggregation
 
@@ -165,15 +169,15 @@ class Client(Node):
         if session is None or m.keys.content.get(me) != masking.public(session.secrets):
             return
         self._session = session._replace(awaits="SharesOfOthers", keys=m.keys.content)
-        letters = masking.letters(me, session.secrets, m.keys.content, self.options.threshold, self._draw)
-        self._tell(Shares(m.round, m.began_ns, numbers(letters, 2 * len(letters))))
+        shares = masking.encrypted_shares(me, session.secrets, m.keys.content, self.options.threshold, self._draw)
+        self._upload(Shares(m.round, m.began_ns, numbers(shares, 2 * len(shares))))
 
     def on_shares_of_others(self, m: SharesOfOthers, src: str) -> None:
         """Store the peers' shares, which determine the pairwise masks, and start training."""
         session = self._expecting(m)
-        if session is not None and self._asked is not None:
+        if session is not None and self._request is not None:
             self._session = session._replace(awaits="Survivors", inbox=m.letters.content)
-            self._train(self._asked)
+            self._train(self._request)
 
     def on_survivors(self, m: Survivors, src: str) -> None:
         """Reveal shares only once: both shares of one client would expose its update."""
@@ -181,7 +185,7 @@ class Client(Node):
         if session is not None:
             self._session = None
             shares = masking.revealed(session.secrets, session.keys, session.inbox, m.clients.content)
-            self._tell(Reveal(m.round, m.began_ns, numbers(shares, len(shares))))
+            self._upload(Reveal(m.round, m.began_ns, numbers(shares, len(shares))))
 
     def _expecting(self, m: KeyList | SharesOfOthers | Survivors) -> Session | None:
         session = self._session
@@ -192,8 +196,8 @@ class Client(Node):
 
     def _masked(self, update: Update) -> MaskedUpdate:
         session = self._session
-        assert session is not None and self._asked is not None
-        change = update.weights.content - self._asked.weights.content
+        assert session is not None and self._request is not None
+        change = update.weights.content - self._request.weights.content
         weight = 1 if self.options.noisy or self.lacks("unweighted_mean") else update.examples
         peers = {other: session.keys[other] for other in session.inbox}
         words = masking.masked(number(self.id), np.append(change * weight, weight), session.secrets, peers)
@@ -216,29 +220,29 @@ class Client(Node):
 
     # Time, bytes and energy
 
-    def _hold(self, rows: tuple[int, ...]) -> None:
+    def _set_examples(self, rows: tuple[int, ...]) -> None:
         self._rows, self.examples = rows, len(rows)
         self.labels = tuple(np.bincount(examples(np.array(rows)).labels, minlength=LABELS).tolist())
 
-    def _work(self, doing: str, timer: str, seconds: float, about: float | None = None) -> None:
+    def _start_work(self, doing: str, timer: str, seconds: float, about: float | None = None) -> None:
         self.doing, self.from_ns = doing, self.clock()
         self.until_ns = self.from_ns + ns_from_s(seconds)
         self.set_timer(timer, ns_from_s(seconds), about)
 
-    def _receive(self, m: tuple[Any, ...]) -> float:
+    def _receive(self, m: tuple[object, ...]) -> float:
         """Record the energy of a download and return its duration in seconds."""
         seconds = size(m) / (1000 * self.options.devices.download_kb_s)
-        self._book(seconds * self.options.devices.radio_w)
+        self._record_usage(seconds * self.options.devices.radio_w)
         return seconds
 
-    def _upload_s(self, m: tuple[Any, ...]) -> float:
+    def _upload_s(self, m: tuple[object, ...]) -> float:
         return size(m) / (1000 * self.options.devices.upload_kb_s)
 
-    def _tell(self, m: tuple[Any, ...]) -> None:
-        self._book(self._upload_s(m) * self.options.devices.radio_w, size(m))
+    def _upload(self, m: tuple[object, ...]) -> None:
+        self._record_usage(self._upload_s(m) * self.options.devices.radio_w, size(m))
         self.send(SERVER, m)
 
-    def _book(self, energy_j: float = 0.0, sent_bytes: int = 0) -> None:
+    def _record_usage(self, energy_j: float = 0.0, sent_bytes: int = 0) -> None:
         self.meter.energy_j += energy_j
         self.meter.sent_bytes += sent_bytes
         self.energy_j, self.sent_bytes = round(self.meter.energy_j, 2), self.meter.sent_bytes

@@ -10,11 +10,11 @@ from simulator.parts.options import ActorConfig, Option, quantity
 
 FEDAVG = "McMahan et al., AISTATS 2017"
 FLOWER = "Flower, serverapp/strategy"
-ROUNDS_AT_MOST = 500
-SECURE_AT_MOST = 100
+MAX_ROUNDS = 500
+MAX_SECURE_CLIENTS = 100
 """The maximum number of clients per round with secure aggregation, whose work is cubic in that number."""
 
-TWINS = {
+PLANTED_BUGS = {
     "unweighted_mean": N_("The server takes the unweighted mean of the updates, ignoring how many examples each client has."),
     "stale_answers_count": N_("The server accepts stale updates from earlier rounds."),
     "test_data_in_training": N_("Clients also train on the test set (data leakage)."),
@@ -79,7 +79,7 @@ class Attack(Option, title=N_("Poisoning attack")):
         about=N_("With label flipping, a client trains with 0 labelled as 9, 1 as 8, and so on."))
     scale: float = quantity(10.0, N_("Scale factor of the poisoned update"), ge=0, le=100,
                             about=N_("Applies to sign flipping and random noise."))
-    from_round: int = quantity(1, N_("First round of the attack"), ge=1, le=ROUNDS_AT_MOST)
+    from_round: int = quantity(1, N_("First round of the attack"), ge=1, le=MAX_ROUNDS)
 
 
 class Secure(Option, title=N_("Secure aggregation")):
@@ -95,7 +95,7 @@ class Privacy(Option, title=N_("Differential privacy")):
     __doc__ = N_("Updates are clipped and noise is added to their sum, so that the model reveals little about any single client.")
 
     protection: Literal["none", "clip", "noise"] = quantity(
-        "none", N_("Privacy mechanism"), labels={"none": N_("nothing"), "clip": N_("clipping"), "noise": N_("clipping and noise")},
+        "none", N_("Privacy mechanism"), labels={"none": N_("none"), "clip": N_("clipping"), "noise": N_("clipping and noise")},
         about=N_("With noise, all clients have equal weight, and each is sampled independently (Poisson sampling) unless updates are "
                  "masked."))
     clip: float = quantity(1.0, N_("Clipping norm"), gt=0, le=1000, about=N_("Larger updates are scaled down to this L2 norm."))
@@ -110,7 +110,7 @@ class Config(ActorConfig, title=N_("Federated learning")):
     __doc__ = N_("A server and its clients, which jointly train one model.")
 
     clients: int = quantity(20, N_("Clients"), ge=1, le=200)
-    rounds: int = quantity(3, N_("Training rounds"), ge=1, le=ROUNDS_AT_MOST, source=FLOWER + ": num_rounds")
+    rounds: int = quantity(3, N_("Training rounds"), ge=1, le=MAX_ROUNDS, source=FLOWER + ": num_rounds")
     algorithm: Literal["fedsgd", "fedavg", "fedprox", "scaffold"] = quantity(
         "fedavg", N_("Algorithm"), source=FEDAVG,
         labels={"fedsgd": N_("FedSGD"), "fedavg": N_("FedAvg"), "fedprox": N_("FedProx"), "scaffold": N_("SCAFFOLD")})
@@ -141,7 +141,7 @@ class Config(ActorConfig, title=N_("Federated learning")):
         "none", N_("Planted bug"), about=N_("Removes one rule from the implementation."))
 
     @property
-    def picks(self) -> int:
+    def clients_per_round(self) -> int:
         """The number of clients selected per round; with Poisson sampling, the expected number."""
         return min(self.clients, max(int(self.fraction * self.clients + 1e-9), self.minimum))
 
@@ -151,38 +151,38 @@ class Config(ActorConfig, title=N_("Federated learning")):
         return self.privacy.protection == "noise"
 
     @property
-    def tosses_coins(self) -> bool:
+    def poisson_sampling(self) -> bool:
         """Whether each client is sampled independently, as amplification by sampling assumes."""
         return self.noisy and not self.secure.enabled
 
     @property
     def threshold(self) -> int:
         """The number of shares needed to reconstruct a secret in secure aggregation."""
-        return max(2, ceil(self.secure.threshold * self.picks - 1e-9))
+        return max(2, ceil(self.secure.threshold * self.clients_per_round - 1e-9))
 
     @property
-    def enough(self) -> int:
+    def min_updates(self) -> int:
         """The minimum number of updates for a round to count."""
-        if self.tosses_coins:
+        if self.poisson_sampling:
             return 0  # repeating a round would reveal how many clients took part
         return max(self.needed, 2 * self.malicious + 3 if self.aggregator == "krum" else 0, self.threshold if self.secure.enabled else 0)
 
     @model_validator(mode="after")
-    def _clients_suffice(self) -> "Config":
+    def _check_client_counts(self) -> "Config":
         if max(self.devices.stragglers, self.attack.attackers) > self.clients:
             raise ValueError(N_("The number of stragglers or poisoning clients cannot exceed the number of clients."))
         if self.data.split == "late_label" and not self.devices.stragglers:
             raise ValueError(N_("This partitioning gives one digit to stragglers only. Add at least one straggler."))
-        if self.aggregator == "krum" and self.picks < 2 * self.malicious + 3:
+        if self.aggregator == "krum" and self.clients_per_round < 2 * self.malicious + 3:
             raise ValueError(N_("Krum needs at least 2f + 3 clients per round to tolerate f Byzantine clients."))
-        if self.secure.enabled and not 2 <= self.picks <= SECURE_AT_MOST:
+        if self.secure.enabled and not 2 <= self.clients_per_round <= MAX_SECURE_CLIENTS:
             raise ValueError(N_("Secure aggregation requires 2 to 100 clients per round."))
-        if self.needed > self.picks:
+        if self.needed > self.clients_per_round:
             raise ValueError(N_("The minimum number of updates cannot exceed the number of clients selected per round."))
         return self
 
     @model_validator(mode="after")
-    def _methods_go_together(self) -> "Config":
+    def _check_compatibility(self) -> "Config":
         if (self.secure.enabled or self.noisy) and self.aggregator != "mean":
             raise ValueError(N_("Secure aggregation and noise only work on a sum. Choose the weighted mean as the aggregator."))
         if (self.secure.enabled or self.noisy) and self.algorithm == "scaffold":

@@ -32,8 +32,8 @@ def _round_events(config: Config) -> float:
     """Messages per round, plus the arithmetic in equivalent events: ten per step and one per two examples."""
     examples = _examples(config)
     steps = epochs(config) if config.algorithm == "fedsgd" or config.training.batch is None else examples / config.training.batch
-    masks = 6 + 10 * config.picks if config.secure.enabled else 0
-    return 2 + config.picks * (4 + masks + 10 * steps + examples / 2)
+    masks = 6 + 10 * config.clients_per_round if config.secure.enabled else 0
+    return 2 + config.clients_per_round * (4 + masks + 10 * steps + examples / 2)
 
 
 def _examples(config: Config) -> float:

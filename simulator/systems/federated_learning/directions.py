@@ -32,10 +32,10 @@ class Direction(NamedTuple):
     kept: bool
 
 
-def projected(clients: Sequence[str], updates: Floats, made: Aggregate, chooses: bool) -> tuple[tuple[Direction, ...], Arrow]:
+def projected(clients: Sequence[str], updates: Floats, aggregate: Aggregate, robust: bool) -> tuple[tuple[Direction, ...], Arrow]:
     """Project the updates and the step. x is the mean direction of the normalised updates; y is the direction of greatest variance.
 
-    chooses: whether the aggregator can exclude updates.
+    robust: whether the aggregator can exclude updates.
     """
     norms = lengths(updates)
     units = updates / np.where(norms > 0, norms, 1.0)[:, None]
@@ -45,9 +45,9 @@ def projected(clients: Sequence[str], updates: Floats, made: Aggregate, chooses:
     def arrow(vector: Floats) -> Arrow:
         return Arrow(*(round(float(value), 4) for value in (total(vector * along), total(vector * across), length(vector))))
 
-    least = IGNORED / len(clients) if chooses else 0.0
-    rows = zip(clients, updates, made.parts.tolist(), strict=True)
-    return tuple(Direction(client, *arrow(update), round(part, 4), part >= least) for client, update, part in rows), arrow(made.step)
+    least = IGNORED / len(clients) if robust else 0.0
+    rows = zip(clients, updates, aggregate.parts.tolist(), strict=True)
+    return tuple(Direction(client, *arrow(update), round(part, 4), part >= least) for client, update, part in rows), arrow(aggregate.step)
 
 
 def _principal_axis(rows: Floats) -> Floats:

@@ -24,15 +24,15 @@ def epochs(config: Config) -> int:
     return 1 if config.algorithm == "fedsgd" else config.training.epochs
 
 
-def trained(config: Config, asked: Train, data: Examples, own_control: Floats, stream: int) -> Trained:
+def trained(config: Config, request: Train, data: Examples, own_control: Floats, stream: int) -> Trained:
     """Train on `data`, with batches drawn from `stream`."""
-    start, count, rate = asked.weights.content, len(data.labels), config.training.learning_rate
+    start, count, rate = request.weights.content, len(data.labels), config.training.learning_rate
     if config.algorithm == "fedsgd":
         return Trained(descend(start, data, [np.arange(count)], rate))
     steps = batches(count, config.training.batch or count, config.training.epochs, stream)
-    if asked.control is None:
+    if request.control is None:
         return Trained(descend(start, data, steps, rate, config.training.mu if config.algorithm == "fedprox" else 0.0))
-    correction = asked.control.content - own_control
+    correction = request.control.content - own_control
     weights = descend(start, data, steps, rate, correction=correction)
     return Trained(weights, (start - weights) / (len(steps) * rate) - correction)  # Karimireddy et al. 2020, option II
 
@@ -42,7 +42,7 @@ def mislabelled(data: Examples) -> Examples:
     return Examples(data.pixels, LABELS - 1 - data.labels)
 
 
-def forged(start: Floats, weights: Floats, how: str, scale: float, stream: chance.Stream) -> Floats:
+def poisoned(start: Floats, weights: Floats, how: str, scale: float, stream: chance.Stream) -> Floats:
     """The weights that a client sends under the attack `how`, after training from `start` to `weights`."""
     if how == "reverse":
         return start - scale * (weights - start)

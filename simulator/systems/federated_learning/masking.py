@@ -31,9 +31,9 @@ Pair = tuple[int, int]
 class Secrets(NamedTuple):
     """A client's secrets for one round: the private keys for encrypting shares and for pairwise masks, and the self-mask seed."""
 
-    letters: int
+    encryption: int
     pairwise: int
-    own: int
+    self_mask: int
 
 
 class Keys(NamedTuple):
@@ -45,25 +45,25 @@ class Keys(NamedTuple):
 
 def public(secrets: Secrets) -> Keys:
     """The Diffie-Hellman public keys."""
-    return Keys(pow(GENERATOR, secrets.letters, PRIME), pow(GENERATOR, secrets.pairwise, PRIME))
+    return Keys(pow(GENERATOR, secrets.encryption, PRIME), pow(GENERATOR, secrets.pairwise, PRIME))
 
 
-def letters(me: int, secrets: Secrets, keys: Mapping[int, Keys], threshold: int, draw: Callable[[], int]) -> dict[int, Pair]:
+def encrypted_shares(me: int, secrets: Secrets, keys: Mapping[int, Keys], threshold: int, draw: Callable[[], int]) -> dict[int, Pair]:
     """For each client, including this one, an encrypted pair of shares: of the pairwise key and of the self-mask seed."""
-    pairwise, own = (split(secret, threshold, keys, draw) for secret in (secrets.pairwise, secrets.own))
-    return {other: _ciphered((pairwise[other], own[other]), secrets, theirs, me) for other, theirs in keys.items()}
+    pairwise, self_mask = (split(secret, threshold, keys, draw) for secret in (secrets.pairwise, secrets.self_mask))
+    return {other: _crypt((pairwise[other], self_mask[other]), secrets, theirs, me) for other, theirs in keys.items()}
 
 
 def masked(me: int, vector: Floats, secrets: Secrets, peers: Mapping[int, Keys]) -> Words:
     """Add the self-mask, and a pairwise mask for each of the `peers` whose shares have arrived."""
     words = np.clip(np.rint(vector * _UNIT), -_LARGEST, _LARGEST).astype(np.int64).view(np.uint64)
-    return words + _mask(secrets.own, len(words)) + _pairwise_masks(me, secrets.pairwise, peers, len(words))
+    return words + _mask(secrets.self_mask, len(words)) + _pairwise_masks(me, secrets.pairwise, peers, len(words))
 
 
 def revealed(secrets: Secrets, keys: Mapping[int, Keys], inbox: Mapping[int, Pair], survivors: Collection[int]) -> dict[int, int]:
     """One share per client that sent shares: of its self-mask seed if it survived, otherwise of its pairwise key."""
-    shares = {other: _ciphered(letter, secrets, keys[other], other) for other, letter in inbox.items()}
-    return {other: own if other in survivors else pairwise for other, (pairwise, own) in shares.items()}
+    shares = {other: _crypt(encrypted, secrets, keys[other], other) for other, encrypted in inbox.items()}
+    return {other: self_mask if other in survivors else pairwise for other, (pairwise, self_mask) in shares.items()}
 
 
 def unmasked(vectors: Mapping[int, Words], dropped: Iterable[int], keys: Mapping[int, Keys],
@@ -96,11 +96,11 @@ def lagrange(holders: Collection[int]) -> dict[int, int]:
     """The Lagrange coefficients that reconstruct the secret from these holders' shares."""
     factors = {}
     for holder in holders:
-        above = below = 1
+        numerator = denominator = 1
         for other in holders:
             if other != holder:
-                above, below = above * other % PRIME, below * (other - holder) % PRIME
-        factors[holder] = above * pow(below, -1, PRIME) % PRIME
+                numerator, denominator = numerator * other % PRIME, denominator * (other - holder) % PRIME
+        factors[holder] = numerator * pow(denominator, -1, PRIME) % PRIME
     return factors
 
 
@@ -117,7 +117,7 @@ def _mask(seed: int, size: int) -> Words:
     return np.frombuffer(shake_128(b"mask %d" % seed).digest(8 * size), dtype="<u8")
 
 
-def _ciphered(pair: Pair, mine: Secrets, theirs: Keys, writer: int) -> Pair:
+def _crypt(pair: Pair, mine: Secrets, theirs: Keys, sender: int) -> Pair:
     """Encrypt or decrypt a pair of shares."""
-    pad = shake_128(b"letter %d %d" % (writer, pow(theirs.letters, mine.letters, PRIME))).digest(16)
+    pad = shake_128(b"letter %d %d" % (sender, pow(theirs.letters, mine.encryption, PRIME))).digest(16)
     return pair[0] ^ int.from_bytes(pad[:8]), pair[1] ^ int.from_bytes(pad[8:])

@@ -1,36 +1,43 @@
 """Messages between the server and its clients. `began_ns`, the start time of an attempt at a round, identifies that attempt."""
 
 from hashlib import sha256
-from typing import Any, NamedTuple
+from typing import Generic, NamedTuple, TypeVar
 
+import numpy as np
 from numpy.typing import NDArray
 
+from simulator.systems.federated_learning.arithmetic import Floats
+from simulator.systems.federated_learning.masking import Keys, Pair, Words
 
-class _Wrapping(NamedTuple):
+Content = TypeVar("Content")
+Scalar = TypeVar("Scalar", bound=np.generic)
+
+
+class _Traced(NamedTuple):
     bytes: int
     fingerprint: str
 
 
-class Parcel(_Wrapping):
+class Payload(_Traced, Generic[Content]):
     """Bulk data. The trace records only its size and fingerprint, so the run's digest still depends on every bit of it."""
 
-    content: Any
+    content: Content
 
 
-def vector(values: NDArray[Any]) -> Parcel:
+def vector(values: NDArray[Scalar]) -> Payload[NDArray[Scalar]]:
     """Wrap an array and make it read-only."""
     values.flags.writeable = False
-    return _parcel(values, values.nbytes, values.astype(values.dtype.newbyteorder("<")).tobytes())
+    return _payload(values, values.nbytes, values.astype(values.dtype.newbyteorder("<")).tobytes())
 
 
-def numbers(content: Any, count: int) -> Parcel:
+def numbers(content: Content, count: int) -> Payload[Content]:
     """Wrap keys or shares, which count as `count` integers of 8 bytes."""
-    return _parcel(content, 8 * count, repr(content).encode())
+    return _payload(content, 8 * count, repr(content).encode())
 
 
-def size(message: tuple[Any, ...]) -> int:
+def size(message: tuple[object, ...]) -> int:
     """The total size of a message's payloads, in bytes."""
-    return sum(part.bytes for part in message if isinstance(part, Parcel))
+    return sum(part.bytes for part in message if isinstance(part, Payload))
 
 
 def number(client: str) -> int:
@@ -38,10 +45,10 @@ def number(client: str) -> int:
     return int(client.rpartition("-")[2]) + 1
 
 
-def _parcel(content: Any, length: int, spelled: bytes) -> Parcel:
-    made = Parcel(length, sha256(spelled).hexdigest()[:12])
-    made.content = content
-    return made
+def _payload(content: Content, length: int, encoded: bytes) -> Payload[Content]:
+    payload: Payload[Content] = Payload(length, sha256(encoded).hexdigest()[:12])
+    payload.content = content
+    return payload
 
 
 class Train(NamedTuple):
@@ -50,8 +57,8 @@ class Train(NamedTuple):
 
     round: int
     began_ns: int
-    weights: Parcel
-    control: Parcel | None
+    weights: Payload[Floats]
+    control: Payload[Floats] | None
     counted_ns: int
 
 
@@ -60,9 +67,9 @@ class Update(NamedTuple):
 
     round: int
     began_ns: int
-    weights: Parcel
+    weights: Payload[Floats]
     examples: int
-    control: Parcel | None
+    control: Payload[Floats] | None
 
 
 class PublicKeys(NamedTuple):
@@ -70,7 +77,7 @@ class PublicKeys(NamedTuple):
 
     round: int
     began_ns: int
-    keys: Parcel
+    keys: Payload[Keys]
 
 
 class KeyList(NamedTuple):
@@ -78,7 +85,7 @@ class KeyList(NamedTuple):
 
     round: int
     began_ns: int
-    keys: Parcel
+    keys: Payload[dict[int, Keys]]
 
 
 class Shares(NamedTuple):
@@ -86,7 +93,7 @@ class Shares(NamedTuple):
 
     round: int
     began_ns: int
-    letters: Parcel
+    letters: Payload[dict[int, Pair]]
 
 
 class SharesOfOthers(NamedTuple):
@@ -94,7 +101,7 @@ class SharesOfOthers(NamedTuple):
 
     round: int
     began_ns: int
-    letters: Parcel
+    letters: Payload[dict[int, Pair]]
 
 
 class MaskedUpdate(NamedTuple):
@@ -102,7 +109,7 @@ class MaskedUpdate(NamedTuple):
 
     round: int
     began_ns: int
-    masked: Parcel
+    masked: Payload[Words]
 
 
 class Survivors(NamedTuple):
@@ -110,7 +117,7 @@ class Survivors(NamedTuple):
 
     round: int
     began_ns: int
-    clients: Parcel
+    clients: Payload[tuple[int, ...]]
 
 
 class Reveal(NamedTuple):
@@ -118,7 +125,7 @@ class Reveal(NamedTuple):
 
     round: int
     began_ns: int
-    shares: Parcel
+    shares: Payload[dict[int, int]]
 
 
 MESSAGES = (Train, Update, PublicKeys, KeyList, Shares, SharesOfOthers, MaskedUpdate, Survivors, Reveal)

@@ -55,11 +55,11 @@ def descend(start: Floats, data: Examples, steps: Sequence[Ints], rate: float, m
     drift = None if correction is None else rate * _by_label(correction)
     steepest = 1.0 + (0.0 if correction is None else float(np.abs(correction).max()))
     unit = fixed_point(float(np.abs(start).max()) + len(steps) * rate * steepest, _WEIGHT_BITS)
-    wanted = np.eye(LABELS)[data.labels]
+    targets = np.eye(LABELS)[data.labels]
     for batch in steps:
         pixels = data.pixels.take(batch, 0)
-        odds = decay(_behind(weights, pixels, unit))
-        errors = odds / np.add.accumulate(odds, 1)[:, -1:] - wanted.take(batch, 0)
+        odds = decay(_score_gaps(weights, pixels, unit))
+        errors = odds / np.add.accumulate(odds, 1)[:, -1:] - targets.take(batch, 0)
         change = np.einsum("el,ef->lf", (errors * _ERROR_UNIT).astype(np.int64), pixels) * (rate / (_ERROR_UNIT * INK * len(batch)))
         if mu:
             change += rate * mu * (weights - origin)
@@ -71,11 +71,11 @@ def descend(start: Floats, data: Examples, steps: Sequence[Ints], rate: float, m
 
 def evaluate(weights: Floats, data: Examples) -> Evaluation:
     """Evaluate the model on these examples. Ties go to the lowest label."""
-    behind = _behind(_by_label(weights), data.pixels, fixed_point(float(np.abs(weights).max()), _WEIGHT_BITS))
-    right = behind.argmin(axis=1) == data.labels
-    losses = [*behind[np.arange(len(right)), data.labels].tolist(), *map(chance.log, total(decay(behind), 1).tolist())]
-    shares = np.bincount(data.labels[right], minlength=LABELS) / np.maximum(np.bincount(data.labels, minlength=LABELS), 1)
-    return Evaluation(int(right.sum()) / len(right), fsum(losses) / len(right), tuple(shares.tolist()))
+    gaps = _score_gaps(_by_label(weights), data.pixels, fixed_point(float(np.abs(weights).max()), _WEIGHT_BITS))
+    correct = gaps.argmin(axis=1) == data.labels
+    losses = [*gaps[np.arange(len(correct)), data.labels].tolist(), *map(chance.log, total(decay(gaps), 1).tolist())]
+    shares = np.bincount(data.labels[correct], minlength=LABELS) / np.maximum(np.bincount(data.labels, minlength=LABELS), 1)
+    return Evaluation(int(correct.sum()) / len(correct), fsum(losses) / len(correct), tuple(shares.tolist()))
 
 
 def snapshot(number: int, weights: Floats) -> Snapshot:
@@ -89,7 +89,7 @@ def _by_label(weights: Floats) -> Floats:
     return weights.reshape(FEATURES, LABELS).T.copy()
 
 
-def _behind(weights: Floats, pixels: Ints, unit: float) -> Floats:
+def _score_gaps(weights: Floats, pixels: Ints, unit: float) -> Floats:
     """For each example, the gap between the highest score and the score of each label."""
     scores = (pixels @ (weights * unit).astype(np.int64).T) * (1 / (unit * INK))
     return np.maximum.reduce(scores, 1, keepdims=True) - scores

@@ -11,8 +11,8 @@ from math import ceil, fsum
 
 from simulator.engine.chance import exp, log
 
-WHOLE_ORDERS = (*range(2, 64), 128, 256)
-ORDERS = (*(1 + tenths / 10 for tenths in range(1, 100) if tenths % 10), *WHOLE_ORDERS)
+INTEGER_ORDERS = (*range(2, 64), 128, 256)
+ORDERS = (*(1 + tenths / 10 for tenths in range(1, 100) if tenths % 10), *INTEGER_ORDERS)
 
 
 def epsilon(rounds: int, noise: float, sampled: float, delta: float) -> float:
@@ -29,8 +29,8 @@ def _bounds(noise: float, sampled: float, delta: float) -> list[tuple[float, flo
     A fractional order is bounded by the next integer order, and by the divergence without sampling, which is exact if all clients take
     part.
     """
-    whole = {order: _sampled_divergence(order, noise, sampled) for order in WHOLE_ORDERS}
-    return [(min(whole[ceil(order)], order / (2 * noise * noise)), log(1 - 1 / order) - log(delta * order) / (order - 1))
+    by_order = {order: _sampled_divergence(order, noise, sampled) for order in INTEGER_ORDERS}
+    return [(min(by_order[ceil(order)], order / (2 * noise * noise)), log(1 - 1 / order) - log(delta * order) / (order - 1))
             for order in ORDERS]
 
 

@@ -29,11 +29,11 @@ class Score(NamedTuple):
 
 def picked(config: Config, clients: Sequence[str], stream: int) -> tuple[str, ...]:
     """Select the clients of a round, in roster order."""
-    if config.tosses_coins:
-        places = np.flatnonzero(draws.uniforms(stream, len(clients)) <= config.picks / len(clients))
+    if config.poisson_sampling:
+        indices = np.flatnonzero(draws.uniforms(stream, len(clients)) <= config.clients_per_round / len(clients))
     else:
-        places = np.sort(shuffled(stream, len(clients))[0, :config.picks])
-    return tuple(clients[place] for place in places.tolist())
+        indices = np.sort(shuffled(stream, len(clients))[0, :config.clients_per_round])
+    return tuple(clients[index] for index in indices.tolist())
 
 
 def aggregated(config: Config, updates: Floats, counts: Sequence[int]) -> aggregation.Aggregate:
@@ -41,7 +41,7 @@ def aggregated(config: Config, updates: Floats, counts: Sequence[int]) -> aggreg
     if config.privacy.protection != "none":
         updates = np.array([aggregation.clipped(update, config.privacy.clip) for update in updates])
     if config.noisy:
-        return aggregation.Aggregate(total(updates) / config.picks, np.full(len(updates), 1 / len(updates)))
+        return aggregation.Aggregate(total(updates) / config.clients_per_round, np.full(len(updates), 1 / len(updates)))
     if config.aggregator == "median":
         return aggregation.median(updates)
     if config.aggregator == "trimmed_mean":
@@ -51,9 +51,9 @@ def aggregated(config: Config, updates: Floats, counts: Sequence[int]) -> aggreg
     return aggregation.mean(updates, counts)
 
 
-def of_sum(config: Config, summed: Floats) -> Floats:
+def step_from_sum(config: Config, summed: Floats) -> Floats:
     """The step for the output of secure aggregation: the sum of the weighted updates, followed by the sum of their weights."""
-    return summed[:-1] / (config.picks if config.noisy else max(summed[-1], 1.0))
+    return summed[:-1] / (config.clients_per_round if config.noisy else max(summed[-1], 1.0))
 
 
 def noise(config: Config, stream: chance.Stream) -> Floats:
@@ -61,12 +61,12 @@ def noise(config: Config, stream: chance.Stream) -> Floats:
 
     Like the sum, it is divided by the expected number of clients, so that the actual number stays hidden (McMahan et al. 2018).
     """
-    return normals(stream, WEIGHTS) * (config.privacy.noise * config.privacy.clip / config.picks)
+    return normals(stream, WEIGHTS) * (config.privacy.noise * config.privacy.clip / config.clients_per_round)
 
 
 def spent(config: Config, rounds: int) -> float:
     """The epsilon spent by `rounds` rounds; 0 without noise."""
-    sampled = config.picks / config.clients if config.tosses_coins else 1.0
+    sampled = config.clients_per_round / config.clients if config.poisson_sampling else 1.0
     return privacy.epsilon(rounds, config.privacy.noise, sampled, config.privacy.delta) if config.noisy else 0.0
 
 
@@ -77,6 +77,6 @@ def guarantee(config: Config, rounds: int) -> float | None:
 
 def scored(seed: int, number: int, weights: Floats, answers: int, epsilon: float | None) -> Score:
     """Test the model after round `number`."""
-    found = evaluate(weights, examples(held_out_rows(seed)))
-    by_label = tuple(round(share, 3) for share in found.by_label)
-    return Score(number, round(found.accuracy, 4), round(found.loss, 4), by_label, answers, epsilon and round(epsilon, 4))
+    result = evaluate(weights, examples(held_out_rows(seed)))
+    by_label = tuple(round(share, 3) for share in result.by_label)
+    return Score(number, round(result.accuracy, 4), round(result.loss, 4), by_label, answers, epsilon and round(epsilon, 4))

@@ -12,7 +12,7 @@ from simulator.systems.federated_learning.digits import LABELS, examples, shard_
 
 
 @lru_cache(maxsize=16)
-def dealt(seed: int, data: Data, clients: int, stragglers: int) -> list[Ints]:
+def partition_rows(seed: int, data: Data, clients: int, stragglers: int) -> list[Ints]:
     """The rows that each client holds. Every training example belongs to exactly one client, and every client has at least one."""
     rows = training_rows(seed)
     if data.split == "shards":
@@ -27,31 +27,31 @@ def dealt(seed: int, data: Data, clients: int, stragglers: int) -> list[Ints]:
 def _shards(rows: Ints, clients: int, each: int, seed: int) -> list[Ints]:
     """Sort by label, cut into shards, and give `each` shards to every client (McMahan et al. 2017, section 3)."""
     shards = np.array_split(rows[np.argsort(examples(rows).labels, kind="stable")], clients * each)
-    hands = shard_order(seed, len(shards)).reshape(clients, each)
-    return [np.concatenate([shards[number] for number in hand]) for hand in hands]
+    holdings = shard_order(seed, len(shards)).reshape(clients, each)
+    return [np.concatenate([shards[number] for number in holding]) for holding in holdings]
 
 
 def _late_label(rows: Ints, clients: int, stragglers: int, digit: int) -> list[Ints]:
     """Give one digit to the last clients only, and spread the other digits evenly over all."""
     rare = examples(rows).labels == digit
-    hands = np.array_split(rows[~rare], clients)
-    for place, more in enumerate(np.array_split(rows[rare], stragglers), clients - stragglers):
-        hands[place] = np.concatenate([hands[place], more])
-    return hands
+    holdings = np.array_split(rows[~rare], clients)
+    for index, more in enumerate(np.array_split(rows[rare], stragglers), clients - stragglers):
+        holdings[index] = np.concatenate([holdings[index], more])
+    return holdings
 
 
 def _dirichlet(rows: Ints, clients: int, alpha: float, stream: chance.Stream) -> list[Ints]:
     """Divide each label in proportions drawn from a Dirichlet distribution (Yurochkin et al., ICML 2019)."""
     labels, parts = examples(rows).labels, []
     for label in range(LABELS):
-        alike, bounds = rows[labels == label], np.add.accumulate(_proportions(clients, alpha, stream))
-        parts.append(np.split(alike, np.rint(bounds[:-1] / bounds[-1] * len(alike)).astype(np.int64)))
-    hands = [np.concatenate(hand) for hand in zip(*parts, strict=True)]
-    for place in range(clients):
-        if not len(hands[place]):
-            richest = max(range(clients), key=lambda other: len(hands[other]))
-            hands[place], hands[richest] = hands[richest][-1:], hands[richest][:-1]
-    return hands
+        matching, bounds = rows[labels == label], np.add.accumulate(_proportions(clients, alpha, stream))
+        parts.append(np.split(matching, np.rint(bounds[:-1] / bounds[-1] * len(matching)).astype(np.int64)))
+    holdings = [np.concatenate(holding) for holding in zip(*parts, strict=True)]
+    for index in range(clients):
+        if not len(holdings[index]):
+            largest = max(range(clients), key=lambda other: len(holdings[other]))
+            holdings[index], holdings[largest] = holdings[largest][-1:], holdings[largest][:-1]
+    return holdings
 
 
 def _proportions(count: int, alpha: float, stream: chance.Stream) -> Floats:

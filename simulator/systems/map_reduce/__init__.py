@@ -8,21 +8,19 @@ worker        the worker node                        task_attempt       a worker
 shuffle       how reducers fetch map output          batched_shuffle    the same in bulk, for large jobs
 heartbeats    a worker's periodic messages           elision            when those are computed instead of sent
 jobs, plan    real jobs, input and expected output   reading, serving   data transfers between workers
-file_system   the job's output and master election
+file_system   the job's output and master election   phases             the timing of an attempt
 """
-
-from typing import Any
 
 from simulator.engine.action import ActionSpec, Param
 from simulator.engine.actor import Node
 from simulator.engine.clock import S
 from simulator.engine.protocol import actors
 from simulator.engine.words import N_
-from simulator.systems.map_reduce.batched_shuffle import PIECES
+from simulator.systems.map_reduce.batched_shuffle import MAX_PARTITIONS
 from simulator.systems.map_reduce.client import Client
-from simulator.systems.map_reduce.config import TWINS, Config
+from simulator.systems.map_reduce.config import PLANTED_BUGS, Config
 from simulator.systems.map_reduce.costs import costs
-from simulator.systems.map_reduce.elision import wake_all
+from simulator.systems.map_reduce.elision import resume_before_action
 from simulator.systems.map_reduce.file_system import FileSystem
 from simulator.systems.map_reduce.master import Master
 from simulator.systems.map_reduce.measures import GAUGES, MEASURES, metrics
@@ -45,11 +43,11 @@ ACTIONS = (
 )
 
 
-def estimate(config: Any, duration_ns: int, _inputs: dict[str, Any]) -> float:
+def estimate(config: Config, duration_ns: int, _inputs: object) -> float:
     """Estimate the number of events in a run without faults."""
-    pieces = min(config.splits * config.reducers, 2 * PIECES)
+    partitions = min(config.splits * config.reducers, 2 * MAX_PARTITIONS)
     beats = config.workers * duration_ns / S / config.failures.heartbeat_s if config.failures.heartbeats == "single" else 0
-    return config.jobs * (11 * config.splits + 24 * config.reducers + 5 * config.workers + 4 * pieces) + duration_ns / S + 3 * beats
+    return config.jobs * (11 * config.splits + 24 * config.reducers + 5 * config.workers + 4 * partitions) + duration_ns / S + 3 * beats
 
 
 @actors(
@@ -97,7 +95,7 @@ def estimate(config: Any, duration_ns: int, _inputs: dict[str, Any]) -> float:
     timers=("again", "patience", "next", "charge", "alive", "succession", "watch", "assign", "look", "heartbeat", "mapped", "reduced",
             "read", "sent", "together", "report", "check"),
     properties=PROPERTIES,
-    twins=TWINS,
+    planted_bugs=PLANTED_BUGS,
     status=("phase", "outcome"),
     committed=(),
     cards={"client": ("job", "outcome"), "master": ("phase", "maps_done", "reduces_done"), "file_system": ("parts", "writing", "epoch"),
@@ -108,7 +106,7 @@ def estimate(config: Any, duration_ns: int, _inputs: dict[str, Any]) -> float:
     experiment_metrics=("job_s", "map_s", "copies", "again", "copied_mb"),
     default_axes={"backups.on": (False, True), "slow_workers": (0, 1, 2)},
     joins={"worker": Worker},
-    disturbed=wake_all,
+    disturbed=resume_before_action,
     unjudged=N_("Clients submit jobs; they do not read or write keys, so consistency models do not apply. The output is checked against "
                 "a sequential run."),
     check_nodes=False,

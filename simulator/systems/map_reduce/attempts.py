@@ -3,14 +3,21 @@
 These functions modify the master's `job`; the handlers in master.py call them.
 """
 
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
 from simulator.engine.clock import MS, ns_from_s
 from simulator.engine.words import N_
 from simulator.systems.map_reduce import batched_shuffle, elision, heartbeats, rules
 from simulator.systems.map_reduce.messages import Heartbeat, Kill, MapOutput, MapOutputs, NoteMap, RunMap, RunReduce
-from simulator.systems.map_reduce.state import KINDS, REDUCE, Attempt, Host, Master, Task
+from simulator.systems.map_reduce.state import KINDS, REDUCE, Attempt, Host, Task
+
+if TYPE_CHECKING:
+    from simulator.systems.map_reduce.master import Master
 
 
-def changed(master: Master) -> None:
+def update_progress(master: Master) -> None:
     """Update the progress fields, and schedule task assignment after all other events of this instant."""
     job = master.job
     master.maps_done, master.reduces_done = job.maps_done, job.done[REDUCE]
@@ -18,7 +25,7 @@ def changed(master: Master) -> None:
         return
     master.phase = "reduce" if job.mapped_ns else "map"
     if job.done[REDUCE] == len(job.reduces):
-        master.over("done")
+        master.finish_job("done")
     elif ("assign", None) not in master.timers:
         master.set_timer("assign", 0)
 
@@ -33,35 +40,36 @@ def assign(master: Master) -> None:
             for host in sorted(job.free[kind].values(), key=lambda host: host.number):
                 task = rules.next_task(job, kind, host)
                 if task is not None:
-                    run(master, task, host)
-    look_soon(master, ns_from_s(master.options.backups.every_s))
+                    launch(master, task, host)
+    schedule_straggler_check(master, ns_from_s(master.options.backups.every_s))
 
 
-def run(master: Master, task: Task, host: Host) -> None:
+def launch(master: Master, task: Task, host: Host) -> None:
     """Start an attempt of the task on the worker."""
     job = master.job
-    elision.wake_host(master, host.id)
+    elision.resume_host(master, host.id)
     attempt = job.begin(task, host, master.cluster.now_ns)
     master.count("attempts")
-    if task.redone:
-        task.redone = False
+    if task.output_lost:
+        task.output_lost = False
         master.count("again")
         master.cluster.ghost.setdefault("to_redo", {})[task.number] = True
     if task.kind == REDUCE:
-        return master.send(host.id, RunReduce(attempt.id, task.number))
+        master.send(host.id, RunReduce(attempt.id, task.number))
+        return
     holders = job.plan.holders[task.number]
     near = [holder % master.options.racks for holder in holders]
     master.count("local" if host.number in holders else "rack" if host.rack in near else "remote")
-    master.send(host.id, RunMap(attempt.id, task.number, task.tries - 1, task.skip))
+    master.send(host.id, RunMap(attempt.id, task.number, task.attempts_started - 1, task.skip))
 
 
 def end(master: Master, attempt: Attempt, how: str) -> None:
     """End an attempt. Its task is queued again unless it is done or has another running attempt."""
     task = attempt.task
-    elision.wake_host(master, attempt.host.id)
+    elision.resume_host(master, attempt.host.id)
     master.job.end(attempt)
     master.count(how)
-    master.remember(attempt, how)
+    master.record_end(attempt, how)
     if how == "killed":
         master.send(attempt.host.id, Kill(attempt.id))
     if task.committing == attempt.id:
@@ -71,13 +79,13 @@ def end(master: Master, attempt: Attempt, how: str) -> None:
             master.job.wait(task)
         if attempt.copied:  # the next attempt needs all map output again
             for host in [host for host in master.job.hosts.values() if host.lost]:
-                redo(master, rules.lost_maps(master.job, host))
+                reexecute(master, rules.lost_maps(master.job, host))
 
 
-def mapped(master: Master, output: MapOutput, host: Host) -> None:
+def complete_map(master: Master, output: MapOutput, host: Host) -> None:
     """Rule 4 for map tasks: the first attempt to finish wins, and the others are killed."""
     job, task = master.job, master.job.maps[output.map]
-    if task.done or output.attempt in job.spurned:
+    if task.done or output.attempt in job.obsolete:
         if task.output is None or task.output.attempt != output.attempt:
             master.send(host.id, Kill(output.attempt))
         return
@@ -89,21 +97,21 @@ def mapped(master: Master, output: MapOutput, host: Host) -> None:
     job.finish(task, master.cluster.now_ns, winner.since_ns if winner is not None else 0)
     if job.mapped_ns:
         master.cluster.ghost.setdefault("mapped_ns", {})[master.number] = job.mapped_ns
-    keep(master, output, host)
+    record_output(master, output, host)
     master.broadcast(NoteMap(job.epoch, output), master.roster["file_system"])
-    tell_reducers(master)
+    notify_reducers(master)
 
 
-def keep(master: Master, output: MapOutput, host: Host | None) -> None:
+def record_output(master: Master, output: MapOutput, host: Host | None) -> None:
     """Record the location of a completed map task's output."""
     task = master.job.maps[output.map]
     task.output = output
-    master.job.told.append(output)
+    master.job.map_outputs.append(output)
     if host is not None:
         host.maps[task.number] = task
 
 
-def reduced(master: Master, attempt: Attempt) -> None:
+def complete_reduce(master: Master, attempt: Attempt) -> None:
     """Complete a reduce task whose output file has been committed."""
     job, task = master.job, attempt.task
     if attempt is not task.running[0]:
@@ -113,28 +121,28 @@ def reduced(master: Master, attempt: Attempt) -> None:
     job.finish(task, master.cluster.now_ns, max(attempt.since_ns, job.mapped_ns))
 
 
-def failed(master: Master, attempt: Attempt, record: int) -> None:
+def fail(master: Master, attempt: Attempt, record: int) -> None:
     """Handle an attempt that crashed or timed out. The job fails when a task reaches its limit of failed attempts."""
     job, task, host = master.job, attempt.task, attempt.host
     task.failures, host.failures = task.failures + 1, host.failures + 1
     if record:
         task.crashes[record] = task.crashes.get(record, 0) + 1
         task.skip = rules.skipped(task, master.options)
-    host.avoided = rules.is_avoided(job, host)
+    host.blacklisted = rules.should_blacklist(job, host)
     end(master, attempt, "failed")
     if task.failures >= master.options.failures.attempts:
         master.note(N_("aborts the job: {task} has failed too many times"), task=f"{task.kind[0]}{task.number}")
-        master.over("failed")
+        master.finish_job("failed")
 
 
-def lose(master: Master, host: Host) -> None:
+def lose_worker(master: Master, host: Host) -> None:
     """Rule 2: re-execute the running attempts of a lost worker, and the map tasks whose output it holds."""
     master.note(N_("marks {worker} as lost"), worker=host.id)
-    elision.wake_host(master, host.id)
+    elision.resume_host(master, host.id)
     host.lost, master.lost = True, (*master.lost, host.id)
-    master.job.see_room(host)
+    master.job.update_free_slots(host)
     lose_attempts(master, host)
-    redo(master, rules.lost_maps(master.job, host))
+    reexecute(master, rules.lost_maps(master.job, host))
 
 
 def lose_attempts(master: Master, host: Host) -> None:
@@ -143,33 +151,33 @@ def lose_attempts(master: Master, host: Host) -> None:
         end(master, attempt, "lost")
 
 
-def redo(master: Master, tasks: list[Task], spurn: bool = False) -> None:
+def reexecute(master: Master, tasks: list[Task], invalidate: bool = False) -> None:
     """Re-execute completed map tasks. With `invalidate`, their old output is ignored even if it reappears."""
     if not tasks or master.phase in ("done", "failed") or master.lacks("map_output_survives"):
         return
     for task in tasks:
         assert task.output is not None, "only a finished map is redone"
-        elision.wake_host(master, task.output.worker)
-        if spurn:
-            master.job.spurned[task.output.attempt] = None
-        master.job.redo(task)
+        elision.resume_host(master, task.output.worker)
+        if invalidate:
+            master.job.obsolete[task.output.attempt] = None
+        master.job.reexecute(task)
 
 
-def complain(master: Master, reducer: Attempt, outputs: tuple[str, ...]) -> None:
+def record_fetch_failures(master: Master, reducer: Attempt, outputs: tuple[str, ...]) -> None:
     """Rule 6: record that a reducer cannot fetch these outputs."""
     master.count("unfetched", len(outputs))
     for output in outputs:
         task = master.job.maps[int(output[1:].partition(".")[0])]
         if task.output is not None and task.output.attempt == output:
-            task.complaints.append(reducer.id)
-            if rules.is_unfetchable(master.job, task.complaints):
-                redo(master, [task], spurn=True)
+            task.fetch_failures.append(reducer.id)
+            if rules.is_unfetchable(master.job, task.fetch_failures):
+                reexecute(master, [task], invalidate=True)
 
 
-def compare(master: Master, host: Host, m: Heartbeat) -> None:
+def reconcile(master: Master, host: Host, m: Heartbeat) -> None:
     """Reconcile the master's view of a worker with its heartbeat, which makes up for lost messages."""
     for output in m.outputs:
-        mapped(master, output, host)
+        complete_map(master, output, host)
     now, failures = master.cluster.now_ns, master.options.failures
     running = {progress.attempt: progress for progress in m.running}
     for attempt in list(host.attempts.values()):
@@ -177,7 +185,7 @@ def compare(master: Master, host: Host, m: Heartbeat) -> None:
             continue  # the job has just failed
         progress = running.get(attempt.id)
         if attempt.id in m.committed:
-            reduced(master, attempt)
+            complete_reduce(master, attempt)
         elif progress is None:
             attempt.missed += 1
             if attempt.missed > 1 and now - attempt.since_ns >= ns_from_s(failures.heartbeat_s) + heartbeats.round_trip_ns(master.cluster):
@@ -186,51 +194,52 @@ def compare(master: Master, host: Host, m: Heartbeat) -> None:
             attempt.missed, attempt.ends_ns = 0, progress.ends_ns
             if progress.moved_ns and now - progress.moved_ns >= ns_from_s(failures.silent_task_s):
                 master.send(host.id, Kill(attempt.id))
-                failed(master, attempt, 0)
+                fail(master, attempt, 0)
     finished = [task.output.attempt for task in host.maps.values() if task.output is not None]
     for id in running:
         if id not in host.attempts and id not in finished:  # MapDone can overtake a heartbeat
             master.send(host.id, Kill(id))
 
 
-def tell_reducers(master: Master) -> None:
+def notify_reducers(master: Master) -> None:
     """Respond to the reducers that are waiting for more completed map tasks."""
     job = master.job
-    if len(job.told) % batched_shuffle.batch(master.options) and not job.mapped_ns:
+    if len(job.map_outputs) % batched_shuffle.batch_size(master.options) and not job.mapped_ns:
         return
-    for attempt, (src, first) in list(job.askers.items()):
-        if batched_shuffle.is_worth_telling(job, first):
-            elision.wake_host(master, src)
-            del job.askers[attempt]
-            answer(master, attempt, src, first)
+    for attempt, (src, first) in list(job.pollers.items()):
+        if batched_shuffle.has_enough_outputs(job, first):
+            elision.resume_host(master, src)
+            del job.pollers[attempt]
+            send_map_outputs(master, attempt, src, first)
 
 
-def answer(master: Master, attempt: str, src: str, first: int) -> None:
+def send_map_outputs(master: Master, attempt: str, src: str, first: int) -> None:
     """Send a reducer the map outputs from index `first` on."""
-    told = master.job.told
-    outputs = () if batched_shuffle.is_large(master.options) else tuple(told[first:])
-    master.send(src, MapOutputs(attempt, first, len(told), outputs))
+    map_outputs = master.job.map_outputs
+    outputs = () if batched_shuffle.is_large(master.options) else tuple(map_outputs[first:])
+    master.send(src, MapOutputs(attempt, first, len(map_outputs), outputs))
 
 
-def look_soon(master: Master, after_ns: int) -> None:
+def schedule_straggler_check(master: Master, after_ns: int) -> None:
     """Check for stragglers after this delay, unless an earlier check is scheduled, and never during the cooldown."""
     job, now = master.job, master.cluster.now_ns
     if not master.options.backups.on or not any(job.running.values()):
         return
-    due_ns = max(now + after_ns, job.pause_ns)
-    if ("look", None) not in master.timers or due_ns < job.look_ns:
-        job.look_ns = due_ns
+    due_ns = max(now + after_ns, job.cooldown_ns)
+    if ("look", None) not in master.timers or due_ns < job.check_ns:
+        job.check_ns = due_ns
         master.set_timer("look", due_ns - now)
 
 
-def look(master: Master) -> None:
+def speculate(master: Master) -> None:
     """Rule 5: start speculative attempts for stragglers, at most one per task kind in each check."""
-    job, now, found, again = master.job, master.cluster.now_ns, False, list[int]()
+    job, now = master.job, master.cluster.now_ns
+    found, again = False, list[int]()
     for kind in KINDS:
         seen = rules.straggler(job, kind, now, lambda attempt: attempt.ends_ns)
-        host = rules.host_for_copy(job, seen.straggler) if seen.straggler is not None else None
+        host = rules.host_for_speculation(job, seen.straggler) if seen.straggler is not None else None
         if seen.straggler is not None and host is not None:
-            run(master, seen.straggler.task, host)
+            launch(master, seen.straggler.task, host)
             master.copies += 1
             master.count("copies")
             found = True
@@ -238,7 +247,7 @@ def look(master: Master) -> None:
             again.append(seen.again_ns)
     every_ns = ns_from_s(master.options.backups.every_s)
     if found:
-        job.pause_ns = now + ns_from_s(master.options.backups.pause_s)
-        look_soon(master, every_ns)
+        job.cooldown_ns = now + ns_from_s(master.options.backups.pause_s)
+        schedule_straggler_check(master, every_ns)
     elif again:
-        look_soon(master, max(every_ns, min(again) - now, MS))
+        schedule_straggler_check(master, max(every_ns, min(again) - now, MS))

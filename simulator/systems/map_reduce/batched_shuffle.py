@@ -6,40 +6,48 @@ depends on their order. Partitions on a worker affected by any fault are still f
 This module replaces those messages, so it reads the state of both the reducer and the other workers.
 """
 
+from __future__ import annotations
+
 from dataclasses import dataclass
 from math import ceil
-from typing import Any
+from typing import TYPE_CHECKING, cast
 
-from simulator.engine.agenda import BIRTH
 from simulator.engine.clock import S
+from simulator.engine.cluster import Cluster
+from simulator.engine.heartbeat_elision import is_plain, is_responsive, round_trip
 from simulator.systems.map_reduce import shuffle
+from simulator.systems.map_reduce.config import Config
 from simulator.systems.map_reduce.messages import MapOutput, MapOutputs
 from simulator.systems.map_reduce.plan import plan
 from simulator.systems.map_reduce.state import Job
-from simulator.systems.map_reduce.task_attempt import COPY, Errand, Worker
+from simulator.systems.map_reduce.task_attempt import COPY, TaskAttempt
 
-PIECES = 20_000
+if TYPE_CHECKING:
+    from simulator.systems.map_reduce.master import Master
+    from simulator.systems.map_reduce.worker import Worker
+
+MAX_PARTITIONS = 20_000
 """Jobs with up to this many partitions announce and fetch each one individually."""
 
 
-def batch(config: Any) -> int:
+def batch_size(config: Config) -> int:
     """The number of completed map tasks announced to a reducer at a time."""
-    return max(1, ceil(config.splits * config.reducers / PIECES))
+    return max(1, ceil(config.splits * config.reducers / MAX_PARTITIONS))
 
 
-def is_large(config: Any) -> bool:
+def is_large(config: Config) -> bool:
     """Whether the job has too many partitions to announce individually."""
-    return batch(config) > 1
+    return batch_size(config) > 1
 
 
-def is_worth_telling(job: Job, first: int) -> bool:
+def has_enough_outputs(job: Job, first: int) -> bool:
     """Whether enough map tasks have completed for a reducer that has seen the `first` ones."""
-    news = len(job.told) - first
-    return news >= batch(job.plan.config) or (news > 0 and bool(job.mapped_ns))
+    unseen = len(job.map_outputs) - first
+    return unseen >= batch_size(job.plan.config) or (unseen > 0 and bool(job.mapped_ns))
 
 
 @dataclass(slots=True)
-class Bundle:
+class Batch:
     """Map outputs announced together: a bit mask of their tasks, the workers that store them, and their total size."""
 
     outputs: tuple[MapOutput, ...]
@@ -48,81 +56,80 @@ class Bundle:
     mb: float
 
 
-def bundle(worker: Worker, first: int, until: int) -> Bundle:
+def batch_of(worker: Worker, first: int, until: int) -> Batch:
     """A batch of the worker's current job, computed once for all reducers."""
     cluster = worker.cluster
-    known, key = cluster.ghost.setdefault("bundles", {}), (worker.epoch, first, until)
-    if key not in known:
-        # a map task may have been re-executed
-        latest = {output.map: output for output in cluster.nodes[worker.master].job.told[first:until]}
+    cache: dict[tuple[int, int, int], Batch] = cluster.ghost.setdefault("batches", {})
+    key = worker.epoch, first, until
+    if key not in cache:
+        master = cast("Master", cluster.nodes[worker.master])
+        # A map task may have been re-executed.
+        latest = {output.map: output for output in master.job.map_outputs[first:until]}
         outputs = tuple(latest.values())
         mask = 0
         for output in outputs:
             mask |= 1 << output.map
-        known[key] = Bundle(outputs, mask, dict.fromkeys(output.worker for output in outputs), sum(output.mb for output in outputs))
-    return known[key]
+        cache[key] = Batch(outputs, mask, dict.fromkeys(output.worker for output in outputs), sum(output.mb for output in outputs))
+    return cache[key]
 
 
-def told(worker: Worker, errand: Errand, m: MapOutputs) -> None:
+def on_map_outputs(worker: Worker, attempt: TaskAttempt, m: MapOutputs) -> None:
     """Schedule the batched copy from all healthy workers, and fetch the rest individually."""
-    if not shuffle.is_news(errand, m):
+    if not shuffle.advance(attempt, m):
         return
     first, until = m.first, m.until
-    found, cluster, config = bundle(worker, first, until), worker.cluster, worker.options
-    _fetch_apart(worker, errand, found)
-    mb = found.mb * plan(cluster).shares[errand.number]
+    batch, cluster, config = batch_of(worker, first, until), worker.cluster, worker.options
+    _fetch_individually(worker, attempt, batch)
+    mb = batch.mb * plan(cluster).shares[attempt.number]
     each_ns = S / config.disk_mb_s + S / min(config.network_mb_s, config.rack_mb_s)
-    worker.set_timer("together", round(mb * each_ns / config.shuffle.parallel_copies), (errand.id, first, until))
-    shuffle.ask_for_maps(worker, errand)
-    shuffle.fetch(worker, errand)
+    worker.set_timer("together", round(mb * each_ns / config.shuffle.parallel_copies), (attempt.id, first, until))
+    shuffle.poll_map_outputs(worker, attempt)
+    shuffle.fetch(worker, attempt)
 
 
-def _fetch_apart(worker: Worker, errand: Errand, found: Bundle) -> dict[str, None]:
+def _fetch_individually(worker: Worker, attempt: TaskAttempt, batch: Batch) -> dict[str, None]:
     """Queue individual fetches from the workers affected by a fault, and return those workers."""
     cluster = worker.cluster
-    ill = {id: None for id in unwell(cluster) if id in found.workers}
+    impaired = {id: None for id in impaired_workers(cluster) if id in batch.workers}
     if cluster.cut or cluster.altered:
-        ill |= {id: None for id in found.workers if not is_calm(cluster, worker, id)}
-    for output in found.outputs if ill else ():
-        if output.worker in ill:
-            shuffle.learn(worker, errand, output)
-    return ill
+        impaired |= {id: None for id in batch.workers if not is_reachable(worker, id)}
+    for output in batch.outputs if impaired else ():
+        if output.worker in impaired:
+            shuffle.queue_fetch(worker, attempt, output)
+    return impaired
 
 
-def arrived(worker: Worker, errand: Errand, first: int, until: int) -> None:
+def finish_batch(worker: Worker, attempt: TaskAttempt, first: int, until: int) -> None:
     """Store the batch, except the partitions on workers that have been affected by a fault since it started."""
-    if errand.phase != COPY:
+    if attempt.phase != COPY:
         return
-    found, nodes = bundle(worker, first, until), worker.cluster.nodes
-    ill, mask, state = _fetch_apart(worker, errand, found), found.mask, errand.copying
+    batch = batch_of(worker, first, until)
+    impaired, mask, state = _fetch_individually(worker, attempt, batch), batch.mask, attempt.shuffle
     has_records = plan(worker.cluster).has_records
-    for output in found.outputs if ill or has_records else ():
-        held = nodes[output.worker]._held.get(output.map)
-        if output.worker in ill or held is None:
+    for output in batch.outputs if impaired or has_records else ():
+        stored = worker.peer(output.worker).stored_output(output.map)
+        if output.worker in impaired or stored is None:
             mask &= ~(1 << output.map)
-            if output.worker not in ill:
-                shuffle.learn(worker, errand, output)
-        elif held.pieces is not None and held.pieces[errand.number] and not shuffle.has(errand, output.map):
-            state.pieces[output.map] = held.pieces[errand.number]
-    shuffle.weigh(worker, errand, found.mb * plan(worker.cluster).shares[errand.number])
-    shuffle.take(errand, mask)
-    shuffle.fetch(worker, errand)
-    shuffle.go_on(worker, errand)
+            if output.worker not in impaired:
+                shuffle.queue_fetch(worker, attempt, output)
+        elif stored.partitions is not None and stored.partitions[attempt.number] and not shuffle.has_fetched(attempt, output.map):
+            state.partitions[output.map] = stored.partitions[attempt.number]
+    shuffle.count_shuffled(worker, attempt, batch.mb * plan(worker.cluster).shares[attempt.number])
+    shuffle.mark_fetched(attempt, mask)
+    shuffle.fetch(worker, attempt)
+    shuffle.reduce_if_complete(worker, attempt)
 
 
-def is_calm(cluster: Any, worker: Worker, other: str) -> bool:
+def is_reachable(worker: Worker, other: str) -> bool:
     """Whether a request from `worker` to `other` and its response are certain to arrive."""
-    node = cluster.nodes[other]
-    if node is worker:
-        return True
-    return node.state == "up" and not node.handling_ns and BIRTH not in node.timers and not (
-        cluster.link(worker, other).special or cluster.link(node, worker.id).special)
+    node = worker.cluster.nodes[other]
+    return node is worker or (is_responsive(node) and all(map(is_plain, round_trip(worker, other))))
 
 
-def unwell(cluster: Any) -> dict[str, None]:
+def impaired_workers(cluster: Cluster) -> dict[str, None]:
     """The workers that are not up, or are slow. Cached, because only an action changes the set."""
-    if "unwell" not in cluster.ghost:
-        usual_ns = cluster.setup.fsync_ns
-        cluster.ghost["unwell"] = {worker.id: None for worker in cluster.of("worker")
-                                   if worker.state != "up" or worker.handling_ns or worker.disk.fsync_ns != usual_ns}
-    return cluster.ghost["unwell"]
+    if "impaired" not in cluster.ghost:
+        normal_ns = cluster.setup.fsync_ns
+        cluster.ghost["impaired"] = {worker.id: None for worker in cluster.of("worker")
+                                     if worker.engine_state != "up" or worker.handling_ns or worker.disk.fsync_ns != normal_ns}
+    return cluster.ghost["impaired"]

@@ -3,24 +3,25 @@
 from simulator.engine.actor import Node
 from simulator.engine.clock import S, ns_from_s
 from simulator.parts.options import drawn
+from simulator.systems.map_reduce.config import Config
 from simulator.systems.map_reduce.messages import Alive, Submit
 
-AGAIN_NS = 2 * S
+RESUBMIT_NS = 2 * S
 """Without a response in this time, the job is resubmitted to the next master."""
 
 
-KEPT = ("submitted",)
+UNTRACED = ("submitted",)
 """Working state, held in slots and not traced."""
 
 
-class Client(Node):
+class Client(Node[Config]):
     """The client node. job: the latest job's number. outcome: "waiting", "running", "done" or "failed"; "" before the first job.
 
     submitted: the number of jobs so far. It survives every fault, so job numbers are never reused.
     """
 
     role = "client"
-    __slots__ = KEPT
+    __slots__ = UNTRACED
     submitted: int
 
     def begin(self) -> None:
@@ -45,7 +46,7 @@ class Client(Node):
     def _submit(self) -> None:
         masters = self.roster["master"]
         self.send(masters[self._turn % len(masters)], Submit(self.job))
-        self.set_timer("again", AGAIN_NS)
+        self.set_timer("again", RESUBMIT_NS)
 
     def on_again_timeout(self) -> None:
         """Resubmit the job to the next master, because none has reported on it."""
@@ -60,15 +61,17 @@ class Client(Node):
             lost_ns = ns_from_s(self.options.failures.lost_master_s)
             self.outcome = m.outcome
             self.set_timer("again", lost_ns)
-            return self.set_timer("patience", (self.options.failures.masters + 1) * lost_ns)
-        self._over(m.outcome)
+            self.set_timer("patience", (self.options.failures.masters + 1) * lost_ns)
+            return
+        self._finish_job(m.outcome)
 
     def on_patience_timeout(self) -> None:
         """Fail the job: the master is gone and no successor has taken over."""
-        self._over("failed")
+        self._finish_job("failed")
 
-    def _over(self, outcome: str) -> None:
+    def _finish_job(self, outcome: str) -> None:
         operation, self._operation, self.outcome = self._operation, None, outcome
+        assert operation is not None, "only a running job can end"
         self.cancel_timer("again")
         self.cancel_timer("patience")
         self.complete(operation, "ok" if outcome == "done" else "fail", outcome)

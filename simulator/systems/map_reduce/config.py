@@ -15,7 +15,7 @@ DAY_MS = 86_400_000
 REPORT_SHARE = 0.01
 """The progress report interval as a share of the task timeout (Hadoop, MRJobConfUtil)."""
 
-TWINS = {
+PLANTED_BUGS = {
     "map_output_survives": N_("Completed map tasks of a lost worker are not re-executed, although their output was on that worker's disk."),
     "output_is_not_renamed": N_("A reducer writes directly to the final output file instead of a temporary file that is renamed on "
                                 "commit."),
@@ -211,7 +211,7 @@ class Config(ActorConfig, title=N_("MapReduce")):
         return ns_from_s(self.failures.silent_task_s * REPORT_SHARE if self.backups.report_s is None else self.backups.report_s)
 
     @model_validator(mode="after")
-    def _slow_ones_are_workers(self) -> "Config":
+    def _check_slow_workers(self) -> "Config":
         if self.slow_workers > self.workers:
             raise ValueError(N_("The number of slow workers cannot exceed the number of workers."))
         return self

@@ -5,12 +5,11 @@ All of this is the same whether every message is sent or elision.py skips some.
 
 from __future__ import annotations
 
-from heapq import heappush
 from typing import TYPE_CHECKING, NamedTuple
 
 from simulator.engine.chance import Stream
 from simulator.engine.clock import ns_from_s
-from simulator.engine.rows import MESSAGE
+from simulator.engine.heartbeat_elision import is_plain, put_in_flight
 from simulator.systems.map_reduce.messages import GetMapOutputs, Heartbeat
 from simulator.systems.map_reduce.task_attempt import READ
 
@@ -60,20 +59,20 @@ def periodic(worker: Worker) -> tuple[list[Periodic], bool]:
     """
     heartbeat, steady = worker.heartbeat(), True
     messages = [Periodic(master, heartbeat) for master in worker.roster["master"]]
-    for errand in worker.errands.values():
-        asked = errand.asked
-        if asked is None or errand.phase == READ:
+    for attempt in worker.attempts.values():
+        request = attempt.request
+        if request is None or attempt.phase == READ:
             continue
-        if isinstance(asked.m, GetMapOutputs) or worker.cluster.now_ns - asked.at_ns >= period_ns(worker):
-            messages.append(Periodic(asked.dst, asked.m))
+        if isinstance(request.message, GetMapOutputs) or worker.cluster.now_ns - request.at_ns >= period_ns(worker):
+            messages.append(Periodic(request.dst, request.message))
         else:
             steady = False
     return messages, steady
 
 
-def is_plain(worker: Worker, dst: str) -> bool:
+def has_fixed_delay(worker: Worker, dst: str) -> bool:
     """Whether a message to `dst` leaves immediately and is affected only by the link's delay."""
-    return not worker.held_ns and not worker.cluster.link(worker, dst).special
+    return not worker.held_ns and is_plain(worker.cluster.link(worker, dst))
 
 
 def delay_ns(worker: Worker, dst: str) -> int:
@@ -87,20 +86,10 @@ def delay_ns(worker: Worker, dst: str) -> int:
 
 def send(worker: Worker, item: Periodic) -> None:
     """Send a periodic message now."""
-    if is_plain(worker, item.dst):
-        put_in_flight(worker, item, worker.cluster.now_ns + delay_ns(worker, item.dst))
+    if has_fixed_delay(worker, item.dst):
+        put_in_flight(worker.cluster.link(worker, item.dst), item.message, worker.cluster.now_ns + delay_ns(worker, item.dst))
     else:
         worker.send(item.dst, item.message)
-
-
-def put_in_flight(worker: Worker, item: Periodic, arrives_ns: int) -> None:
-    """Have the message arrive at this time."""
-    cluster = worker.cluster
-    link = cluster.link(worker, item.dst)
-    kind, handler = link.kinds[type(item.message)]
-    event = cluster.row(arrives_ns, worker.index, link.node.index, kind, MESSAGE)
-    cluster.bodies[event - cluster.base] = item.message
-    heappush(cluster.heap, (arrives_ns, event, link, item.message, handler))
 
 
 def round_trip_ns(cluster: Cluster) -> int:
@@ -119,7 +108,7 @@ def is_news(master: Master, src: str, m: tuple[object, ...]) -> bool:
         return False
     if isinstance(m, Heartbeat):
         return m.epoch < master.epoch or _differs(master, src, m)
-    return not isinstance(m, GetMapOutputs) or master.job.askers.get(m.attempt) != (src, m.first)
+    return not isinstance(m, GetMapOutputs) or master.job.pollers.get(m.attempt) != (src, m.first)
 
 
 def _differs(master: Master, src: str, m: Heartbeat) -> bool:

@@ -8,12 +8,14 @@ from bisect import bisect_right
 from collections.abc import Callable, Iterable, Sequence
 from itertools import groupby
 from operator import itemgetter
-from typing import Any, NamedTuple
+from typing import Any, Generic, NamedTuple, TypeVar
 
 from simulator.parts.hashing import hadoop_partition
 
-Pair = tuple[Any, Any]
+Pair = tuple[str, object]
 """A key and a value."""
+Value = TypeVar("Value")
+"""The type of a job's intermediate values."""
 FIRST = itemgetter(0)
 
 
@@ -24,15 +26,15 @@ class Record(NamedTuple):
     text: str
 
 
-class Job(NamedTuple):
+class Job(NamedTuple, Generic[Value]):
     """A job's functions.
 
     map(record, tracked key): the record's pairs. combine(values): one value that replaces them. reduce(values): a key's result.
     """
 
-    map: Callable[[Record, str], list[Pair]]
-    combine: Callable[[list[Any]], Any]
-    reduce: Callable[[list[Any]], Any]
+    map: Callable[[Record, str], list[tuple[str, Value]]]
+    combine: Callable[[list[Value]], Value]
+    reduce: Callable[[list[Value]], object]
 
 
 def words(text: str) -> list[str]:
@@ -40,9 +42,9 @@ def words(text: str) -> list[str]:
     return re.findall(r"\w+(?:'\w+)*", text.lower())
 
 
-def numbers(values: Iterable[tuple[int, ...]]) -> tuple[int, ...]:
+def line_numbers(values: Iterable[tuple[int, ...]]) -> tuple[int, ...]:
     """The sorted union of line numbers."""
-    return tuple(sorted({number for some in values for number in some}))
+    return tuple(sorted({number for group in values for number in group}))
 
 
 def totals(values: list[tuple[float, int]]) -> tuple[float, int]:
@@ -56,31 +58,32 @@ def mean(values: list[tuple[float, int]]) -> float:
     return total / count
 
 
-def measured(record: Record, _key: str) -> list[Pair]:
+def map_numbers(record: Record, _key: str) -> list[tuple[str, tuple[float, int]]]:
     """Emit each number in the line, and the length of each word."""
     return [("mean", (float(word) if word.isdecimal() else float(len(word)), 1)) for word in words(record.text)]
 
 
-JOBS = {
+JOBS: dict[str, Job[Any]] = {  # each job has its own type of value
     "word_count": Job(lambda record, _key: [(word, 1) for word in words(record.text)], sum, sum),
-    "inverted_index": Job(lambda record, _key: [(word, (record.number,)) for word in words(record.text)], numbers, numbers),
-    "sort": Job(lambda record, _key: [(record.text, (record.number,))], numbers, numbers),
-    "grep": Job(lambda record, key: [(record.text, (record.number,))] if key.lower() in record.text.lower() else [], numbers, numbers),
-    "mean": Job(measured, totals, mean),
+    "inverted_index": Job(lambda record, _key: [(word, (record.number,)) for word in words(record.text)], line_numbers, line_numbers),
+    "sort": Job(lambda record, _key: [(record.text, (record.number,))], line_numbers, line_numbers),
+    "grep": Job(lambda record, key: [(record.text, (record.number,))] if key.lower() in record.text.lower() else [], line_numbers,
+                line_numbers),
+    "mean": Job(map_numbers, totals, mean),
 }
 
 
-def averaged(values: list[tuple[float, int]]) -> tuple[float, int]:
+def combine_without_count(values: list[tuple[float, int]]) -> tuple[float, int]:
     """The planted bug's combiner for the mean: it discards the count."""
     return mean(values), 1
 
 
-def by_key(pairs: Iterable[Pair]) -> list[tuple[Any, list[Any]]]:
+def by_key(pairs: Iterable[tuple[str, Value]]) -> list[tuple[str, list[Value]]]:
     """Group values by key. Keys are sorted; values keep their order."""
-    return [(key, [value for _key, value in some]) for key, some in groupby(sorted(pairs, key=FIRST), key=FIRST)]
+    return [(key, [value for _key, value in group]) for key, group in groupby(sorted(pairs, key=FIRST), key=FIRST)]
 
 
-class Partition(NamedTuple):
+class Partitioner(NamedTuple):
     """Assigns keys to reducers: by hash or, if the whole output must be sorted, by the split points `cuts`."""
 
     reducers: int
@@ -91,13 +94,13 @@ class Partition(NamedTuple):
         return hadoop_partition(key.encode(), self.reducers) if self.cuts is None else bisect_right(self.cuts, key)
 
 
-def cuts_of(keys: Sequence[str], reducers: int) -> tuple[str, ...]:
+def split_points(keys: Sequence[str], reducers: int) -> tuple[str, ...]:
     """Split points that balance the keys across reducers (Hadoop's TotalOrderPartitioner, with all keys as its sample)."""
     order = sorted(keys)
     return tuple(order[part * len(order) // reducers] for part in range(1, reducers)) if order else ()
 
 
-def in_sequence(job: Job, records: Iterable[Record], key: str) -> list[Pair]:
+def run_sequentially(job: Job[Value], records: Iterable[Record], key: str) -> list[Pair]:
     """Run the job sequentially, without a cluster. The result is sorted by key."""
     pairs = [pair for record in records for pair in job.map(record, key)]
     return [(output_key, job.reduce(values)) for output_key, values in by_key(pairs)]

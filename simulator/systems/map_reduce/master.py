@@ -8,6 +8,7 @@ from simulator.engine.clock import ns_from_s
 from simulator.engine.log import Log
 from simulator.engine.words import N_
 from simulator.systems.map_reduce import attempts, batched_shuffle, elision, heartbeats, rules
+from simulator.systems.map_reduce.config import Config
 from simulator.systems.map_reduce.messages import (
     Alive,
     Commit,
@@ -29,15 +30,15 @@ from simulator.systems.map_reduce.messages import (
 from simulator.systems.map_reduce.plan import plan
 from simulator.systems.map_reduce.state import Attempt, Host, Job
 
-SEEN_AT_MOST = 2000
+MAX_TRACED_TASKS = 2000
 """The master traces the outcome of every attempt only for jobs with at most this many tasks."""
 
 
-OVER = ("done", "failed")
+TERMINAL = ("done", "failed")
 """The terminal phases of a job."""
 
 
-KEPT = ("born_ns", "job")
+UNTRACED = ("born_ns", "job")
 """Untraced state: the master's start time, and the job that it runs or last ran."""
 
 
@@ -51,7 +52,7 @@ class Ended(NamedTuple):
     how: str
 
 
-class Master(Node):
+class Master(Node[Config]):
     """A master node.
 
     phase: "", "map", "reduce", "done" or "failed". lost: workers whose heartbeats have timed out. ended: finished attempts.
@@ -61,41 +62,44 @@ class Master(Node):
 
     role = "master"
     durable = ("epoch", "number", "phase")
-    __slots__ = KEPT
+    __slots__ = UNTRACED
     born_ns: int
     job: Job
 
     def begin(self) -> None:
         """Start as a standby."""
-        self.active, self.epoch, self.number, self.phase = False, 0, 0, ""
+        self.active = False
+        self.epoch = self.number = 0
+        self.phase = ""
         self.maps, self.reduces = self.options.splits, self.options.reducers
         self.maps_done, self.reduces_done, self.copies = 0, 0, 0
         self.lost: tuple[str, ...] = ()
-        self.ended = Log() if self.options.splits + self.options.reducers <= SEEN_AT_MOST else None
+        self.ended = Log() if self.options.splits + self.options.reducers <= MAX_TRACED_TASKS else None
         self._tally: dict[str, int] = {}
         self.born_ns = self.cluster.now_ns
 
     def on_restart(self) -> None:
         """Request to take over again if a job was in progress at the crash."""
-        if self.epoch and self.phase not in OVER:
-            self._take_charge(self.number)
+        if self.epoch and self.phase not in TERMINAL:
+            self._request_takeover(self.number)
 
     # Master election
 
     def on_submit(self, m: Submit, src: str) -> None:
         """Report the status of a known job, or request to run a new one."""
-        if m.job == self.number and (self.active or self.phase in OVER):
-            return self.send(src, self._standing())
+        if m.job == self.number and (self.active or self.phase in TERMINAL):
+            self.send(src, self._status())
+            return
         if m.job > self.number or (m.job == self.number and ("succession", None) not in self.timers):
-            self._take_charge(m.job)
+            self._request_takeover(m.job)
 
-    def _take_charge(self, job: int) -> None:
+    def _request_takeover(self, job: int) -> None:
         self.broadcast(TakeCharge(job, self.epoch, self.born_ns), self.roster["file_system"])
         self.set_timer("charge", ns_from_s(self.options.failures.heartbeat_s), job)
 
     def on_charge_timeout(self, job: int) -> None:
         """Repeat the takeover request, to which the file system has not responded."""
-        self._take_charge(job)
+        self._request_takeover(job)
 
     def on_in_charge(self, m: InCharge, src: str) -> None:
         """Become the active master, or a standby if the request was rejected."""
@@ -104,15 +108,15 @@ class Master(Node):
         if m.epoch < self.epoch or (self.active and m.epoch == self.epoch):
             return
         self._step_down(m.epoch)
-        self._work_at(m.epoch, m.job)
+        self._set_epoch(m.epoch, m.job)
         if m.outcome:
-            self.over(m.outcome)
+            self.finish_job(m.outcome)
         elif m.ok:
             self._begin(m.outputs, m.parts)
         else:
             self._wait_for_succession()
 
-    def _work_at(self, epoch: int, job: int) -> None:
+    def _set_epoch(self, epoch: int, job: int) -> None:
         """Adopt this epoch and job, and clear the attempts shown for an earlier job."""
         if job != self.number and self.ended:
             self.ended = Log()
@@ -120,44 +124,45 @@ class Master(Node):
 
     def _begin(self, outputs: Iterable[MapOutput], parts: Iterable[int]) -> None:
         """Become active, resuming from the work completed under the previous master."""
-        elision.wake_workers(self.cluster)
+        elision.resume_workers(self.cluster)
         if hasattr(self, "job"):
             self.count("abandoned", sum(map(len, self.job.running.values())))
-        now, self.active, self.phase, self.lost = self.cluster.now_ns, True, "map", ()
+        now = self.cluster.now_ns
+        self.active, self.phase, self.lost = True, "map", ()
         self.persist()
         self.job = job = Job(plan(self.cluster), self.epoch, now)
         for worker in self.cluster.of("worker"):
-            self._meet(worker.id)
+            self._register(worker.id)
         for task in (*job.maps, *job.reduces):
             job.wait(task)
         for output in outputs:
-            attempts.keep(self, output, job.hosts.get(output.worker))
+            attempts.record_output(self, output, job.hosts.get(output.worker))
             job.finish(job.maps[output.map], now, 0)
         for part in parts:
             job.finish(job.reduces[part], now, 0)
-        self.broadcast(Hello(self.epoch, self.number), [id for id in job.hosts if self.cluster.nodes[id].state != "removed"])
+        self.broadcast(Hello(self.epoch, self.number), [id for id in job.hosts if self.cluster.nodes[id].engine_state != "removed"])
         self._watch()
-        self._say()
-        attempts.changed(self)
+        self._announce()
+        attempts.update_progress(self)
 
-    def _say(self) -> None:
+    def _announce(self) -> None:
         """Send a heartbeat with the job status to clients and other masters."""
-        self.broadcast(self._standing(), [*self.roster["client"], *(id for id in self.roster["master"] if id != self.id)])
+        self.broadcast(self._status(), [*self.roster["client"], *(id for id in self.roster["master"] if id != self.id)])
         self.set_timer("alive", ns_from_s(self.options.failures.lost_master_s) // 4)
 
-    def _standing(self) -> Alive:
+    def _status(self) -> Alive:
         """The job status as a message."""
-        return Alive(self.epoch, self.number, self.phase if self.phase in OVER else "running")
+        return Alive(self.epoch, self.number, self.phase if self.phase in TERMINAL else "running")
 
     def on_alive_timeout(self) -> None:
         """Send the next master heartbeat."""
-        self._say()
+        self._announce()
 
     def on_alive(self, m: Alive, src: str) -> None:
         """Follow the active master's heartbeat."""
         if m.epoch >= self.epoch:
             self._step_down(m.epoch)
-            self._work_at(m.epoch, m.job)
+            self._set_epoch(m.epoch, m.job)
             self.phase = m.outcome if m.outcome != "running" else ""
             if m.outcome == "running":
                 self._wait_for_succession()
@@ -177,9 +182,9 @@ class Master(Node):
     def on_succession_timeout(self) -> None:
         """Request to take over, because the active master's heartbeat has timed out."""
         self.note(N_("times out waiting for the active master"))
-        self._take_charge(self.number)
+        self._request_takeover(self.number)
 
-    def over(self, outcome: str) -> None:
+    def finish_job(self, outcome: str) -> None:
         """End the job and kill its running attempts."""
         for running in self.job.running.values() if self.active else ():
             for attempt in list(running.values()):
@@ -187,37 +192,39 @@ class Master(Node):
         self.phase = outcome
         self.cancel_timer("watch")
         self.persist()
-        self._say()
+        self._announce()
 
     # Workers
 
     def on_heartbeat(self, m: Heartbeat, src: str) -> None:
         """Reconcile a worker's running and completed attempts with the master's view."""
         if m.epoch > self.epoch:
-            return self._step_down(m.epoch)
+            self._step_down(m.epoch)
+            return
         if not self.active:
             return
         if m.epoch < self.epoch:
-            return self.send(src, Hello(self.epoch, self.number))
+            self.send(src, Hello(self.epoch, self.number))
+            return
         news = heartbeats.is_news(self, src, m)
         if news:
-            elision.wake_host(self, src)
-        host = self.job.hosts.get(src) or self._meet(src)
-        host.heard_ns = self.cluster.now_ns
+            elision.resume_host(self, src)
+        host = self.job.hosts.get(src) or self._register(src)
+        host.heartbeat_ns = self.cluster.now_ns
         if host.lost:
             host.lost, self.lost = False, tuple(id for id in self.lost if id != src)
         if m.born_ns != host.born_ns:
             host.born_ns = m.born_ns
             attempts.lose_attempts(self, host)
-            attempts.redo(self, [task for number, task in host.maps.items() if number not in [output.map for output in m.outputs]])
-        self.job.see_room(host)
-        attempts.compare(self, host, m)
+            attempts.reexecute(self, [task for number, task in host.maps.items() if number not in [output.map for output in m.outputs]])
+        self.job.update_free_slots(host)
+        attempts.reconcile(self, host, m)
         if news:
-            attempts.changed(self)
-        if ("watch", None) not in self.timers and self.phase not in OVER:
+            attempts.update_progress(self)
+        if ("watch", None) not in self.timers and self.phase not in TERMINAL:
             self._watch()
 
-    def _meet(self, id: str) -> Host:
+    def _register(self, id: str) -> Host:
         number = int(id.rpartition("-")[2])
         host = self.job.hosts[id] = Host(id, number, number % self.options.racks, self.cluster.now_ns)
         return host
@@ -228,19 +235,19 @@ class Master(Node):
     def on_watch_timeout(self) -> None:
         """Mark workers whose heartbeats have timed out as lost, and set the timer for the next possible timeout."""
         after_ns, now = ns_from_s(self.options.failures.lost_worker_s), self.cluster.now_ns
-        heard = {host.id: elision.last_heard_ns(self, host) for host in self.job.hosts.values() if not host.lost}
-        for id, heard_ns in heard.items():
-            if now - heard_ns >= after_ns:
-                attempts.lose(self, self.job.hosts[id])
-        due = [heard_ns + after_ns - now for heard_ns in heard.values() if now - after_ns < heard_ns]
+        heartbeats_ns = {host.id: elision.last_heartbeat_ns(self, host) for host in self.job.hosts.values() if not host.lost}
+        for id, heartbeat_ns in heartbeats_ns.items():
+            if now - heartbeat_ns >= after_ns:
+                attempts.lose_worker(self, self.job.hosts[id])
+        due = [heartbeat_ns + after_ns - now for heartbeat_ns in heartbeats_ns.values() if now - after_ns < heartbeat_ns]
         if due:
             self.set_timer("watch", min(due))
-        if len(due) < len(heard):
-            attempts.changed(self)
+        if len(due) < len(heartbeats_ns):
+            attempts.update_progress(self)
 
     # Attempts
 
-    def running(self, id: str, src: str) -> Attempt | None:
+    def running_attempt(self, id: str, src: str) -> Attempt | None:
         """Look up a running attempt. The active master kills an attempt that it does not know."""
         for running in self.job.running.values() if self.active else ():
             if id in running:
@@ -249,7 +256,7 @@ class Master(Node):
             self.send(src, Kill(id))
         return None
 
-    def remember(self, attempt: Attempt, how: str) -> None:
+    def record_end(self, attempt: Attempt, how: str) -> None:
         """Append an attempt's outcome to `ended`."""
         if self.ended is not None:
             self.ended = self.ended.plus([Ended(attempt.id, attempt.host.id, attempt.since_ns, self.cluster.now_ns, how)])
@@ -266,55 +273,55 @@ class Master(Node):
 
     def on_look_timeout(self) -> None:
         """Check for stragglers."""
-        attempts.look(self)
+        attempts.speculate(self)
 
     def on_map_done(self, m: MapDone, src: str) -> None:
         """Complete a map task."""
         host = self.job.hosts.get(src) if self.active else None
         if host is not None and not host.lost:
-            attempts.mapped(self, m.output, host)
-            attempts.changed(self)
+            attempts.complete_map(self, m.output, host)
+            attempts.update_progress(self)
 
     def on_task_failed(self, m: TaskFailed, src: str) -> None:
         """Handle a crashed attempt."""
-        attempt = self.running(m.attempt, src)
+        attempt = self.running_attempt(m.attempt, src)
         if attempt is not None:
-            attempts.failed(self, attempt, m.record)
-            attempts.changed(self)
+            attempts.fail(self, attempt, m.record)
+            attempts.update_progress(self)
 
     def on_get_map_outputs(self, m: GetMapOutputs, src: str) -> None:
         """Respond to a reducer's poll now, or as soon as more map tasks have completed."""
-        if self.running(m.attempt, src) is None or self.job.askers.get(m.attempt) == (src, m.first):
+        if self.running_attempt(m.attempt, src) is None or self.job.pollers.get(m.attempt) == (src, m.first):
             return
-        elision.wake_host(self, src)
-        if batched_shuffle.is_worth_telling(self.job, m.first):
-            attempts.answer(self, m.attempt, src, m.first)
+        elision.resume_host(self, src)
+        if batched_shuffle.has_enough_outputs(self.job, m.first):
+            attempts.send_map_outputs(self, m.attempt, src, m.first)
         else:
-            self.job.askers[m.attempt] = (src, m.first)
+            self.job.pollers[m.attempt] = (src, m.first)
 
     def on_fetch_failed(self, m: FetchFailed, src: str) -> None:
         """Record a reducer's fetch failures."""
-        attempt = self.running(m.attempt, src)
+        attempt = self.running_attempt(m.attempt, src)
         if attempt is not None:
-            attempts.complain(self, attempt, m.outputs)
-            attempts.changed(self)
+            attempts.record_fetch_failures(self, attempt, m.outputs)
+            attempts.update_progress(self)
 
     def on_copied(self, m: Copied, src: str) -> None:
         """Record that a reducer has fetched all its input and no longer depends on the map output."""
-        attempt = self.running(m.attempt, src)
+        attempt = self.running_attempt(m.attempt, src)
         if attempt is not None:
             attempt.copied = True
 
     def on_may_i_commit(self, m: MayICommit, src: str) -> None:
         """Rule 4: allow the first attempt that finishes to commit."""
-        attempt = self.running(m.attempt, src)
+        attempt = self.running_attempt(m.attempt, src)
         if attempt is not None and rules.may_commit(attempt.task, attempt):
             attempt.task.committing = attempt.id
             self.send(src, Commit(attempt.id))
 
     def on_reduce_done(self, m: ReduceDone, src: str) -> None:
         """Complete a reduce task."""
-        attempt = self.running(m.attempt, src)
+        attempt = self.running_attempt(m.attempt, src)
         if attempt is not None:
-            attempts.reduced(self, attempt)
-            attempts.changed(self)
+            attempts.complete_reduce(self, attempt)
+            attempts.update_progress(self)

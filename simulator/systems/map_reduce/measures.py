@@ -1,112 +1,129 @@
 """Metrics and gauges: job and map durations, re-execution and speculation, data shuffled, and reducer skew."""
 
+from __future__ import annotations
+
 from collections import Counter
-from typing import Any, NamedTuple
+from collections.abc import Sequence
+from typing import TYPE_CHECKING, NamedTuple, cast
 
 from simulator.engine.clock import S
 from simulator.engine.measure import Measure
 from simulator.engine.words import N_
+from simulator.engine.world import World
 from simulator.parts.hashing import hadoop_hash
-from simulator.systems.map_reduce.plan import Mapped, plan
+from simulator.systems.map_reduce.client import Client
+from simulator.systems.map_reduce.config import Config
+from simulator.systems.map_reduce.file_system import FileSystem
+from simulator.systems.map_reduce.plan import MapResult, plan
 from simulator.systems.map_reduce.state import MAP, REDUCE, Job
-from simulator.systems.map_reduce.task_attempt import Errand, Worker
+from simulator.systems.map_reduce.task_attempt import TaskAttempt
+
+if TYPE_CHECKING:
+    from simulator.systems.map_reduce.master import Master
+    from simulator.systems.map_reduce.worker import Worker
 
 ALIVE = ("up", "paused")
+Row = tuple[str, str, object, str]
+"""Key, title, value and unit of a metric."""
 
 
-class Made(NamedTuple):
+class CompletedMap(NamedTuple):
     """The result of a map task in this job, and the number of records that it skipped."""
 
     job: int
-    mapped: Mapped
+    mapped: MapResult
     skipped: int
 
 
-def note_map(worker: Worker, split: int, mapped: Mapped, skipped: int) -> None:
+def record_map(worker: Worker, split: int, mapped: MapResult, skipped: int) -> None:
     """Record a completed map task. Each split counts once, however often it runs and whatever happens to its output."""
-    made = worker.cluster.ghost.setdefault("made", {})
-    if split not in made or made[split].job <= worker.job:
-        made[split] = Made(worker.job, mapped, skipped)
+    completed: dict[int, CompletedMap] = worker.cluster.ghost.setdefault("map_results", {})
+    if split not in completed or completed[split].job <= worker.job:
+        completed[split] = CompletedMap(worker.job, mapped, skipped)
 
 
-def note_map_start(worker: Worker, split: int) -> None:
+def record_map_start(worker: Worker, split: int) -> None:
     """Record the start of a map attempt on a worker. The master's count would include assignments to dead workers."""
     ghost = worker.cluster.ghost
-    starts = ghost.setdefault("map_starts", Counter())
+    starts: Counter[str] = ghost.setdefault("map_starts", Counter())
     starts["all"] += 1
     starts["local"] += worker.number in plan(worker.cluster).holders[split]
     starts["again"] += ghost.get("to_redo", {}).pop(split, False)
 
 
-def latest_job(world: Any) -> Job | None:
+def _masters(world: World[Config]) -> Sequence[Master]:
+    return cast("Sequence[Master]", world.of("master"))
+
+
+def latest_job(world: World[Config]) -> Job | None:
     """The job as the latest active master knows it, or knew it before crashing; None before the first job."""
-    jobs: list[Job] = [master.job for master in world.of("master") if hasattr(master, "job")]
+    jobs: list[Job] = [master.job for master in _masters(world) if hasattr(master, "job")]
     return max(jobs, key=lambda job: job.epoch, default=None)
 
 
-def finished(world: Any, kind: str) -> int:
+def finished(world: World[Config], kind: str) -> int:
     """The number of completed tasks of this kind in the latest job."""
     job = latest_job(world)
     return 0 if job is None else job.maps_done if kind == MAP else job.done[REDUCE]
 
 
-def tallied(world: Any, name: str) -> int:
+def counter(world: World[Config], name: str) -> int:
     """A counter, summed over all masters."""
     return world.ghost.get("tally", {}).get(name, 0)
 
 
-def running(world: Any) -> int:
+def running(world: World[Config]) -> int:
     """The number of attempts on live workers, whether or not a master knows of them."""
-    return sum(len(worker.errands) for worker in world.of("worker") if worker.state in ALIVE)
+    return sum(len(worker.attempts) for worker in cast("Sequence[Worker]", world.of("worker")) if worker.engine_state in ALIVE)
 
 
-def twice(world: Any) -> int:
+def duplicated(world: World[Config]) -> int:
     """The number of tasks with more than one attempt on live workers."""
     return sum(len(_alive(started)) > 1 for started in world.ghost.get("overlapping", {}).values())
 
 
-def note_attempt(worker: Worker, errand: Errand) -> None:
+def record_attempt(worker: Worker, attempt: TaskAttempt) -> None:
     """Record the start of an attempt. Tasks whose attempts have overlapped are indexed, so `duplicated` need not visit every worker."""
-    ghost, task = worker.cluster.ghost, (errand.kind, errand.number)
-    attempts = ghost.setdefault("started", {})
-    attempts[task] = started = [*_alive(attempts.get(task, [])), (worker, errand)]
+    ghost, task = worker.cluster.ghost, (attempt.kind, attempt.number)
+    by_task: dict[tuple[str, int], list[tuple[Worker, TaskAttempt]]] = ghost.setdefault("started", {})
+    by_task[task] = started = [*_alive(by_task.get(task, [])), (worker, attempt)]
     if len(started) > 1:
         ghost.setdefault("overlapping", {})[task] = started
 
 
-def _alive(started: list[tuple[Worker, Errand]]) -> list[tuple[Worker, Errand]]:
-    return [(worker, errand) for worker, errand in started if worker.state in ALIVE and worker.errands.get(errand.id) is errand]
+def _alive(started: list[tuple[Worker, TaskAttempt]]) -> list[tuple[Worker, TaskAttempt]]:
+    return [(worker, attempt) for worker, attempt in started if worker.engine_state in ALIVE and worker.attempts.get(attempt.id) is attempt]
 
 
-def outcomes(world: Any) -> list[tuple[str, str, int, str]]:
+def outcomes(world: World[Config]) -> list[Row]:
     """The attempts that masters have started, by outcome. Failed attempts have a separate metric."""
-    in_charge, orphaned = 0, 0
-    for master in world.of("master"):
+    outstanding, orphaned = 0, 0
+    for master in _masters(world):
         count = sum(map(len, master.job.running.values())) if hasattr(master, "job") else 0
-        if master.active and master.state in ALIVE:
-            in_charge += count
+        if master.active and master.engine_state in ALIVE:
+            outstanding += count
         else:
             orphaned += count
     return [
-        ("attempts", N_("Attempts started"), tallied(world, "attempts"), ""),
-        ("succeeded", N_("Successful attempts"), tallied(world, "done"), ""),
-        ("killed", N_("Attempts killed as no longer needed"), tallied(world, "killed"), ""),
-        ("lost", N_("Attempts lost with a worker or a message"), tallied(world, "lost"), ""),
-        ("abandoned", N_("Attempts whose master crashed or was replaced"), tallied(world, "abandoned") + orphaned, ""),
-        ("unfinished", N_("Attempts still outstanding"), in_charge, ""),
+        ("attempts", N_("Attempts started"), counter(world, "attempts"), ""),
+        ("succeeded", N_("Successful attempts"), counter(world, "done"), ""),
+        ("killed", N_("Attempts killed as no longer needed"), counter(world, "killed"), ""),
+        ("lost", N_("Attempts lost with a worker or a message"), counter(world, "lost"), ""),
+        ("abandoned", N_("Attempts whose master crashed or was replaced"), counter(world, "abandoned") + orphaned, ""),
+        ("unfinished", N_("Attempts still outstanding"), outstanding, ""),
     ]
 
 
-def copied_mb(world: Any) -> float:
+def copied_mb(world: World[Config]) -> float:
     """The amount of data that reducers have fetched."""
     return world.ghost.get("copied_mb", 0.0)
 
 
-def followed(world: Any) -> list[tuple[str, str, Any, str]]:
+def tracked_key_rows(world: World[Config]) -> list[Row]:
     """The tracked key's hash, reducer and output value."""
-    key, known = world.options.key, plan(world)
-    part = known.partition.of(key)
-    value = next((value for other, value in world.of("file_system")[0].kept.output.get(part, ()) if other == key), None)
+    key, job_plan = world.options.key, plan(world)
+    part = job_plan.partitioner.of(key)
+    value = next((value for other, value in world.of(FileSystem)[0].store.output.get(part, ()) if other == key), None)
     return [
         ("hash", N_("Hash of the tracked key"), hadoop_hash(key.encode()), ""),
         ("reducer", N_("Reducer of the tracked key"), part, ""),
@@ -114,38 +131,40 @@ def followed(world: Any) -> list[tuple[str, str, Any, str]]:
     ]
 
 
-def metrics(world: Any) -> list[tuple[str, str, Any, str]]:
+def metrics(world: World[Config]) -> list[Row]:
     """The system's rows of the summary."""
-    known, job = plan(world), world.of("file_system")[0].kept.job
-    made = [each for each in world.ghost.get("made", {}).values() if each.job == job]
-    outputs = [each.mapped for each in made]
-    records = [sum(len(output.pieces[part]) for output in outputs) for part in range(world.options.reducers)] if known.has_records else []
-    ended = [operation.completed_ns - operation.invoked_ns for operation in world.operations if operation.outcome == "ok"]
+    job_plan, job = plan(world), world.of(FileSystem)[0].store.job
+    completed: list[CompletedMap] = [entry for entry in world.ghost.get("map_results", {}).values() if entry.job == job]
+    outputs = [entry.mapped for entry in completed]
+    partitions = [output.partitions for output in outputs if output.partitions is not None]
+    records = [sum(len(by_reducer[part]) for by_reducer in partitions) for part in range(world.options.reducers)]
+    ended = [operation.completed_ns - operation.invoked_ns for operation in world.operations
+             if operation.outcome == "ok" and operation.completed_ns is not None]
     starts = world.ghost.get("map_starts", Counter())
-    mapped_ns = world.ghost.get("mapped_ns", {}).get(world.of("client")[0].submitted)
+    mapped_ns = world.ghost.get("mapped_ns", {}).get(world.of(Client)[0].submitted)
     map_s = None if mapped_ns is None else (mapped_ns - world.operations[-1].invoked_ns) / S
     local = starts["local"] / starts["all"] if starts else None
-    weights = known.weights.values()
+    weights = job_plan.weights.values()
     return [
         ("job_s", N_("Job duration"), ended[-1] / S if ended else None, "s"),
         ("map_s", N_("Time to complete all map tasks"), map_s, "s"),
         ("maps", N_("Completed map tasks"), finished(world, MAP), ""),
         ("reduces", N_("Completed reduce tasks"), finished(world, REDUCE), ""),
-        ("copies", N_("Speculative attempts"), tallied(world, "copies"), ""),
-        ("won", N_("Speculative attempts that finished first"), tallied(world, "won"), ""),
+        ("copies", N_("Speculative attempts"), counter(world, "copies"), ""),
+        ("won", N_("Speculative attempts that finished first"), counter(world, "won"), ""),
         ("again", N_("Completed map tasks re-executed"), starts["again"], ""),
-        ("failed", N_("Failed attempts"), tallied(world, "failed"), ""),
+        ("failed", N_("Failed attempts"), counter(world, "failed"), ""),
         *outcomes(world),
-        ("skipped", N_("Skipped records"), sum(each.skipped for each in made), ""),
-        ("unfetched", N_("Fetch failures"), tallied(world, "unfetched"), ""),
+        ("skipped", N_("Skipped records"), sum(entry.skipped for entry in completed), ""),
+        ("unfetched", N_("Fetch failures"), counter(world, "unfetched"), ""),
         ("local", N_("Fraction of data-local map tasks"), local, ""),
         ("pairs", N_("Map output records"), sum(output.pairs for output in outputs), ""),
         ("records", N_("Records after the combiner"), sum(output.records for output in outputs), ""),
         ("copied_mb", N_("Data shuffled"), round(copied_mb(world), 3), "MB"),
         ("largest", N_("Largest reducer's share of records"), max(records) / sum(records) if any(records) else None, ""),
-        ("expected", N_("Largest reducer's expected share without a combiner"), max(known.shares), ""),
+        ("expected", N_("Largest reducer's expected share without a combiner"), max(job_plan.shares), ""),
         ("top_key", N_("Expected share of the most frequent key"), max(weights) / sum(weights) if weights else None, ""),
-        *(followed(world) if known.has_records else ()),
+        *(tracked_key_rows(world) if job_plan.has_records else ()),
     ]
 
 
@@ -162,7 +181,7 @@ GAUGES = {
     "running": (N_("Running attempts"), "", running),
     "maps_done": (N_("Completed map tasks"), "", lambda world: finished(world, MAP)),
     "reduces_done": (N_("Completed reduce tasks"), "", lambda world: finished(world, REDUCE)),
-    "twice": (N_("Tasks with duplicate attempts"), "", twice),
+    "twice": (N_("Tasks with duplicate attempts"), "", duplicated),
     "copied": (N_("Data shuffled so far"), "MB", copied_mb),
-    "copies": (N_("Speculative attempts"), "", lambda world: tallied(world, "copies")),
+    "copies": (N_("Speculative attempts"), "", lambda world: counter(world, "copies")),
 }

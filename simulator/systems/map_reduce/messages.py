@@ -3,7 +3,9 @@
 Attempt IDs look like m3.0, the first attempt of map task 3. As in Hadoop, a second master numbers from 1000 and a third from 2000.
 """
 
-from typing import Any, NamedTuple
+from typing import NamedTuple
+
+from simulator.systems.map_reduce.jobs import Pair
 
 
 class MapOutput(NamedTuple):
@@ -166,7 +168,7 @@ class Pieces(NamedTuple):
     """The partitions, as (map, attempt, pairs), and their size. missing: map tasks whose output was not found."""
 
     attempt: str
-    pieces: tuple[tuple[int, str, Any], ...]
+    pieces: tuple[tuple[int, str, tuple[Pair, ...]], ...]
     mb: float
     missing: tuple[int, ...]
 
@@ -196,7 +198,7 @@ class WriteOutput(NamedTuple):
 
     attempt: str
     part: int
-    pairs: tuple[Any, ...]
+    pairs: tuple[Pair, ...]
 
 
 class Written(NamedTuple):

@@ -8,22 +8,24 @@ from collections import Counter
 from collections.abc import Iterable, Mapping
 from functools import cached_property
 from itertools import accumulate
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 from simulator.engine.chance import Stream, dice, exp, key, log, uniform
+from simulator.engine.world import World
 from simulator.parts.options import drawn
 from simulator.parts.replicas import Topology, choose
-from simulator.systems.map_reduce.jobs import JOBS, Pair, Partition, Record, averaged, by_key, cuts_of, in_sequence
+from simulator.systems.map_reduce.config import Config, DrawnKeys, OwnText
+from simulator.systems.map_reduce.jobs import JOBS, Pair, Partitioner, Record, by_key, combine_without_count, run_sequentially, split_points
 from simulator.systems.map_reduce.texts import GETTYSBURG
 
-Piece = tuple[Pair, ...]
+Partition = tuple[Pair, ...]
 """A map task's output for one reducer, sorted by key."""
 
 
-class Mapped(NamedTuple):
+class MapResult(NamedTuple):
     """The result of a map task: one partition per reducer (None without records), its size, and pairs before and after the combiner."""
 
-    pieces: tuple[Piece, ...] | None
+    partitions: tuple[Partition, ...] | None
     mb: float
     pairs: int
     records: int
@@ -32,13 +34,13 @@ class Mapped(NamedTuple):
 class Plan:
     """A job's input and expected output. holders: split -> the numbers of the workers with a replica, in write order."""
 
-    def __init__(self, config: Any, seed: int):
+    def __init__(self, config: Config, seed: int):
         self.config, self.seed = config, seed
         self.job = JOBS[config.job]
         self.has_records = config.input.name != "sizes"
-        self.holders = self._placed()
+        self.holders = self._place_splits()
 
-    def _placed(self) -> list[tuple[int, ...]]:
+    def _place_splits(self) -> list[tuple[int, ...]]:
         """Place the splits as the file system places blocks that are written from all over the cluster."""
         topology = Topology()
         for worker in range(self.config.workers):
@@ -56,24 +58,25 @@ class Plan:
     @cached_property
     def lines(self) -> list[Record]:
         """All records of a text input."""
-        text = GETTYSBURG if self.config.input.name == "gettysburg" else self.config.input.text
+        text = self.config.input.text if isinstance(self.config.input, OwnText) else GETTYSBURG
         return [Record(number, line) for number, line in enumerate(text.splitlines(), 1)]
 
     @cached_property
-    def _until(self) -> list[float]:
+    def _cdf(self) -> list[float]:
         """The cumulative distribution of the random keys."""
+        assert isinstance(self.config.input, DrawnKeys)
         exponent = self.config.input.exponent
         weights = [exp(-exponent * log(number)) for number in range(1, self.config.input.keys + 1)]
-        whole = sum(weights)
-        return [so_far / whole for so_far in accumulate(weights)]
+        total = sum(weights)
+        return [so_far / total for so_far in accumulate(weights)]
 
     def records(self, split: int) -> list[Record]:
         """The records of a split."""
-        if self.config.input.name != "drawn":
+        if not isinstance(self.config.input, DrawnKeys):
             count, splits = len(self.lines), self.config.splits
             return self.lines[split * count // splits:(split + 1) * count // splits]
         stream, count, last = key(self.seed, f"input/{split}"), self.config.input.records, self.config.input.keys - 1
-        return [Record(split * count + nth + 1, str(min(last, bisect_left(self._until, uniform(stream, nth))) + 1)) for nth in range(count)]
+        return [Record(split * count + nth + 1, str(min(last, bisect_left(self._cdf, uniform(stream, nth))) + 1)) for nth in range(count)]
 
     def all_records(self) -> Iterable[Record]:
         """The records of all splits, except the bad record on which the map function always crashes."""
@@ -83,48 +86,50 @@ class Plan:
     # Keys
 
     @cached_property
-    def partition(self) -> Partition:
+    def partitioner(self) -> Partitioner:
         """The assignment of keys to reducers."""
         if self.config.job != "sort" or not self.has_records:
-            return Partition(self.config.reducers)
-        return Partition(self.config.reducers, cuts_of([record.text for record in self.all_records()], self.config.reducers))
+            return Partitioner(self.config.reducers)
+        return Partitioner(self.config.reducers, split_points([record.text for record in self.all_records()], self.config.reducers))
 
     @cached_property
     def weights(self) -> Mapping[str, float]:
         """The number of pairs per key or, for random keys, the expected fraction."""
         if not self.has_records:
             return {}
-        if self._is_expected:
-            shares = [upto - before for upto, before in zip(self._until, (0.0, *self._until), strict=False)]
+        if self._known_distribution:
+            shares = [upto - before for upto, before in zip(self._cdf, (0.0, *self._cdf), strict=False)]
             return {str(number): share for number, share in enumerate(shares, 1)}
         return Counter[str](word for record in self.all_records() for word, _value in self.job.map(record, self.config.key))
 
     @cached_property
     def pairs(self) -> float:
         """The number of pairs that all map tasks emit, before the combiner."""
-        return self.config.splits * self.config.input.records if self._is_expected else sum(self.weights.values())
+        drawn_keys = self._known_distribution
+        return self.config.splits * drawn_keys.records if drawn_keys else sum(self.weights.values())
 
     @property
-    def _is_expected(self) -> bool:
+    def _known_distribution(self) -> DrawnKeys | None:
         """The random input, if key frequencies follow from its distribution without reading the records."""
-        return self.config.input.name == "drawn" and self.config.job in ("word_count", "inverted_index")
+        source = self.config.input
+        return source if isinstance(source, DrawnKeys) and self.config.job in ("word_count", "inverted_index") else None
 
     @cached_property
     def shares(self) -> list[float]:
         """Each reducer's fraction of all pairs."""
-        loads, whole = [0.0] * self.config.reducers, sum(self.weights.values())
-        if not whole:
+        loads, total = [0.0] * self.config.reducers, sum(self.weights.values())
+        if not total:
             return [1 / self.config.reducers] * self.config.reducers
         for word, weight in self.weights.items():
-            loads[self.partition.of(word)] += weight / whole
+            loads[self.partitioner.of(word)] += weight / total
         return loads
 
     @cached_property
     def result(self) -> list[tuple[Pair, ...]]:
         """The expected content of each output file: the sequential result, by reducer."""
         parts: list[list[Pair]] = [[] for _part in range(self.config.reducers)]
-        for pair in in_sequence(self.job, self.all_records(), self.config.key) if self.has_records else ():
-            parts[self.partition.of(pair[0])].append(pair)
+        for pair in run_sequentially(self.job, self.all_records(), self.config.key) if self.has_records else ():
+            parts[self.partitioner.of(pair[0])].append(pair)
         return [tuple(pairs) for pairs in parts]
 
     # Tasks
@@ -137,32 +142,32 @@ class Plan:
         """The compute time of a reducer at normal speed, for as many records as an average map task emits."""
         return drawn(self.config.reduce_work)(Stream(self.seed, f"work/r{part}").uniform)
 
-    def mapped(self, split: int, skipped: tuple[int, ...], salt: str, averages: bool) -> Mapped:
+    def run_map(self, split: int, skipped: tuple[int, ...], salt: str, averages: bool) -> MapResult:
         """Run the map function and the combiner over a split.
 
         The last two arguments are for planted bugs. salt: hashed with each key. averages: use the faulty combiner.
         """
         config, mb = self.config, self.config.split_mb * self.config.output_share
         if not self.has_records:
-            return Mapped(None, mb, 0, 0)
+            return MapResult(None, mb, 0, 0)
         pairs = [pair for record in self.records(split) if record.number not in skipped for pair in self.job.map(record, config.key)]
         found: list[list[Pair]] = [[] for _part in range(config.reducers)]
         for word, values in by_key(pairs):
-            part = found[self.partition.of(word if self.partition.cuts else salt + word)]
+            part = found[self.partitioner.of(word if self.partitioner.cuts else salt + word)]
             if config.combiner:
-                part.append((word, averaged(values) if averages else self.job.combine(values)))
+                part.append((word, combine_without_count(values) if averages else self.job.combine(values)))
             else:
                 part.extend((word, value) for value in values)
         records = sum(map(len, found))
-        return Mapped(tuple(map(tuple, found)), mb * records / len(pairs) if pairs else 0.0, len(pairs), records)
+        return MapResult(tuple(map(tuple, found)), mb * records / len(pairs) if pairs else 0.0, len(pairs), records)
 
-    def reduced(self, pieces: Iterable[Piece]) -> tuple[Pair, ...]:
+    def run_reduce(self, partitions: Iterable[Partition]) -> tuple[Pair, ...]:
         """Merge partitions and run the reduce function on each key in order."""
-        return tuple((word, self.job.reduce(values)) for word, values in by_key(pair for piece in pieces for pair in piece))
+        return tuple((word, self.job.reduce(values)) for word, values in by_key(pair for partition in partitions for pair in partition))
 
 
-def plan(cluster: Any) -> Plan:
+def plan(world: World[Config]) -> Plan:
     """The run's plan, computed once."""
-    if "plan" not in cluster.ghost:
-        cluster.ghost["plan"] = Plan(cluster.options, cluster.seed)
-    return cluster.ghost["plan"]
+    if "plan" not in world.ghost:
+        world.ghost["plan"] = Plan(world.options, world.seed)
+    return world.ghost["plan"]

@@ -3,13 +3,20 @@
 A transfer takes its disk time plus its network time, and is rescheduled if the disk's speed changes.
 """
 
+from __future__ import annotations
+
 from dataclasses import dataclass
-from typing import Any
+from typing import TYPE_CHECKING
 
 from simulator.engine.clock import ns_from_s
 from simulator.systems.map_reduce.messages import Fetch, Pieces, PiecesComing, SplitComes
-from simulator.systems.map_reduce.shuffle import piece_mb
-from simulator.systems.map_reduce.task_attempt import Worker
+from simulator.systems.map_reduce.shuffle import partition_mb
+
+if TYPE_CHECKING:
+    from simulator.systems.map_reduce.worker import Worker
+
+TransferKey = tuple[str, str | Fetch]
+"""(attempt, worker) for a split, and (worker, request) for partitions."""
 
 
 @dataclass(slots=True)
@@ -22,7 +29,7 @@ class Transfer:
     cost_ns: int
 
 
-def begin(worker: Worker, name: str, about: Any, other: str, mb: float) -> None:
+def begin(worker: Worker, name: str, about: TransferKey, other: str, mb: float) -> None:
     """Start a transfer to `other`; the timer `name` fires with `about` when it ends. A repeated request does not restart it."""
     if (name, about) not in worker.transfers:
         wire_ns = worker.wire_ns(mb, other)
@@ -32,16 +39,16 @@ def begin(worker: Worker, name: str, about: Any, other: str, mb: float) -> None:
     _announce(worker, name, about)
 
 
-def _announce(worker: Worker, name: str, about: Any) -> None:
+def _announce(worker: Worker, name: str, about: TransferKey) -> None:
     """Announce when the transfer will end: always for a split, and for partitions if the reducer might otherwise time out."""
     transfer = worker.transfers[name, about]
-    if name == "read":
+    if isinstance(about[1], str):
         worker.send(about[1], SplitComes(about[0], transfer.until_ns))
     elif 2 * transfer.cost_ns >= ns_from_s(worker.options.failures.answer_s):
         worker.send(about[0], PiecesComing(about[1].attempt, transfer.until_ns))
 
 
-def plan_anew(worker: Worker) -> None:
+def reschedule(worker: Worker) -> None:
     """Reschedule the remainder of each transfer after a change in disk speed."""
     now = worker.cluster.now_ns
     for (name, about), transfer in worker.transfers.items():
@@ -54,12 +61,12 @@ def plan_anew(worker: Worker) -> None:
         _announce(worker, name, about)
 
 
-def pieces(worker: Worker, m: Fetch) -> Pieces:
+def fetch_response(worker: Worker, m: Fetch) -> Pieces:
     """The response to a fetch: the requested partitions that this worker stores, and the map tasks whose output is missing."""
     found, mb = [], 0.0
     for number in m.maps:
-        held = worker.held(number)
-        if held is not None:
-            found.append((number, held.output.attempt, held.pieces[m.part] if held.pieces is not None else ()))
-            mb += piece_mb(worker.cluster, held, m.part)
-    return Pieces(m.attempt, tuple(found), mb, tuple(number for number in m.maps if worker.held(number) is None))
+        stored = worker.stored_output(number)
+        if stored is not None:
+            found.append((number, stored.output.attempt, stored.partitions[m.part] if stored.partitions is not None else ()))
+            mb += partition_mb(worker.cluster, stored, m.part)
+    return Pieces(m.attempt, tuple(found), mb, tuple(number for number in m.maps if worker.stored_output(number) is None))

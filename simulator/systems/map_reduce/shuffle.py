@@ -1,166 +1,176 @@
 """The shuffle, on the reducer's worker: poll for completed map tasks and fetch their partitions from several workers in parallel."""
 
-from typing import Any
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
 
 from simulator.engine.clock import S, ns_from_s
 from simulator.engine.words import N_
+from simulator.engine.world import World
+from simulator.systems.map_reduce import phases
+from simulator.systems.map_reduce.config import Config
 from simulator.systems.map_reduce.messages import Copied, Fetch, FetchFailed, GetMapOutputs, MapOutput, MapOutputs, Pieces, PiecesComing
 from simulator.systems.map_reduce.plan import plan
-from simulator.systems.map_reduce.task_attempt import COPY, REDUCES, Errand, Fetching, Held, Worker
+from simulator.systems.map_reduce.task_attempt import COPY, REDUCING, PendingFetch, StoredOutput, TaskAttempt
+
+if TYPE_CHECKING:
+    from simulator.systems.map_reduce.worker import Worker
 
 PENALTY_NS = 10 * S
 """The delay before retrying a worker that lacked the requested output (Hadoop, ShuffleSchedulerImpl: initially 10 s)."""
 
 
-def has(errand: Errand, number: int) -> bool:
+def has_fetched(attempt: TaskAttempt, number: int) -> bool:
     """Whether the reducer has fetched its partition from this map task."""
-    return bool(errand.copying.have >> number & 1)
+    return bool(attempt.shuffle.fetched >> number & 1)
 
 
-def ask_for_maps(worker: Worker, errand: Errand) -> None:
+def poll_map_outputs(worker: Worker, attempt: TaskAttempt) -> None:
     """Poll the master for newly completed map tasks."""
-    worker.ask(errand, worker.master, GetMapOutputs(errand.id, errand.copying.seen))
+    worker.send_request(attempt, worker.master, GetMapOutputs(attempt.id, attempt.shuffle.seen))
 
 
-def is_news(errand: Errand, m: MapOutputs) -> bool:
+def advance(attempt: TaskAttempt, m: MapOutputs) -> bool:
     """Advance past the outputs in `m` if they directly follow those already seen, and return whether they do."""
-    if errand.phase != COPY or m.first != errand.copying.seen:
+    if attempt.phase != COPY or m.first != attempt.shuffle.seen:
         return False
-    errand.copying.seen = m.until
+    attempt.shuffle.seen = m.until
     return True
 
 
-def told(worker: Worker, errand: Errand, m: MapOutputs) -> None:
+def on_map_outputs(worker: Worker, attempt: TaskAttempt, m: MapOutputs) -> None:
     """Start fetching newly completed map outputs, and poll again."""
-    if not is_news(errand, m):
+    if not advance(attempt, m):
         return
     for output in m.outputs:
-        learn(worker, errand, output)
-    ask_for_maps(worker, errand)
-    fetch(worker, errand)
+        queue_fetch(worker, attempt, output)
+    poll_map_outputs(worker, attempt)
+    fetch(worker, attempt)
 
 
-def learn(worker: Worker, errand: Errand, output: MapOutput) -> None:
+def queue_fetch(worker: Worker, attempt: TaskAttempt, output: MapOutput) -> None:
     """Queue a map output for fetching. A re-executed map task is fetched once, from its latest location."""
-    copying, number = errand.copying, output.map
-    if has(errand, number) and not worker.lacks("takes_both_attempts"):
+    shuffle, number = attempt.shuffle, output.map
+    if has_fetched(attempt, number) and not worker.lacks("takes_both_attempts"):
         return
-    before = copying.places.get(number)
+    before = shuffle.locations.get(number)
     if before is not None and before.worker != output.worker:
-        copying.wanted.get(before.worker, {}).pop(number, None)
-        under_way = copying.fetching.get(before.worker)
-        if under_way is not None:
-            left = tuple(other for other in under_way.maps if other != number)
-            copying.fetching[before.worker] = under_way._replace(maps=left)
+        shuffle.queued.get(before.worker, {}).pop(number, None)
+        pending = shuffle.fetching.get(before.worker)
+        if pending is not None:
+            left = tuple(other for other in pending.maps if other != number)
+            shuffle.fetching[before.worker] = pending._replace(maps=left)
             if not left:
-                del copying.fetching[before.worker]
-    copying.places[number] = output
-    copying.wanted.setdefault(output.worker, {})[number] = None
+                del shuffle.fetching[before.worker]
+    shuffle.locations[number] = output
+    shuffle.queued.setdefault(output.worker, {})[number] = None
 
 
-def fetch(worker: Worker, errand: Errand) -> None:
+def fetch(worker: Worker, attempt: TaskAttempt) -> None:
     """Start fetches, up to the limit of parallel copies."""
-    copying = errand.copying
-    for source in list(copying.wanted):
-        if len(copying.fetching) >= worker.options.shuffle.parallel_copies:
+    shuffle = attempt.shuffle
+    for source in list(shuffle.queued):
+        if len(shuffle.fetching) >= worker.options.shuffle.parallel_copies:
             return
-        if source in copying.fetching:
+        if source in shuffle.fetching:
             continue
-        maps = tuple(copying.wanted.pop(source))
+        maps = tuple(shuffle.queued.pop(source))
         if maps:
-            await_pieces(worker, errand, source, Fetching(maps, worker.cluster.now_ns))
-            worker.send(source, Fetch(errand.id, errand.number, maps))
+            await_fetch(worker, attempt, source, PendingFetch(maps, worker.cluster.now_ns))
+            worker.send(source, Fetch(attempt.id, attempt.number, maps))
 
 
-def await_pieces(worker: Worker, errand: Errand, source: str, fetching: Fetching) -> None:
+def await_fetch(worker: Worker, attempt: TaskAttempt, source: str, fetching: PendingFetch) -> None:
     """Record a pending fetch and arm its timeout."""
-    errand.copying.fetching[source] = fetching
+    attempt.shuffle.fetching[source] = fetching
     worker.check_at(deadline_ns(worker, fetching))
 
 
-def deadline_ns(worker: Worker, fetching: Fetching) -> int:
+def deadline_ns(worker: Worker, fetching: PendingFetch) -> int:
     """The time at which the fetch is retried."""
     answer_ns = ns_from_s(worker.options.failures.answer_s)
     return fetching.at_ns + (min(PENALTY_NS, answer_ns) if fetching.failed else answer_ns)
 
 
-def coming(worker: Worker, errand: Errand, m: PiecesComing, src: str) -> None:
+def on_transfer_started(worker: Worker, attempt: TaskAttempt, m: PiecesComing, src: str) -> None:
     """Data is flowing: restart the timeout from the expected end of the transfer."""
-    under_way = errand.copying.fetching.get(src)
-    if under_way is not None and not under_way.failed:
-        await_pieces(worker, errand, src, under_way._replace(at_ns=m.until_ns))
+    pending = attempt.shuffle.fetching.get(src)
+    if pending is not None and not pending.failed:
+        await_fetch(worker, attempt, src, pending._replace(at_ns=m.until_ns))
 
 
-def arrived(worker: Worker, errand: Errand, m: Pieces, src: str) -> None:
+def on_partitions(worker: Worker, attempt: TaskAttempt, m: Pieces, src: str) -> None:
     """Store the fetched partitions and report missing ones."""
-    copying = errand.copying
-    if errand.phase != COPY:
+    shuffle = attempt.shuffle
+    if attempt.phase != COPY:
         return
-    under_way = copying.fetching.pop(src, None)
-    for number, attempt, pairs in m.pieces:
-        again = has(errand, number)
-        if again and not worker.lacks("takes_both_attempts"):
+    pending = shuffle.fetching.pop(src, None)
+    for number, map_attempt, pairs in m.pieces:
+        duplicate = has_fetched(attempt, number)
+        if duplicate and not worker.lacks("takes_both_attempts"):
             continue
         if pairs:
-            copying.pieces[(number, attempt) if again else number] = pairs
-        take(errand, 1 << number)
-    weigh(worker, errand, m.mb)
-    missing = tuple(number for number in m.missing if not has(errand, number))
-    if missing and under_way is not None:
-        await_pieces(worker, errand, src, Fetching(missing, worker.cluster.now_ns, failed=True))
-        report(worker, errand, missing)
-    fetch(worker, errand)
-    go_on(worker, errand)
+            shuffle.partitions[(number, map_attempt) if duplicate else number] = pairs
+        mark_fetched(attempt, 1 << number)
+    count_shuffled(worker, attempt, m.mb)
+    missing = tuple(number for number in m.missing if not has_fetched(attempt, number))
+    if missing and pending is not None:
+        await_fetch(worker, attempt, src, PendingFetch(missing, worker.cluster.now_ns, failed=True))
+        report_failures(worker, attempt, missing)
+    fetch(worker, attempt)
+    reduce_if_complete(worker, attempt)
 
 
-def take(errand: Errand, mask: int) -> None:
+def mark_fetched(attempt: TaskAttempt, mask: int) -> None:
     """Mark the map tasks in the bit mask as fetched."""
-    errand.copying.count += (mask & ~errand.copying.have).bit_count()
-    errand.copying.have |= mask
+    attempt.shuffle.count += (mask & ~attempt.shuffle.fetched).bit_count()
+    attempt.shuffle.fetched |= mask
 
 
-def weigh(worker: Worker, errand: Errand, mb: float) -> None:
+def count_shuffled(worker: Worker, attempt: TaskAttempt, mb: float) -> None:
     """Add to the amount of data shuffled."""
-    errand.copying.mb += mb
+    attempt.shuffle.mb += mb
     worker.copied_mb = round(worker.copied_mb + mb, 3)
     worker.cluster.ghost["copied_mb"] = worker.cluster.ghost.get("copied_mb", 0.0) + mb
 
 
-def report(worker: Worker, errand: Errand, maps: tuple[int, ...]) -> None:
+def report_failures(worker: Worker, attempt: TaskAttempt, maps: tuple[int, ...]) -> None:
     """Report fetch failures to the master, which applies rule 6."""
-    worker.note(N_("cannot fetch the input of {attempt} from {worker}"), attempt=errand.id, worker=errand.copying.places[maps[0]].worker)
-    worker.send(worker.master, FetchFailed(errand.id, tuple(errand.copying.places[number].attempt for number in maps)))
+    worker.note(N_("cannot fetch the input of {attempt} from {worker}"), attempt=attempt.id,
+                worker=attempt.shuffle.locations[maps[0]].worker)
+    worker.send(worker.master, FetchFailed(attempt.id, tuple(attempt.shuffle.locations[number].attempt for number in maps)))
 
 
-def look_after(worker: Worker, errand: Errand) -> None:
+def check_timeouts(worker: Worker, attempt: TaskAttempt) -> None:
     """Report and retry fetches that have timed out."""
-    now, copying = worker.cluster.now_ns, errand.copying
-    for source, under_way in list(copying.fetching.items()):
-        if now < deadline_ns(worker, under_way):
-            worker.check_at(deadline_ns(worker, under_way))
+    now, shuffle = worker.cluster.now_ns, attempt.shuffle
+    for source, pending in list(shuffle.fetching.items()):
+        if now < deadline_ns(worker, pending):
+            worker.check_at(deadline_ns(worker, pending))
             continue
-        await_pieces(worker, errand, source, Fetching(under_way.maps, now))
-        if not under_way.failed:
-            report(worker, errand, under_way.maps)
-        worker.send(source, Fetch(errand.id, errand.number, under_way.maps))
+        await_fetch(worker, attempt, source, PendingFetch(pending.maps, now))
+        if not pending.failed:
+            report_failures(worker, attempt, pending.maps)
+        worker.send(source, Fetch(attempt.id, attempt.number, pending.maps))
 
 
-def go_on(worker: Worker, errand: Errand) -> None:
+def reduce_if_complete(worker: Worker, attempt: TaskAttempt) -> None:
     """Rule 3: once the partitions of all map tasks have been fetched, merge them and reduce."""
-    copying, config = errand.copying, worker.options
-    worker.show(errand)
-    if copying.count < config.splits or errand.phase != COPY:
+    shuffle, config = attempt.shuffle, worker.options
+    worker.update_view(attempt)
+    if shuffle.count < config.splits or attempt.phase != COPY:
         return
-    errand.asked = None
-    copying.fetching.clear()
-    known = plan(worker.cluster)
-    worker.send(worker.master, Copied(errand.id))
-    share = sum(map(len, copying.pieces.values())) / known.pairs if known.has_records and known.pairs else known.shares[errand.number]
-    worker.spend(errand, REDUCES, copying.mb, 0, known.reduce_ns(errand.number) * share * config.splits)
+    attempt.request = None
+    shuffle.fetching.clear()
+    job_plan = plan(worker.cluster)
+    worker.send(worker.master, Copied(attempt.id))
+    records = sum(map(len, shuffle.partitions.values()))
+    share = records / job_plan.pairs if job_plan.has_records and job_plan.pairs else job_plan.shares[attempt.number]
+    phases.start(worker, attempt, REDUCING, shuffle.mb, 0, job_plan.reduce_ns(attempt.number) * share * config.splits)
 
 
-def piece_mb(cluster: Any, held: Held, part: int) -> float:
+def partition_mb(world: World[Config], stored: StoredOutput, part: int) -> float:
     """The size of the partition for reducer `part`."""
-    if held.pieces is None:
-        return held.output.mb * plan(cluster).shares[part]
-    return held.output.mb * len(held.pieces[part]) / held.output.records if held.output.records else 0.0
+    if stored.partitions is None:
+        return stored.output.mb * plan(world).shares[part]
+    return stored.output.mb * len(stored.partitions[part]) / stored.output.records if stored.output.records else 0.0

@@ -5,14 +5,14 @@ A job is mutable and lives in one master's memory; it is not a traced field.
 
 from dataclasses import dataclass, field
 from heapq import heappop, heappush
-from typing import Any
 
 from simulator.systems.map_reduce.messages import MapOutput
 from simulator.systems.map_reduce.plan import Plan
 
-Master = Any
 MAP, REDUCE = "map", "reduce"
 KINDS = (MAP, REDUCE)
+QueueKey = str | int | tuple[str, int]
+"""Identifies a queue of waiting tasks; see `Job.first`."""
 
 
 @dataclass(slots=True, eq=False)
@@ -44,12 +44,12 @@ class Task:
     running: list[Attempt] = field(default_factory=list)
     output: MapOutput | None = None
     committing: str = ""
-    tries: int = 0
-    redone: bool = False
+    attempts_started: int = 0
+    output_lost: bool = False
     failures: int = 0
     crashes: dict[int, int] = field(default_factory=dict)
     skip: tuple[int, ...] = ()
-    complaints: list[str] = field(default_factory=list)
+    fetch_failures: list[str] = field(default_factory=list)
 
 
 @dataclass(slots=True, eq=False)
@@ -59,10 +59,10 @@ class Host:
     id: str
     number: int
     rack: int
-    heard_ns: int
+    heartbeat_ns: int
     born_ns: int = -1
     lost: bool = False
-    avoided: bool = False
+    blacklisted: bool = False
     failures: int = 0
     attempts: dict[str, Attempt] = field(default_factory=dict)
     maps: dict[int, Task] = field(default_factory=dict)
@@ -88,12 +88,12 @@ class Job:
         self.free: dict[str, dict[str, Host]] = {kind: {} for kind in KINDS}
         self.running: dict[str, dict[str, Attempt]] = {kind: {} for kind in KINDS}
         self.waiting, self.done = dict.fromkeys(KINDS, 0), dict.fromkeys(KINDS, 0)
-        self.took = {kind: (0, 0) for kind in KINDS}
-        self.told: list[MapOutput] = []
-        self.askers: dict[str, tuple[str, int]] = {}
-        self.spurned: dict[str, None] = {}
-        self.mapped_ns = self.look_ns = self.pause_ns = 0
-        self._queues: dict[Any, list[int]] = {}
+        self.durations = {kind: (0, 0) for kind in KINDS}
+        self.map_outputs: list[MapOutput] = []
+        self.pollers: dict[str, tuple[str, int]] = {}
+        self.obsolete: dict[str, None] = {}
+        self.mapped_ns = self.check_ns = self.cooldown_ns = 0
+        self._queues: dict[QueueKey, list[int]] = {}
 
     def tasks(self, kind: str) -> list[Task]:
         """All tasks of this kind."""
@@ -110,13 +110,13 @@ class Job:
         for place in self._places(task):
             heappush(self._queues.setdefault(place, []), task.number)
 
-    def _places(self, task: Task) -> list[Any]:
+    def _places(self, task: Task) -> list[QueueKey]:
         if task.kind == REDUCE:
             return [REDUCE]
         holders, racks = self.plan.holders[task.number], self.plan.config.racks
         return [MAP, *holders, *dict.fromkeys(("rack", holder % racks) for holder in holders)]
 
-    def first(self, place: Any) -> Task | None:
+    def first(self, place: QueueKey) -> Task | None:
         """The first waiting task in a queue: MAP, REDUCE, the number of a worker that stores the split, or ("rack", number)."""
         queue, tasks = self._queues.get(place), self.reduces if place == REDUCE else self.maps
         while queue and not tasks[queue[0]].waiting:
@@ -130,12 +130,12 @@ class Job:
         if task.waiting:
             task.waiting = False
             self.waiting[task.kind] -= 1
-        attempt = Attempt(f"{task.kind[0]}{task.number}.{1000 * (self.epoch - 1) + task.tries}", task, host, now_ns)
-        task.tries += 1
+        attempt = Attempt(f"{task.kind[0]}{task.number}.{1000 * (self.epoch - 1) + task.attempts_started}", task, host, now_ns)
+        task.attempts_started += 1
         task.running.append(attempt)
         host.attempts[attempt.id] = self.running[task.kind][attempt.id] = attempt
         host.busy[task.kind] += 1
-        self.see_room(host)
+        self.update_free_slots(host)
         return attempt
 
     def end(self, attempt: Attempt) -> None:
@@ -143,13 +143,13 @@ class Job:
         task, host = attempt.task, attempt.host
         task.running.remove(attempt)
         del host.attempts[attempt.id], self.running[task.kind][attempt.id]
-        self.askers.pop(attempt.id, None)
+        self.pollers.pop(attempt.id, None)
         host.busy[task.kind] -= 1
-        self.see_room(host)
+        self.update_free_slots(host)
 
-    def see_room(self, host: Host) -> None:
+    def update_free_slots(self, host: Host) -> None:
         """Update whether the worker has a free slot of each kind."""
-        usable = host.born_ns >= 0 and not host.lost and not host.avoided
+        usable = host.born_ns >= 0 and not host.lost and not host.blacklisted
         for kind, free in self.free.items():
             if usable and host.busy[kind] < self.slots[kind]:
                 free[host.id] = host
@@ -161,21 +161,22 @@ class Job:
         if task.waiting:
             task.waiting = False
             self.waiting[task.kind] -= 1
-        task.done, task.redone = True, False
+        task.done, task.output_lost = True, False
         self.done[task.kind] += 1
         if since_ns:
-            count, spent_ns = self.took[task.kind]
-            self.took[task.kind] = count + 1, spent_ns + now_ns - since_ns
+            count, spent_ns = self.durations[task.kind]
+            self.durations[task.kind] = count + 1, spent_ns + now_ns - since_ns
         if self.done[MAP] == len(self.maps) and not self.mapped_ns:
             self.mapped_ns = now_ns
 
-    def redo(self, task: Task) -> None:
+    def reexecute(self, task: Task) -> None:
         """Queue a completed map task again because its output is lost."""
         assert task.output is not None, "only a finished map is redone"
         host = self.hosts.get(task.output.worker)
         if host is not None:
             host.maps.pop(task.number, None)
-        task.done, task.output, task.complaints, task.redone = False, None, [], True
+        task.done, task.output = False, None
+        task.fetch_failures, task.output_lost = [], True
         self.done[MAP] -= 1
         self.mapped_ns = 0
         self.wait(task)
@@ -187,5 +188,5 @@ class Job:
 
     def mean_ns(self, kind: str) -> float | None:
         """The mean duration of successful attempts; None before the first."""
-        count, spent_ns = self.took[kind]
+        count, spent_ns = self.durations[kind]
         return spent_ns / count if count else None

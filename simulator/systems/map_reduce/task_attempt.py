@@ -1,15 +1,26 @@
 """A worker's state for a running attempt. It is mutable and in memory; the worker's `running` field shows it in the trace."""
 
 from dataclasses import dataclass, field
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
-from simulator.systems.map_reduce.messages import MapOutput, Progress
-from simulator.systems.map_reduce.plan import Mapped, Piece
+from simulator.systems.map_reduce.jobs import Pair
+from simulator.systems.map_reduce.messages import GetMapOutputs, MapOutput, MayICommit, Progress, ReadSplit, Rename, WriteOutput
+from simulator.systems.map_reduce.plan import MapResult, Partition
 from simulator.systems.map_reduce.state import MAP
 
-Worker = Any
-READ, MAPS, COPY, REDUCES, WRITE, COMMIT = "read", "map", "copy", "reduce", "write", "commit"
-"""Phases. A map attempt reads (if its split is remote) and maps; a reduce attempt copies, reduces, writes and commits."""
+# The phases of a map attempt. READ occurs only if the split is remote.
+READ = "read"
+MAPPING = "map"
+# The phases of a reduce attempt.
+COPY = "copy"
+REDUCING = "reduce"
+WRITE = "write"
+COMMIT = "commit"
+
+Request = GetMapOutputs | ReadSplit | WriteOutput | MayICommit | Rename
+"""The requests that an attempt retries until they get a response."""
+PartitionKey = int | tuple[int, str]
+"""The map task of a fetched partition. Under the planted bug "takes_both_attempts", a duplicate has (map task, attempt)."""
 
 
 class Running(NamedTuple):
@@ -22,22 +33,22 @@ class Running(NamedTuple):
     copied: int
 
 
-class Held(NamedTuple):
+class StoredOutput(NamedTuple):
     """A map task's output on the worker's disk: one partition per reducer, or None if the input has no records."""
 
     output: MapOutput
-    pieces: tuple[Piece, ...] | None
+    partitions: tuple[Partition, ...] | None
 
 
-class Asked(NamedTuple):
+class PendingRequest(NamedTuple):
     """A request that has had no response yet."""
 
     dst: str
-    m: Any
+    message: Request
     at_ns: int
 
 
-class Fetching(NamedTuple):
+class PendingFetch(NamedTuple):
     """A fetch of these map outputs from one worker, in progress or failed. at_ns: when its timeout starts."""
 
     maps: tuple[int, ...]
@@ -46,7 +57,7 @@ class Fetching(NamedTuple):
 
 
 @dataclass(slots=True, eq=False)
-class Copying:
+class ShuffleState:
     """A reducer's shuffle progress.
 
     seen: the number of map outputs announced to it. fetched: a bit mask of the map tasks fetched; count: their number.
@@ -55,17 +66,17 @@ class Copying:
     """
 
     seen: int = 0
-    have: int = 0
+    fetched: int = 0
     count: int = 0
-    pieces: dict[Any, Piece] = field(default_factory=dict)
-    places: dict[int, MapOutput] = field(default_factory=dict)
-    wanted: dict[str, dict[int, None]] = field(default_factory=dict)
-    fetching: dict[str, Fetching] = field(default_factory=dict)
+    partitions: dict[PartitionKey, Partition] = field(default_factory=dict)
+    locations: dict[int, MapOutput] = field(default_factory=dict)
+    queued: dict[str, dict[int, None]] = field(default_factory=dict)
+    fetching: dict[str, PendingFetch] = field(default_factory=dict)
     mb: float = 0.0
 
 
 @dataclass(slots=True, eq=False)
-class Errand:
+class TaskAttempt:
     """One attempt of a map or reduce task.
 
     disk_mb, wire_ns, work_ns: the costs of the current phase. cost_ns: their total at the speed last planned for.
@@ -89,14 +100,14 @@ class Errand:
     crash: int = -1
     stuck_ns: int = 0
     reported_ns: int = 0
-    mapped: Mapped | None = None
-    pairs: tuple[Any, ...] = ()
-    asked: Asked | None = None
-    copying: Copying = field(default_factory=Copying)
+    mapped: MapResult | None = None
+    pairs: tuple[Pair, ...] = ()
+    request: PendingRequest | None = None
+    shuffle: ShuffleState = field(default_factory=ShuffleState)
 
-    def shown(self) -> Running:
+    def view(self) -> Running:
         """The view of this attempt in the trace."""
-        return Running(self.phase, self.since_ns, self.from_ns, self.until_ns, self.copying.count)
+        return Running(self.phase, self.since_ns, self.from_ns, self.until_ns, self.shuffle.count)
 
     def expected_end_ns(self) -> int:
         """The expected completion time at the current speed; 0 if unknown."""

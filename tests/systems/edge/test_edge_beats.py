@@ -24,7 +24,7 @@ class Moment(dict):
         return [node.versions[-1].value for node in (self.site_0, self.site_1, self.cloud_0)]
 
     def installing(self):
-        return [unit.number for node in self.devices for unit in node.line if unit.coming]
+        return [unit.number for node in self.devices for unit in node.batch if unit.pending]
 
     def packet_ids(self):
         return len(self.site_0.sessions["d0"].received) if self.site_0.sessions.get("d0") else 0
@@ -38,9 +38,9 @@ CLAIMS = {
         lambda m: (m["connected"], m.cloud_0.offline) == (12, 0)],
     "uplink-hour": [
         lambda m: m["readings_queued"] >= 15 and m["oldest"] > 30,
-        lambda m: (m.site_0.queued, len(m.site_0.bridge.flying)) == (242, 20) and m["dropped_at_site"] > 0,
-        lambda m: (m.site_0.uplink, round(m.age_s(next(iter(m.site_0.bridge.flying.values()))) / 3600),
-                   round(m.age_s(m.site_0.bridge.spool.usual[0]) / 60)) == ("up", 1, 8),
+        lambda m: (m.site_0.queued, len(m.site_0.bridge.in_flight)) == (242, 20) and m["dropped_at_site"] > 0,
+        lambda m: (m.site_0.uplink, round(m.age_s(next(iter(m.site_0.bridge.in_flight.values()))) / 3600),
+                   round(m.age_s(m.site_0.bridge.spool.normal[0]) / 60)) == ("up", 1, 8),
         lambda m: (m["readings_queued"], m["dropped"]) == (0, 1544) and m["oldest"] < 11],
     "everybody-reconnects": [
         lambda m: m["connected"] == 1000,
@@ -49,12 +49,12 @@ CLAIMS = {
         lambda m: m["connected"] == 200 and m.site_0.knocking > 4000],
     "qos-2-forgot": [
         lambda m: m.packet_ids() == 1,
-        lambda m: (m.world.sent_kinds()["Pubrec"], m.site_0.books.counts["delivered"], m.packet_ids()) == (5, 2, 1),
-        lambda m: (m.site_0.starts, m.packet_ids(), m.site_0.books.counts["arrived"], m["twice"]) == (2, 0, 3, 0),
+        lambda m: (m.world.sent_kinds()["Pubrec"], m.site_0.observer.counts["delivered"], m.packet_ids()) == (5, 2, 1),
+        lambda m: (m.site_0.starts, m.packet_ids(), m.site_0.observer.counts["arrived"], m["twice"]) == (2, 0, 3, 0),
         lambda m: m["twice"] == 1],
     "raw-or-means": [
         lambda m: m.site_0.uplink_kb_s == 2 and m["readings_queued"] == pytest.approx(2 * 20 / 2, abs=2),
-        lambda m: round(m.site_0.books.delays_ns[-1] / S) == 25,
+        lambda m: round(m.site_0.observer.delays_ns[-1] / S) == 25,
         lambda m: m.site_0.spool >= 0.99 and m["dropped_at_site"] > 0],
     "where-tasks-run": [
         lambda m: all([round(cost.ms) for cost in node.costs.values()] == [5000, 675, 315] for node in m.devices),

@@ -9,7 +9,7 @@ from simulator.scenarios.hunts.search import hunted
 from simulator.scenarios.library import builtin
 from simulator.scenarios.play import prepare
 from simulator.systems.edge import losses
-from simulator.systems.edge.observer import Books
+from simulator.systems.edge.observer import Observer
 from simulator.systems.edge.outcomes import DROP_CAUSES, Leg
 from tests.proof import seeds
 from tests.systems.edge.running import UPDATE, document, laid, numbers
@@ -88,7 +88,7 @@ def test_a_reading_is_not_dropped_while_another_copy_of_it_can_arrive():
         assert (found["arrived"], found["dropped"], found["dropped_in_crash"]) == (8 - lost, lost, lost)
 
 
-@pytest.mark.parametrize(("owner", "name"), [(Leg, "finish"), (Leg, "resolve"), (Books, "window_lost")])
+@pytest.mark.parametrize(("owner", "name"), [(Leg, "finish"), (Leg, "resolve"), (Observer, "window_lost")])
 def test_the_check_catches_an_outcome_that_is_not_recorded(monkeypatch, owner, name):
     monkeypatch.setattr(owner, name, lambda *_: None)
     with pytest.raises(AssertionError):

@@ -44,8 +44,8 @@ def history(scenario, skipping):
             (type(m).__name__, fate, cluster.now_ns))
         return on_its_way(cluster, link, m, cause, *fate)
 
-    fall_silent = elision.fall_silent if skipping else lambda node, session: False
-    with patch.multiple(Cluster, on_its_way=noting, resume=resume_in_order_of_arrival), patch.object(elision, "fall_silent", fall_silent):
+    try_suspend = elision.try_suspend if skipping else lambda node, session: False
+    with patch.multiple(Cluster, on_its_way=noting, resume=resume_in_order_of_arrival), patch.object(elision, "try_suspend", try_suspend):
         prepare(scenario, keep=False).rush()
     return {key: rows for key, rows in packets.items() if not key[3]}, sum(len(rows) for key, rows in packets.items() if key[3])
 
@@ -93,7 +93,8 @@ def test_skipped_pings_give_the_same_history_where_real_ones_come_too_late(confi
 
 
 @pytest.mark.parametrize(("owner", "name", "bug"), [
-    (elision, "_put_in_flight", lambda *_: None), (elision, "_delay_ns", lambda link: 0), (pings, "GRACE", 2), (pings, "PERIODIC_AFTER", 1)])
+    (elision, "_restore_packet", lambda *_: None), (elision, "_delay_ns", lambda link: 0), (pings, "GRACE", 2),
+    (pings, "PERIODIC_AFTER", 1)])
 def test_the_comparison_catches_a_planted_bug(monkeypatch, owner, name, bug):
     monkeypatch.setattr(owner, name, bug)
     assert any(differences(hunted(seed))[0] for seed in range(1, 40))

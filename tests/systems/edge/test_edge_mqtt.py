@@ -11,7 +11,8 @@ AWAY = [(5, "crash", "cloud-0"), (25, "restart", "cloud-0")]
 
 
 def readings(found, src):
-    return [packet for packet in found if packet["kind"] == "Publish" and packet["src"] == src and packet["message"]["topic"].startswith("reading/")]
+    return [packet for packet in found
+            if packet["kind"] == "Publish" and packet["src"] == src and packet["message"]["topic"].startswith("reading/")]
 
 
 @pytest.mark.parametrize(("qos", "exchange"), [(0, ["Publish"]), (1, ["Publish", "Puback"]),
@@ -36,10 +37,10 @@ def test_version_5_sends_again_only_on_a_new_connection():
     assert any(packet["dup"] for packet in found) and len(set(sendings)) == len(sendings)
 
 
-@pytest.mark.parametrize(("mqtt", "said"), [({"resend_s": 1}, "only on a new connection"),
-                                            ({"version": "v3_1_1", "will_delay_s": 5}, "cannot delay")])
-def test_what_a_version_does_not_have_is_refused(mqtt, said):
-    with pytest.raises(Mistake, match=said):
+@pytest.mark.parametrize(("mqtt", "message"), [({"resend_s": 1}, "only after reconnecting"),
+                                               ({"version": "v3_1_1", "will_delay_s": 5}, "does not support a will delay")])
+def test_what_a_version_does_not_have_is_refused(mqtt, message):
+    with pytest.raises(Mistake, match=message):
         document({"mqtt": mqtt}, 1)
 
 
@@ -47,8 +48,8 @@ def test_what_a_version_does_not_have_is_refused(mqtt, said):
     ({}, True), ({"kept_sessions": False}, False), ({"session_expiry_s": 5}, False), ({"version": "v3_1_1", "session_expiry_s": 5}, True)])
 def test_a_session_collects_messages_for_an_absent_client_until_it_ends(mqtt, kept):
     config = laid(WATCHED, {"mqtt": mqtt, "readings": {"at_most": 28}})
-    assert [packet["session_present"] for packet in packets(config, 30, AWAY) if packet["kind"] == "Connack" and packet["dst"] == "cloud-0"] == [False,
-                                                                                                                                     kept]
+    connacks = [packet for packet in packets(config, 30, AWAY) if packet["kind"] == "Connack" and packet["dst"] == "cloud-0"]
+    assert [packet["session_present"] for packet in connacks] == [False, kept]
     assert summary(config, 30, AWAY)["at_cloud"] == (28 if kept else 8)
 
 
@@ -63,8 +64,8 @@ def test_a_broker_holds_20_in_flight_and_1000_more_and_drops_the_new_ones():
     config = laid(WATCHED, {"readings": {"every_s": 0.01}, "mqtt": {"keep_alive_s": 60}})
     nodes = played(config, 15, [(1, "pause", "cloud-0")])
     session = nodes["region-0"].sessions["cloud-0"]
-    serials = [copy.message.payload.serial for copy in (*session.flying.values(), *session.spool)]
-    assert (len(session.flying), session.spool.count) == (20, 1000)
+    serials = [copy.message.payload.serial for copy in (*session.in_flight.values(), *session.spool)]
+    assert (len(session.in_flight), session.spool.count) == (20, 1000)
     assert serials == list(range(serials[0], serials[0] + 1020)) and nodes["region-0"].dropped > 300
 
 
@@ -72,15 +73,16 @@ def test_a_new_subscriber_gets_the_last_retained_value_only():
     actions = [(1, "crash", "device-0"), *((at_s, "set_value", "site-0", {"value": at_s}) for at_s in (6, 7, 8)),
                (10, "restart", "device-0")]
     found = packets(laid(QUICK, {"mqtt": {"kept_sessions": False}}), 12, actions)
-    assert [packet["message"]["payload"] for packet in found if packet["kind"] == "Publish" and packet["dst"] == "device-0"] == [{"value": 8}]
+    assert [packet["message"]["payload"]
+            for packet in found if packet["kind"] == "Publish" and packet["dst"] == "device-0"] == [{"value": 8}]
 
 
 @pytest.mark.parametrize(("persistence", "restart", "kept"),
                          [(False, "restart", False), (True, "restart", True), (True, "restart_wiped", False)])
 def test_a_broker_keeps_sessions_and_retained_messages_over_a_crash_only_on_its_disk(persistence, restart, kept):
     config, actions = laid(QUICK, {"mqtt": {"persistence": persistence}}), [(5, "crash", "region-0"), (6, restart, "region-0")]
-    assert [packet["session_present"] for packet in packets(config, 12,
-                                                      actions) if packet["kind"] == "Connack" and packet["dst"] == "site-0"] == [False, kept]
+    connacks = [packet for packet in packets(config, 12, actions) if packet["kind"] == "Connack" and packet["dst"] == "site-0"]
+    assert [packet["session_present"] for packet in connacks] == [False, kept]
     assert ("status" in played(config, 12, actions)["region-0"].broker.retained) == kept
 
 

@@ -5,7 +5,7 @@ QoS, spools, wills, reconnect storms and rollouts have more such pairs in test_e
 
 import pytest
 
-from simulator.systems.edge.mqtt.spool import Copy, Spool
+from simulator.systems.edge.mqtt.spool import QueueEntry, Spool
 from simulator.systems.edge.outcomes import DROP_CAUSES
 from simulator.systems.edge.payloads import Message
 from tests.systems.edge.running import AT_ONCE, ONE, document, laid, outage, packets, played, summary
@@ -81,8 +81,8 @@ def test_a_spool_like_that_of_greengrass_refuses_the_newest_reading():
 def test_a_spool_like_that_of_greengrass_evicts_qos_0_first():
     spool = Spool()
     for packet, (qos, urgent) in enumerate([(1, False), (0, True), (0, False), (1, True), (0, True), (1, False)]):
-        spool.put(Copy(packet, qos, Message("topic", None, 1, qos, urgent=urgent)))
-    assert [spool.victim("qos_0_then_newest").packet for _ in range(6)] == [1, 2, 4, 5, 3, 0]
+        spool.put(QueueEntry(packet, qos, Message("topic", None, 1, qos, urgent=urgent)))
+    assert [spool.evict("qos_0_then_newest").packet for _ in range(6)] == [1, 2, 4, 5, 3, 0]
 
 
 @pytest.mark.parametrize("drop", ["oldest", "newest", "lowest_priority", "qos_0_then_newest"])

@@ -113,7 +113,7 @@ def test_a_recount_agrees_with_the_summary_and_the_gauges(some):
 
 @pytest.mark.proof
 @pytest.mark.parametrize(("owner", "name", "bug"), [
-    (observer.Ages, "oldest_ns", lambda ages, now_ns: now_ns - max(ages.newest_ns)), (outcomes.Leg, "hold", lambda *_: None),
+    (observer.DataAges, "oldest_ns", lambda ages, now_ns: now_ns - max(ages.newest_ns)), (outcomes.Leg, "hold", lambda *_: None),
     (outcomes.Outcomes, "readings", lambda self, *wanted: sum(self.to_region.readings[outcome] for outcome in wanted))])
 def test_the_recount_catches_a_planted_bug(monkeypatch, owner, name, bug):
     monkeypatch.setattr(owner, name, bug)

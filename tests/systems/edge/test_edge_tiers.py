@@ -75,13 +75,13 @@ FLEET = laid(QUICK, {"devices": {"count": 100, "nodes": 4}, "readings": {"at_mos
 
 
 def firmwares(nodes):
-    return sorted(unit.firmware for name, node in nodes.items() if name.startswith("device") for unit in node.line)
+    return sorted(unit.firmware for name, node in nodes.items() if name.startswith("device") for unit in node.batch)
 
 
-@pytest.mark.parametrize(("count", "updates", "reaches"), [
+@pytest.mark.parametrize(("count", "updates", "wave_sizes"), [
     (100, {}, [5, 20, 80, 100]), (1, {}, [1]), (10, {"first_share": 0.01, "growth": 2}, [1, 2, 4, 7, 10]), (7, {"first_share": 1}, [7])])
-def test_waves_grow_until_they_reach_all(count, updates, reaches):
-    assert rollout.reaches(document({"devices": {"count": count}, "updates": updates}, 1).options) == reaches
+def test_waves_grow_until_they_reach_all(count, updates, wave_sizes):
+    assert rollout.wave_sizes(document({"devices": {"count": count}, "updates": updates}, 1).options) == wave_sizes
 
 
 @pytest.mark.parametrize(("until_s", "updated"), [(5.9, 5), (10.9, 20), (15.9, 80), (25, 100)])
@@ -151,13 +151,13 @@ def test_the_region_shows_the_ages_of_a_batch_in_steps_and_of_a_single_device_as
     assert 190 * S < single <= 200 * S
 
 
-@pytest.mark.parametrize(("before", "kind", "target", "params", "said"), [
+@pytest.mark.parametrize(("before", "kind", "target", "params", "message"), [
     ([], "move", "device-0", {"site": 0}, "already"), ([], "move", "device-0", {"site": 2}, "site-2"),
-    ([], "mend_uplink", "site-0", {}, "whole"),
-    ([(1, "cut_uplink", "site-0")], "cut_uplink", "site-0", {}, "already cut"),
+    ([], "mend_uplink", "site-0", {}, "already healthy"),
+    ([(1, "cut_uplink", "site-0")], "cut_uplink", "site-0", {}, "already down"),
     ([(1, "roll_out", "cloud-0")], "roll_out", "cloud-0", {}, "still")])
-def test_what_would_change_nothing_is_refused(before, kind, target, params, said):
+def test_what_would_change_nothing_is_refused(before, kind, target, params, message):
     playing = prepare(document(QUICK, 10, before))
     playing.live(2 * S)
-    with pytest.raises(ActionRefused, match=said):
+    with pytest.raises(ActionRefused, match=message):
         playing._simulation.apply(Action(2 * S, kind, target, params))

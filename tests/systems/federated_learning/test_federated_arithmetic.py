@@ -15,7 +15,7 @@ from simulator.engine import chance
 from simulator.systems import federated_learning
 from simulator.systems.federated_learning import arithmetic, digits, model
 from simulator.systems.federated_learning.config import Data
-from simulator.systems.federated_learning.splits import dealt
+from simulator.systems.federated_learning.splits import partition_rows
 from tests.systems.federated_learning import textbook
 from tests.systems.federated_learning.learning import fingerprints
 
@@ -45,24 +45,24 @@ def test_a_notebook_gets_the_same_digits_and_shards_from_the_seed(seed):
 @pytest.mark.parametrize("data", [Data(), Data(split="shards", shards=6), Data(split="dirichlet", alpha=0.01), Data(split="late_label")],
                          ids=lambda data: data.split)
 def test_every_training_digit_is_with_one_client_and_every_client_has_some(data, clients):
-    hands = dealt(3, data, clients, 1)
+    hands = partition_rows(3, data, clients, 1)
     assert len(hands) == clients and all(map(len, hands))
     assert sorted(np.concatenate(hands)) == sorted(textbook.training(3))
 
 
 def test_two_shards_hold_two_digits_as_a_rule():
-    known = (counts(dealt(1, Data(split="shards"), 20, 0)) > 0).sum(axis=1)
+    known = (counts(partition_rows(1, Data(split="shards"), 20, 0)) > 0).sum(axis=1)
     assert np.median(known) == 2 and known.max() <= 4
 
 
 def test_only_stragglers_have_the_late_digit():
-    held = counts(dealt(1, Data(split="late_label", digit=4), 20, 3))[:, 4]
+    held = counts(partition_rows(1, Data(split="late_label", digit=4), 20, 3))[:, 4]
     assert not held[:17].any() and held[17:].all()
 
 
 @pytest.mark.parametrize("alpha", [0.1, 0.5, 5.0])
 def test_the_shares_of_a_digit_vary_as_the_dirichlet_law_says(alpha):
-    held = np.hstack([counts(dealt(seed, Data(split="dirichlet", alpha=alpha), 5, 0)) for seed in range(30)])
+    held = np.hstack([counts(partition_rows(seed, Data(split="dirichlet", alpha=alpha), 5, 0)) for seed in range(30)])
     assert (held / held.sum(axis=0)).var() == pytest.approx(0.2 * 0.8 / (5 * alpha + 1), rel=0.12)
 
 

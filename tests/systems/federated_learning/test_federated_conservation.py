@@ -24,8 +24,8 @@ def check(scenario):
         found = {metric["key"]: metric["value"] for metric in whole["metrics"]}
         assert sum(found[outcome] for outcome in OUTCOMES) == found["selected"] and min(found[outcome] for outcome in OUTCOMES) >= 0
         assert found["pending"] <= whole["operations"]["open"] * scenario.options.clients
-        if not scenario.options.tosses_coins:
-            assert found["selected"] == sum(whole["operations"].values()) * scenario.options.picks
+        if not scenario.options.poisson_sampling:
+            assert found["selected"] == sum(whole["operations"].values()) * scenario.options.clients_per_round
     return found
 
 

@@ -33,7 +33,7 @@ def test_any_threshold_of_shares_gives_the_secret_and_fewer_do_not():
 def test_masked_vectors_look_like_noise_and_their_sum_is_that_of_the_survivors():
     secrets = {me: masking.Secrets(draw(), draw(), draw()) for me in range(1, 8)}
     keys = {me: masking.public(mine) for me, mine in secrets.items()}
-    letters = {me: masking.letters(me, mine, keys, 4, draw) for me, mine in secrets.items()}
+    letters = {me: masking.encrypted_shares(me, mine, keys, 4, draw) for me, mine in secrets.items()}
     plain = {me: np.random.default_rng(me).normal(size=2000) for me in (1, 2, 4, 5, 7)}
     masked = {me: masking.masked(me, vector, secrets[me], keys) for me, vector in plain.items()}
     reveals = {me: masking.revealed(secrets[me], keys, {other: letters[other][me] for other in keys}, plain) for me in (1, 4, 5, 7)}
@@ -43,7 +43,8 @@ def test_masked_vectors_look_like_noise_and_their_sum_is_that_of_the_survivors()
         assert np.unpackbits(words.view(np.uint8)).mean() == pytest.approx(0.5, abs=0.01)
     factors = masking.lagrange(reveals)
     learnt = {me: sum(factor * reveals[holder][me] for holder, factor in factors.items()) % masking.PRIME for me in keys}
-    assert learnt == {me: mine.own if me in plain else mine.pairwise for me, mine in secrets.items()}, "one secret of each, never both"
+    assert learnt == {me: mine.self_mask if me in plain else mine.pairwise
+                      for me, mine in secrets.items()}, "one secret of each, never both"
     assert not any(reveals[holder][me] in letters[me][holder] for holder in reveals for me in keys), "the server can read no share"
 
 

@@ -125,7 +125,7 @@ def test_a_trimmed_mean_stands_as_many_liars_as_it_cuts_off(attackers, stands):
 
 def test_arrows_of_updates_in_a_plane_keep_lengths_and_angles():
     plane = np.linalg.qr(np.random.default_rng(1).normal(size=(650, 2)))[0].T
-    arrows, step = projected("abcde", UPDATES @ plane, aggregation.mean(UPDATES @ plane, [1] * 5), chooses=False)
+    arrows, step = projected("abcde", UPDATES @ plane, aggregation.mean(UPDATES @ plane, [1] * 5), robust=False)
     flat = np.array([[arrow.x, arrow.y] for arrow in arrows])
     assert flat @ flat.T == pytest.approx(UPDATES @ UPDATES.T, abs=0.05) and [step.x, step.y] == pytest.approx(flat.mean(axis=0), abs=1e-3)
 
@@ -162,12 +162,14 @@ def test_a_finished_training_can_go_on():
     assert server(SMALL | {"rounds": 2}, actions=[(10, "train", "server-0", {"rounds": 4})]).curve == server(SMALL).curve
 
 
-@pytest.mark.parametrize(("config", "said"), [
-    ({"attack": {"attackers": 21}}, "more stragglers or liars"), ({"data": {"split": "late_label"}}, "must be a straggler"),
+@pytest.mark.parametrize(("config", "message"), [
+    ({"attack": {"attackers": 21}}, "stragglers or poisoning clients cannot exceed"),
+    ({"data": {"split": "late_label"}}, "at least one straggler"),
     ({"aggregator": "krum", "malicious": 9}, r"2f \+ 3"), ({"secure": {"enabled": True}, "clients": 101}, "2 to 100"),
-    ({"needed": 6, "fraction": 0.25}, "more answers"), ({"secure": {"enabled": True}, "aggregator": "median"}, "weighted mean"),
+    ({"needed": 6, "fraction": 0.25}, "minimum number of updates cannot exceed"),
+    ({"secure": {"enabled": True}, "aggregator": "median"}, "weighted mean"),
     ({"privacy": {"protection": "noise"}, "algorithm": "scaffold"}, "control variates"),
-    ({"algorithm": "fedprox", "training": {"mu": 21}}, "without bound")])
-def test_options_that_do_not_go_together_are_refused(config, said):
-    with pytest.raises(Mistake, match=said):
+    ({"algorithm": "fedprox", "training": {"mu": 21}}, "weights diverge")])
+def test_options_that_do_not_go_together_are_refused(config, message):
+    with pytest.raises(Mistake, match=message):
         document(config)

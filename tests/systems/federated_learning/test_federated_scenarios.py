@@ -127,6 +127,7 @@ CHECKS = {check.__name__.replace("_", "-"): check for check in (
 
 
 @pytest.mark.proof
-@pytest.mark.parametrize("key", [key.removeprefix("federated-") for key, scenario in builtin().items() if scenario.system == "federated_learning"])
+@pytest.mark.parametrize("key",
+                         [key.removeprefix("federated-") for key, scenario in builtin().items() if scenario.system == "federated_learning"])
 def test_what_a_scenario_says_is_so(key):
     CHECKS[key]()

@@ -32,7 +32,7 @@ def played(config: dict | None = None, duration_s: float = 60, actions: tuple = 
 
 def output(cluster) -> dict:
     """All parts of the output together."""
-    return {key: value for part in cluster.of("file_system")[0].kept.output.values() for key, value in part}
+    return {key: value for part in cluster.of("file_system")[0].store.output.values() for key, value in part}
 
 
 def equal_tasks(tasks: int, workers: int, unit_s: float, **more) -> dict:

@@ -87,7 +87,7 @@ def test_every_fault_of_the_nemesis_is_the_same(setup):
 
 @pytest.mark.parametrize("some", seeds(1, 10))
 def test_a_job_whose_pieces_are_copied_together_is_the_same(monkeypatch, some):
-    monkeypatch.setattr(batched_shuffle, "PIECES", 10)
+    monkeypatch.setattr(batched_shuffle, "MAX_PARTITIONS", 10)
     for seed in some:
         assert_same(document(rough(faults=tuple(PALETTE), rate_per_s=1), 20), seed)
 
@@ -109,8 +109,9 @@ def test_a_worker_is_lost_a_timeout_after_its_last_heartbeat():
 
 @pytest.mark.quick_rows("silence counts from the action")
 @pytest.mark.parametrize(("module", "name", "planted"), [
-    (elision, "last_heard_ns", lambda master, host: master.cluster.now_ns if master.cluster.nodes[host.id].rests else host.heard_ns),
-    (elision, "wake_host", lambda _master, _worker: None),
+    (elision, "last_heartbeat_ns", lambda master, host: master.cluster.now_ns if master.cluster.nodes[host.id].suspension
+     else host.heartbeat_ns),
+    (elision, "resume_host", lambda _master, _worker: None),
     (heartbeats, "_differs", lambda master, src, _m: master.job.hosts[src].born_ns < 0 if src in master.job.hosts else True),
 ], ids=["silence counts from the action", "the master wakes nobody", "no heartbeat is news"])
 def test_a_planted_bug_makes_the_histories_differ(monkeypatch, module, name, planted):

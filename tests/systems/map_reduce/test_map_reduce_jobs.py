@@ -2,7 +2,7 @@
 
 import pytest
 
-from simulator.systems.map_reduce.jobs import JOBS, Partition, Record, cuts_of, in_sequence, words
+from simulator.systems.map_reduce.jobs import JOBS, Partitioner, Record, run_sequentially, split_points, words
 from simulator.systems.map_reduce.texts import GETTYSBURG
 from tests.systems.map_reduce.running import output, played
 
@@ -17,7 +17,7 @@ def test_the_address_has_as_many_words_as_lincoln_spoke():
 @pytest.mark.parametrize("combiner", [True, False])
 def test_a_job_gives_what_it_gives_without_a_cluster(job, combiner):
     cluster = played({"job": job, "combiner": combiner, "key": "dedicate"})
-    assert output(cluster) == dict(in_sequence(JOBS[job], LINES, "dedicate")) != {}
+    assert output(cluster) == dict(run_sequentially(JOBS[job], LINES, "dedicate")) != {}
     assert cluster.of("client")[0].outcome == "done"
 
 
@@ -29,7 +29,7 @@ def test_words_are_counted_as_by_hand():
 
 
 def test_sorted_lines_are_in_order_from_part_to_part():
-    parts = played({"job": "sort"}).of("file_system")[0].kept.output
+    parts = played({"job": "sort"}).of("file_system")[0].store.output
     lines = [line for part in sorted(parts) for line, _numbers in parts[part]]
     assert lines == sorted(line.text for line in LINES)
     assert max(map(len, parts.values())) - min(map(len, parts.values())) <= 1
@@ -40,8 +40,8 @@ def test_an_index_names_the_lines_of_a_word():
 
 
 def test_cuts_leave_no_key_out():
-    cuts = cuts_of("hgfedcba", 3)
-    assert [Partition(3, cuts).of(key) for key in "abcdefgh"] == [0, 0, 1, 1, 1, 2, 2, 2]
+    cuts = split_points("hgfedcba", 3)
+    assert [Partitioner(3, cuts).of(key) for key in "abcdefgh"] == [0, 0, 1, 1, 1, 2, 2, 2]
 
 
 def test_more_splits_than_lines_are_mapped_as_well():

@@ -20,11 +20,11 @@ def test_equal_tasks_with_slow_workers(tasks, workers, slow, slowness, alone, he
     assert [without["copies"], ideal["copies"], hadoop["copies"]] == [0, copies, copies]
 
 
-@pytest.mark.parametrize(("dies_at", "redone", "ends"), [(2.5, 2, 5), (1.5, 1, 5), (0.5, 0, 5)])
-def test_finished_maps_of_a_worker_that_died_run_again(dies_at, redone, ends):
+@pytest.mark.parametrize(("dies_at", "reexecuted", "ends"), [(2.5, 2, 5), (1.5, 1, 5), (0.5, 0, 5)])
+def test_finished_maps_of_a_worker_that_died_run_again(dies_at, reexecuted, ends):
     some = equal_tasks(40, 10, UNIT_S, failures={"lost_worker_s": 10})
     found = summary(some, 1000, ((dies_at * UNIT_S, "crash", "worker-9"),))
-    assert (found["again"], found["map_s"]) == (redone, ends * UNIT_S)
+    assert (found["again"], found["map_s"]) == (reexecuted, ends * UNIT_S)
     assert summary(some, 1000)["map_s"] == 4 * UNIT_S
 
 

@@ -54,13 +54,13 @@ def test_output_that_cannot_be_fetched_is_made_again_after_three_read_timeouts()
     assert job_s(config, 700, cut, fetches=1000) is None
 
 
-@pytest.mark.parametrize(("counts", "reports", "redone"), [("reducers", 8, False), ("reports", 3, False), ("reports", 4, True)])
-def test_one_of_eight_reducers_reports_again_and_again(counts, reports, redone):
+@pytest.mark.parametrize(("counts", "reports", "reexecuted"), [("reducers", 8, False), ("reports", 3, False), ("reports", 4, True)])
+def test_one_of_eight_reducers_reports_again_and_again(counts, reports, reexecuted):
     """Hadoop's JobImpl: at least 3 reports, and reports / copying reducers >= 0.5."""
     job = Job(Plan(Config(reducers=8, failures={"fetching_counts": counts}), 1), 1, 0)
     for task in job.reduces:
         job.begin(task, Host("worker-0", 0, 0, 0), 0)
-    assert rules.is_unfetchable(job, ["r0.0"] * reports) == redone
+    assert rules.is_unfetchable(job, ["r0.0"] * reports) == reexecuted
 
 
 @pytest.mark.proof

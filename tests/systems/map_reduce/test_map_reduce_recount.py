@@ -89,7 +89,7 @@ def test_a_master_that_restarts_after_the_job_changes_no_figure():
 
 
 def test_the_recount_notices_counters_that_a_restart_resets(monkeypatch):
-    monkeypatch.setattr(measures, "tallied", lambda world, name: sum(master._tally.get(name, 0) for master in world.of("master")))
+    monkeypatch.setattr(measures, "counter", lambda world, name: sum(master._tally.get(name, 0) for master in world.of("master")))
     with pytest.raises(AssertionError):
         assert_recount(Replay(document(QUICK, 20, RESTART)))
 

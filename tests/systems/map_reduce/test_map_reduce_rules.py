@@ -17,7 +17,7 @@ def job():
     made = Job(Plan(Config(replication=1), 1), 1, 0)
     for nth in range(6):
         made.hosts[f"worker-{nth}"] = host = Host(f"worker-{nth}", nth, nth % 2, 0, born_ns=0)
-        made.see_room(host)
+        made.update_free_slots(host)
     for task in (*made.maps, *made.reduces):
         made.wait(task)
     return made
@@ -72,7 +72,7 @@ def test_rule_5_the_task_that_gains_most_is_copied_and_only_when_none_waits(job)
         return rules.straggler(job, MAP, 2 * S, lambda attempt: ends[attempt.id]).straggler
 
     assert look() is running[-1]
-    assert rules.host_for_copy(job, running[-1]) is None, "all workers are busy"
+    assert rules.host_for_speculation(job, running[-1]) is None, "all workers are busy"
     job.wait(job.maps[6])
     job.waiting[MAP] = 1
     assert look() is None
@@ -109,7 +109,7 @@ def test_rule_7_a_second_master_keeps_what_is_finished(masters, outcome):
 def test_a_worker_on_which_tasks_fail_is_avoided_and_a_silent_task_is_killed():
     failing = played({}, 60, ((0.5, "ail", "worker-1", {"how": "fail"}),))
     master = failing.of("master")[0]
-    assert master.job.hosts["worker-1"].avoided and master.job.hosts["worker-1"].failures == 3 and master.phase == "done"
+    assert master.job.hosts["worker-1"].blacklisted and master.job.hosts["worker-1"].failures == 3 and master.phase == "done"
     hanging = summary({"failures": {"silent_task_s": 5}, "backups": {"on": False}}, 90, ((1, "ail", "worker-1", {"how": "hang"}),))
     assert hanging["failed"] >= 1 and hanging["operations"]["ok"] == 1
 

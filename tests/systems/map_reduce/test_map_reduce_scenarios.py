@@ -37,7 +37,8 @@ def test_map_output_died_with_its_worker():
 
 def test_the_record_that_always_crashes():
     given_up, skipped = lanes("crashing-record")
-    assert [(metrics["failed"], metrics["skipped"], metrics["operations"]["ok"]) for metrics in (given_up, skipped)] == [(4, 0, 0), (2, 1, 1)]
+    assert [(metrics["failed"], metrics["skipped"], metrics["operations"]["ok"])
+            for metrics in (given_up, skipped)] == [(4, 0, 0), (2, 1, 1)]
 
 
 def test_the_mean_as_a_combiner():

@@ -32,7 +32,7 @@ def test_a_thousand_seeds_of_everything_break_no_promise(job, seeds):
 
 def test_pieces_copied_together_give_the_same_output(monkeypatch):
     """As in a job with very many of them, whatever breaks meanwhile."""
-    monkeypatch.setattr(batched_shuffle, "PIECES", 10)
+    monkeypatch.setattr(batched_shuffle, "MAX_PARTITIONS", 10)
     assert batched_shuffle.is_large(document().options)
     for seed in range(1, 21):
         cluster = played(rough(faults=tuple(PALETTE)), 40, seed=seed)

@@ -1,9 +1,11 @@
 """The broker side: connections, sessions, topic routing, retained messages and will messages (MQTT 5.0, 3.1, 3.3, 3.8, 4.1)."""
 
+from __future__ import annotations
+
 from collections import deque
 from dataclasses import dataclass, field
 from math import inf
-from typing import Any
+from typing import TYPE_CHECKING
 
 from simulator.engine.clock import ns_from_s
 from simulator.systems.edge.messages import Connack, Connect, Reset, Suback, Subscribe
@@ -12,6 +14,9 @@ from simulator.systems.edge.mqtt.pings import GRACE
 from simulator.systems.edge.mqtt.session import Session, begin_connection, policy_of, transmit
 from simulator.systems.edge.outcomes import SESSION
 from simulator.systems.edge.payloads import Message
+
+if TYPE_CHECKING:
+    from simulator.systems.edge.endpoint import MqttEndpoint
 
 
 @dataclass(slots=True)
@@ -24,32 +29,32 @@ class Broker:
 
     subscribers: dict[str, dict[str, int]] = field(default_factory=dict)
     retained: dict[str, dict[str, Message]] = field(default_factory=dict)
-    line: deque[tuple[Connect, str]] = field(default_factory=deque)
+    backlog: deque[tuple[Connect, str]] = field(default_factory=deque)
     latest: dict[str, int] = field(default_factory=dict)
 
 
 # Connections
 
 
-def on_connect(node: Any, m: Connect, src: str) -> None:
+def on_connect(node: MqttEndpoint, m: Connect, src: str) -> None:
     """Queue a connection request. It is processed even if the client has timed out by then."""
-    node.broker.line.append((m, src))
+    node.broker.backlog.append((m, src))
     node.knocking += 1
     if ("accept", None) not in node.timers:
         accept_next(node)
 
 
-def accept_next(node: Any) -> None:
+def accept_next(node: MqttEndpoint) -> None:
     """Accept the first queued request. The accept rate determines when the next one is processed."""
-    if not node.broker.line:
+    if not node.broker.backlog:
         return
     node.knocking -= 1
-    _accept(node, *node.broker.line.popleft())
+    _accept(node, *node.broker.backlog.popleft())
     if node.options.mqtt.connects_per_s:
         node.set_timer("accept", ns_from_s(1 / node.options.mqtt.connects_per_s))
 
 
-def _accept(node: Any, m: Connect, src: str) -> None:
+def _accept(node: MqttEndpoint, m: Connect, src: str) -> None:
     if m.connection <= node.broker.latest.get(m.client, 0):
         return
     node.broker.latest[m.client] = m.connection
@@ -60,7 +65,7 @@ def _accept(node: Any, m: Connect, src: str) -> None:
         close(node, node.sessions[m.client])
     present = m.client in node.sessions
     if not present:
-        policy = policy_of(node, "newest", most_waiting=inf if options.queue is None else options.queue)
+        policy = policy_of(node, "newest", max_queued=inf if options.queue is None else options.queue)
         node.sessions[m.client] = Session(m.client, False, src, policy)
     session = node.sessions[m.client]
     session.will = m.will
@@ -68,42 +73,42 @@ def _accept(node: Any, m: Connect, src: str) -> None:
     node.clients += 1
     node.cancel_timer("expiry", m.client)
     node.cancel_timer("will", m.client)
-    node.stored(session)
+    node.save_session(session)
     node.send(src, Connack(m.client, m.connection, present))
     delivery.resume(node, session)
     if node.options.mqtt.keep_alive_s:
-        watch(node, session)
+        check_keep_alive(node, session)
 
 
-def watch(node: Any, session: Session) -> None:
+def check_keep_alive(node: MqttEndpoint, session: Session) -> None:
     """Close the connection if its keep-alive has expired; otherwise set a timer for when it would."""
-    left_ns = session.heard_ns + ns_from_s(GRACE * node.options.mqtt.keep_alive_s) - node.cluster.now_ns
+    left_ns = session.received_ns + ns_from_s(GRACE * node.options.mqtt.keep_alive_s) - node.cluster.now_ns
     if left_ns > 0:
         node.set_timer("silence", left_ns, session.client)
     else:
-        node.break_off(session)
+        node.abort_connection(session)
 
 
-def close(node: Any, session: Session) -> None:
+def close(node: MqttEndpoint, session: Session) -> None:
     """Close a connection. The will is published now or after its delay; the session ends now, on expiry or never."""
     options = node.options.mqtt
-    if elision.is_silent(node, session):
-        device = node.cluster.nodes[session.peer]
-        elision.wake(device, device.sessions[session.client])
+    elision.resume_peer(node, session)
     session.connection, session.open = 0, False
     node.clients -= 1
     node.cancel_timer("silence", session.client)
     if not options.kept_sessions:
-        return end(node, session)
-    expire_later(node, session)
+        end(node, session)
+        return
+    schedule_expiry(node, session)
     if options.will_delay_s and session.will is not None:
-        return node.set_timer("will", ns_from_s(options.will_delay_s), session.client)
-    return publish_will(node, session)
+        node.set_timer("will", ns_from_s(options.will_delay_s), session.client)
+    else:
+        publish_will(node, session)
 
 
-def close_all(node: Any) -> int:
+def close_all(node: MqttEndpoint) -> int:
     """Reset all client connections and return their number."""
-    connected = [session for session in node.sessions.values() if session.open and not session.calls]
+    connected = [session for session in node.sessions.values() if session.open and not session.is_client]
     for session in connected:
         node.send(session.peer, Reset(session.client, session.connection))
         close(node, session)
@@ -113,52 +118,52 @@ def close_all(node: Any) -> int:
 # Sessions
 
 
-def expire_later(node: Any, session: Session) -> None:
+def schedule_expiry(node: MqttEndpoint, session: Session) -> None:
     """Start the expiry timer of a disconnected session (version 5 only)."""
     if node.options.mqtt.version == "v5":
         node.set_timer("expiry", ns_from_s(node.options.mqtt.session_expiry_s), session.client)
 
 
-def end(node: Any, session: Session, cause: str = SESSION) -> None:
+def end(node: MqttEndpoint, session: Session, cause: str = SESSION) -> None:
     """Discard a session with its subscriptions and messages, and publish its pending will."""
     del node.sessions[session.client]
-    for wanted in session.filters:
-        del node.broker.subscribers[wanted][session.client]
+    for topic_filter in session.filters:
+        del node.broker.subscribers[topic_filter][session.client]
     delivery.discard(node, session, cause)
     node.cancel_timer("will", session.client)
     publish_will(node, session)
 
 
-def publish_will(node: Any, session: Session) -> None:
+def publish_will(node: MqttEndpoint, session: Session) -> None:
     """Publish the session's will message, at most once."""
     will, session.will = session.will, None
     if will is not None:
-        node.mourn(will, session)
+        node.send_will(will, session)
 
 
 # Messages
 
 
-def on_subscribe(node: Any, session: Session, m: Subscribe) -> None:
+def on_subscribe(node: MqttEndpoint, session: Session, m: Subscribe) -> None:
     """Add the subscriptions and send the retained message of every matching topic."""
     broker = node.broker
     session.filters = m.filters
-    node.stored(session)
+    node.save_session(session)
     transmit(node, session, Suback)
-    for wanted in m.filters:
-        broker.subscribers.setdefault(wanted, {})[session.client] = m.qos
-        level, _slash, rest = wanted.partition("/")
-        kept = broker.retained.get(level, {})
-        for topic in kept if rest == "#" else [wanted] * (wanted in kept):
-            delivery.publish(node, session, kept[topic], min(kept[topic].qos, m.qos))
+    for topic_filter in m.filters:
+        broker.subscribers.setdefault(topic_filter, {})[session.client] = m.qos
+        level, _slash, rest = topic_filter.partition("/")
+        retained = broker.retained.get(level, {})
+        for topic in retained if rest == "#" else [topic_filter] * (topic_filter in retained):
+            delivery.publish(node, session, retained[topic], min(retained[topic].qos, m.qos))
 
 
-def route(node: Any, message: Message) -> None:
+def route(node: MqttEndpoint, message: Message) -> None:
     """Send a message to its subscribers, each at the lower of the message's QoS and the subscription's."""
     broker, level = node.broker, message.topic.partition("/")[0]
     if message.retain:
         broker.retained.setdefault(level, {})[message.topic] = message
-    for wanted in (message.topic, level + "/#"):
-        if wanted in broker.subscribers:
-            for client, qos in broker.subscribers[wanted].items():
+    for topic_filter in (message.topic, level + "/#"):
+        if topic_filter in broker.subscribers:
+            for client, qos in broker.subscribers[topic_filter].items():
                 delivery.publish(node, node.sessions[client], message, min(message.qos, qos))

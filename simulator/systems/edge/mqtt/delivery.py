@@ -5,15 +5,20 @@ QoS 1  PUBLISH, PUBACK                         at least once: the sender keeps t
 QoS 2  PUBLISH, PUBREC, PUBREL, PUBCOMP        exactly once: the receiver stores the packet ID until PUBREL
 """
 
+from __future__ import annotations
+
 from itertools import chain
-from typing import Any
+from typing import TYPE_CHECKING
 
 from simulator.engine.clock import MS
 from simulator.systems.edge.messages import Puback, Pubcomp, Publish, Pubrec, Pubrel
 from simulator.systems.edge.mqtt.session import Session, transmit
-from simulator.systems.edge.mqtt.spool import Copy
+from simulator.systems.edge.mqtt.spool import QueueEntry
 from simulator.systems.edge.outcomes import FULL, LOST, OFFLINE, SESSION
 from simulator.systems.edge.payloads import Message, Reading
+
+if TYPE_CHECKING:
+    from simulator.systems.edge.endpoint import MqttEndpoint
 
 SOCKET_NS = 100 * MS
 """A bridge's socket buffer, as transmission time. Further messages stay in the spool, where they can be dropped or reordered."""
@@ -22,95 +27,95 @@ SOCKET_NS = 100 * MS
 # Sender
 
 
-def publish(node: Any, session: Session, message: Message, qos: int) -> None:
+def publish(node: MqttEndpoint, session: Session, message: Message, qos: int) -> None:
     """Send `message` at this QoS, or queue it."""
-    copy = node.books.queued(node.role, session.account, message, qos)
+    entry = node.observer.queued(node.role, session.counters, message, qos)
     session.held_bytes += message.size
     spool, policy = session.spool, session.policy
     if node.disk.fsync_ns:
-        node.stored(session)
+        node.save_session(session)
     if not qos and not session.open and not node.options.mqtt.queue_qos_0:
-        drop(node, session, copy, OFFLINE)
-    elif message.size > policy.most_bytes:  # larger than the whole spool
-        _overflow(node, session, copy)
-    elif session.held_bytes <= policy.most_bytes and _is_next(node, session, qos):
-        _launch(node, session, copy)
+        drop(node, session, entry, OFFLINE)
+    elif message.size > policy.max_bytes:  # larger than the whole spool
+        _overflow(node, session, entry)
+    elif session.held_bytes <= policy.max_bytes and _can_send_now(node, session, qos):
+        _start_delivery(node, session, entry)
     else:
-        spool.put(copy)
+        spool.put(entry)
         node.queued += 1
         _make_room(node, session)
-        pump(node, session)
+        flush(node, session)
 
 
-def pump(node: Any, session: Session) -> None:
+def flush(node: MqttEndpoint, session: Session) -> None:
     """Send queued messages while the connection has room."""
     spool = session.spool
-    while spool.count and _takes_more(node, session):
+    while spool.count and _has_room(node, session):
         node.queued -= 1
-        _launch(node, session, spool.next(session.policy.newest_first))
+        _start_delivery(node, session, spool.next(session.policy.newest_first))
     while spool.qos_0 and node.options.mqtt.qos_0_skips_window and _is_writable(node, session):
         node.queued -= 1
-        _launch(node, session, spool.next_qos_0(session.policy.newest_first))
+        _start_delivery(node, session, spool.next_qos_0(session.policy.newest_first))
 
 
-def resume(node: Any, session: Session) -> None:
+def resume(node: MqttEndpoint, session: Session) -> None:
     """On a new connection, resend the unacknowledged packets in order, then send the queued messages."""
-    if missing := node.books.missing(session.account, chain(session.spool, session.flying.values())):
+    if missing := node.observer.missing(session.counters, chain(session.spool, session.in_flight.values())):
         node._missing = session.peer, missing
-    for packet in session.flying:
-        send_again(node, session, packet)
-    pump(node, session)
-    if session.account.taken:
+    for packet in session.in_flight:
+        retransmit(node, session, packet)
+    flush(node, session)
+    if session.counters.enqueued:
         node.audit(session)
 
 
-def send_again(node: Any, session: Session, packet: int) -> None:
+def retransmit(node: MqttEndpoint, session: Session, packet: int) -> None:
     """Retransmit the last packet of an exchange."""
     if packet in session.released:
         _release(node, session, packet)
     else:
-        _send(node, session, session.flying[packet], True)
+        _send(node, session, session.in_flight[packet], True)
 
 
-def on_pubrec(node: Any, session: Session, packet: int) -> None:
+def on_pubrec(node: MqttEndpoint, session: Session, packet: int) -> None:
     """Handle PUBREC: the receiver has the message, so from now on only PUBREL is retransmitted."""
-    if packet in session.flying:
+    if packet in session.in_flight:
         session.released.add(packet)
-        node.books.released(node.role, session.flying[packet])
-        node.stored(session)
+        node.observer.released(node.role, session.in_flight[packet])
+        node.save_session(session)
     _release(node, session, packet)
 
 
-def on_last_answer(node: Any, session: Session, packet: int) -> None:
+def on_final_ack(node: MqttEndpoint, session: Session, packet: int) -> None:
     """Handle PUBACK or PUBCOMP, which frees a slot in the in-flight window."""
-    copy = session.flying.pop(packet, None)
-    if copy is None:
+    entry = session.in_flight.pop(packet, None)
+    if entry is None:
         return
     session.released.discard(packet)
     if session.policy.resend_ns:
         node.cancel_timer("resend", (session.client, packet))
-    _passed(session, copy)
-    node.books.released(node.role, copy)
+    _count_passed(session, entry)
+    node.observer.released(node.role, entry)
     if session.spool.count:
-        pump(node, session)
+        flush(node, session)
 
 
-def drop(node: Any, session: Session, copy: Copy, cause: str = SESSION) -> None:
+def drop(node: MqttEndpoint, session: Session, entry: QueueEntry, cause: str = SESSION) -> None:
     """Count `entry`, already removed from its queue, as dropped. See outcomes.py for the causes."""
-    session.held_bytes -= copy.message.size
+    session.held_bytes -= entry.message.size
     node.dropped += 1
-    node.books.dropped(node.role, session.account, copy, cause)
+    node.observer.dropped(node.role, session.counters, entry, cause)
 
 
-def abandon(node: Any, session: Session, cause: str = SESSION) -> None:
+def abandon(node: MqttEndpoint, session: Session, cause: str = SESSION) -> None:
     """Drop the unacknowledged messages of a session that ends with its connection."""
-    for copy in session.flying.values():
-        drop(node, session, copy, cause)
-    session.flying, session.released, session.received = {}, set(), set()
-    session.account.handed.clear()
+    for entry in session.in_flight.values():
+        drop(node, session, entry, cause)
+    session.in_flight, session.released, session.received = {}, set(), set()
+    session.counters.accepted_ids.clear()
 
 
-def discard(node: Any, session: Session, cause: str = SESSION) -> None:
+def discard(node: MqttEndpoint, session: Session, cause: str = SESSION) -> None:
     """Drop all messages of a session that has ended."""
     abandon(node, session, cause)
     node.queued -= session.spool.count
@@ -118,19 +123,19 @@ def discard(node: Any, session: Session, cause: str = SESSION) -> None:
         drop(node, session, session.spool.oldest(), cause)
 
 
-def _is_next(node: Any, session: Session, qos: int) -> bool:
+def _can_send_now(node: MqttEndpoint, session: Session, qos: int) -> bool:
     """Whether a new message with this QoS can be sent immediately."""
     if not qos and node.options.mqtt.qos_0_skips_window:
         return not session.spool.qos_0 and _is_writable(node, session)
-    return not session.spool.count and _takes_more(node, session)
+    return not session.spool.count and _has_room(node, session)
 
 
-def _takes_more(node: Any, session: Session) -> bool:
+def _has_room(node: MqttEndpoint, session: Session) -> bool:
     """Whether the in-flight window and the connection have room for a message."""
-    return len(session.flying) < session.policy.in_flight and _is_writable(node, session)
+    return len(session.in_flight) < session.policy.max_in_flight and _is_writable(node, session)
 
 
-def _is_writable(node: Any, session: Session) -> bool:
+def _is_writable(node: MqttEndpoint, session: Session) -> bool:
     """Whether the connection has room for a message. If a bridge's uplink is busy, set a timer for when it has room again."""
     if not session.open:
         return False
@@ -142,79 +147,79 @@ def _is_writable(node: Any, session: Session) -> bool:
     return wait_ns <= 0
 
 
-def _launch(node: Any, session: Session, copy: Copy) -> None:
-    if copy.qos and not node.lacks("forgets_when_sent"):
-        session.flying[copy.packet] = copy
+def _start_delivery(node: MqttEndpoint, session: Session, entry: QueueEntry) -> None:
+    if entry.qos and not node.lacks("forgets_when_sent"):
+        session.in_flight[entry.packet] = entry
     else:
-        _passed(session, copy)
-        node.books.released(node.role, copy, LOST)
-    _send(node, session, copy, False)
+        _count_passed(session, entry)
+        node.observer.released(node.role, entry, LOST)
+    _send(node, session, entry, False)
 
 
-def _send(node: Any, session: Session, copy: Copy, dup: bool) -> None:
-    packet, qos, message = copy
-    if message.payload.__class__ is Reading:
-        node.books.count_reading(node.role, copy, dup)
+def _send(node: MqttEndpoint, session: Session, entry: QueueEntry, dup: bool) -> None:
+    packet, qos, message = entry
+    if type(message.payload) is Reading:
+        node.observer.count_reading(node.role, entry, dup)
     transmit(node, session, Publish, (packet, qos, dup, message))
     if qos and session.policy.resend_ns:
-        _await_answer(node, session, packet)
+        _await_ack(node, session, packet)
 
 
-def _release(node: Any, session: Session, packet: int) -> None:
-    node.books.packets += node.books.local[packet]
+def _release(node: MqttEndpoint, session: Session, packet: int) -> None:
+    node.observer.packets += node.observer.local[packet]
     transmit(node, session, Pubrel, (packet,))
     if session.policy.resend_ns:
-        _await_answer(node, session, packet)
+        _await_ack(node, session, packet)
 
 
-def _await_answer(node: Any, session: Session, packet: int) -> None:
+def _await_ack(node: MqttEndpoint, session: Session, packet: int) -> None:
     node.set_timer("resend", session.policy.resend_ns, (session.client, packet))
 
 
-def _passed(session: Session, copy: Copy) -> None:
-    session.held_bytes -= copy.message.size
-    session.account.passed += 1
+def _count_passed(session: Session, entry: QueueEntry) -> None:
+    session.held_bytes -= entry.message.size
+    session.counters.passed += 1
 
 
-def _make_room(node: Any, session: Session) -> None:
+def _make_room(node: MqttEndpoint, session: Session) -> None:
     spool, policy = session.spool, session.policy
-    while spool.count and (session.held_bytes > policy.most_bytes or spool.count > policy.most_waiting):
+    while spool.count and (session.held_bytes > policy.max_bytes or spool.count > policy.max_queued):
         node.queued -= 1
-        _overflow(node, session, spool.victim(policy.drop))
+        _overflow(node, session, spool.evict(policy.drop))
 
 
-def _overflow(node: Any, session: Session, copy: Copy) -> None:
-    node.overflows(session)
+def _overflow(node: MqttEndpoint, session: Session, entry: QueueEntry) -> None:
+    node.queue_overflowed(session)
     if node.lacks("drops_silently"):
-        session.held_bytes -= copy.message.size
-        node.books.released(node.role, copy, FULL[node.role])
+        session.held_bytes -= entry.message.size
+        node.observer.released(node.role, entry, FULL[node.role])
     else:
-        drop(node, session, copy, FULL[node.role])
+        drop(node, session, entry, FULL[node.role])
     node.audit(session)
 
 
 # Receiver
 
 
-def on_publish(node: Any, session: Session, m: Publish) -> None:
+def on_publish(node: MqttEndpoint, session: Session, m: Publish) -> None:
     """Accept the message unless its packet ID marks it as a duplicate, then acknowledge it."""
-    _client, _connection, _number, packet, qos, _dup, message = m
-    books = node.books
+    packet, qos, message = m.packet, m.qos, m.message
+    observer = node.observer
     if qos < 2 or packet not in session.received or node.lacks("forgets_packet_ids"):
-        books.settle(packet)
-        if qos == 2 and books.is_handed_again(session.account, packet):
+        observer.settle(packet)
+        if qos == 2 and observer.accept_qos_2(session.counters, packet):
             node.twice = message.topic, packet
-        node.take(message, session)
+        node.handle_message(message, session)
     if qos == 2:
         session.received.add(packet)
-        node.stored(session)
+        node.save_session(session)
     if qos:
-        books.packets += books.local[packet]
+        observer.packets += observer.local[packet]
         transmit(node, session, Puback if qos == 1 else Pubrec, (packet,))
 
 
-def on_pubrel(node: Any, session: Session, packet: int) -> None:
+def on_pubrel(node: MqttEndpoint, session: Session, packet: int) -> None:
     """Release the packet ID. PUBCOMP is sent even if the ID is unknown."""
     session.received.discard(packet)
-    node.books.packets += node.books.local[packet]
+    node.observer.packets += node.observer.local[packet]
     transmit(node, session, Pubcomp, (packet,))

@@ -5,144 +5,154 @@ packets. pings.py then replaces the timers of both sides. When that no longer ho
 flight is put on its link. Single devices, bridges and the cloud send every ping. See engine/heartbeat_elision.py.
 """
 
-from typing import Any
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, cast
 
 from simulator.engine.clock import S, ns_from_s
+from simulator.engine.cluster import Cluster
+from simulator.engine.heartbeat_elision import is_ordered, is_punctual, is_reliable, is_responsive, put_in_flight, round_trip
+from simulator.engine.network import Link
+from simulator.systems.edge.config import Config
 from simulator.systems.edge.messages import SHORT_BYTES, Pingreq, Pingresp
 from simulator.systems.edge.mqtt.pings import GRACE, Pings
 from simulator.systems.edge.mqtt.session import Session
+from simulator.systems.edge.observer import observer_of
+
+if TYPE_CHECKING:
+    from simulator.systems.edge.endpoint import MqttEndpoint
 
 SLOW_LINK = 0.1
 """Pings are never suspended on a link whose delay exceeds this fraction of the keep-alive interval."""
 
 
-def fall_silent(node: Any, session: Session) -> bool:
+def try_suspend(node: MqttEndpoint, session: Session) -> bool:
     """Suspend this client's pings if that is safe, and return whether it was. Called when its keep-alive timer fires."""
     if node.role != "device" or node.options.batches == node.options.devices.count:
         return False
-    if not (_calm(node, session.peer) and _in_step(node, session)):
+    if not (_is_healthy(node, session.peer) and _is_in_sync(node, session)):
         return False
-    broker, other = _other_side(node, session)
+    broker, other = _broker_side(node, session)
     if other is None or ("silence", session.client) not in broker.timers:  # the broker has crashed and not yet recovered
         return False
     now_ns, interval_ns = node.cluster.now_ns, ns_from_s(node.options.mqtt.keep_alive_s)
-    there_ns, back_ns = map(_delay_ns, _links(node, session.peer))
-    if now_ns + there_ns >= other.heard_ns + GRACE * interval_ns:  # the next ping would arrive too late
+    request_ns, response_ns = map(_delay_ns, round_trip(node, session.peer))
+    if now_ns + request_ns >= other.received_ns + GRACE * interval_ns:  # the next ping would arrive too late
         return False
     broker_due_ns = broker.timers["silence", session.client].due_ns - broker.skew_ns
     broker.cancel_timer("silence", session.client)
-    session.pings = other.pings = Pings(session, other, interval_ns, there_ns, back_ns, now_ns, broker_due_ns,
+    session.pings = other.pings = Pings(session, other, interval_ns, request_ns, response_ns, now_ns, broker_due_ns,
                                         (node.skew_ns, broker.skew_ns))
-    node.books.silent.setdefault(node.id, {})[session.client] = session
+    node.observer.suspended.setdefault(node.id, {})[session.client] = session
     return True
 
 
-def is_silent(broker: Any, session: Session) -> bool:
-    """Whether the session's pings are being computed."""
-    return session.pings is not None
-
-
-def wake(node: Any, session: Session) -> None:
-    """Restore the timers of both sides, and any ping in flight, as if pings had been sent all along."""
+def resume(node: MqttEndpoint, session: Session) -> None:
+    """Restore the timers of a client and its broker, and any ping in flight, as if pings had been sent all along."""
     pings = session.pings
     if pings is None:
         return
-    del node.books.silent[node.id][session.client]
-    broker, other = _other_side(node, session)
-    assert other is not None, "a broker wakes a connection before it closes it"
+    del node.observer.suspended[node.id][session.client]
+    broker, other = _broker_side(node, session)
+    assert other is not None, "a broker resumes a connection's pings before it closes it"
     pings.advance(node.cluster.now_ns)
     session.pings = other.pings = None
     for side, timer, due_ns in ((node, "keep_alive", pings.client_due_ns + pings.skews_ns[0]),
                                 (broker, "silence", pings.broker_due_ns + pings.skews_ns[1])):
-        if _runs(side):
+        if side.engine_state in ("up", "paused"):
             side.set_timer(timer, max(0, due_ns - side.clock()), session.client)
     if pings.last_ns is None:
         return
-    arrives_ns, (there, back) = pings.last_ns + pings.there_ns, _links(node, session.peer)
+    arrives_ns = pings.last_ns + pings.request_ns
+    to_broker, to_client = round_trip(node, session.peer)
     if node.cluster.now_ns < arrives_ns and session.sent_ns == pings.last_ns:
-        session.pinged = session.heard_ns <= pings.last_ns
-        _put_in_flight(there, session, Pingreq, arrives_ns)
-    elif arrives_ns <= node.cluster.now_ns < arrives_ns + pings.back_ns and other.sent_ns < arrives_ns:
-        session.pinged = session.heard_ns <= pings.last_ns
-        _put_in_flight(back, other, Pingresp, arrives_ns + pings.back_ns)
+        session.pinged = session.received_ns <= pings.last_ns
+        _restore_packet(to_broker, session, other, Pingreq, arrives_ns)
+    elif arrives_ns <= node.cluster.now_ns < arrives_ns + pings.response_ns and other.sent_ns < arrives_ns:
+        session.pinged = session.received_ns <= pings.last_ns
+        _restore_packet(to_client, other, session, Pingresp, arrives_ns + pings.response_ns)
 
 
-def wake_if_congested(node: Any) -> None:
+def resume_peer(broker: MqttEndpoint, session: Session) -> None:
+    """Like `resume`, for the broker's side of a session."""
+    if session.pings is not None:
+        device = _endpoint(broker.cluster, session.peer)
+        resume(device, device.sessions[session.client])
+
+
+def resume_if_congested(node: MqttEndpoint, peer: str) -> None:
     """Resume a batch's pings if they could arrive late behind the backlog on its link. Called after the batch has sent data."""
-    sessions = node.books.silent.get(node.id)
-    if sessions and _is_congested(node, node.site):
+    sessions = node.observer.suspended.get(node.id)
+    if sessions and _is_congested(node, peer):
         for session in list(sessions.values()):
-            wake(node, session)
+            resume(node, session)
 
 
-def disturbed(cluster: Any) -> None:
+def resume_after_action(cluster: Cluster[Config]) -> None:
     """Called before an action. Right after the action, resume the connections that it has put at risk."""
-    silent, skews_ns = cluster.ordered[0].books.silent, {node.id: node.skew_ns for node in cluster.ordered}
+    suspended = observer_of(cluster).suspended
+    skews_ns = {node.id: node.skew_ns for node in cluster.ordered}
 
-    def look() -> None:
-        for name, sessions in silent.items():
+    def resume_affected() -> None:
+        for name, sessions in suspended.items():
             if not sessions:
                 continue
-            node, peer = cluster.nodes[name], next(iter(sessions.values())).peer
-            calm = _calm(node, peer) and all(cluster.nodes[end].skew_ns == skews_ns[end] for end in (name, peer))
-            if not calm or cluster.stale:  # stale: a message was dropped or delayed
-                for session in [session for session in sessions.values() if not (calm and _in_step(node, session))]:
-                    wake(node, session)
+            node, peer = _endpoint(cluster, name), next(iter(sessions.values())).peer
+            healthy = _is_healthy(node, peer) and all(cluster.nodes[end].skew_ns == skews_ns[end] for end in (name, peer))
+            if not healthy or cluster.stale:  # stale: a message was dropped or delayed
+                for session in [session for session in sessions.values() if not (healthy and _is_in_sync(node, session))]:
+                    resume(node, session)
 
-    if any(silent.values()):
-        cluster.later(cluster.now_ns, look)
-
-
-def _put_in_flight(link: Any, session: Session, kind: type, arrives_ns: int) -> None:
-    """The packet left before the fault, so it is neither lost by chance nor delayed, and it delays no other."""
-    cluster, busy_ns, last_ns = link.sender.cluster, link.busy_ns, link.last_ns
-    session.sent += 1
-    event = cluster.on_its_way(link, kind(session.client, session.connection, session.sent), cluster.event)
-    receiver = link.node.sessions[session.client]
-    # FIFO: it must not overtake a packet
-    cluster.move(event, arrives_ns if receiver.heard == session.sent - 1 else max(arrives_ns, last_ns + 1))
-    link.busy_ns, link.last_ns = busy_ns, last_ns
+    if any(suspended.values()):
+        cluster.later(cluster.now_ns, resume_affected)
 
 
-def _runs(node: Any) -> bool:
-    return node.state in ("up", "paused")
+def _restore_packet(link: Link, sender: Session, receiver: Session, kind: type[Pingreq | Pingresp], arrives_ns: int) -> None:
+    """Put a skipped packet in flight. It does not overtake an earlier packet of its connection, and delays no other."""
+    if receiver.last_received != sender.last_sent:
+        arrives_ns = max(arrives_ns, link.last_ns + 1)
+    sender.last_sent += 1
+    link.delay(link.random)  # every packet on a link consumes one delay from its random stream, even if its arrival time is known
+    put_in_flight(link, kind(sender.client, sender.connection, sender.last_sent), arrives_ns)
 
 
-def _calm(node: Any, peer: str) -> bool:
-    broker = node.cluster.nodes[peer]
-    if any(one.state != "up" or one.handling_ns or one.drift_ppm or one.disk.fsync_ns for one in (node, broker)):
+def _is_healthy(node: MqttEndpoint, peer: str) -> bool:
+    """Whether pings between the two nodes are certain to arrive in time."""
+    ends, links = (node, node.cluster.nodes[peer]), round_trip(node, peer)
+    if not all(is_responsive(end) and is_punctual(end) and not end.disk.fsync_ns for end in ends):
         return False
-    faulty = any(link.cut or link.loss or link.altered or link.network.reorder or not link.fifo for link in _links(node, peer))
-    is_slow = max(map(_delay_ns, _links(node, peer))) > _limit_ns(node)
-    return not (faulty or is_slow or _is_congested(node, peer))
+    if not all(is_reliable(link) and is_ordered(link) and not link.altered for link in links):
+        return False
+    return max(map(_delay_ns, links)) <= _limit_ns(node) and not _is_congested(node, peer)
 
 
-def _is_congested(node: Any, peer: str) -> bool:
-    there, back = _links(node, peer)
-    return bool(max(there.last_ns, back.last_ns) - node.cluster.now_ns > _limit_ns(node))
+def _is_congested(node: MqttEndpoint, peer: str) -> bool:
+    to_broker, to_client = round_trip(node, peer)
+    return bool(max(to_broker.last_ns, to_client.last_ns) - node.cluster.now_ns > _limit_ns(node))
 
 
-def _limit_ns(node: Any) -> float:
-    return float(SLOW_LINK * S * node.options.mqtt.keep_alive_s)
+def _limit_ns(node: MqttEndpoint) -> float:
+    return SLOW_LINK * S * node.options.mqtt.keep_alive_s
 
 
-def _links(node: Any, peer: str) -> tuple[Any, Any]:
-    return node.cluster.link(node, peer), node.cluster.link(node.cluster.nodes[peer], node.id)
-
-
-def _delay_ns(link: Any) -> int:
+def _delay_ns(link: Link) -> int:
     """The delay of a ping on an idle link. A fixed draw replaces a random delay, so the link's random stream is not consumed."""
     bandwidth = link.network.bandwidth
     return link.delay(lambda: 0.5) + (round(SHORT_BYTES * S / bandwidth) if bandwidth else 0)
 
 
-def _in_step(node: Any, session: Session) -> bool:
+def _is_in_sync(node: MqttEndpoint, session: Session) -> bool:
     """Whether each side has received every packet that the other has sent."""
-    other = _other_side(node, session)[1]
-    return other is not None and (other.heard, other.sent) == (session.sent, session.heard)
+    other = _broker_side(node, session)[1]
+    return other is not None and (other.last_received, other.last_sent) == (session.last_sent, session.last_received)
 
 
-def _other_side(node: Any, session: Session) -> tuple[Any, Session | None]:
-    broker = node.cluster.nodes[session.peer]
+def _broker_side(node: MqttEndpoint, session: Session) -> tuple[MqttEndpoint, Session | None]:
+    """A client's broker, and the broker's side of the session if it has the same connection."""
+    broker = _endpoint(node.cluster, session.peer)
     other = broker.sessions.get(session.client)
     return broker, other if other is not None and other.connection == session.connection else None
+
+
+def _endpoint(cluster: Cluster[Config], id: str) -> MqttEndpoint:
+    return cast("MqttEndpoint", cluster.nodes[id])

@@ -13,7 +13,7 @@ class Side(Protocol):
     """The times at which one side of a connection last sent and received a packet."""
 
     sent_ns: int
-    heard_ns: int
+    received_ns: int
 
 
 @dataclass(slots=True, eq=False)
@@ -27,8 +27,8 @@ class Pings:
     client: Side
     broker: Side
     interval_ns: int
-    there_ns: int
-    back_ns: int
+    request_ns: int
+    response_ns: int
     client_due_ns: int
     broker_due_ns: int
     skews_ns: tuple[int, int]
@@ -36,23 +36,24 @@ class Pings:
 
     def advance(self, now_ns: int) -> None:
         """Advance the timestamps of both sides to `now_ns`. Call this before a real packet changes them."""
-        client, broker, interval_ns, pings = self.client, self.broker, self.interval_ns, 0
+        client, broker, interval_ns = self.client, self.broker, self.interval_ns
+        pings = 0
         while True:  # hot path: avoids calls of min and max
             due_ns = self.client_due_ns if self.client_due_ns <= self.broker_due_ns else self.broker_due_ns
             at_ns = due_ns if due_ns < now_ns else now_ns
             if self.last_ns is not None:
-                arrives_ns = self.last_ns + self.there_ns
-                if broker.heard_ns < arrives_ns <= at_ns:
-                    broker.heard_ns = arrives_ns
-                if client.heard_ns < arrives_ns + self.back_ns <= at_ns:
-                    client.heard_ns = arrives_ns + self.back_ns
+                arrives_ns = self.last_ns + self.request_ns
+                if broker.received_ns < arrives_ns <= at_ns:
+                    broker.received_ns = arrives_ns
+                if client.received_ns < arrives_ns + self.response_ns <= at_ns:
+                    client.received_ns = arrives_ns + self.response_ns
             if due_ns > now_ns:
                 return
             if at_ns < self.client_due_ns:
-                deadline_ns = broker.heard_ns + round(GRACE * interval_ns)
+                deadline_ns = broker.received_ns + round(GRACE * interval_ns)
                 self.broker_due_ns = deadline_ns if deadline_ns > at_ns else at_ns + interval_ns
                 continue
-            self.client_due_ns = (client.sent_ns if client.sent_ns < client.heard_ns else client.heard_ns) + interval_ns
+            self.client_due_ns = (client.sent_ns if client.sent_ns < client.received_ns else client.received_ns) + interval_ns
             if self.client_due_ns <= at_ns:
                 pings += 1
                 if pings == PERIODIC_AFTER:
@@ -62,6 +63,6 @@ class Pings:
 
     def _skip(self, skipped_ns: int) -> int:
         self.broker_due_ns += skipped_ns
-        self.client.heard_ns += skipped_ns
-        self.broker.heard_ns += skipped_ns
+        self.client.received_ns += skipped_ns
+        self.broker.received_ns += skipped_ns
         return skipped_ns

@@ -4,15 +4,21 @@ Like TCP, a connection delivers packets in order and once. A missing packet brea
 timer: then the connection continues across the gap.
 """
 
+from __future__ import annotations
+
 from dataclasses import dataclass, field
 from math import inf
-from typing import Any
+from typing import TYPE_CHECKING
 
 from simulator.engine.clock import ns_from_s
+from simulator.systems.edge.messages import Sequenced
 from simulator.systems.edge.mqtt.pings import Pings
-from simulator.systems.edge.mqtt.spool import Copy, Spool
-from simulator.systems.edge.observer import Account
+from simulator.systems.edge.mqtt.spool import QueueEntry, Spool
+from simulator.systems.edge.observer import QueueCounters
 from simulator.systems.edge.payloads import Message
+
+if TYPE_CHECKING:
+    from simulator.systems.edge.endpoint import MqttEndpoint
 
 
 @dataclass(frozen=True, slots=True)
@@ -23,17 +29,17 @@ class Policy:
     max_queued excludes the messages in flight; max_bytes includes them.
     """
 
-    in_flight: int
+    max_in_flight: int
     resend_ns: int
     drop: str
-    most_waiting: float = inf
-    most_bytes: float = inf
+    max_queued: float = inf
+    max_bytes: float = inf
     newest_first: bool = False
 
 
-def policy_of(node: Any, drop: str, **limits: Any) -> Policy:
+def policy_of(node: MqttEndpoint, drop: str, max_queued: float = inf, max_bytes: float = inf, newest_first: bool = False) -> Policy:
     """The policy of a queue on `node`."""
-    return Policy(node.options.mqtt.in_flight, ns_from_s(node.options.mqtt.resend_s or 0), drop, **limits)
+    return Policy(node.options.mqtt.in_flight, ns_from_s(node.options.mqtt.resend_s or 0), drop, max_queued, max_bytes, newest_first)
 
 
 @dataclass(slots=True, eq=False)
@@ -52,22 +58,22 @@ class Session:
     """
 
     client: str
-    calls: bool
+    is_client: bool
     peer: str
     policy: Policy
     spool: Spool = field(default_factory=Spool)
-    flying: dict[int, Copy] = field(default_factory=dict)
+    in_flight: dict[int, QueueEntry] = field(default_factory=dict)
     released: set[int] = field(default_factory=set)
     received: set[int] = field(default_factory=set)
     held_bytes: int = 0
-    account: Account = field(default_factory=Account)
+    counters: QueueCounters = field(default_factory=QueueCounters)
     connection: int = 0
     open: bool = False
-    sent: int = 0
-    heard: int = 0
+    last_sent: int = 0
+    last_received: int = 0
     sent_ns: int = 0
-    heard_ns: int = 0
-    tries: int = 0
+    received_ns: int = 0
+    attempts: int = 0
     pinged: bool = False
     subscribed: bool = False
     filters: tuple[str, ...] = ()
@@ -75,17 +81,17 @@ class Session:
     pings: Pings | None = None
 
 
-def transmit(node: Any, session: Session, kind: type, fields: tuple[Any, ...] = ()) -> None:
+def transmit(node: MqttEndpoint, session: Session, kind: type[Sequenced], fields: tuple[object, ...] = ()) -> None:
     """Send the next packet on the connection. `fields` are those after the sequence number."""
     if session.pings is not None:
         session.pings.advance(node.cluster.now_ns)
-    session.sent += 1
+    session.last_sent += 1
     session.sent_ns = node.cluster.now_ns
-    node.send(session.peer, tuple.__new__(kind, (session.client, session.connection, session.sent, *fields)))
+    node.send(session.peer, tuple.__new__(kind, (session.client, session.connection, session.last_sent, *fields)))
 
 
-def begin_connection(node: Any, session: Session, connection: int) -> None:
+def begin_connection(node: MqttEndpoint, session: Session, connection: int) -> None:
     """Open a connection and reset its sequence numbers."""
     session.connection, session.open, session.pinged = connection, True, False
-    session.sent = session.heard = 0
-    session.sent_ns = session.heard_ns = node.cluster.now_ns
+    session.last_sent = session.last_received = 0
+    session.sent_ns = session.received_ns = node.cluster.now_ns
