@@ -1,12 +1,12 @@
-"""Edge computing: devices publish over MQTT to sites near them, which work on by themselves and forward to a region and the cloud.
+"""Edge computing: devices publish over MQTT to nearby sites, which operate autonomously and forward data to a region and the cloud.
 
 MQTT 3.1.1 and 5.0 (OASIS); Eclipse Mosquitto; AWS IoT Greengrass.
 
-mqtt        the protocol, the same on every hop           station     the handlers that all four roles share
-device, site, region, cloud   the tiers                   payloads    what they publish
-register    one value that is changed in several places   rollout     updates in waves
-placement   where a task runs                             books       what the judges and measures know, and no node does
-outcomes    what became of each reading                   losses      what crashes and links took
+mqtt        the protocol, identical on every hop          endpoint    the base class of all four roles
+device, site, region, cloud   the tiers                   payloads    application messages
+register    a multi-writer replicated value               rollout     staged firmware updates
+placement   task offloading                               observer    global state for properties and metrics
+outcomes    the outcome of each reading                   losses      readings lost in crashes and on links
 """
 
 from simulator.engine.actor import Node
@@ -14,12 +14,12 @@ from simulator.engine.protocol import actors
 from simulator.engine.words import N_
 from simulator.systems.edge.actions import ACTIONS, PERFORMS
 from simulator.systems.edge.cloud import Cloud
-from simulator.systems.edge.config import TWINS, Config
+from simulator.systems.edge.config import PLANTED_BUGS, Config
 from simulator.systems.edge.costs import costs, estimate
 from simulator.systems.edge.device import Device
-from simulator.systems.edge.measures import GAUGES, MEASURES, STUDIED, metrics
+from simulator.systems.edge.measures import EXPERIMENT_METRICS, GAUGES, MEASURES, metrics
 from simulator.systems.edge.messages import MESSAGES
-from simulator.systems.edge.mqtt.quiet import disturbed
+from simulator.systems.edge.mqtt.elision import resume_after_action
 from simulator.systems.edge.properties import PROPERTIES
 from simulator.systems.edge.region import Region
 from simulator.systems.edge.site import Site
@@ -75,7 +75,7 @@ from simulator.systems.edge.story import STORY
     timers=("connect", "connack", "subscribe", "keep_alive", "resend", "accept", "silence", "will", "expiry", "writable", "reading",
             "summary", "move", "change", "install", "installed", "wave", "task", "done", "computed", "overdue"),
     properties=PROPERTIES,
-    twins=TWINS,
+    planted_bugs=PLANTED_BUGS,
     times=("heard",),
     status=("uplink",),
     committed=(),
@@ -85,14 +85,14 @@ from simulator.systems.edge.story import STORY
     gauges=GAUGES,
     metrics=metrics,
     measures=MEASURES,
-    experiment_metrics=STUDIED,
+    experiment_metrics=EXPERIMENT_METRICS,
     default_axes={"readings.qos": (0, 1, 2), "network.local.loss": (0.0, 0.01, 0.05)},
-    disturbed=disturbed,
+    disturbed=resume_after_action,
     sample=2000,
     unjudged=N_("Devices publish readings and submit tasks; they do not read or write keys, so consistency models do not apply."),
     check_nodes=False,
 )
 def cast(config: Config) -> dict[str, type[Node]]:
-    """From the top down."""
+    """The nodes of a run, from the cloud down to the devices."""
     roles = ((Cloud, 1), (Region, 1), (Site, config.sites.count), (Device, config.batches))
     return {f"{role.role}-{number}": role for role, count in roles for number in range(count)}

@@ -1,14 +1,14 @@
-"""The packets of MQTT, the end of a TCP connection, and tasks that are sent away.
+"""MQTT control packets, the TCP reset, and the messages of offloaded tasks.
 
-A packet names its client and its connection, and has a `number` on that connection: these stand for TCP's ports and sequence numbers.
+Each packet has a client ID, a connection number and a sequence `number`. These model TCP's ports and sequence numbers.
 """
 
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 from simulator.systems.edge.payloads import Message
 
 SHORT_BYTES = 4
-"""Of a packet that holds little more than its kind and a packet id."""
+"""The size of a packet that holds little more than its type and a packet ID."""
 
 
 class Connect(NamedTuple):
@@ -144,7 +144,10 @@ class Result(NamedTuple):
 MESSAGES = (Connect, Connack, Subscribe, Suback, Publish, Puback, Pubrec, Pubrel, Pubcomp, Pingreq, Pingresp, Disconnect, Reset, Task,
             Result)
 
+Sequenced = Subscribe | Suback | Publish | Puback | Pubrec | Pubrel | Pubcomp | Pingreq | Pingresp
+"""The packets that have a sequence number."""
 
-def size_of(m: Any) -> int:
-    """Its bytes on a link."""
-    return m.message.size if m.__class__ is Publish else m.size if m.__class__ is Task else SHORT_BYTES
+
+def size_of(m: object) -> int:
+    """The size of a message on a link, in bytes."""
+    return m.message.size if type(m) is Publish else m.size if type(m) is Task else SHORT_BYTES

@@ -1,4 +1,4 @@
-"""An update in waves: each reaches more devices, once enough of those before have reported that they are well."""
+"""Staged firmware rollouts: each wave reaches more devices, once enough of the previous ones have reported healthy."""
 
 from math import ceil
 from typing import NamedTuple
@@ -9,9 +9,10 @@ FIRST_FIRMWARE = 1
 
 
 class Rollout(NamedTuple):
-    """wave: counted from 1. share: of the devices that it reaches. healthy, broken: of those, as they have reported.
+    """The state of a rollout.
 
-    phase: "rolling", "done" or "halted". before: the version to which a halt goes back. breaks: see payloads.Firmware.
+    wave: counted from 1. share: the fraction of devices reached. healthy, broken: the reports from those devices.
+    phase: "rolling", "done" or "halted". before: the version to roll back to. breaks: see payloads.Firmware.
     """
 
     version: int
@@ -25,33 +26,33 @@ class Rollout(NamedTuple):
     breaks: float
 
 
-def reaches(config: Config) -> list[int]:
-    """How many devices have been reached with each wave."""
-    count, found = config.devices.count, list[int]()
-    wanted = config.updates.first_share * count
-    while not found or found[-1] < count:
-        reach = min(count, ceil(round(wanted, 6)))
-        found += [reach] * (reach not in found)
-        wanted *= config.updates.growth
-    return found
+def wave_sizes(config: Config) -> list[int]:
+    """The cumulative number of devices reached by each wave."""
+    count, sizes = config.devices.count, list[int]()
+    target = config.updates.first_share * count
+    while not sizes or sizes[-1] < count:
+        reach = min(count, ceil(round(target, 6)))
+        sizes += [reach] * (reach not in sizes)
+        target *= config.updates.growth
+    return sizes
 
 
 def in_wave(config: Config, rollout: Rollout, wave: int) -> Rollout:
-    """`rollout` once this wave has begun."""
-    every = reaches(config)
-    return rollout._replace(wave=wave, waves=len(every), share=every[wave - 1] / config.devices.count)
+    """The state of `rollout` at the start of this wave."""
+    sizes = wave_sizes(config)
+    return rollout._replace(wave=wave, waves=len(sizes), share=sizes[wave - 1] / config.devices.count)
 
 
 def reach(config: Config, rollout: Rollout) -> int:
-    """How many devices it has been offered to: those with the lowest numbers, which are spread over all sites."""
+    """The number of devices offered the update. They are the lowest-numbered ones, which are spread over all sites."""
     return round(rollout.share * config.devices.count)
 
 
 def has_failed(config: Config, rollout: Rollout) -> bool:
-    """Whether more are broken than is tolerated."""
+    """Whether the number of broken devices exceeds the threshold."""
     return rollout.broken > config.updates.broken_share * reach(config, rollout)
 
 
-def is_heard(config: Config, rollout: Rollout) -> bool:
-    """Whether enough have reported."""
+def has_enough_reports(config: Config, rollout: Rollout) -> bool:
+    """Whether enough devices have reported to start the next wave."""
     return rollout.healthy + rollout.broken >= round(config.updates.heard_share * reach(config, rollout), 6)

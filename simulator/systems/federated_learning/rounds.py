@@ -1,4 +1,4 @@
-"""What the server decides in a round, a function for each rule: whom it picks, which step it takes, what that costs in privacy."""
+"""The server's decisions in a round, one function each: client selection, aggregation, noise and privacy cost."""
 
 from collections.abc import Sequence
 from typing import NamedTuple
@@ -14,9 +14,9 @@ from simulator.systems.federated_learning.model import WEIGHTS, evaluate
 
 
 class Score(NamedTuple):
-    """How the model did in the test after a round, in which so many answers counted, and the privacy spent by then.
+    """Test results after a round, the number of updates aggregated (`answers`), and the privacy spent so far.
 
-    epsilon: None without noise, for then there is no guarantee.
+    epsilon: None without noise, because there is no guarantee then.
     """
 
     round: int
@@ -28,20 +28,20 @@ class Score(NamedTuple):
 
 
 def picked(config: Config, clients: Sequence[str], stream: int) -> tuple[str, ...]:
-    """The clients of a round, in their order."""
-    if config.tosses_coins:
-        places = np.flatnonzero(draws.uniforms(stream, len(clients)) <= config.picks / len(clients))
+    """Select the clients of a round, in roster order."""
+    if config.poisson_sampling:
+        indices = np.flatnonzero(draws.uniforms(stream, len(clients)) <= config.clients_per_round / len(clients))
     else:
-        places = np.sort(shuffled(stream, len(clients))[0, :config.picks])
-    return tuple(clients[place] for place in places.tolist())
+        indices = np.sort(shuffled(stream, len(clients))[0, :config.clients_per_round])
+    return tuple(clients[index] for index in indices.tolist())
 
 
 def aggregated(config: Config, updates: Floats, counts: Sequence[int]) -> aggregation.Aggregate:
-    """The step for updates that the server can see. counts: by what each counts in a mean."""
+    """Aggregate unmasked updates. counts: their weights in a weighted mean."""
     if config.privacy.protection != "none":
         updates = np.array([aggregation.clipped(update, config.privacy.clip) for update in updates])
     if config.noisy:
-        return aggregation.Aggregate(total(updates) / config.picks, np.full(len(updates), 1 / len(updates)))
+        return aggregation.Aggregate(total(updates) / config.clients_per_round, np.full(len(updates), 1 / len(updates)))
     if config.aggregator == "median":
         return aggregation.median(updates)
     if config.aggregator == "trimmed_mean":
@@ -51,29 +51,32 @@ def aggregated(config: Config, updates: Floats, counts: Sequence[int]) -> aggreg
     return aggregation.mean(updates, counts)
 
 
-def of_sum(config: Config, summed: Floats) -> Floats:
-    """The step for the sum that secure aggregation gives: of weighted updates, and at its end of their weights."""
-    return summed[:-1] / (config.picks if config.noisy else max(summed[-1], 1.0))
+def step_from_sum(config: Config, summed: Floats) -> Floats:
+    """The step for the output of secure aggregation: the sum of the weighted updates, followed by the sum of their weights."""
+    return summed[:-1] / (config.clients_per_round if config.noisy else max(summed[-1], 1.0))
 
 
 def noise(config: Config, stream: chance.Stream) -> Floats:
-    """What is added to a step. Like the sum, it is divided by the clients to expect: how many came must not show (McMahan et al. 2018)."""
-    return normals(stream, WEIGHTS) * (config.privacy.noise * config.privacy.clip / config.picks)
+    """The noise added to a step.
+
+    Like the sum, it is divided by the expected number of clients, so that the actual number stays hidden (McMahan et al. 2018).
+    """
+    return normals(stream, WEIGHTS) * (config.privacy.noise * config.privacy.clip / config.clients_per_round)
 
 
 def spent(config: Config, rounds: int) -> float:
-    """The epsilon of so many rounds; 0 where there is no noise, and so nothing to count."""
-    sampled = config.picks / config.clients if config.tosses_coins else 1.0
+    """The epsilon spent by `rounds` rounds; 0 without noise."""
+    sampled = config.clients_per_round / config.clients if config.poisson_sampling else 1.0
     return privacy.epsilon(rounds, config.privacy.noise, sampled, config.privacy.delta) if config.noisy else 0.0
 
 
 def guarantee(config: Config, rounds: int) -> float | None:
-    """The epsilon that is reported after so many rounds; None where there is no noise, and so no privacy guarantee."""
+    """The epsilon reported after `rounds` rounds; None without noise, because there is no privacy guarantee."""
     return spent(config, rounds) if config.noisy else None
 
 
 def scored(seed: int, number: int, weights: Floats, answers: int, epsilon: float | None) -> Score:
     """Test the model after round `number`."""
-    found = evaluate(weights, examples(held_out_rows(seed)))
-    by_label = tuple(round(share, 3) for share in found.by_label)
-    return Score(number, round(found.accuracy, 4), round(found.loss, 4), by_label, answers, epsilon and round(epsilon, 4))
+    result = evaluate(weights, examples(held_out_rows(seed)))
+    by_label = tuple(round(share, 3) for share in result.by_label)
+    return Score(number, round(result.accuracy, 4), round(result.loss, 4), by_label, answers, epsilon and round(epsilon, 4))

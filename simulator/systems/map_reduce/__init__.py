@@ -1,33 +1,32 @@
-"""MapReduce: a master hands out map and reduce tasks to workers, and runs again what is lost with them.
+"""MapReduce: a master assigns map and reduce tasks to workers, and re-executes the work lost with a worker.
 
 J. Dean, S. Ghemawat, MapReduce: simplified data processing on large clusters, OSDI 2004; Apache Hadoop, MapReduce.
 
-rules       what the master decides, a function for each rule        state     what it knows: tasks, attempts, workers
-attempts    tasks from being handed out to being done                master    all of it in one node
-errand      what a worker knows of an attempt                        copying   how reducers get their pieces
-worker      maps, reducers, and the input that lies there            quiet, together   what need not be sent one by one
-heartbeats  a worker's periodic messages                             reading, serving   splits and pieces between workers
-jobs, plan  real jobs over real records, and what they must give     file_system   the output, and who is in charge
+master        the master node                        state              its view of tasks, attempts and workers
+attempts      the task life cycle at the master      rules              its scheduling decisions, one function each
+worker        the worker node                        task_attempt       a worker's state for one attempt
+shuffle       how reducers fetch map output          batched_shuffle    the same in bulk, for large jobs
+heartbeats    a worker's periodic messages           elision            when those are computed instead of sent
+jobs, plan    real jobs, input and expected output   reading, serving   data transfers between workers
+file_system   the job's output and master election   phases             the timing of an attempt
 """
-
-from typing import Any
 
 from simulator.engine.action import ActionSpec, Param
 from simulator.engine.actor import Node
 from simulator.engine.clock import S
 from simulator.engine.protocol import actors
 from simulator.engine.words import N_
+from simulator.systems.map_reduce.batched_shuffle import MAX_PARTITIONS
 from simulator.systems.map_reduce.client import Client
-from simulator.systems.map_reduce.config import TWINS, Config
+from simulator.systems.map_reduce.config import PLANTED_BUGS, Config
 from simulator.systems.map_reduce.costs import costs
+from simulator.systems.map_reduce.elision import resume_before_action
 from simulator.systems.map_reduce.file_system import FileSystem
 from simulator.systems.map_reduce.master import Master
 from simulator.systems.map_reduce.measures import GAUGES, MEASURES, metrics
 from simulator.systems.map_reduce.messages import MESSAGES
 from simulator.systems.map_reduce.properties import PROPERTIES
-from simulator.systems.map_reduce.quiet import wake_all
 from simulator.systems.map_reduce.story import STORY
-from simulator.systems.map_reduce.together import PIECES
 from simulator.systems.map_reduce.worker import Worker
 
 _UP = ("up",)
@@ -44,11 +43,11 @@ ACTIONS = (
 )
 
 
-def estimate(config: Any, duration_ns: int, _inputs: dict[str, Any]) -> float:
-    """Events of a job in which nothing fails."""
-    pieces = min(config.splits * config.reducers, 2 * PIECES)
+def estimate(config: Config, duration_ns: int, _inputs: object) -> float:
+    """Estimate the number of events in a run without faults."""
+    partitions = min(config.splits * config.reducers, 2 * MAX_PARTITIONS)
     beats = config.workers * duration_ns / S / config.failures.heartbeat_s if config.failures.heartbeats == "single" else 0
-    return config.jobs * (11 * config.splits + 24 * config.reducers + 5 * config.workers + 4 * pieces) + duration_ns / S + 3 * beats
+    return config.jobs * (11 * config.splits + 24 * config.reducers + 5 * config.workers + 4 * partitions) + duration_ns / S + 3 * beats
 
 
 @actors(
@@ -96,7 +95,7 @@ def estimate(config: Any, duration_ns: int, _inputs: dict[str, Any]) -> float:
     timers=("again", "patience", "next", "charge", "alive", "succession", "watch", "assign", "look", "heartbeat", "mapped", "reduced",
             "read", "sent", "together", "report", "check"),
     properties=PROPERTIES,
-    twins=TWINS,
+    planted_bugs=PLANTED_BUGS,
     status=("phase", "outcome"),
     committed=(),
     cards={"client": ("job", "outcome"), "master": ("phase", "maps_done", "reduces_done"), "file_system": ("parts", "writing", "epoch"),
@@ -107,12 +106,12 @@ def estimate(config: Any, duration_ns: int, _inputs: dict[str, Any]) -> float:
     experiment_metrics=("job_s", "map_s", "copies", "again", "copied_mb"),
     default_axes={"backups.on": (False, True), "slow_workers": (0, 1, 2)},
     joins={"worker": Worker},
-    disturbed=wake_all,
+    disturbed=resume_before_action,
     unjudged=N_("Clients submit jobs; they do not read or write keys, so consistency models do not apply. The output is checked against "
                 "a sequential run."),
     check_nodes=False,
 )
 def cast(config: Config) -> dict[str, type[Node]]:
-    """The client, the masters of which one is in charge, the shared file system, the workers."""
+    """The client, the active and standby masters, the shared file system and the workers."""
     roles = ((Client, 1), (Master, min(2, config.failures.masters)), (FileSystem, 1), (Worker, config.workers))
     return {f"{role.role}-{number}": role for role, count in roles for number in range(count)}

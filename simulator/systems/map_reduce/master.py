@@ -1,4 +1,4 @@
-"""The master: it hands out tasks, hears what became of them, and decides by the rules of rules.py."""
+"""The master: assigns tasks and tracks their attempts, following rules.py."""
 
 from collections.abc import Iterable
 from typing import NamedTuple
@@ -7,7 +7,8 @@ from simulator.engine.actor import Node
 from simulator.engine.clock import ns_from_s
 from simulator.engine.log import Log
 from simulator.engine.words import N_
-from simulator.systems.map_reduce import attempts, heartbeats, quiet, rules, together
+from simulator.systems.map_reduce import attempts, batched_shuffle, elision, heartbeats, rules
+from simulator.systems.map_reduce.config import Config
 from simulator.systems.map_reduce.messages import (
     Alive,
     Commit,
@@ -29,20 +30,20 @@ from simulator.systems.map_reduce.messages import (
 from simulator.systems.map_reduce.plan import plan
 from simulator.systems.map_reduce.state import Attempt, Host, Job
 
-SEEN_AT_MOST = 2000
-"""Tasks of a job up to which the master shows what became of each attempt."""
+MAX_TRACED_TASKS = 2000
+"""The master traces the outcome of every attempt only for jobs with at most this many tasks."""
 
 
-OVER = ("done", "failed")
-"""Phases in which nothing is left to be done."""
+TERMINAL = ("done", "failed")
+"""The terminal phases of a job."""
 
 
-KEPT = ("born_ns", "job")
-"""What a master has beside its fields: since when it runs, and what it knows of the job that it is or was in charge of."""
+UNTRACED = ("born_ns", "job")
+"""Untraced state: the master's start time, and the job that it runs or last ran."""
 
 
 class Ended(NamedTuple):
-    """An attempt that is over. how: "done", "killed" (another one was first), "failed" or "lost" (with its worker, or on its way)."""
+    """A finished attempt. how: "done", "killed" (another attempt won), "failed" or "lost" (with its worker or a message)."""
 
     attempt: str
     worker: str
@@ -51,111 +52,117 @@ class Ended(NamedTuple):
     how: str
 
 
-class Master(Node):
-    """phase: "", "map", "reduce", "done" or "failed". lost: workers that were silent for too long. ended: attempts that are over.
+class Master(Node[Config]):
+    """A master node.
 
-    epoch: of the master in charge, as far as it knows; active: whether that is itself. number: of the job. _tally: counts for measures.
+    phase: "", "map", "reduce", "done" or "failed". lost: workers whose heartbeats have timed out. ended: finished attempts.
+    epoch: the latest known epoch of the active master. active: whether this is the active master. number: the job number.
+    _tally: counters for the coverage checks.
     """
 
     role = "master"
     durable = ("epoch", "number", "phase")
-    __slots__ = KEPT
+    __slots__ = UNTRACED
     born_ns: int
     job: Job
 
     def begin(self) -> None:
-        """It is not in charge of anything."""
-        self.active, self.epoch, self.number, self.phase = False, 0, 0, ""
+        """Start as a standby."""
+        self.active = False
+        self.epoch = self.number = 0
+        self.phase = ""
         self.maps, self.reduces = self.options.splits, self.options.reducers
         self.maps_done, self.reduces_done, self.copies = 0, 0, 0
         self.lost: tuple[str, ...] = ()
-        self.ended = Log() if self.options.splits + self.options.reducers <= SEEN_AT_MOST else None
+        self.ended = Log() if self.options.splits + self.options.reducers <= MAX_TRACED_TASKS else None
         self._tally: dict[str, int] = {}
         self.born_ns = self.cluster.now_ns
 
     def on_restart(self) -> None:
-        """If it was in charge when it died, it wants to be so again."""
-        if self.epoch and self.phase not in OVER:
-            self._take_charge(self.number)
+        """Request to take over again if a job was in progress at the crash."""
+        if self.epoch and self.phase not in TERMINAL:
+            self._request_takeover(self.number)
 
-    # Who is in charge
+    # Master election
 
     def on_submit(self, m: Submit, src: str) -> None:
-        """A job to be run, unless it is known."""
-        if m.job == self.number and (self.active or self.phase in OVER):
-            return self.send(src, self._standing())
+        """Report the status of a known job, or request to run a new one."""
+        if m.job == self.number and (self.active or self.phase in TERMINAL):
+            self.send(src, self._status())
+            return
         if m.job > self.number or (m.job == self.number and ("succession", None) not in self.timers):
-            self._take_charge(m.job)
+            self._request_takeover(m.job)
 
-    def _take_charge(self, job: int) -> None:
+    def _request_takeover(self, job: int) -> None:
         self.broadcast(TakeCharge(job, self.epoch, self.born_ns), self.roster["file_system"])
         self.set_timer("charge", ns_from_s(self.options.failures.heartbeat_s), job)
 
     def on_charge_timeout(self, job: int) -> None:
-        """The file system has not answered."""
-        self._take_charge(job)
+        """Repeat the takeover request, to which the file system has not responded."""
+        self._request_takeover(job)
 
     def on_in_charge(self, m: InCharge, src: str) -> None:
-        """It is in charge, or somebody else is."""
+        """Become the active master, or a standby if the request was rejected."""
         for job in [about for name, about in self.timers if name == "charge"]:
             self.cancel_timer("charge", job)
         if m.epoch < self.epoch or (self.active and m.epoch == self.epoch):
             return
         self._step_down(m.epoch)
-        self._work_at(m.epoch, m.job)
+        self._set_epoch(m.epoch, m.job)
         if m.outcome:
-            self.over(m.outcome)
+            self.finish_job(m.outcome)
         elif m.ok:
             self._begin(m.outputs, m.parts)
         else:
             self._wait_for_succession()
 
-    def _work_at(self, epoch: int, job: int) -> None:
-        """Know who is in charge of which job; what was shown of an earlier one is forgotten."""
+    def _set_epoch(self, epoch: int, job: int) -> None:
+        """Adopt this epoch and job, and clear the attempts shown for an earlier job."""
         if job != self.number and self.ended:
             self.ended = Log()
         self.epoch, self.number = epoch, job
 
     def _begin(self, outputs: Iterable[MapOutput], parts: Iterable[int]) -> None:
-        """Go on where the last master was."""
-        quiet.wake_workers(self.cluster)
+        """Become active, resuming from the work completed under the previous master."""
+        elision.resume_workers(self.cluster)
         if hasattr(self, "job"):
             self.count("abandoned", sum(map(len, self.job.running.values())))
-        now, self.active, self.phase, self.lost = self.cluster.now_ns, True, "map", ()
+        now = self.cluster.now_ns
+        self.active, self.phase, self.lost = True, "map", ()
         self.persist()
         self.job = job = Job(plan(self.cluster), self.epoch, now)
         for worker in self.cluster.of("worker"):
-            self._meet(worker.id)
+            self._register(worker.id)
         for task in (*job.maps, *job.reduces):
             job.wait(task)
         for output in outputs:
-            attempts.keep(self, output, job.hosts.get(output.worker))
+            attempts.record_output(self, output, job.hosts.get(output.worker))
             job.finish(job.maps[output.map], now, 0)
         for part in parts:
             job.finish(job.reduces[part], now, 0)
-        self.broadcast(Hello(self.epoch, self.number), [id for id in job.hosts if self.cluster.nodes[id].state != "removed"])
+        self.broadcast(Hello(self.epoch, self.number), [id for id in job.hosts if self.cluster.nodes[id].engine_state != "removed"])
         self._watch()
-        self._say()
-        attempts.changed(self)
+        self._announce()
+        attempts.update_progress(self)
 
-    def _say(self) -> None:
-        """Tell clients and other masters that it is there, and how the job is."""
-        self.broadcast(self._standing(), [*self.roster["client"], *(id for id in self.roster["master"] if id != self.id)])
+    def _announce(self) -> None:
+        """Send a heartbeat with the job status to clients and other masters."""
+        self.broadcast(self._status(), [*self.roster["client"], *(id for id in self.roster["master"] if id != self.id)])
         self.set_timer("alive", ns_from_s(self.options.failures.lost_master_s) // 4)
 
-    def _standing(self) -> Alive:
-        """How the job is."""
-        return Alive(self.epoch, self.number, self.phase if self.phase in OVER else "running")
+    def _status(self) -> Alive:
+        """The job status as a message."""
+        return Alive(self.epoch, self.number, self.phase if self.phase in TERMINAL else "running")
 
     def on_alive_timeout(self) -> None:
-        """It is still there."""
-        self._say()
+        """Send the next master heartbeat."""
+        self._announce()
 
     def on_alive(self, m: Alive, src: str) -> None:
-        """Another master is in charge."""
+        """Follow the active master's heartbeat."""
         if m.epoch >= self.epoch:
             self._step_down(m.epoch)
-            self._work_at(m.epoch, m.job)
+            self._set_epoch(m.epoch, m.job)
             self.phase = m.outcome if m.outcome != "running" else ""
             if m.outcome == "running":
                 self._wait_for_succession()
@@ -173,49 +180,51 @@ class Master(Node):
         self.set_timer("succession", ns_from_s(self.options.failures.lost_master_s))
 
     def on_succession_timeout(self) -> None:
-        """The master in charge has been silent for too long: another one follows."""
+        """Request to take over, because the active master's heartbeat has timed out."""
         self.note(N_("times out waiting for the active master"))
-        self._take_charge(self.number)
+        self._request_takeover(self.number)
 
-    def over(self, outcome: str) -> None:
-        """The job has ended: what still runs for it stops."""
+    def finish_job(self, outcome: str) -> None:
+        """End the job and kill its running attempts."""
         for running in self.job.running.values() if self.active else ():
             for attempt in list(running.values()):
                 attempts.end(self, attempt, "killed")
         self.phase = outcome
         self.cancel_timer("watch")
         self.persist()
-        self._say()
+        self._announce()
 
     # Workers
 
     def on_heartbeat(self, m: Heartbeat, src: str) -> None:
-        """What a worker does and has done, set against what is known of it."""
+        """Reconcile a worker's running and completed attempts with the master's view."""
         if m.epoch > self.epoch:
-            return self._step_down(m.epoch)
+            self._step_down(m.epoch)
+            return
         if not self.active:
             return
         if m.epoch < self.epoch:
-            return self.send(src, Hello(self.epoch, self.number))
+            self.send(src, Hello(self.epoch, self.number))
+            return
         news = heartbeats.is_news(self, src, m)
         if news:
-            quiet.wake_host(self, src)
-        host = self.job.hosts.get(src) or self._meet(src)
-        host.heard_ns = self.cluster.now_ns
+            elision.resume_host(self, src)
+        host = self.job.hosts.get(src) or self._register(src)
+        host.heartbeat_ns = self.cluster.now_ns
         if host.lost:
             host.lost, self.lost = False, tuple(id for id in self.lost if id != src)
         if m.born_ns != host.born_ns:
             host.born_ns = m.born_ns
             attempts.lose_attempts(self, host)
-            attempts.redo(self, [task for number, task in host.maps.items() if number not in [output.map for output in m.outputs]])
-        self.job.see_room(host)
-        attempts.compare(self, host, m)
+            attempts.reexecute(self, [task for number, task in host.maps.items() if number not in [output.map for output in m.outputs]])
+        self.job.update_free_slots(host)
+        attempts.reconcile(self, host, m)
         if news:
-            attempts.changed(self)
-        if ("watch", None) not in self.timers and self.phase not in OVER:
+            attempts.update_progress(self)
+        if ("watch", None) not in self.timers and self.phase not in TERMINAL:
             self._watch()
 
-    def _meet(self, id: str) -> Host:
+    def _register(self, id: str) -> Host:
         number = int(id.rpartition("-")[2])
         host = self.job.hosts[id] = Host(id, number, number % self.options.racks, self.cluster.now_ns)
         return host
@@ -224,22 +233,22 @@ class Master(Node):
         self.set_timer("watch", ns_from_s(self.options.failures.lost_worker_s))
 
     def on_watch_timeout(self) -> None:
-        """Workers that were silent for too long are lost; look again when the next one can be."""
+        """Mark workers whose heartbeats have timed out as lost, and set the timer for the next possible timeout."""
         after_ns, now = ns_from_s(self.options.failures.lost_worker_s), self.cluster.now_ns
-        heard = {host.id: quiet.last_heard_ns(self, host) for host in self.job.hosts.values() if not host.lost}
-        for id, heard_ns in heard.items():
-            if now - heard_ns >= after_ns:
-                attempts.lose(self, self.job.hosts[id])
-        due = [heard_ns + after_ns - now for heard_ns in heard.values() if now - after_ns < heard_ns]
+        heartbeats_ns = {host.id: elision.last_heartbeat_ns(self, host) for host in self.job.hosts.values() if not host.lost}
+        for id, heartbeat_ns in heartbeats_ns.items():
+            if now - heartbeat_ns >= after_ns:
+                attempts.lose_worker(self, self.job.hosts[id])
+        due = [heartbeat_ns + after_ns - now for heartbeat_ns in heartbeats_ns.values() if now - after_ns < heartbeat_ns]
         if due:
             self.set_timer("watch", min(due))
-        if len(due) < len(heard):
-            attempts.changed(self)
+        if len(due) < len(heartbeats_ns):
+            attempts.update_progress(self)
 
     # Attempts
 
-    def running(self, id: str, src: str) -> Attempt | None:
-        """An attempt that runs, as far as this master knows; another one is killed."""
+    def running_attempt(self, id: str, src: str) -> Attempt | None:
+        """Look up a running attempt. The active master kills an attempt that it does not know."""
         for running in self.job.running.values() if self.active else ():
             if id in running:
                 return running[id]
@@ -247,72 +256,72 @@ class Master(Node):
             self.send(src, Kill(id))
         return None
 
-    def remember(self, attempt: Attempt, how: str) -> None:
-        """What became of an attempt."""
+    def record_end(self, attempt: Attempt, how: str) -> None:
+        """Append an attempt's outcome to `ended`."""
         if self.ended is not None:
             self.ended = self.ended.plus([Ended(attempt.id, attempt.host.id, attempt.since_ns, self.cluster.now_ns, how)])
 
     def count(self, name: str, more: int = 1) -> None:
-        """One more of something, for measures."""
+        """Increment a counter for the metrics."""
         self._tally = {**self._tally, name: self._tally.get(name, 0) + more}
-        totals = self.cluster.ghost.setdefault("tally", {})  # of all masters, and a crash does not reset it
+        totals = self.cluster.ghost.setdefault("tally", {})  # summed over all masters; survives crashes
         totals[name] = totals.get(name, 0) + more
 
     def on_assign_timeout(self) -> None:
-        """Workers with room get tasks."""
+        """Assign tasks to workers with free slots."""
         attempts.assign(self)
 
     def on_look_timeout(self) -> None:
-        """Are there stragglers?"""
-        attempts.look(self)
+        """Check for stragglers."""
+        attempts.speculate(self)
 
     def on_map_done(self, m: MapDone, src: str) -> None:
-        """A map is finished."""
+        """Complete a map task."""
         host = self.job.hosts.get(src) if self.active else None
         if host is not None and not host.lost:
-            attempts.mapped(self, m.output, host)
-            attempts.changed(self)
+            attempts.complete_map(self, m.output, host)
+            attempts.update_progress(self)
 
     def on_task_failed(self, m: TaskFailed, src: str) -> None:
-        """An attempt has crashed."""
-        attempt = self.running(m.attempt, src)
+        """Handle a crashed attempt."""
+        attempt = self.running_attempt(m.attempt, src)
         if attempt is not None:
-            attempts.failed(self, attempt, m.record)
-            attempts.changed(self)
+            attempts.fail(self, attempt, m.record)
+            attempts.update_progress(self)
 
     def on_get_map_outputs(self, m: GetMapOutputs, src: str) -> None:
-        """A reducer wants to know of finished maps: now, or as soon as there are more."""
-        if self.running(m.attempt, src) is None or self.job.askers.get(m.attempt) == (src, m.first):
+        """Respond to a reducer's poll now, or as soon as more map tasks have completed."""
+        if self.running_attempt(m.attempt, src) is None or self.job.pollers.get(m.attempt) == (src, m.first):
             return
-        quiet.wake_host(self, src)
-        if together.is_worth_telling(self.job, m.first):
-            attempts.answer(self, m.attempt, src, m.first)
+        elision.resume_host(self, src)
+        if batched_shuffle.has_enough_outputs(self.job, m.first):
+            attempts.send_map_outputs(self, m.attempt, src, m.first)
         else:
-            self.job.askers[m.attempt] = (src, m.first)
+            self.job.pollers[m.attempt] = (src, m.first)
 
     def on_fetch_failed(self, m: FetchFailed, src: str) -> None:
-        """A reducer cannot get the output of some maps."""
-        attempt = self.running(m.attempt, src)
+        """Record a reducer's fetch failures."""
+        attempt = self.running_attempt(m.attempt, src)
         if attempt is not None:
-            attempts.complain(self, attempt, m.outputs)
-            attempts.changed(self)
+            attempts.record_fetch_failures(self, attempt, m.outputs)
+            attempts.update_progress(self)
 
     def on_copied(self, m: Copied, src: str) -> None:
-        """A reducer has all of its pieces: it does not need the workers that they came from any more."""
-        attempt = self.running(m.attempt, src)
+        """Record that a reducer has fetched all its input and no longer depends on the map output."""
+        attempt = self.running_attempt(m.attempt, src)
         if attempt is not None:
             attempt.copied = True
 
     def on_may_i_commit(self, m: MayICommit, src: str) -> None:
-        """Rule 4: the first attempt that is done may rename its file."""
-        attempt = self.running(m.attempt, src)
+        """Rule 4: allow the first attempt that finishes to commit."""
+        attempt = self.running_attempt(m.attempt, src)
         if attempt is not None and rules.may_commit(attempt.task, attempt):
             attempt.task.committing = attempt.id
             self.send(src, Commit(attempt.id))
 
     def on_reduce_done(self, m: ReduceDone, src: str) -> None:
-        """A part of the output is there."""
-        attempt = self.running(m.attempt, src)
+        """Complete a reduce task."""
+        attempt = self.running_attempt(m.attempt, src)
         if attempt is not None:
-            attempts.reduced(self, attempt)
-            attempts.changed(self)
+            attempts.complete_reduce(self, attempt)
+            attempts.update_progress(self)

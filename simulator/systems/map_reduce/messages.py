@@ -1,13 +1,15 @@
-"""What clients, masters, workers and the shared file system say to each other, and what they know of tasks.
+"""Messages between clients, masters, workers and the shared file system.
 
-An attempt is called like m3.0: the first one of map 3. A second master counts on from 1000, a third one from 2000, as in Hadoop.
+Attempt IDs look like m3.0, the first attempt of map task 3. As in Hadoop, a second master numbers from 1000 and a third from 2000.
 """
 
-from typing import Any, NamedTuple
+from typing import NamedTuple
+
+from simulator.systems.map_reduce.jobs import Pair
 
 
 class MapOutput(NamedTuple):
-    """Where the output of a finished map lies, and how much it is; pairs: before the combiner, records: after it."""
+    """The location and size of a completed map task's output. pairs: before the combiner. records: after it."""
 
     map: int
     attempt: str
@@ -18,7 +20,7 @@ class MapOutput(NamedTuple):
 
 
 class Progress(NamedTuple):
-    """How far an attempt is: when it will end if it goes on like this (0: not known), and since when it hangs (0: it does not)."""
+    """An attempt's progress. ends_ns: its expected end, 0 if unknown. moved_ns: when it began to hang, 0 if it has not."""
 
     attempt: str
     ends_ns: int
@@ -166,7 +168,7 @@ class Pieces(NamedTuple):
     """The partitions, as (map, attempt, pairs), and their size. missing: map tasks whose output was not found."""
 
     attempt: str
-    pieces: tuple[tuple[int, str, Any], ...]
+    pieces: tuple[tuple[int, str, tuple[Pair, ...]], ...]
     mb: float
     missing: tuple[int, ...]
 
@@ -196,7 +198,7 @@ class WriteOutput(NamedTuple):
 
     attempt: str
     part: int
-    pairs: tuple[Any, ...]
+    pairs: tuple[Pair, ...]
 
 
 class Written(NamedTuple):

@@ -1,20 +1,27 @@
-"""What a worker gives to others from its disk: splits to maps elsewhere, pieces to reducers. Functions of the worker.
+"""Serving data from a worker's disk: splits to remote map tasks, and partitions to reducers.
 
-Each takes the time that its bytes need on the disk and on the wire, and longer if the disk becomes slow meanwhile.
+A transfer takes its disk time plus its network time, and is rescheduled if the disk's speed changes.
 """
 
+from __future__ import annotations
+
 from dataclasses import dataclass
-from typing import Any
+from typing import TYPE_CHECKING
 
 from simulator.engine.clock import ns_from_s
-from simulator.systems.map_reduce.copying import piece_mb
-from simulator.systems.map_reduce.errand import Worker
 from simulator.systems.map_reduce.messages import Fetch, Pieces, PiecesComing, SplitComes
+from simulator.systems.map_reduce.shuffle import partition_mb
+
+if TYPE_CHECKING:
+    from simulator.systems.map_reduce.worker import Worker
+
+TransferKey = tuple[str, str | Fetch]
+"""(attempt, worker) for a split, and (worker, request) for partitions."""
 
 
 @dataclass(slots=True)
 class Transfer:
-    """Data on its way out, until a time; cost_ns: what it takes in all at the speed at which that was planned."""
+    """An outgoing transfer that ends at until_ns. cost_ns: its total duration at the speed last planned for."""
 
     mb: float
     wire_ns: int
@@ -22,8 +29,8 @@ class Transfer:
     cost_ns: int
 
 
-def begin(worker: Worker, name: str, about: Any, other: str, mb: float) -> None:
-    """The timer `name` goes off with `about` when so much is through to another worker. A repeated request does not restart it."""
+def begin(worker: Worker, name: str, about: TransferKey, other: str, mb: float) -> None:
+    """Start a transfer to `other`; the timer `name` fires with `about` when it ends. A repeated request does not restart it."""
     if (name, about) not in worker.transfers:
         wire_ns = worker.wire_ns(mb, other)
         cost_ns = round(mb * worker.mb_ns()) + wire_ns
@@ -32,17 +39,17 @@ def begin(worker: Worker, name: str, about: Any, other: str, mb: float) -> None:
     _announce(worker, name, about)
 
 
-def _announce(worker: Worker, name: str, about: Any) -> None:
-    """Say when a split will be through; the same for pieces that take so long that the reducer might time out."""
+def _announce(worker: Worker, name: str, about: TransferKey) -> None:
+    """Announce when the transfer will end: always for a split, and for partitions if the reducer might otherwise time out."""
     transfer = worker.transfers[name, about]
-    if name == "read":
+    if isinstance(about[1], str):
         worker.send(about[1], SplitComes(about[0], transfer.until_ns))
     elif 2 * transfer.cost_ns >= ns_from_s(worker.options.failures.answer_s):
         worker.send(about[0], PiecesComing(about[1].attempt, transfer.until_ns))
 
 
-def plan_anew(worker: Worker) -> None:
-    """Where the disk has become slower or faster, the rest takes longer or less long."""
+def reschedule(worker: Worker) -> None:
+    """Reschedule the remainder of each transfer after a change in disk speed."""
     now = worker.cluster.now_ns
     for (name, about), transfer in worker.transfers.items():
         cost_ns = round(transfer.mb * worker.mb_ns()) + transfer.wire_ns
@@ -54,12 +61,12 @@ def plan_anew(worker: Worker) -> None:
         _announce(worker, name, about)
 
 
-def pieces(worker: Worker, m: Fetch) -> Pieces:
-    """What lies here of what a reducer asks for."""
+def fetch_response(worker: Worker, m: Fetch) -> Pieces:
+    """The response to a fetch: the requested partitions that this worker stores, and the map tasks whose output is missing."""
     found, mb = [], 0.0
     for number in m.maps:
-        held = worker.held(number)
-        if held is not None:
-            found.append((number, held.output.attempt, held.pieces[m.part] if held.pieces is not None else ()))
-            mb += piece_mb(worker.cluster, held, m.part)
-    return Pieces(m.attempt, tuple(found), mb, tuple(number for number in m.maps if worker.held(number) is None))
+        stored = worker.stored_output(number)
+        if stored is not None:
+            found.append((number, stored.output.attempt, stored.partitions[m.part] if stored.partitions is not None else ()))
+            mb += partition_mb(worker.cluster, stored, m.part)
+    return Pieces(m.attempt, tuple(found), mb, tuple(number for number in m.maps if worker.stored_output(number) is None))

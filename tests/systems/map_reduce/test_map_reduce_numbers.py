@@ -20,11 +20,11 @@ def test_equal_tasks_with_slow_workers(tasks, workers, slow, slowness, alone, he
     assert [without["copies"], ideal["copies"], hadoop["copies"]] == [0, copies, copies]
 
 
-@pytest.mark.parametrize(("dies_at", "redone", "ends"), [(2.5, 2, 5), (1.5, 1, 5), (0.5, 0, 5)])
-def test_finished_maps_of_a_worker_that_died_run_again(dies_at, redone, ends):
+@pytest.mark.parametrize(("dies_at", "reexecuted", "ends"), [(2.5, 2, 5), (1.5, 1, 5), (0.5, 0, 5)])
+def test_finished_maps_of_a_worker_that_died_run_again(dies_at, reexecuted, ends):
     some = equal_tasks(40, 10, UNIT_S, failures={"lost_worker_s": 10})
     found = summary(some, 1000, ((dies_at * UNIT_S, "crash", "worker-9"),))
-    assert (found["again"], found["map_s"]) == (redone, ends * UNIT_S)
+    assert (found["again"], found["map_s"]) == (reexecuted, ends * UNIT_S)
     assert summary(some, 1000)["map_s"] == 4 * UNIT_S
 
 
@@ -45,8 +45,8 @@ def test_no_number_of_reducers_cures_a_frequent_key():
 def test_a_combiner_sends_a_third_of_the_records():
     drawn = {"input": {"name": "drawn"}, "splits": 20, "workers": 10, "reducers": 10}
     found = [summary(drawn, 40, seed=seed) for seed in range(1, 4)]
-    assert {one["pairs"] for one in found} == {20_000}
-    assert sum(one["records"] for one in found) / 3 == pytest.approx(6675, rel=0.01)
+    assert {metrics["pairs"] for metrics in found} == {20_000}
+    assert sum(metrics["records"] for metrics in found) / 3 == pytest.approx(6675, rel=0.01)
     assert summary(drawn | {"combiner": False}, 40)["records"] == 20_000
     assert summary(drawn | {"combiner": False}, 40)["largest"] == pytest.approx(0.19818, rel=0.02)
 

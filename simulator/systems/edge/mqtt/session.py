@@ -1,69 +1,79 @@
-"""One side of a session, and the connection that it has at present.
+"""One side of a session, and its current connection.
 
-A connection hands packets on in their order and once, as TCP does. If a packet is missing, the connection is broken; only where
-packets are sent again by a timer does it go on across the gap.
+Like TCP, a connection delivers packets in order and once. A missing packet breaks the connection, unless packets are retransmitted on a
+timer: then the connection continues across the gap.
 """
+
+from __future__ import annotations
 
 from dataclasses import dataclass, field
 from math import inf
-from typing import Any
+from typing import TYPE_CHECKING
 
 from simulator.engine.clock import ns_from_s
-from simulator.systems.edge.books import Account
+from simulator.systems.edge.messages import Sequenced
 from simulator.systems.edge.mqtt.pings import Pings
-from simulator.systems.edge.mqtt.spool import Copy, Spool
+from simulator.systems.edge.mqtt.spool import QueueEntry, Spool
+from simulator.systems.edge.observer import QueueCounters
 from simulator.systems.edge.payloads import Message
+
+if TYPE_CHECKING:
+    from simulator.systems.edge.endpoint import MqttEndpoint
 
 
 @dataclass(frozen=True, slots=True)
 class Policy:
-    """How a session sends. resend_ns: 0 where nothing is sent again on the same connection. drop: see SpoolOptions.
+    """A session's limits and send policy.
 
-    most_waiting: messages beside those in flight. most_bytes: with those in flight.
+    resend_ns: the retransmission timeout; 0 if nothing is resent on the same connection. drop: see SpoolOptions.
+    max_queued excludes the messages in flight; max_bytes includes them.
     """
 
-    in_flight: int
+    max_in_flight: int
     resend_ns: int
     drop: str
-    most_waiting: float = inf
-    most_bytes: float = inf
+    max_queued: float = inf
+    max_bytes: float = inf
     newest_first: bool = False
 
 
-def policy_of(node: Any, drop: str, **limits: Any) -> Policy:
-    """That of a queue of `node`."""
-    return Policy(node.options.mqtt.in_flight, ns_from_s(node.options.mqtt.resend_s or 0), drop, **limits)
+def policy_of(node: MqttEndpoint, drop: str, max_queued: float = inf, max_bytes: float = inf, newest_first: bool = False) -> Policy:
+    """The policy of a queue on `node`."""
+    return Policy(node.options.mqtt.in_flight, ns_from_s(node.options.mqtt.resend_s or 0), drop, max_queued, max_bytes, newest_first)
 
 
 @dataclass(slots=True, eq=False)
 class Session:
-    """client: its client id. calls: this is the client's side. peer: the node at the other side.
+    """Session state. client: the client ID. is_client: whether this is the client's side. peer: the node on the other side.
 
-    flying:   messages that are sent and not yet answered, by packet id. released: those of them for which PUBREC has come.
-    received: the packet ids of messages with QoS 2 for which PUBREL has not come. held_bytes: of all that waits or flies.
-    connection: the number of the present one, 0 if there is none; `open` once the broker has accepted it.
-    sent, heard: the number of the last packet in each direction; sent_ns, heard_ns: when that was.
-    Of a client: tries since it was connected; pinged: it waits for an answer; subscribed: it is sure that its peer has its
-    subscriptions, as long as that has its session. At a broker: its filters and its will. pings: while they are computed.
+    in_flight: unacknowledged messages by packet ID. released: those for which PUBREC has arrived.
+    received: the IDs of QoS 2 packets for which PUBREL has not arrived. held_bytes: the size of all queued and in-flight messages.
+    connection: the current connection's number, 0 if there is none. open: whether the broker has accepted it.
+    last_sent, last_received: the latest sequence number in each direction. sent_ns, received_ns: their times.
+    pings: set while pings are computed.
+
+    Client only: attempts: connection attempts since the last disconnection. pinged: a PINGRESP is outstanding. subscribed: the broker is
+    known to have the subscriptions for as long as it has the session.
+    Broker only: filters, will.
     """
 
     client: str
-    calls: bool
+    is_client: bool
     peer: str
     policy: Policy
     spool: Spool = field(default_factory=Spool)
-    flying: dict[int, Copy] = field(default_factory=dict)
+    in_flight: dict[int, QueueEntry] = field(default_factory=dict)
     released: set[int] = field(default_factory=set)
     received: set[int] = field(default_factory=set)
     held_bytes: int = 0
-    account: Account = field(default_factory=Account)
+    counters: QueueCounters = field(default_factory=QueueCounters)
     connection: int = 0
     open: bool = False
-    sent: int = 0
-    heard: int = 0
+    last_sent: int = 0
+    last_received: int = 0
     sent_ns: int = 0
-    heard_ns: int = 0
-    tries: int = 0
+    received_ns: int = 0
+    attempts: int = 0
     pinged: bool = False
     subscribed: bool = False
     filters: tuple[str, ...] = ()
@@ -71,17 +81,17 @@ class Session:
     pings: Pings | None = None
 
 
-def transmit(node: Any, session: Session, kind: type, fields: tuple[Any, ...] = ()) -> None:
-    """Send the next packet of the connection. fields: those after its number."""
+def transmit(node: MqttEndpoint, session: Session, kind: type[Sequenced], fields: tuple[object, ...] = ()) -> None:
+    """Send the next packet on the connection. `fields` are those after the sequence number."""
     if session.pings is not None:
         session.pings.advance(node.cluster.now_ns)
-    session.sent += 1
+    session.last_sent += 1
     session.sent_ns = node.cluster.now_ns
-    node.send(session.peer, tuple.__new__(kind, (session.client, session.connection, session.sent, *fields)))
+    node.send(session.peer, tuple.__new__(kind, (session.client, session.connection, session.last_sent, *fields)))
 
 
-def begin_connection(node: Any, session: Session, connection: int) -> None:
-    """Nothing has been said on it yet."""
+def begin_connection(node: MqttEndpoint, session: Session, connection: int) -> None:
+    """Open a connection and reset its sequence numbers."""
     session.connection, session.open, session.pinged = connection, True, False
-    session.sent = session.heard = 0
-    session.sent_ns = session.heard_ns = node.cluster.now_ns
+    session.last_sent = session.last_received = 0
+    session.sent_ns = session.received_ns = node.cluster.now_ns

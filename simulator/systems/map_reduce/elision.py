@@ -1,0 +1,110 @@
+"""Heartbeat elision for workers: heartbeats without news are computed instead of sent, and the history stays the same.
+
+A worker's periodic messages are suspended while none of them would change anything: it sets no timer and sends nothing, and the time of
+its last heartbeat follows from its schedule. They resume on any change at the worker or in the master's view of it, and on every action.
+Messages that would be in flight are then put in flight. See engine/heartbeat_elision.py.
+
+This module replaces those messages, so it reads the state of both the master and the workers.
+"""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, NamedTuple, cast
+
+from simulator.engine.heartbeat_elision import is_punctual, is_responsive, put_in_flight
+from simulator.systems.map_reduce import heartbeats
+from simulator.systems.map_reduce.heartbeats import Periodic
+
+if TYPE_CHECKING:
+    from simulator.engine.cluster import Cluster
+    from simulator.systems.map_reduce.master import Master
+    from simulator.systems.map_reduce.state import Host
+    from simulator.systems.map_reduce.worker import Worker
+
+
+class Suspension(NamedTuple):
+    """The messages that a suspended worker would send in every interval, starting at since_ns."""
+
+    since_ns: int
+    messages: list[Periodic]
+
+
+def may_suspend(worker: Worker, messages: list[Periodic]) -> bool:
+    """Whether these messages, which are due now, and their repetitions can be skipped."""
+    if worker.options.failures.heartbeats == "single" or not is_punctual(worker):
+        return False
+    return not heartbeats.since_due_ns(worker, worker.clock()) and all(_is_redundant(worker, item) for item in messages)
+
+
+def _is_redundant(worker: Worker, item: Periodic) -> bool:
+    node = worker.cluster.nodes[item.dst]
+    if not heartbeats.has_fixed_delay(worker, item.dst):
+        return False
+    if node.engine_state in ("down", "removed"):
+        return True
+    return is_responsive(node) and node.role == "master" and not heartbeats.is_news(cast("Master", node), worker.id, item.message)
+
+
+def last_heartbeat_ns(master: Master, host: Host) -> int:
+    """The arrival time of the worker's last heartbeat, sent or skipped."""
+    worker = cast("Worker", master.cluster.nodes[host.id])
+    if worker.suspension is None:
+        return host.heartbeat_ns
+    arrived_ns = _next_arrival_ns(worker, worker.suspension, master.id) - heartbeats.period_ns(worker)
+    first_ns = worker.suspension.since_ns + heartbeats.delay_ns(worker, master.id)
+    return max(host.heartbeat_ns, arrived_ns) if arrived_ns >= first_ns else host.heartbeat_ns
+
+
+def _next_arrival_ns(worker: Worker, suspension: Suspension, dst: str) -> int:
+    """The arrival time of the first skipped message that has not arrived yet."""
+    first_ns, period_ns = suspension.since_ns + heartbeats.delay_ns(worker, dst), heartbeats.period_ns(worker)
+    arrived = max(0, (worker.cluster.now_ns - first_ns) // period_ns + 1)
+    return first_ns + arrived * period_ns
+
+
+def resume(worker: Worker) -> None:
+    """Resume the worker's periodic messages, as if they had never stopped."""
+    suspension, cluster = worker.suspension, worker.cluster
+    if suspension is None:
+        return
+    for master in cast("list[Master]", cluster.playing["master"]):
+        if master.active and master.engine_state == "up" and worker.id in master.job.hosts:
+            host = master.job.hosts[worker.id]
+            host.heartbeat_ns = last_heartbeat_ns(master, host)
+    worker.suspension = None
+    for item in suspension.messages:
+        latest_ns = cluster.now_ns + heartbeats.delay_ns(worker, item.dst)
+        for arrives_ns in range(_next_arrival_ns(worker, suspension, item.dst), latest_ns + 1, heartbeats.period_ns(worker)):
+            put_in_flight(cluster.link(worker, item.dst), item.message, arrives_ns)
+    heartbeats.schedule(worker)
+
+
+def resume_host(master: Master, worker: str) -> None:
+    """Resume a worker's heartbeats because the master's view of it is changing."""
+    resume(cast("Worker", master.cluster.nodes[worker]))
+
+
+def resume_workers(cluster: Cluster) -> None:
+    """Resume the heartbeats of every worker."""
+    for worker in _workers(cluster):
+        resume(worker)
+
+
+def resume_before_action(cluster: Cluster) -> None:
+    """Called before an action: resume all heartbeats, and check disk speeds right after it."""
+    cluster.ghost.pop("impaired", None)
+    resume_workers(cluster)
+    cluster.later(cluster.now_ns, lambda: _check_disks(cluster))
+
+
+def _check_disks(cluster: Cluster) -> None:
+    """Make the workers whose disk speed an action has changed reschedule their work."""
+    for worker in _workers(cluster):
+        if worker.disk.fsync_ns != worker.fsync_ns:
+            worker.fsync_ns = worker.disk.fsync_ns
+            if worker.engine_state in ("up", "paused"):
+                worker.check_at(cluster.now_ns)
+
+
+def _workers(cluster: Cluster) -> list[Worker]:
+    return cast("list[Worker]", cluster.playing["worker"])
