@@ -139,7 +139,7 @@ def reconnect_pauses(count):
         options=options, uniform=node().uniform, set_timer=lambda _name, after_ns, _client: pauses.append(after_ns / S)
     )
     for _ in range(count):
-        mqtt.give_up(device, SimpleNamespace(tries=3, client=0))
+        mqtt.abandon_attempt(device, SimpleNamespace(attempts=3, client=0))
     return pauses
 
 

@@ -9,18 +9,18 @@ from tests.tools.volatile import own_slots, surviving_slots
 
 KEPT = {
     "edge": {
-        "Station": {
+        "MqttEndpoint": {
             "broker sessions": "the disk; `recover` removes what is not persistent",
             "bridge": "one of those sessions, or always None",
-            "books": "the measurements of the whole run",
+            "observer": "the measurements of the whole run",
         },
-        "Device": {"line units whereabouts": "the physical devices and their location", "turns": "the position in the workload"},
+        "Device": {"batch units location": "the physical devices and their location", "turns": "the position in the workload"},
         "Site": {"window": "counted as dropped by the restart, which then empties it", "filling_ns": "a measurement"},
     },
     "federated_learning": {"Client": {"meter": "a measurement"}, "Server": {"tally": "a measurement"}},
     "map_reduce": {
         "Client": {"submitted": "the position in the workload"},
-        "FileSystem": {"kept": "the disk"},
+        "FileSystem": {"store": "the disk"},
         "Master": {"job": "read by the metrics; replaced when the master next becomes active"},
         "Worker": {"number pace": "properties of the machine"},
     },
