@@ -1,93 +1,101 @@
-"""Functions as machine code: compiled once, found on disk by later processes.
+"""Compiles the entry points of kernels once, and caches them on disk for later processes.
 
-Numba notices when the file of a compiled function changes, but not the files it calls: here the code of all of them is a part of the key
-under which machine code is kept.
+Numba invalidates its cache when the file of a compiled function changes, but not when the files of its callees do. Here the code and the
+constants of all those modules are part of the cache key.
 """
 
 from collections.abc import Callable, Hashable, Iterable
 from contextlib import nullcontext
+from enum import EnumType
 from functools import cache
 from hashlib import sha256
 from pickle import UnpicklingError
 from types import CodeType, FunctionType, ModuleType
-from typing import Any, NamedTuple
+from typing import Any, NamedTuple, Protocol, cast
 
 import numpy as np
-from numba import njit
 from numba.core.caching import FunctionCache, IndexDataCacheFile
+from numba.core.codegen import Codegen, JITCodeLibrary
+from numba.core.dispatcher import Dispatcher
 from numba.core.event import Event, Listener, install_listener
+from numba.core.funcdesc import FunctionDescriptor
 from numba.core.registry import cpu_target
+from numba.core.typing import Signature
 
 from simulator.engine import compiled
-from simulator.parts.machine_code import inner, random_numbers  # noqa: F401  (Numba is to know engine.chance)
+from simulator.parts.machine_code import inner, marks, random_numbers  # noqa: F401  (random_numbers registers engine.chance with Numba)
 
 
 class Unit(NamedTuple):
-    """A function that is compiled in one piece with all that it calls.
+    """A compilation unit: a function that is compiled in one piece with all its callees."""
 
-    signature: of Numba's. calls: the modules whose functions and numbers it uses. make: make(function, by) is compiled in its place.
-    slow: it takes minutes.
-    """
+    function: Callable[..., object]
+    signature: Signature
+    modules: tuple[ModuleType, ...]  # those whose functions and constants it uses
+    transform: Callable[..., Callable[..., object]] | None = None  # if set, transform(function, variant) is compiled in its place
+    variant: Hashable = ()
+    slow: bool = False  # compiling it takes minutes
 
-    function: Any
-    signature: Any
-    calls: tuple[ModuleType, ...]
-    make: Callable[[Any, Any], FunctionType] | None = None
-    by: Hashable = ()
-    slow: bool = False
+
+class _CompileResult(Protocol):
+    """The fields of Numba's CompileResult that are used here. It is a named tuple whose fields mypy cannot see."""
+
+    entry_point: Callable[..., object]
+    library: JITCodeLibrary
+    fndesc: FunctionDescriptor
 
 
 def entry_point(unit: Unit) -> Callable[..., Any]:
-    """The machine code as Python calls it."""
-    found: Callable[..., Any] = machine_code(unit).entry_point
-    return found
+    """The compiled function, callable from Python with the arguments of the unit's signature."""
+    return machine_code(unit).entry_point
 
 
 def address(unit: Unit) -> int:
-    """Where the machine code is, for what calls it there (state_view.py)."""
-    code = machine_code(unit)
-    return int(code.library.get_pointer_to_function(code.fndesc.llvm_func_name))
+    """The address of the compiled function, for compiled callers (state_view.py)."""
+    result = machine_code(unit)
+    return int(result.library.get_pointer_to_function(result.fndesc.llvm_func_name))
 
 
 def can_be_had(units: Iterable[Unit]) -> bool:
-    """Whether nobody need wait: all of it has been compiled, by whomever, or this is the process that compiles."""
+    """Whether the units are available without waiting for another process: all are cached, or this process is the one that compiles."""
     return not compiled.elsewhere[0] or are_there(units)
 
 
 def are_there(units: Iterable[Unit]) -> bool:
-    """Whether all of it is in the cache on disk."""
-    return all(map(_is_there, units))
+    """Whether all units are in the disk cache."""
+    return all(map(_is_cached, units))
 
 
 _seen: set[Unit] = set()
 
 
-def _is_there(unit: Unit) -> bool:
-    """Reads an index of some hundred bytes, until it is."""
+def _is_cached(unit: Unit) -> bool:
+    """Reads an index of a few hundred bytes on every call, until the unit is found."""
     if unit not in _seen and _Cache(unit).holds(unit.signature):
         _seen.add(unit)
     return unit in _seen
 
 
 @cache
-def machine_code(unit: Unit) -> Any:
-    """What Numba has compiled, now or earlier. NotCompiled where only what takes seconds is compiled now, and this takes minutes."""
-    kept = _Cache(unit)
-    found = kept.load_overload(unit.signature, cpu_target.target_context)
-    if found is None and compiled.quickly[0] and unit.slow:
+def machine_code(unit: Unit) -> _CompileResult:
+    """Load a unit from the cache, or compile it. Raises NotCompiled for a slow unit while only quick ones may be compiled."""
+    disk_cache = _Cache(unit)
+    result: _CompileResult | None = disk_cache.load_overload(unit.signature, cpu_target.target_context)
+    if result is None and compiled.quickly[0] and unit.slow:
         raise compiled.NotCompiled
-    if found is None:
-        function = njit(**inner.OPTIONS)(unit.make(unit.function, unit.by) if unit.make else unit.function)
-        with install_listener("numba:compile", _Listener()) if compiled.begun else nullcontext():
+    if result is None:
+        function: object = marks.njit(**inner.OPTIONS)(unit.transform(unit.function, unit.variant) if unit.transform else unit.function)
+        assert isinstance(function, Dispatcher)
+        with install_listener("numba:compile", _ProgressListener()) if compiled.begun else nullcontext():
             function.compile(unit.signature)
-        found = function.get_compile_result(unit.signature)
-        kept.save_overload(unit.signature, found)
-        compiled.names.append(found.fndesc.qualname)
-    return found
+        result = cast(_CompileResult, function.get_compile_result(unit.signature))
+        disk_cache.save_overload(unit.signature, result)
+        compiled.names.append(result.fndesc.qualname)
+    return result
 
 
-class _Listener(Listener):
-    """Passes on which functions Numba begins with."""
+class _ProgressListener(Listener):
+    """Reports the name of each function that Numba starts to compile."""
 
     def on_start(self, event: Event) -> None:
         if compiled.begun:
@@ -98,46 +106,47 @@ class _Listener(Listener):
 
 
 class _Cache(FunctionCache):
-    """Numba's own cache on disk, with the code of what a function calls in its key, and by what it was made."""
+    """Numba's disk cache, with the unit's modules and variant added to the key."""
 
     def __init__(self, unit: Unit) -> None:
         super().__init__(unit.function)
         self._unit = unit
-        where = self._impl.locator
-        self._cache_file = _Files(where.get_cache_path(), self._impl.filename_base, where.get_source_stamp())
+        locator = self._impl.locator
+        self._cache_file = _CacheFile(locator.get_cache_path(), self._impl.filename_base, locator.get_source_stamp())
 
-    def holds(self, signature: Any) -> bool:
-        """Whether load_overload() would find something."""
+    def holds(self, signature: Signature) -> bool:
+        """Whether load_overload() would find an entry."""
         return self._index_key(signature, cpu_target.target_context.codegen()) in self._cache_file._load_index()
 
-    def _index_key(self, signature: Any, codegen: Any) -> tuple[Any, ...]:
-        return *super()._index_key(signature, codegen), _fingerprint(self._unit.calls), repr(self._unit.by)
+    def _index_key(self, signature: Signature, codegen: Codegen) -> tuple[Hashable, ...]:
+        return *super()._index_key(signature, codegen), _fingerprint(self._unit.modules), repr(self._unit.variant)
 
 
-class _Files(IndexDataCacheFile):
-    """An index from before an update may name classes that have moved: then nothing is kept, and all is compiled anew."""
+class _CacheFile(IndexDataCacheFile):
+    """An index written before an upgrade may name classes that have moved. It then counts as empty, and everything is recompiled."""
 
-    def _load_index(self) -> dict[Any, str]:
+    def _load_index(self) -> dict[Hashable, str]:
         try:
-            found: dict[Any, str] = super()._load_index()
+            index: dict[Hashable, str] = super()._load_index()
         except (ImportError, AttributeError, EOFError, UnpicklingError):
             return {}
-        return found
+        return index
 
 
 @cache
 def _fingerprint(modules: tuple[ModuleType, ...]) -> str:
-    contents = [(module.__name__, _contents(module)) for module in modules]  # compiled code names the modules that it calls
+    contents = [(module.__name__, _contents(module)) for module in modules]  # compiled code contains the names of the modules it calls
     return sha256(repr([contents, inner.OPTIONS]).encode()).hexdigest()
 
 
-def _contents(module: ModuleType) -> list[Any]:
-    """Constants and functions of a module, spelled alike in every process."""
+def _contents(module: ModuleType) -> list[tuple[str, object]]:
+    """The constants, enumerations and functions of a module, in a form that is the same in every process."""
     values = {name: getattr(value, "py_func", value) for name, value in sorted(vars(module).items()) if name[:2] != "__"}
-    constants = [(name, repr(value)) for name, value in values.items() if isinstance(value, (int, float, str, tuple, np.generic))]
-    return constants + [(name, _code(value.__code__)) for name, value in values.items() if isinstance(value, FunctionType)]
+    return [*((name, repr(value)) for name, value in values.items() if isinstance(value, (int, float, str, tuple, np.generic))),
+            *((name, repr(value.__members__)) for name, value in values.items() if isinstance(value, EnumType)),
+            *((name, _code(value.__code__)) for name, value in values.items() if isinstance(value, FunctionType))]
 
 
-def _code(code: CodeType) -> list[Any]:
-    parts = [_code(part) if isinstance(part, CodeType) else repr(part) for part in code.co_consts]
-    return [code.co_code, code.co_names, code.co_varnames, parts]
+def _code(code: CodeType) -> list[object]:
+    constants = [_code(constant) if isinstance(constant, CodeType) else repr(constant) for constant in code.co_consts]
+    return [code.co_code, code.co_names, code.co_varnames, constants]

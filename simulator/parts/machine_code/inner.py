@@ -1,26 +1,29 @@
-"""How the functions of a kernel are compiled that only compiled code calls.
+"""Decorators for inner kernel functions, which only compiled code calls: `@plain`, and `@inline` to force inlining.
 
-Numba would optimise each function and turn it into machine code, and all that it calls with it, as often as somebody calls it. Here a
-function stays as Numba has written it down, and is optimised once, as a part of the one that Python calls.
+By default Numba optimizes each function and generates machine code for it and all its callees, again for every caller. Here an inner
+function stays unoptimized LLVM IR and is optimized once, as part of the entry point that Python calls.
 """
 
 from collections.abc import Callable
 from functools import cache
-from types import SimpleNamespace
-from typing import Any
+from types import FunctionType, SimpleNamespace
+from typing import TYPE_CHECKING
 
-from simulator.parts.machine_code.marks import Compiler, JITCodeLibrary, njit, register_jitable
+from simulator.parts.machine_code.marks import Compiler, Decorator, JITCodeLibrary, njit, register_jitable
 
-OPTIONS: dict[str, Any] = {"_nrt": False, "error_model": "numpy"}
-"""No reference counts (nothing is allocated here) and no checks for division by zero (there is none)."""
+if TYPE_CHECKING:
+    from numba.core.cpu import CPUContext
+
+OPTIONS: dict[str, object] = {"_nrt": False, "error_model": "numpy"}
+"""No reference counting (kernels allocate nothing) and no checks for division by zero (it does not occur)."""
 
 
-class _Part(JITCodeLibrary):
-    """The code of a function that will be linked into another one."""
+class _UnoptimizedLibrary(JITCodeLibrary):
+    """The IR of a function that will be linked into another one."""
 
     @property
-    def codegen(self) -> Any:
-        """Numba would write down where the Python objects of a function are, in machine code that is not there; these have none."""
+    def codegen(self) -> SimpleNamespace:
+        """Numba would store the address of the function's Python objects in its machine code. Inner functions have neither."""
         return SimpleNamespace(set_env=lambda _name, _environment: None)
 
     def _optimize_final_module(self) -> None:
@@ -31,18 +34,25 @@ class _Part(JITCodeLibrary):
         self._finalized = True
 
 
-class _Inner(Compiler):
-    def __init__(self, typingctx: Any, targetctx: Any, _library: Any, *rest: Any) -> None:
-        super().__init__(typingctx, targetctx, _Part(targetctx.codegen(), "part"), *rest)
+class _InnerPipeline(Compiler):
+    def __init__(self, typingctx: object, targetctx: "CPUContext", _library: object, *others: object) -> None:
+        super().__init__(typingctx, targetctx, _UnoptimizedLibrary(targetctx.codegen(), "part"), *others)
 
 
-INNER: dict[str, Any] = OPTIONS | {"no_cpython_wrapper": True, "no_cfunc_wrapper": True, "pipeline_class": _Inner}
-"""There is no way in from Python, which unpacks all arrays: it would cost more to compile than the function does."""
-inline = njit(forceinline=True, **INNER)
-plain = njit(**INNER)
+INNER = OPTIONS | {"no_cpython_wrapper": True, "no_cfunc_wrapper": True, "pipeline_class": _InnerPipeline}
+"""No wrapper for calls from Python: it unboxes every array, and would take longer to compile than the function itself."""
+inline: Decorator = njit(forceinline=True, **INNER)
+plain: Decorator = njit(**INNER)
 
 
 @cache
-def make_known(function: Callable[..., Any], forceinline: bool = False) -> None:
-    """Compiled code may call a plain function."""
+def make_known(function: Callable[..., object], forceinline: bool = False) -> None:
+    """Let compiled code call an undecorated function."""
     register_jitable(forceinline=forceinline, **INNER)(function)
+
+
+def python_function(function: object) -> FunctionType:
+    """The Python function behind a kernel function, decorated or not, for code that inspects or rewrites it."""
+    undecorated = getattr(function, "py_func", function)
+    assert isinstance(undecorated, FunctionType), "kernels consist of module-level functions and closures"
+    return undecorated

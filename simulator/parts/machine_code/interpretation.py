@@ -1,133 +1,144 @@
-"""A kernel in plain Python, for the time until there is machine code: the same functions, from the same source.
+"""Runs a kernel in plain Python, from the same source, until its compiled version is available.
 
-In a twin of each function the rules of the State stand as numbers, as in a lean kernel (lean.py), and so do all constants: Python drops
-the branches that are never taken. Whole numbers are Python's, so casts to 64 bits fall away. What Python does better in its own way is in
-REPLACED. The functions get the view of a Mirrored State (object_view.py).
+Each function is translated before its first call. Rules (lean.py), constants and members of enumerations become literals, so Python drops
+dead branches and looks up no names. Casts to 64 bits are removed, because Python's integers are used. REPLACED holds the functions that
+have a faster equivalent in Python. Translated functions take the view of a Mirrored State (object_view.py).
 """
 
 import ast
 from collections.abc import Callable, Mapping
+from enum import EnumType
 from functools import cache
 from heapq import heappop, heappush
 from importlib import import_module
 from inspect import getsource
 from math import floor
 from types import CodeType, FunctionType, ModuleType
-from typing import Any
+from typing import TypeVar, cast
 
 import numpy as np
 
 from simulator.engine import chance
 from simulator.parts.machine_code import priority_queues
-from simulator.parts.machine_code.lean import COMPARED
+from simulator.parts.machine_code.inner import python_function
+from simulator.parts.machine_code.lean import fold_comparison
 from simulator.parts.machine_code.marks import Dispatcher
-from simulator.parts.machine_code.object_view import Match, Message
+from simulator.parts.machine_code.object_view import HeapNode, TreeNode
+
+R = TypeVar("R")
+Function = Callable[..., object]
+"""A kernel function of any signature."""
+_IMPLICIT_GLOBALS = {"floor": floor}
 
 
 class Program:
-    """The functions of a kernel for States with the same `rules`, by name. replaced: what stands for some of them, beside REPLACED."""
+    """The translated functions of a kernel, for States with the same `rules`. replaced: substitutes in addition to REPLACED."""
 
-    def __init__(self, rules: Mapping[str, int], replaced: Mapping[Any, Callable[..., Any]]) -> None:
+    def __init__(self, rules: Mapping[str, int], replaced: Mapping[Function, Function]) -> None:
         self._rules = dict(rules)
-        self._made: dict[Any, Any] = {**REPLACED, **replaced}
+        self._translated: dict[Function, Function] = {**REPLACED, **replaced}
 
-    def twin(self, function: Any) -> Any:
-        """`function` as interpreted code has it. What it calls gets a twin when it is first called: most of the kernel never is."""
-        if function in self._made:
-            return self._made[function]
-        known = function.__globals__
-        code = _compiled(_Plain(function, self._rules).visit(_definition(function)), function)
-        space: dict[str, Any] = {"__builtins__": __builtins__}
+    def twin(self, function: Callable[..., R]) -> Callable[..., R]:
+        """The translation of `function`, which takes views in place of arrays. Callees are translated lazily: most are never called."""
+        if function not in self._translated:
+            self._translated[function] = self._translate(python_function(function))
+        return cast(Callable[..., R], self._translated[function])
+
+    def _translate(self, function: FunctionType) -> FunctionType:
+        code = _compiled(_Translator(function, self._rules).visit(_definition(function)), function)
+        namespace: dict[str, object] = {"__builtins__": __builtins__}
         for name in code.co_names:
-            found = _found(known, name)
-            if found is not None:
-                space[name] = self._late(found, space, name) if _is_ours(found) else found
-        made = self._made[function] = FunctionType(code, space, function.__name__, function.__defaults__)
-        return made
+            value = _resolve(function.__globals__, name)
+            if isinstance(value, FunctionType) and value.__module__ != chance.__name__:
+                namespace[name] = self._lazy(value, namespace, name)
+            elif value is not None:
+                namespace[name] = value
+        return FunctionType(code, namespace, function.__name__, function.__defaults__)
 
-    def _late(self, function: FunctionType, space: dict[str, Any], name: str) -> Callable[..., Any]:
-        if function in self._made:
-            return self._made[function]
+    def _lazy(self, function: FunctionType, namespace: dict[str, object], name: str) -> Function:
+        """A stub that translates `function` on its first call, and replaces itself in the caller's namespace."""
+        if function in self._translated:
+            return self._translated[function]
 
-        def call(*arguments: Any) -> Any:
-            space[name] = self.twin(function)
-            return space[name](*arguments)
+        def stub(*arguments: object) -> object:
+            namespace[name] = translated = self.twin(function)
+            return translated(*arguments)
 
-        return call
+        return stub
 
 
-def _found(known: dict[str, Any], name: str) -> Any:
-    """What a name of a twin means; those that stood behind a module begin with its name there."""
-    module, _dot, rest = name.partition("__")
-    value = getattr(known[module], rest) if rest and isinstance(known.get(module), ModuleType) else known.get(name, SPOKEN.get(name))
+def _resolve(namespace: Mapping[str, object], name: str) -> object:
+    """The value of a global name in translated code, where `module.attribute` has become `module__attribute`."""
+    module, _separator, attribute = name.partition("__")
+    if attribute and isinstance(namespace.get(module), ModuleType):
+        value = getattr(namespace[module], attribute)
+    else:
+        value = namespace.get(name, _IMPLICIT_GLOBALS.get(name))
     return value.py_func if isinstance(value, Dispatcher) else value
 
 
-SPOKEN = {"floor": floor}
-
-
-def _is_ours(value: Any) -> bool:
-    return isinstance(value, FunctionType) and value.__module__ != chance.__name__
-
-
-class _Plain(ast.NodeTransformer):
-    """Writes constants where their names stand, and leaves out what only compiled code needs."""
+class _Translator(ast.NodeTransformer):
+    """Replaces constants by their values, and removes what only compiled code needs."""
 
     def __init__(self, function: FunctionType, rules: dict[str, int]) -> None:
-        self._known, self._rules, self._local = function.__globals__, rules, {*function.__code__.co_varnames}
+        self._globals, self._rules, self._locals = function.__globals__, rules, {*function.__code__.co_varnames}
+
+    def _global(self, node: ast.expr) -> object:
+        """The value of `node` if it is a global name, else None."""
+        return self._globals.get(node.id) if isinstance(node, ast.Name) and node.id not in self._locals else None
 
     def visit_Name(self, node: ast.Name) -> ast.AST:
-        value = None if node.id in self._local else self._known.get(node.id)
-        return _constant(value, node) if isinstance(node.ctx, ast.Load) else node
+        return _literal(self._global(node), node) if isinstance(node.ctx, ast.Load) else node
 
     def visit_Attribute(self, node: ast.Attribute) -> ast.AST:
         if node.attr in self._rules and _is_rules(node.value):
             return ast.copy_location(ast.Constant(self._rules[node.attr]), node)
-        named = node.value.id if isinstance(node.value, ast.Name) else ""
-        if isinstance(module := self._known.get(named), ModuleType):
-            return _constant(getattr(module, node.attr), ast.copy_location(ast.Name(f"{named}__{node.attr}", ast.Load()), node))
+        owner = self._global(node.value)
+        if isinstance(owner, EnumType):
+            return _literal(getattr(owner, node.attr).value, node)
+        if isinstance(owner, ModuleType):
+            flattened = ast.Name(f"{ast.unparse(node.value)}__{node.attr}", ast.Load())
+            return _literal(getattr(owner, node.attr), ast.copy_location(flattened, node))
         return self.generic_visit(node)
 
     def visit_Call(self, node: ast.Call) -> ast.AST:
-        named = node.func.attr if isinstance(node.func, ast.Attribute) else getattr(node.func, "id", "")
-        if named in ("uint64", "int64"):
+        name = node.func.attr if isinstance(node.func, ast.Attribute) else getattr(node.func, "id", "")
+        if name in ("uint64", "int64"):
             return self.visit(node.args[0])
-        if named == "floor":
+        if name == "floor":
             node.func = ast.copy_location(ast.Name("floor", ast.Load()), node.func)
-        if named == "sum":
+        if name == "sum":
             assert isinstance(node.func, ast.Attribute)
             node.args, node.func = [node.func.value], ast.copy_location(ast.Name("sum", ast.Load()), node.func)
-        if named == "before":  # the events' order is that of (time, sequence)
-            ours, theirs = (ast.copy_location(ast.Tuple(node.args[place:place + 2], ast.Load()), node) for place in (0, 2))
-            return self.visit(ast.copy_location(ast.Compare(ours, [ast.Lt()], [theirs]), node))
+        if name == "before":  # priority_queues.before: events are ordered by (time, sequence)
+            left, right = (ast.copy_location(ast.Tuple(node.args[start:start + 2], ast.Load()), node) for start in (0, 2))
+            return self.visit(ast.copy_location(ast.Compare(left, [ast.Lt()], [right]), node))
         return self.generic_visit(node)
 
     def visit_Compare(self, node: ast.Compare) -> ast.AST:
         self.generic_visit(node)
-        compared, left, right = COMPARED.get(type(node.ops[0])), node.left, node.comparators[0]
-        if compared and isinstance(left, ast.Constant) and isinstance(right, ast.Constant):
-            return ast.copy_location(ast.Constant(compared(left.value, right.value)), node)  # type: ignore[arg-type]
-        return node
+        right = node.comparators[0]
+        return fold_comparison(node, right.value) if isinstance(right, ast.Constant) else node
 
     def visit_Subscript(self, node: ast.Subscript) -> ast.AST:
         self.generic_visit(node)
-        if isinstance(node.slice, ast.Tuple):  # a buffer has no rows, so the rows are buffers
-            *places, last = node.slice.elts
-            for place in places:
-                node.value = ast.copy_location(ast.Subscript(node.value, place, ast.Load()), node)
+        if isinstance(node.slice, ast.Tuple):  # a[i, j] becomes a[i][j]: views are nested rows of one-dimensional buffers
+            *outer, last = node.slice.elts
+            for index in outer:
+                node.value = ast.copy_location(ast.Subscript(node.value, index, ast.Load()), node)
             node.slice = last
         return node
 
 
 def _is_rules(node: ast.expr) -> bool:
-    """Whether that is `rules`, or `s.rules[0]`."""
+    """Whether the expression is `rules` or `s.rules[0]`."""
     if isinstance(node, ast.Subscript):
         return isinstance(node.value, ast.Attribute) and node.value.attr == "rules"
     return isinstance(node, ast.Name) and node.id == "rules"
 
 
-def _constant(value: Any, node: ast.expr) -> ast.AST:
-    """`value` in place of `node` where it is a number."""
+def _literal(value: object, node: ast.expr) -> ast.AST:
+    """A literal in place of `node` if `value` is a number, else `node`."""
     if isinstance(value, np.generic):
         value = value.item()
     return ast.copy_location(ast.Constant(value), node) if isinstance(value, (int, float)) else node
@@ -135,11 +146,11 @@ def _constant(value: Any, node: ast.expr) -> ast.AST:
 
 @cache
 def _sources(module: str) -> dict[str, str]:
-    """The source of each function of a module, in its place: a trace of calls shows the right lines."""
+    """The source of each function of a module, padded with blank lines so that tracebacks show the right line numbers."""
     source = getsource(import_module(module))
     lines = source.splitlines()
-    return {one.name: "\n" * (one.lineno - 1) + "\n".join(lines[one.lineno - 1:one.end_lineno])
-            for one in ast.parse(source).body if isinstance(one, ast.FunctionDef)}
+    return {node.name: "\n" * (node.lineno - 1) + "\n".join(lines[node.lineno - 1:node.end_lineno])
+            for node in ast.parse(source).body if isinstance(node, ast.FunctionDef)}
 
 
 def _definition(function: FunctionType) -> ast.Module:
@@ -147,30 +158,31 @@ def _definition(function: FunctionType) -> ast.Module:
 
 
 def _compiled(definition: ast.Module, function: FunctionType) -> CodeType:
-    whole = compile(definition, function.__code__.co_filename, "exec")
-    return next(part for part in whole.co_consts if isinstance(part, CodeType) and part.co_name == function.__name__)
+    module = compile(definition, function.__code__.co_filename, "exec")
+    return next(constant for constant in module.co_consts if isinstance(constant, CodeType) and constant.co_name == function.__name__)
 
 
-def _tree_set(tree: Any, slot: int, time: int, sequence: int) -> None:
-    index, ours = slot + (len(tree) >> 1), Match(time, sequence, slot)
-    tree[index] = ours
+def _tree_set(tree: list[TreeNode], slot: int, time: int, sequence: int) -> None:
+    index, winner = slot + (len(tree) >> 1), TreeNode(time, sequence, slot)
+    tree[index] = winner
     while index > 1:
-        theirs = tree[index ^ 1]
-        if theirs[0] < ours[0] or (theirs[0] == ours[0] and theirs[1] < ours[1]):
-            ours = theirs
+        sibling = tree[index ^ 1]
+        if sibling[0] < winner[0] or (sibling[0] == winner[0] and sibling[1] < winner[1]):
+            winner = sibling
         index >>= 1
-        tree[index] = ours
+        tree[index] = winner
 
 
-def _heap_push(heap: Any, size: int, time: int, sequence: int, what: int, kind: int) -> None:
-    heappush(heap, Message(time, sequence, what, kind))
+def _heap_push(heap: list[HeapNode], size: int, time: int, sequence: int, what: int, kind: int) -> None:
+    heappush(heap, HeapNode(time, sequence, what, kind))
 
 
-def _heap_drop(heap: Any, size: int) -> None:
+def _heap_drop(heap: list[HeapNode], size: int) -> None:
     heappop(heap)
 
 
-REPLACED: dict[Any, Callable[..., Any]] = {
-    priority_queues.tree_set.py_func: _tree_set, priority_queues.heap_push.py_func: _heap_push,
+REPLACED: dict[Function, Function] = {
+    priority_queues.tree_set.py_func: _tree_set,
+    priority_queues.heap_push.py_func: _heap_push,
     priority_queues.heap_drop.py_func: _heap_drop,
 }

@@ -1,65 +1,69 @@
-"""A lean kernel, made from the same source as the whole: what never happens is not compiled.
+"""Specializes a kernel for options that are constant during a run, so that unused features are not compiled.
 
-In a twin of each function the values of settled rules stand where their names were, so that Python itself drops the branches that are never
-taken, and with them all that only these call. A kernel reads its rules as `rules.name` or `s.rules[0].name`.
+Each function is rebuilt from its source with the values of these options ("rules") in place of their names. Python's compiler then drops
+the dead branches, and with them the functions that only those branches call. A kernel reads rules as `rules.name` or `s.rules[0].name`.
 """
 
 import ast
 import dis
 import operator
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from functools import cache
 from inspect import getsource
 from textwrap import dedent
 from types import CodeType, FunctionType
-from typing import Any
 
-from simulator.parts.machine_code.inner import inline, plain
+from simulator.parts.machine_code.inner import inline, plain, python_function
 from simulator.parts.machine_code.marks import Dispatcher
 
 Rules = tuple[tuple[str, int], ...]
-"""Names of rules that never change, and their values."""
-COMPARED: dict[type[ast.cmpop], Callable[[int, int], bool]] = {ast.Eq: operator.eq, ast.Gt: operator.gt, ast.Lt: operator.lt}
+"""The names and values of the rules that are constant."""
+_COMPARISONS: dict[type[ast.cmpop], Callable[[float, float], bool]] = {ast.Eq: operator.eq, ast.Gt: operator.gt, ast.Lt: operator.lt}
 
 
-class _Settled(ast.NodeTransformer):
-    """Writes the values of settled rules where they are read, and what comes of comparing them."""
+def fold_comparison(node: ast.Compare, right: object) -> ast.expr:
+    """The result of a comparison of a numeric literal with the number `right`; any other comparison is returned unchanged."""
+    compare, left = _COMPARISONS.get(type(node.ops[0])), node.left.value if isinstance(node.left, ast.Constant) else None
+    if compare and len(node.ops) == 1 and isinstance(left, (int, float)) and isinstance(right, (int, float)):
+        return ast.copy_location(ast.Constant(compare(left, right)), node)
+    return node
 
-    def __init__(self, known: dict[str, Any], rules: Rules) -> None:
-        self.known, self.rules = known, dict(rules)
+
+class _RuleFolder(ast.NodeTransformer):
+    """Replaces constant rules by their values, and evaluates comparisons of them."""
+
+    def __init__(self, namespace: Mapping[str, object], rules: Rules) -> None:
+        self._namespace, self._rules = namespace, dict(rules)
 
     def visit_Attribute(self, node: ast.Attribute) -> ast.AST:
-        if node.attr in self.rules and ast.unparse(node.value) in ("rules", "s.rules[0]"):
-            return ast.copy_location(ast.Constant(self.rules[node.attr]), node)
+        if node.attr in self._rules and ast.unparse(node.value) in ("rules", "s.rules[0]"):
+            return ast.copy_location(ast.Constant(self._rules[node.attr]), node)
         return self.generic_visit(node)
 
     def visit_Compare(self, node: ast.Compare) -> ast.AST:
         self.generic_visit(node)
-        compared, right = COMPARED.get(type(node.ops[0])), node.comparators[0]
-        limit = self.known.get(right.id) if isinstance(right, ast.Name) else getattr(right, "value", None)
-        if compared and isinstance(node.left, ast.Constant) and isinstance(limit, int):
-            return ast.copy_location(ast.Constant(compared(node.left.value, limit)), node)  # type: ignore[arg-type]
-        return node
+        right = node.comparators[0]
+        return fold_comparison(node, self._namespace.get(right.id) if isinstance(right, ast.Name) else getattr(right, "value", None))
 
 
 @cache
-def lean(function: Any, rules: Rules) -> Any:
-    """The twin of a function that only compiled code calls, for a State with these rules."""
-    return (inline if function.targetoptions.get("forceinline") else plain)(twin(function.py_func, rules))
+def _specialize_inner(function: "Dispatcher[..., object]", rules: Rules) -> "Dispatcher[..., object]":
+    return (inline if function.targetoptions.get("forceinline") else plain)(twin(function, rules))
 
 
-def twin(function: Any, rules: Rules) -> FunctionType:
-    """`function` as a lean kernel has it, not yet compiled."""
-    known = function.__globals__
-    tree = ast.parse(dedent(getsource(function)))
+def twin(function: Callable[..., object], rules: Rules) -> FunctionType:
+    """An undecorated copy of `function` that is specialized for these rules, as are all its callees."""
+    original = python_function(function)
+    namespace = original.__globals__
+    tree = ast.parse(dedent(getsource(original)))
     definition = tree.body[0]
     assert isinstance(definition, ast.FunctionDef)
     definition.decorator_list = []
-    whole = compile(ast.fix_missing_locations(_Settled(known, rules).visit(tree)), function.__code__.co_filename, "exec")
-    code = next(part for part in whole.co_consts if isinstance(part, CodeType) and part.co_name == definition.name)
-    called = [step.argval for step in dis.get_instructions(code) if step.opname == "LOAD_GLOBAL"]
-    inner = {name: lean(known[name], rules) for name in called if isinstance(known.get(name), Dispatcher)}
-    made = FunctionType(code, known | inner, function.__name__, function.__defaults__)
-    made.__module__ = function.__module__
-    made.__qualname__ = f"lean_{len(rules)}.{function.__qualname__}"  # no two kernels may have functions of the same name
-    return made
+    module = compile(ast.fix_missing_locations(_RuleFolder(namespace, rules).visit(tree)), original.__code__.co_filename, "exec")
+    code = next(constant for constant in module.co_consts if isinstance(constant, CodeType) and constant.co_name == definition.name)
+    used = [instruction.argval for instruction in dis.get_instructions(code) if instruction.opname == "LOAD_GLOBAL"]
+    callees = {name: _specialize_inner(namespace[name], rules) for name in used if isinstance(namespace.get(name), Dispatcher)}
+    copy = FunctionType(code, namespace | callees, original.__name__, original.__defaults__)
+    copy.__module__ = original.__module__
+    copy.__qualname__ = f"lean_{len(rules)}.{original.__qualname__}"  # symbol names must differ between kernels
+    return copy

@@ -1,45 +1,66 @@
-"""What marks the functions of a kernel for Numba. Where it cannot be installed, functions with the same marks stay plain Python."""
+"""Numba's decorators, with typed stand-ins for platforms where Numba cannot be installed. There, kernel functions stay plain Python."""
 
-from functools import partial
+from collections.abc import Callable
 from types import SimpleNamespace
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Generic, ParamSpec, Protocol, TypeVar
 
 from simulator.engine import compiled
 
+P = ParamSpec("P")
+R = TypeVar("R")
+F = TypeVar("F")
+
 if compiled.POSSIBLE or TYPE_CHECKING:
-    from numba import njit, types
+    from numba import types
     from numba.core.codegen import JITCodeLibrary
     from numba.core.compiler import Compiler
-    from numba.core.dispatcher import Dispatcher
-    from numba.extending import intrinsic, overload, register_jitable
+    from numba.extending import intrinsic
 else:
     types = SimpleNamespace(int64=None, float64=None)
     JITCodeLibrary = Compiler = object
 
-    class Dispatcher:
-        """A marked function. interpretation.py looks for what is behind the mark."""
-
-        def __init__(self, py_func: Any, **options: Any) -> None:
-            self.py_func, self.targetoptions = py_func, options
-
-        def __call__(self, *arguments: Any) -> Any:
-            """The function itself."""
-            return self.py_func(*arguments)
-
-    def njit(**options: Any) -> Any:
-        """As Numba's, but nothing will be compiled."""
-        return partial(Dispatcher, **options)
-
-    def overload(_function: Any, **_options: Any) -> Any:
-        """As Numba's: plain Python has the function itself."""
-        return lambda twin: twin
-
-    def register_jitable(**_options: Any) -> Any:
-        """As Numba's."""
-        return lambda function: function
-
-    def intrinsic(function: Any) -> Any:
-        """As Numba's: only compiled code calls it."""
+    def intrinsic(function: F) -> F:
+        """Stand-in: only compiled code calls an intrinsic."""
         return function
 
-__all__ = ["Compiler", "Dispatcher", "JITCodeLibrary", "intrinsic", "njit", "overload", "register_jitable", "types"]
+# mypy checks against the stand-ins: Numba's own stubs lack the private options that inner.py sets.
+if compiled.POSSIBLE and not TYPE_CHECKING:
+    from numba import njit
+    from numba.core.dispatcher import Dispatcher
+    from numba.extending import overload, register_jitable
+else:
+    class Dispatcher(Generic[P, R]):
+        """A decorated function. interpretation.py runs its `py_func`."""
+
+        def __init__(self, py_func: Callable[P, R], **options: object) -> None:
+            self.py_func, self.targetoptions = py_func, options
+
+        def __call__(self, *arguments: P.args, **keywords: P.kwargs) -> R:
+            """Call the undecorated function."""
+            return self.py_func(*arguments, **keywords)
+
+    def njit(**options: object) -> "Decorator":
+        """Stand-in that compiles nothing."""
+
+        def decorate(function: Callable[P, R], /) -> Dispatcher[P, R]:
+            return Dispatcher(function, **options)
+
+        return decorate
+
+    def overload(_function: Callable[P, R], **_options: object) -> Callable[[F], F]:
+        """Stand-in: plain Python calls the original function."""
+        return lambda implementation: implementation
+
+    def register_jitable(**_options: object) -> Callable[[F], F]:
+        """Stand-in that registers nothing."""
+        return lambda function: function
+
+
+class Decorator(Protocol):
+    """The result of `njit(...)`. A decorated function keeps its signature."""
+
+    def __call__(self, function: Callable[P, R], /) -> "Dispatcher[P, R]":
+        """Mark a function for compilation."""
+
+
+__all__ = ["Compiler", "Decorator", "Dispatcher", "JITCodeLibrary", "intrinsic", "njit", "overload", "register_jitable", "types"]

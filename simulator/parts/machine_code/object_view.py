@@ -1,7 +1,7 @@
-"""A State as interpreted code sees it: a record is an object, an array of numbers a buffer.
+"""The State as interpreted code accesses it: records are objects, and arrays of numbers are buffers.
 
-Python reads an attribute of an object in a twentieth of the time that a field of a numpy record takes it. Numbers stay where they are.
-A record is read when the kernel wants it, and written back when somebody looks at its array; nobody but a Mirrored State knows of that.
+Python reads an attribute of an object twenty times as fast as a field of a NumPy record. Numbers are accessed in place. A record is loaded
+when the kernel first uses it, and written back when other code accesses its array. A Mirrored State hides this write-back cache.
 """
 
 import builtins
@@ -18,100 +18,98 @@ from numpy.typing import NDArray
 
 from simulator.parts.machine_code.records import MATCH, MESSAGE
 
-LETTERS = {"i": "q", "u": "Q", "f": "d"}
-MASK, HALF = (1 << 64) - 1, 1 << 63
+Array = NDArray[np.generic]
+_STRUCT_FORMATS = {"i": "q", "u": "Q", "f": "d"}
+_MASK, _HALF = (1 << 64) - 1, 1 << 63
 
 
-class Records(dict[int, Any]):
-    """Those records of an array that the kernel has used since somebody last looked at it, as objects."""
+class Codec(NamedTuple):
+    """Converts the records of one dtype between bytes, tuples of values and objects."""
 
-    def __init__(self, array: NDArray[Any]) -> None:
+    struct: Struct
+    to_object: Callable[[tuple[float, ...]], object]
+    to_values: Callable[[object], tuple[float, ...]]
+
+
+@cache
+def codec_of(dtype: np.dtype[np.generic]) -> Codec:
+    """The codec of a record dtype whose fields are 64-bit integers and floats."""
+    names = dtype.names or ()
+    struct = Struct("=" + "".join(_STRUCT_FORMATS[field[0].kind] for field in (dtype.fields or {}).values()))
+    assert struct.size == dtype.itemsize, "there is no padding between the fields"
+    record_class = type("Record", (), {"__slots__": names})
+    fields = ", ".join(f"record.{name}" for name in names)
+    source = f"def to_object(values):\n    record = new(record_class)\n    {fields}, = values\n    return record"
+    code = next(constant for constant in compile(source, __name__, "exec").co_consts if isinstance(constant, CodeType))
+    get: Callable[[object], Any] = attrgetter(*names)  # for a single name it returns the bare value
+    to_values: Callable[[object], tuple[float, ...]] = get if len(names) > 1 else lambda record: (get(record),)
+    return Codec(struct, FunctionType(code, {"new": object.__new__, "record_class": record_class}), to_values)
+
+
+def _wrap_around(value: float) -> float:
+    """An integer reduced to 64 bits, as overflow in compiled code leaves it."""
+    return (value + _HALF & _MASK) - _HALF if isinstance(value, int) and not -_HALF <= value < 2 * _HALF else value
+
+
+class Records(dict[int, object]):
+    """The view of an array of records. It holds those that the kernel has used since the last write-back, as objects."""
+
+    def __init__(self, array: Array) -> None:
         self._bytes = buffer(array).cast("B") if array.size else memoryview(b"")
-        self._length, self._kind = len(array), kind(array.dtype)
+        self._length, self._codec = len(array), codec_of(array.dtype)
 
     def __len__(self) -> int:
         return self._length
 
-    def __missing__(self, index: int) -> Any:
-        assert 0 <= index < self._length, "there is such a record"
-        record = self[index] = self._kind.read(self._kind.struct.unpack_from(self._bytes, index * self._kind.struct.size))
+    def __missing__(self, index: int) -> object:
+        assert 0 <= index < self._length, "the index is in range"
+        record = self[index] = self._codec.to_object(self._codec.struct.unpack_from(self._bytes, index * self._codec.struct.size))
         return record
 
     def settle(self) -> None:
-        """Write all back, and forget them."""
-        pack, size, values = self._kind.struct.pack_into, self._kind.struct.size, self._kind.values
+        """Write all records back, and drop the objects."""
+        pack, size, to_values = self._codec.struct.pack_into, self._codec.struct.size, self._codec.to_values
         for index, record in self.items():
             try:
-                pack(self._bytes, index * size, *values(record))
-            except OutOfRange:  # sums that may overflow on their way, see kernel/counters.py
-                pack(self._bytes, index * size, *map(wrapped, values(record)))
+                pack(self._bytes, index * size, *to_values(record))
+            except OutOfRange:  # intermediate sums may overflow: see the load balancer's kernel/counters.py
+                pack(self._bytes, index * size, *map(_wrap_around, to_values(record)))
         self.clear()
 
 
-class Kind(NamedTuple):
-    """How the records of an array are read and written."""
+class Rows(dict[int, "ArrayView"]):
+    """The view of an array with two or more dimensions. The view of a row is created on first use."""
 
-    struct: Struct
-    read: Callable[[tuple[Any, ...]], Any]
-    values: Callable[[Any], tuple[Any, ...]]
-
-
-_kinds: dict[np.dtype[Any], Kind] = {}
-
-
-def kind(record: np.dtype[Any]) -> Kind:
-    """The Kind of a record (records.py), whose fields are whole numbers and floats of 64 bits."""
-    if record not in _kinds:
-        names, letters = record.names or (), [LETTERS[record[name].kind] for name in record.names or ()]
-        struct = Struct("=" + "".join(letters))
-        assert struct.size == record.itemsize, "nothing stands between the fields"
-        made = type("Record", (), {"__slots__": names})
-        fields = ", ".join(f"record.{name}" for name in names)
-        source = f"def read(values):\n    record = new(made)\n    {fields}, = values\n    return record"
-        code = next(part for part in compile(source, __name__, "exec").co_consts if isinstance(part, CodeType))
-        get = attrgetter(*names)  # of a single name it returns the bare value
-        values = get if len(names) > 1 else lambda one: (get(one),)
-        _kinds[record] = Kind(struct, FunctionType(code, {"new": made.__new__, "made": made}), values)
-    return _kinds[record]
-
-
-def wrapped(value: Any) -> Any:
-    """A whole number as 64 bits hold it."""
-    return (value + HALF & MASK) - HALF if isinstance(value, int) and not -HALF <= value < 2 * HALF else value
-
-
-class Rows(dict[int, Any]):
-    """The rows of an array of two dimensions or more, made when they are first wanted."""
-
-    def __init__(self, array: NDArray[Any]) -> None:
+    def __init__(self, array: Array) -> None:
         self._array, self.shape = array, array.shape
         self.whole = None if array.dtype.names else buffer(array)
 
     def __len__(self) -> int:
-        return self.shape[0]
+        return int(self.shape[0])
 
-    def __missing__(self, index: int) -> Any:
-        assert 0 <= index < self.shape[0], "there is such a row"
+    def __missing__(self, index: int) -> "ArrayView":
+        assert 0 <= index < self.shape[0], "the index is in range"
         row = self[index] = view(self._array[index])
         return row
 
     def settle(self) -> None:
-        """Write the records back that stand in the rows."""
+        """Write back the records of all rows."""
         if self._array.dtype.names:
             for row in self.values():
+                assert not isinstance(row, memoryview)
                 row.settle()
 
 
-class Match(NamedTuple):
-    """A node of the tournament of departures."""
+class TreeNode(NamedTuple):
+    """A node of the tournament tree of departures: records.MATCH."""
 
     time: int
     sequence: int
     slot: int
 
 
-class Message(NamedTuple):
-    """A node of the heap of what is to happen."""
+class HeapNode(NamedTuple):
+    """A node of the event heap: records.MESSAGE."""
 
     time: int
     sequence: int
@@ -119,128 +117,131 @@ class Message(NamedTuple):
     kind: int
 
 
-class Listed(list[Any]):
-    """The whole of an array whose records never change but are replaced: where it is full, what stands in it begins to count."""
+_NODE_CLASSES: dict[np.dtype[np.generic], type[TreeNode] | type[HeapNode]] = {MATCH: TreeNode, MESSAGE: HeapNode}
 
-    def __init__(self, array: NDArray[Any], record: type[Any]) -> None:
+
+class NodeList(list[TreeNode | HeapNode]):
+    """The view of a tree or heap, whose nodes are replaced but never modified. `len` gives the array's capacity, as in compiled code."""
+
+    def __init__(self, array: Array, node_class: type[TreeNode] | type[HeapNode]) -> None:
         super().__init__()
-        self._array, self.record, self.known = array, record, False
+        self._array, self.node_class, self.loaded = array, node_class, False
 
     def __len__(self) -> int:
         return len(self._array)
 
-    def read(self, used: int) -> None:
-        """Read the first `used` records, which somebody may have changed."""
-        self[:], self.known = map(self.record._make, self._array[:used].tolist()), True
+    def load(self, used: int) -> None:
+        """Read the first `used` nodes, which other code may have changed."""
+        self[:] = [self.node_class(*values) for values in self._array[:used].tolist()]
+        self.loaded = True
 
     def settle(self) -> None:
-        """Write all back, and forget them."""
-        if self.known:
-            whole = list(self)
-            self._array[:len(whole)], self.known = whole, False
+        """Write all nodes back. They have to be loaded again before the next use."""
+        if self.loaded:
+            nodes = list(self)
+            self._array[:len(nodes)], self.loaded = nodes, False
 
 
-def view(array: NDArray[Any]) -> Any:
-    """An array as interpreted code sees it."""
+ArrayView = Rows | NodeList | Records | memoryview
+
+
+def view(array: Array) -> ArrayView:
+    """The view of an array for interpreted code."""
     if array.ndim > 1:
         return Rows(array)
-    if array.dtype in LISTED:
-        return Listed(array, LISTED[array.dtype])
+    if array.dtype in _NODE_CLASSES:
+        return NodeList(array, _NODE_CLASSES[array.dtype])
     return Records(array) if array.dtype.names else buffer(array)
 
 
-def buffer(array: Any) -> memoryview:
-    """The memory of an array of numbers, which gives Python's own."""
-    return memoryview(array)
+def buffer(array: Array) -> memoryview:
+    """The memory of an array of numbers. Indexing it gives Python numbers, not NumPy scalars."""
+    return array.data
 
 
-def only_indexes(function: Any) -> bool:
-    """Whether a function, with all that it calls, asks nothing of its arrays that a buffer cannot do, and faster."""
+def only_indexes(function: object) -> bool:
+    """Whether a function and all its callees do nothing with their arrays that a buffer cannot do. Buffers are faster."""
     if not isinstance(function, FunctionType):
         return callable(function) or isinstance(function, (int, float, tuple))
-    known = vars(builtins) | function.__globals__
-    return all(only_indexes(known.get(name)) for name in function.__code__.co_names)
-
-
-LISTED: dict[np.dtype[Any], type[Any]] = {MATCH: Match, MESSAGE: Message}
+    namespace = vars(builtins) | function.__globals__
+    return all(only_indexes(namespace.get(name)) for name in function.__code__.co_names)
 
 
 class Mirror:
-    """Keeps alike a State and the view of it, which the functions of the kernel call `s`. That has `functions` beside the arrays.
+    """Keeps a State consistent with its view, which is the `s` of the kernel's functions. The view also has slots for `functions`.
 
-    held: arrays of which Python keeps single records while it has the kernel do something: they are written back after each call. Those of
-    all other arrays are written back when somebody looks at them.
+    held: arrays of which Python code keeps references to single records across kernel calls. They are written back after every call, and
+    all other arrays when they are accessed. heap_size: the field of `cells[0]` that holds the number of events in the heap, if any.
     """
 
-    def __init__(self, state: Any, held: tuple[str, ...], functions: tuple[str, ...]) -> None:
-        self.view = _view_type((*state._fields, *functions))()
-        self._fields, self._held = state._fields, held
-        self._listed = [name for name, array in state._asdict().items() if array.dtype in LISTED and array.ndim == 1]
-        self._seen: Mirrored | None = None
-        self._arrays: dict[str, NDArray[Any]] = {}
+    def __init__(self, state: NamedTuple, held: tuple[str, ...], functions: tuple[str, ...], heap_size: str) -> None:
+        self.view: Any = _view_class((*state._fields, *functions))()  # its attributes are the fields of the kernel's own State
+        self._fields, self._held, self._heap_size = state._fields, held, heap_size
+        self._node_lists = [name for name, array in state._asdict().items() if array.dtype in _NODE_CLASSES and array.ndim == 1]
+        self._last_state: Mirrored | None = None
+        self._arrays: dict[str, Array] = {}
 
     def look(self, state: "Mirrored") -> Any:
-        """The view of `state`, which may have other arrays than at the last call."""
-        if self._seen is not state:
+        """Prepare the view for a kernel call, and return it. `state` may have other arrays than at the previous call."""
+        if self._last_state is not state:
             for name, array in zip(self._fields, tuple.__iter__(state), strict=True):
                 if self._arrays.get(name) is not array:
                     self._arrays[name] = array
                     setattr(self.view, name, view(array))
-            self._seen = state
-        for name in self._listed:
-            listed = getattr(self.view, name)
-            if not listed.known:
-                listed.read(self.view.cells[0].on_the_way if listed.record is Message else len(listed))
+            self._last_state = state
+        for name in self._node_lists:
+            nodes: NodeList = getattr(self.view, name)
+            if not nodes.loaded:
+                nodes.load(getattr(self.view.cells[0], self._heap_size) if nodes.node_class is HeapNode else len(nodes))
         return self.view
 
     def settle(self, name: str) -> None:
-        """Somebody looks at an array, and may change it."""
+        """Write back an array that other code is about to read or change."""
         if name in self._arrays:
             getattr(self.view, name).settle()
 
     def rest(self) -> None:
-        """The kernel has done what it was asked for."""
+        """Write back the held arrays after a kernel call."""
         for name in self._held:
             getattr(self.view, name).settle()
 
 
 @cache
-def _view_type(names: tuple[str, ...]) -> type[Any]:
+def _view_class(names: tuple[str, ...]) -> type:
     return type("View", (), {"__slots__": names})
 
 
-class Mirrored(tuple[NDArray[Any], ...]):
-    """A State whose arrays are right whenever somebody looks at them, though the kernel works on a Mirror."""
+class Mirrored(tuple[Array, ...]):
+    """A State whose arrays are up to date whenever they are accessed, although the kernel works on a Mirror."""
 
     mirror: Mirror
 
 
-def mirrored(state: Any, held: tuple[str, ...], functions: Iterable[str]) -> Any:
-    """`state` as a Mirrored one. The first record of its `cells` says as `on_the_way` how many events are in its heap, if it has one."""
-    records = tuple(name for name, array in state._asdict().items() if array.dtype.names and name not in held)
-    kind: Any = type(state)
-    made = _mirrored_type(kind, records)(*state)
-    made.mirror = Mirror(state, held, tuple(functions))
-    return made
+def mirrored(state: NamedTuple, held: tuple[str, ...], functions: Iterable[str], heap_size: str = "on_the_way") -> Mirrored:
+    """`state` as an instance of a subclass of both its own class and Mirrored. See Mirror for the arguments."""
+    cached = tuple(name for name, array in state._asdict().items() if array.dtype.names and name not in held)
+    result: Mirrored = _mirrored_class(type(state), cached)(*state)
+    result.mirror = Mirror(state, held, tuple(functions), heap_size)
+    return result
 
 
 @cache
-def _mirrored_type(state: Any, records: tuple[str, ...]) -> Any:
-    def replaced(self: Any, /, **others: Any) -> Any:
-        made = state._replace(self, **others)
-        made.mirror = self.mirror
-        return made
+def _mirrored_class(state_class: Any, cached: tuple[str, ...]) -> type:
+    def replace(self: Mirrored, /, **arrays: Array) -> Mirrored:
+        result: Mirrored = state_class._replace(self, **arrays)
+        result.mirror = self.mirror
+        return result
 
-    def each(self: Any) -> Iterator[NDArray[Any]]:
-        return (getattr(self, name) for name in state._fields)
+    def iterate(self: Mirrored) -> Iterator[Array]:
+        return (getattr(self, name) for name in state_class._fields)
 
-    looked_at = {name: _looked_at(name, state._fields.index(name)) for name in records}
-    return type("MirroredState", (state, Mirrored), {"_replace": replaced, "__iter__": each, **looked_at})
+    properties = {name: _write_back_property(name, state_class._fields.index(name)) for name in cached}
+    return type("MirroredState", (state_class, Mirrored), {"_replace": replace, "__iter__": iterate, **properties})
 
 
-def _looked_at(name: str, place: int) -> property:
-    def look(state: Mirrored) -> NDArray[Any]:
+def _write_back_property(name: str, index: int) -> property:
+    def get(state: Mirrored) -> Array:
         state.mirror.settle(name)
-        return tuple.__getitem__(state, place)
+        return tuple.__getitem__(state, index)
 
-    return property(look)
+    return property(get)

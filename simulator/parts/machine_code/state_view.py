@@ -1,138 +1,140 @@
-"""A State as compiled code sees it: one address, where those of its arrays stand, and of functions that it calls, such as a strategy's.
+"""The State as compiled code accesses it: one pointer to a table with the addresses of its arrays and of functions such as a strategy's.
 
-A State is a named tuple of arrays. Numba would hand fifty of them to each function as four hundred numbers, which cost more to compile than
-all that a kernel does. What stands behind the address stays as it is during a call, so a processor need not look twice.
+A State is a named tuple of arrays. Numba would pass fifty arrays to each function as four hundred scalars, which take longer to compile
+than the kernel's logic. The address table does not change during a call, so LLVM may keep its entries in registers.
 """
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from functools import cache, partial
 from hashlib import sha256
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 import numpy as np
 from llvmlite import ir
 from numba import typeof, types
+from numba.core.cpu import CPUContext
+from numba.core.datamodel import DataModelManager
 from numba.core.imputils import impl_ret_borrowed
-from numba.core.typing.templates import AbstractTemplate, AttributeTemplate, signature
+from numba.core.pythonapi import _UnboxContext
+from numba.core.typing.templates import AbstractTemplate, AttributeTemplate, Signature, signature
 from numba.extending import NativeValue, infer_getattr, lower_builtin, lower_getattr_generic, models, register_model, unbox
 from numba.np.arrayobj import populate_array
 
+from simulator.parts.machine_code.tables import Ints
+
 WORD = ir.IntType(64)
-WHOLE = types.int64
 
 
 class Called(NamedTuple):
-    """A function that is called by its address, `s.pick(...)`: what it returns, a type of Numba's, and how many whole numbers it takes.
+    """A function that the kernel calls by its address, as in `s.pick(...)`."""
 
-    owner: which of these numbers says whose function it is, where several of that name stand side by side; None: there is one.
-    """
-
-    returns: Any
-    takes: int
-    owner: int | None = None
+    returns: types.Type
+    takes: int  # the number of its arguments, all int64
+    owner: int | None = None  # if there are several implementations: the position of the argument that selects one
 
 
 class StateView(types.Type):
-    """A type of Numba's. arrays: the type of each, and the cell behind the address where it begins; functions begin at cell `first`."""
+    """The Numba type of the pointer. arrays: the type of each and its offset in the address table, where the functions follow."""
 
     def __init__(self, state: NamedTuple, functions: Mapping[str, Called]) -> None:
-        self.arrays, cell = {}, 0
+        self.arrays: dict[str, tuple[types.Array, int]] = {}
+        offset = 0
         for name, array in state._asdict().items():
-            kind = typeof(array)
-            self.arrays[name] = types.Array(kind.dtype, kind.ndim, "C"), cell
-            cell += 1 + array.ndim
-        self.functions, self.first = dict(functions), cell
+            array_type = typeof(array)
+            self.arrays[name] = types.Array(array_type.dtype, array_type.ndim, "C"), offset
+            offset += 1 + array.ndim
+        self.functions, self.functions_offset = dict(functions), offset
         for name in functions:
-            _add_function(name)
+            _register_call(name)
         super().__init__(f"StateView{sha256(repr([self.arrays, self.functions]).encode()).hexdigest()[:12]}")
 
 
-def addresses(state: NamedTuple, functions: tuple[int, ...]) -> np.ndarray[Any, Any]:
-    """What stands behind the address: of each array its place and shape, then where the functions are, one owner's after the other's."""
-    cells: list[int] = []
+def addresses(state: NamedTuple, functions: tuple[int, ...]) -> Ints:
+    """The address table: the address and shape of each array, then the addresses of the functions, grouped by owner."""
+    entries: list[int] = []
     for array in state:
-        assert array.flags.c_contiguous, "compiled code expects one row after the other"
-        cells += (array.ctypes.data, *array.shape)
-    return np.array([*cells, *functions], np.int64)
+        assert array.flags.c_contiguous, "compiled code expects C order"
+        entries += (array.ctypes.data, *array.shape)
+    return np.array([*entries, *functions], np.int64)
 
 
-def signature_of(view: StateView, name: str) -> Any:
-    """How a function is compiled that is called by its address: it gets the State first."""
+def signature_of(view: StateView, name: str) -> Signature:
+    """The signature with which a function that is called by address has to be compiled. Its first argument is the State."""
     called = view.functions[name]
-    return called.returns(view, *[WHOLE] * called.takes)
+    return signature(called.returns, view, *[types.int64] * called.takes)
 
 
 @register_model(StateView)
-class _Address(models.PrimitiveModel):
-    def __init__(self, manager: Any, kind: StateView) -> None:
-        super().__init__(manager, kind, WORD)
+class _PointerModel(models.PrimitiveModel):
+    def __init__(self, manager: DataModelManager, view: StateView) -> None:
+        super().__init__(manager, view, WORD)
 
 
 @unbox(StateView)
-def _unbox(_kind: StateView, address: Any, c: Any) -> NativeValue:
-    return NativeValue(c.pyapi.long_as_longlong(address))
+def _unbox(_view: StateView, address: ir.Value, context: _UnboxContext) -> NativeValue:
+    return NativeValue(context.pyapi.long_as_longlong(address))
 
 
 @infer_getattr
 class _Attributes(AttributeTemplate):
     key = StateView
 
-    def generic_resolve(self, view: StateView, name: str) -> Any:  # type: ignore[override]
+    def generic_resolve(self, view: StateView, name: str) -> types.Type | None:  # type: ignore[override]
         if name in view.functions:
-            return _method(view, name)
+            return _method_type(view, name)
         return view.arrays[name][0] if name in view.arrays else None
 
 
 @cache
-def _method(view: StateView, name: str) -> types.BoundFunction:
+def _method_type(view: StateView, name: str) -> types.BoundFunction:
     called = view.functions[name]
 
     class Method(AbstractTemplate):
         key = f"StateView.{name}"
 
-        def generic(self, _arguments: Any, _keywords: Any) -> Any:
-            return signature(called.returns, *[WHOLE] * called.takes, recvr=view)
+        def generic(self, _arguments: object, _keywords: object) -> Signature:
+            return signature(called.returns, *[types.int64] * called.takes, recvr=view)
 
     return types.BoundFunction(Method, view)
 
 
-def _cell(builder: Any, address: Any, number: Any) -> Any:
-    """What stands in a cell behind the address; a compiler may keep it for as long as it likes."""
-    index = ir.Constant(WORD, number) if isinstance(number, int) else number
-    place = builder.gep(builder.inttoptr(address, WORD.as_pointer()), [index], inbounds=True)
-    found = builder.load(place)
-    found.set_metadata("invariant.load", builder.module.add_metadata([]))
-    return found
+def _load_entry(builder: ir.IRBuilder, table: ir.Value, offset: int | ir.Value) -> ir.Value:
+    """Load an entry of the address table. The load is marked invariant, so LLVM may hoist and reuse it."""
+    index = ir.Constant(WORD, offset) if isinstance(offset, int) else offset
+    entry = builder.load(builder.gep(builder.inttoptr(table, WORD.as_pointer()), [index], inbounds=True))
+    entry.set_metadata("invariant.load", builder.module.add_metadata([]))
+    return entry
 
 
 @lower_getattr_generic(StateView)
-def _array(context: Any, builder: Any, view: StateView, address: Any, name: str) -> Any:
-    kind, cell = view.arrays[name]
-    shape = [_cell(builder, address, cell + 1 + axis) for axis in range(kind.ndim)]
-    itemsize = ir.Constant(WORD, context.get_abi_sizeof(context.get_data_type(kind.dtype)))
+def _lower_array(context: CPUContext, builder: ir.IRBuilder, view: StateView, table: ir.Value, name: str) -> ir.Value:
+    array_type, offset = view.arrays[name]
+    shape = [_load_entry(builder, table, offset + 1 + axis) for axis in range(array_type.ndim)]
+    itemsize = ir.Constant(WORD, context.get_abi_sizeof(context.get_data_type(array_type.dtype)))
     strides = [itemsize]
     for size in shape[:0:-1]:
         strides.insert(0, builder.mul(strides[0], size, flags=["nsw"]))
-    data = builder.inttoptr(_cell(builder, address, cell), context.get_data_type(kind.dtype).as_pointer())
-    array = context.make_array(kind)(context, builder)
+    data = builder.inttoptr(_load_entry(builder, table, offset), context.get_data_type(array_type.dtype).as_pointer())
+    array = context.make_array(array_type)(context, builder)
     populate_array(array, data=data, shape=shape, strides=strides, itemsize=itemsize, meminfo=None)
-    return impl_ret_borrowed(context, builder, kind, array._getvalue())
+    return impl_ret_borrowed(context, builder, array_type, array._getvalue())
 
 
-def _call(name: str, context: Any, builder: Any, asked: Any, arguments: list[Any]) -> Any:
-    """A call of a function by its address."""
-    view, kind = asked.args[0], context.call_conv.get_function_type(asked.return_type, asked.args)
-    owner, cell = view.functions[name].owner, view.first + list(view.functions).index(name)
+def _lower_call(name: str, context: CPUContext, builder: ir.IRBuilder, call: Signature, arguments: Sequence[ir.Value]) -> ir.Value:
+    """Emit an indirect call through the address table."""
+    view, function_type = call.args[0], context.call_conv.get_function_type(call.return_type, call.args)
+    assert isinstance(view, StateView)
+    owner, offset = view.functions[name].owner, view.functions_offset + list(view.functions).index(name)
     if owner is not None:
-        cell = builder.add(builder.mul(arguments[1 + owner], ir.Constant(WORD, len(view.functions))), ir.Constant(WORD, cell))
-    place = builder.inttoptr(_cell(builder, arguments[0], cell), kind.as_pointer())
-    status, found = context.call_conv.call_function(builder, place, asked.return_type, asked.args, arguments)
+        offset = builder.add(builder.mul(arguments[1 + owner], ir.Constant(WORD, len(view.functions))), ir.Constant(WORD, offset))
+    pointer = builder.inttoptr(_load_entry(builder, arguments[0], offset), function_type.as_pointer())
+    status, result = context.call_conv.call_function(builder, pointer, call.return_type, call.args, arguments)
     with builder.if_then(status.is_error, likely=False):
         context.call_conv.return_status_propagate(builder, status)
-    return found
+    return result
 
 
 @cache
-def _add_function(name: str) -> None:
-    """Tell Numba how `s.name(...)` is compiled."""
-    lower_builtin(f"StateView.{name}", StateView, types.VarArg(types.Any))(partial(_call, name))
+def _register_call(name: str) -> None:
+    """Register the lowering of `s.name(...)` with Numba."""
+    lower_builtin(f"StateView.{name}", StateView, types.VarArg(types.Any))(partial(_lower_call, name))

@@ -1,9 +1,23 @@
-"""Services, caches, queues and stores that ask each other, drawn by whoever wants to know how they stand up together.
+"""Architectures: diagrams of services, gateways, balancers, caches, queues, databases and functions that call each other.
 
-A request carries its deadline and the number of its attempt through all parts. Work takes a core of an instance, an answer that is awaited
-takes none; where threads are limited, a call holds one until it is answered. What a request's time went on is known to the nanosecond.
+A request carries its deadline and its attempt number through all components. Work occupies a core of an instance, and waiting for a
+response does not; if threads are limited, a call holds one until it responds. Each request's critical path is known to the nanosecond.
 Sources: gRPC, proposals A6 (retries) and A9 (deadlines); H. Garcia-Molina, K. Salem, Sagas, SIGMOD 1987; L. Kleinrock, Queueing Systems,
 volume 1, 1975.
+
+    registration     facts.py, actions.py, presets.py, messages.py, story.py, measures.py
+    options          config.py, drawing.py, steps.py, threats.py, validation.py
+    size estimate    costs.py, call_graph.py, flow.py
+    translation      program.py, with gateways.py, outbox.py and attacks.py: from a diagram to the kernel's operations
+    initial state    state.py, with functions.py, recorded.py and zones.py
+    execution        simulation.py, run.py, world.py, replicate.py, and kernel/, whose docstring explains the model
+    traces           segment_writer.py, recent.py, invariants.py
+    verdicts         verdicts.py, evidence.py, backlog.py, queues.py
+    bottleneck       diagnosis.py, usage.py, bottleneck.py, bottleneck_text.py, failures.py, failure_origins.py, link_use.py
+    results          summary.py, span.py, result_types.py
+
+Options, JSON keys and stored traces keep their released names: a *part* is a component, a *store* a database, a *deed* a side effect,
+*asks* are request types, *things* keys, *people* users, *patience* the client timeout, and *promises* invariants.
 """
 
 from simulator.engine.system import enlist

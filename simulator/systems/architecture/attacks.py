@@ -1,10 +1,11 @@
-"""Threats as operations: what stands before a call that somebody attacks, and at the beginning of an endpoint that defends itself.
+"""Threats as operations: attacks before a call on an attacked link, and defences at the start of an endpoint. Also their metrics.
 
-Without a threat there is no such operation. All of them stand before the call: nothing need be known of what follows it.
+A diagram without threats has none of these operations. Attacks always precede their call, so they need not know what follows it.
 """
 
-from collections.abc import Iterable
-from typing import Any
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
 
 import numpy as np
 
@@ -13,168 +14,180 @@ from simulator.engine.clock import NEVER, S
 from simulator.engine.words import N_
 from simulator.parts.load import laws
 from simulator.parts.load.options import DeterministicService
-from simulator.systems.architecture.kernel import layout as at
-from simulator.systems.architecture.threats import active
+from simulator.parts.machine_code.tables import Table, table_of
+from simulator.systems.architecture.config import Config
+from simulator.systems.architecture.drawing import Drawn
+from simulator.systems.architecture.kernel.enums import Opcode, Outcome, RetryMode, ThreadUse, ThreatKind
+from simulator.systems.architecture.kernel.feature_records import Threat
+from simulator.systems.architecture.kernel.layout import State
+from simulator.systems.architecture.kernel.records import Op
+from simulator.systems.architecture.result_types import Metric, metric
+from simulator.systems.architecture.threats import Alteration, Forgery, is_active
+from simulator.systems.architecture.validation import endpoint_names, first_server
 
-REFUSES, REFRESHES, REPLAYS = "(refuses)", "(refreshes)", "(replays)"
-"""Endpoints: a part refuses what is not genuine, or gives somebody a new token; somebody sends again what was recorded."""
-BELIEVES_ALL = "believes_all"
+if TYPE_CHECKING:
+    from simulator.systems.architecture.program import Program
+
+REJECT, REFRESH, REPLAY = "(refuses)", "(refreshes)", "(replays)"
+"""Extra endpoints: they reject a call that is not authentic, issue a new token, and replay a recorded call. Traces hold the names."""
+BUG_SKIPS_CHECKS = "believes_all"
 
 
 def constant_time(ms: float) -> DeterministicService:
-    """Not validated: the options of threats allow shorter times than those of services, down to 0."""
+    """A constant duration. It is not validated: the options of threats allow shorter times than those of services, down to 0."""
     return DeterministicService.model_construct(mean_ms=ms)
 
 
-def endpoints(program: Any, part: Any, offered: Iterable[str]) -> list[str]:
-    """Those that a part has because of threats; offered: by the part whose messages are replayed from here."""
-    if not active(program.threats):
+def extra_endpoints(program: Program, component: Drawn) -> list[str]:
+    """The endpoints that a component has because of threats."""
+    if not is_active(program.threats):
         return []
-    replayed = [f"{REPLAYS} {name}" for name in offered] if program.threats.replayed.source == part.name else []
-    return replayed if part.kind == "clients" else [REFUSES, REFRESHES, *replayed]
+    replay, replays = program.threats.replayed, []
+    if replay.source == component.name and replay.target in program.components:
+        replays = [f"{REPLAY} {name}" for name in endpoint_names(program.components[replay.target], program.components)]
+    return replays if component.kind == "clients" else [REJECT, REFRESH, *replays]
 
 
-def write(program: Any, part: Any, name: str) -> bool:
-    """Operations of such an endpoint; False where it is none."""
+def is_extra_endpoint(name: str) -> bool:
+    """Whether the name is one of those from extra_endpoints()."""
+    return name in (REJECT, REFRESH) or name.startswith(REPLAY)
+
+
+def emit_endpoint(program: Program, component: Drawn, name: str) -> None:
+    """Emit an extra endpoint."""
     threats = program.threats
-    if name == REFUSES:
-        guard(program, part)
-        program.op(at.FAIL)
-    elif name == REFRESHES:
-        program.work(constant_time(threats.stolen.refresh_ms))
-        program.op(at.DONE)
-    elif name.startswith(REPLAYS):
-        program.endpoints[part.name, name]["threaded"] = 0
-        program.work(constant_time(threats.replayed.after_s * 1000), at.PAUSE)
-        sent = program.call(part.name, threats.replayed.target, name.removeprefix(f"{REPLAYS} "), persistent=at.ONCE)
-        program.ops[sent]["otherwise"] = sent + 1
-        program.op(at.DONE)
-    return name in (REFUSES, REFRESHES) or name.startswith(REPLAYS)
+    if name == REJECT:
+        emit_defences(program, component)
+        program.emit(Op(code=Opcode.FAIL))
+    elif name == REFRESH:
+        program.emit_work(constant_time(threats.stolen.refresh_ms))
+        program.emit(Op(code=Opcode.RETURN))
+    else:
+        program.endpoint.thread_use = ThreadUse.NONE
+        program.emit_timed(Op(code=Opcode.SLEEP), constant_time(threats.replayed.after_s * 1000))
+        program.emit_best_effort_call(threats.replayed.target, name.removeprefix(f"{REPLAY} "))
+        program.emit(Op(code=Opcode.RETURN))
 
 
-def guard(program: Any, part: Any) -> None:
-    """What a part does for each call before anything else: it compares a code, or looks into a list."""
+def emit_defences(program: Program, component: Drawn) -> None:
+    """Emit the work that a component does first for every call: verifying a MAC, and looking up the token in a revocation list."""
     threats = program.threats
-    work_ms = threats.changed.check_ms if threats.changed.coded and threats.changed.target == part.name else 0.0
-    if threats.stolen.thieves and threats.stolen.revoked_s is not None and part.name in _doors(program):
+    work_ms = threats.changed.check_ms if threats.changed.coded and threats.changed.target == component.name else 0.0
+    if threats.stolen.thieves and threats.stolen.revoked_s is not None and component.name in _entry_points(program.config):
         work_ms += threats.stolen.look_ms
     if work_ms:
-        program.work(constant_time(work_ms))
+        program.emit_work(constant_time(work_ms))
 
 
-def _doors(program: Any) -> set[str]:
-    """The parts that clients ask."""
-    first = next(part.name for part in program.config.parts if part.kind != "clients")
-    return {ask.part if ask else first for part in program.config.parts if part.kind == "clients" for ask in part.asks or [None]}
+def _entry_points(config: Config) -> set[str]:
+    """The components that clients call."""
+    return {name for client in config.clients for name in [ask.part for ask in client.asks] or [first_server(config.parts)]}
 
 
-def before_call(program: Any, source: str, target: str, wanted: str, share: float) -> int:
-    """Operations before a call that is made in this share of the cases; the one that leads past the call, -1: none does."""
-    threats = program.threats
-    if not active(threats) or wanted.startswith("(") or program.where.partition("/")[2].startswith(REPLAYS):
-        return -1
-    link, again = (source, target), (source, f"{REPLAYS} {wanted}")
-    if link == (threats.replayed.source, threats.replayed.target) and again in program.endpoints:
-        tossed = _toss(program, share * threats.replayed.share, f"replayed/{target}.{wanted}")
-        program.op(at.SPAWN, endpoint=program.number(*again))
-        program.ops[tossed]["otherwise"] = len(program.ops)
+def emit_before_call(program: Program, target: str, endpoint: str, probability: float) -> int | None:
+    """Emit the attacks on a call that is made with this probability. Returns the JUMP that has to skip the call, if there is one."""
+    threats, (source, calling_endpoint) = program.threats, program.current
+    if not is_active(threats) or endpoint.startswith("(") or calling_endpoint.startswith(REPLAY):
+        return None
+    link, replay = (source, target), (source, f"{REPLAY} {endpoint}")
+    if link == (threats.replayed.source, threats.replayed.target) and replay in program.endpoints:
+        branch = _emit_random_branch(program, probability * threats.replayed.share, f"replayed/{target}.{endpoint}")
+        program.emit(Op(code=Opcode.SPAWN, endpoint=program.endpoint_id(*replay)))
+        program.ops[branch].otherwise = program.next_pc
     if link == (threats.changed.source, threats.changed.target):
-        _change(program, threats.changed, share)
-    _show_token(program, source, target)
-    return _forge(program, threats.forged, share) if link == (threats.forged.source, threats.forged.target) else -1
+        _emit_tampering(program, threats.changed, probability)
+    _emit_token_check(program, program.components[source], target)
+    return _emit_forgery(program, threats.forged, probability) if link == (threats.forged.source, threats.forged.target) else None
 
 
-def _toss(program: Any, share: float, name: str) -> int:
-    """What follows happens in this share of the cases: in the same ones whether there is a defence or not."""
-    return int(program.op(at.TOSS, share=1.0 - share, key=key(program.seed, name)))
+def _emit_random_branch(program: Program, probability: float, stream: str) -> int:
+    """The operations up to its `otherwise` run with this probability, for the same requests with and without a defence."""
+    return program.emit(Op(code=Opcode.RANDOM_BRANCH, probability=1.0 - probability, key=key(program.seed, stream)))
 
 
-def _change(program: Any, changed: Any, share: float) -> None:
-    """A message that does not fit its code is refused, and sent again."""
-    believed = not changed.coded or program.config.faulty == BELIEVES_ALL
-    tossed = _toss(program, share * changed.share, f"changed/{changed.target}")
-    program.op(at.NOTE, branch=at.CHANGED, times=int(believed))
-    if not believed:
-        refused = program.call(changed.source, changed.target, REFUSES, persistent=at.ONCE)
-        program.ops[refused]["otherwise"] = refused + 1
-    program.ops[tossed]["otherwise"] = len(program.ops)
+def _emit_tampering(program: Program, tampering: Alteration, probability: float) -> None:
+    """A call that fails its MAC check is rejected, and then sent again."""
+    accepted = not tampering.coded or program.config.faulty == BUG_SKIPS_CHECKS
+    branch = _emit_random_branch(program, probability * tampering.share, f"changed/{tampering.target}")
+    program.emit(Op(code=Opcode.RECORD_THREAT, operand=ThreatKind.TAMPERED_CALL, flag=accepted))
+    if not accepted:
+        program.emit_best_effort_call(tampering.target, REJECT)
+    program.ops[branch].otherwise = program.next_pc
 
 
-def _show_token(program: Any, source: str, target: str) -> None:
-    """Thieves show a stolen token, and are refused where it is no longer good; others get a new one now and then."""
-    asker, thieves = program.parts[source], program.threats.stolen.thieves
-    if not thieves or asker.kind != "clients" or (asker.hostile and source != thieves):
+def _emit_token_check(program: Program, caller: Drawn, target: str) -> None:
+    """Thieves present a stolen token, and are rejected once it is invalid. Legitimate users refresh theirs when it has expired."""
+    thieves = program.threats.stolen.thieves
+    if not thieves or caller.kind != "clients" or (caller.hostile and caller.name != thieves):
         return
-    steals = source == thieves
-    shown = program.op(at.TOKEN if steals else at.REFRESH, times=int(program.config.faulty != BELIEVES_ALL))
-    first = program.call(source, target, REFUSES if steals else REFRESHES, persistent=at.ONCE)
-    program.ops[first]["otherwise"] = -1 if steals else first + 1
-    program.ops[shown]["otherwise"] = len(program.ops)
+    if caller.name == thieves:
+        check = program.emit(Op(code=Opcode.USE_STOLEN_TOKEN, flag=program.config.faulty != BUG_SKIPS_CHECKS))
+        program.emit_call(target, REJECT, retry=RetryMode.NO_RETRY)
+    else:
+        check = program.emit(Op(code=Opcode.CHECK_TOKEN))
+        program.emit_best_effort_call(target, REFRESH)
+    program.ops[check].otherwise = program.next_pc
 
 
-def _forge(program: Any, forged: Any, share: float) -> int:
-    """Who believes a false answer does not make the call any more."""
-    if forged.authenticated and forged.check_ms:
-        program.work(constant_time(forged.check_ms), at.PAUSE, persistent=at.STUBBORN)  # or a saga is left half done
-    believed = not forged.authenticated or program.config.faulty == BELIEVES_ALL
-    tossed = _toss(program, share * forged.share, f"forged/{forged.target}")
-    program.op(at.NOTE, branch=at.FORGED, times=int(believed))
-    past = program.op(at.JUMP) if believed else -1
-    program.ops[tossed]["otherwise"] = len(program.ops)
-    return int(past)
+def _emit_forgery(program: Program, forgery: Forgery, probability: float) -> int | None:
+    """A caller that accepts a forged response skips the real call."""
+    if forgery.authenticated and forgery.check_ms:  # the deadline does not cancel the check, which would leave a saga half done
+        program.emit_timed(Op(code=Opcode.SLEEP, flag=True), constant_time(forgery.check_ms))
+    accepted = not forgery.authenticated or program.config.faulty == BUG_SKIPS_CHECKS
+    branch = _emit_random_branch(program, probability * forgery.share, f"forged/{forgery.target}")
+    program.emit(Op(code=Opcode.RECORD_THREAT, operand=ThreatKind.FORGED_RESPONSE, flag=accepted))
+    skip = program.emit(Op(code=Opcode.JUMP)) if accepted else None
+    program.ops[branch].otherwise = program.next_pc
+    return skip
 
 
-def ask_many(program: Any, source: str, store: str, share: float = 1.0, **fields: Any) -> int:
-    """A read of several instances at the same time; the last operation, which counts the answers."""
-    lying = program.threats.lying
-    tossed = program.op(at.TOSS, share=1.0 - share) if share < 1.0 else -1
-    first = len(program.branches)
-    split = program.op(at.SPLIT, branch=first, times=lying.asked)
-    over = program.op(at.JUMP)
-    program.branches += [0] * lying.asked
-    for number in range(lying.asked):
-        program.branches[first + number] = len(program.ops)
-        asked = program.ask(source, store, "read", branch=number)
-        program.op(at.BALLOT)
-        program.ops[asked]["otherwise"] = program.op(at.JOIN)
-    program.ops[over]["branch"] = len(program.ops)
-    made: int = program.op(at.TALLY, branch=split, **fields)
-    if tossed >= 0:
-        program.ops[tossed]["otherwise"] = made + 1
-    return made
+def emit_quorum_read(program: Program, database: str, probability: float, count: int) -> int:
+    """Emit a read from several replicas in parallel. Returns its last operation, the TALLY."""
+    replicas, first = program.threats.lying.asked, len(program.branches)
+    branch = program.emit(Op(code=Opcode.RANDOM_BRANCH, probability=1.0 - probability)) if probability < 1.0 else None
+    fork = program.emit(Op(code=Opcode.FORK, operand=first, count=replicas))
+    jump = program.emit(Op(code=Opcode.JUMP))
+    for replica in range(replicas):
+        program.branches.append(program.next_pc)
+        read = program.emit_direct_call(database, "read", Op(operand=replica))
+        program.emit(Op(code=Opcode.VOTE))
+        program.ops[read].otherwise = program.emit(Op(code=Opcode.JOIN))
+    tally = program.ops[jump].target = program.emit(Op(code=Opcode.TALLY, target=fork, count=count))
+    if branch is not None:
+        program.ops[branch].otherwise = tally + 1
+    return tally
 
 
-def arrays(program: Any, seed: int, people: int) -> dict[str, at.Array]:
-    """What the kernel knows of threats, and the last token of each person."""
-    stolen, lying = program.threats.stolen, program.threats.lying
-    threats = np.zeros(at.KINDS, at.THREAT)
-    threats["equal"] = 1 if program.config.faulty == BELIEVES_ALL else lying.equal
-    threats["liars"], threats["life"] = lying.count, laws.whole(stolen.life_s * S)
-    threats["since"] = laws.whole(stolen.at_s * S)
-    threats["until"] = NEVER if stolen.revoked_s is None else laws.whole((stolen.at_s + stolen.revoked_s) * S)
-    threats["key"] = key(seed, "tokens")
-    return {"threats": threats, "tokens": np.full(at.STRANGER + 1 + people if stolen.thieves else 0, -1, np.int64)}
+def threat_table(config: Config, seed: int) -> Table[Threat]:
+    """The kernel's record of each ThreatKind. All have the same parameters."""
+    theft, lying = config.threats.stolen, config.threats.lying
+    threat = Threat(byzantine_replicas=lying.count, quorum=1 if config.faulty == BUG_SKIPS_CHECKS else lying.equal,
+                    token_lifetime=laws.whole(theft.life_s * S), stolen_at=laws.whole(theft.at_s * S), key=key(seed, "tokens"),
+                    revoked_at=NEVER if theft.revoked_s is None else laws.whole((theft.at_s + theft.revoked_s) * S))
+    return table_of(Threat, [threat] * len(ThreatKind))
 
 
-COUNTED = {
-    at.FORGED: ("forged", N_("Spoofed responses accepted")), at.CHANGED: ("changed", N_("Tampered messages accepted")),
-    at.LYING: ("lying", N_("Forged values read")), at.STOLEN: ("stolen", N_("Stolen-token requests served")),
+THREAT_METRICS = {
+    ThreatKind.FORGED_RESPONSE: ("forged", N_("Spoofed responses accepted")),
+    ThreatKind.TAMPERED_CALL: ("changed", N_("Tampered messages accepted")),
+    ThreatKind.BYZANTINE_REPLICA: ("lying", N_("Forged values read")),
+    ThreatKind.STOLEN_TOKEN: ("stolen", N_("Stolen-token requests served")),
 }
+"""(key, title) of the metric that counts successful attacks."""
 
 
-def metrics(run: Any, span_s: float) -> list[tuple[str, str, Any, str]]:
-    """What attackers have reached, what they were refused, and how many requests of honest people were answered."""
-    threats, threatened = run.state.threats, run.program.threats
-    if not active(threatened):
+def threat_metrics(config: Config, state: State, span_s: float) -> list[Metric]:
+    """The goodput of non-hostile clients, and the numbers of successful and of detected attacks."""
+    threats = config.threats
+    if not is_active(threats):
         return []
-    honest = [not client.hostile for client in run.config.parts if client.kind == "clients"]
-    answered = run.state.outcomes[np.array(honest)[run.state.asks["client"]], at.OK].sum()
-    used = {"forged": threatened.forged.source, "changed": threatened.changed.source, "lying": threatened.lying.store,
-            "stolen": threatened.stolen.thieves}
-    found: list[tuple[str, str, Any, str]] = [("goodput", N_("Legitimate requests served"), int(answered) / span_s if span_s else 0.0,
-                                               "1/s")]
-    found += [(name, title, int(threats["believed"][kind]), "") for kind, (name, title) in COUNTED.items() if used[name]]
-    if threatened.replayed.source:
-        twice = np.maximum(run.state.deeds["done"] - run.state.deeds["undone"] - 1, 0).sum()
-        found.append(("twice", N_("Duplicate side effects"), int(twice), ""))
-    return [*found, ("refused", N_("Forgeries rejected"), int(threats["refused"].sum()), "")]
+    is_honest = state.clients["hostile"][state.request_types["client"]] == 0
+    succeeded = int(state.outcomes[is_honest, Outcome.OK].sum())
+    used = {"forged": threats.forged.source, "changed": threats.changed.source, "lying": threats.lying.store,
+            "stolen": threats.stolen.thieves}
+    metrics = [metric("goodput", N_("Legitimate requests served"), succeeded / span_s if span_s else 0.0, "1/s")]
+    metrics += [metric(name, title, int(state.threats["accepted"][kind])) for kind, (name, title) in THREAT_METRICS.items() if used[name]]
+    if threats.replayed.source:
+        duplicates = np.maximum(state.side_effects["applied"] - state.side_effects["undone"] - 1, 0).sum()
+        metrics.append(metric("twice", N_("Duplicate side effects"), int(duplicates)))
+    return [*metrics, metric("refused", N_("Forgeries rejected"), int(state.threats["rejected"].sum()))]

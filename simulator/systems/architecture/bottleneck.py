@@ -16,7 +16,7 @@ from simulator.systems.architecture.usage import POOLS, Call, Usage
 
 RESOURCES = ("cores", "threads", "connections", "concurrency", "deliveries", "rate_limit", "scaling", "paused", "unreachable", "down",
              "account", "memory", "streams", "single_flight", "slow", "errors", "network")
-"""What limits a component. Traces store the index, so new ones are appended."""
+"""The resources that can limit a component. Traces store the index, so new ones are appended."""
 FAULTS = ("paused", "unreachable", "down")
 SATURATED = 0.95
 MATERIAL = 0.1
@@ -68,7 +68,7 @@ class Symptom(NamedTuple):
 
 
 class Diagnosis:
-    """The components in one window. down: those that were called and cannot serve. failed: requests and messages that failed for good.
+    """The components in one window. down: those that were called and cannot serve. failed: requests and messages that finally failed.
 
     optional: components whose refusals fail no request.
     """
@@ -86,7 +86,10 @@ class Diagnosis:
         self._causes: dict[int, Cause] = {}
 
     def bottleneck(self, growing: Collection[int] = (), only_growing: bool = False) -> Bottleneck | None:
-        """None where nothing is in use. growing: components whose queue is known to keep growing; only_growing: name their cause."""
+        """The bottleneck, or None if nothing is in use.
+
+        growing: components whose queue is known to keep growing; only_growing: name their cause.
+        """
         places = growing if only_growing else range(len(self._components))
         symptoms = [symptom for place in places for symptom in self._symptoms(place, place in growing)]
         if not only_growing:
@@ -124,7 +127,7 @@ class Diagnosis:
             yield Symptom(place, Cause(1.0, place, _throttle(used)), weight * used.throttled)
 
     def _timeouts(self) -> list[Symptom]:
-        """One for each slow component. Timeouts that retries make up for, and those of optional calls, limit nothing."""
+        """A symptom for each slow component. Timeouts that retries make up for, and those of optional calls, limit nothing."""
         lost: dict[Cause, float] = {}
         for call, origin in self._origins.items():
             count = min(max(call.timeouts, call.failures), self._failed)
@@ -151,7 +154,7 @@ class Diagnosis:
         return None
 
     def _behind_pool(self, place: int, visited: frozenset[int]) -> Cause:
-        """What keeps a pool full: its own size, its component's cores, or something that its calls wait for."""
+        """The cause of a full pool: its own size, its component's cores, or something that its calls wait for."""
         if place in self._causes:
             return self._causes[place]
         used = self._components[place]
@@ -220,9 +223,9 @@ class Diagnosis:
         if (source, target) not in self._shares:
             self._shares[source, target] = 0.0
             calls = self._callers[target]
-            mine = sum(call.attempts * (1.0 if call.source == source else self._share(source, call.source)) for call in calls
+            own = sum(call.attempts * (1.0 if call.source == source else self._share(source, call.source)) for call in calls
                        if call.source == source or self._components[call.source].kind not in ASYNCHRONOUS)
-            self._shares[source, target] = mine / (sum(call.attempts for call in calls) or 1.0)
+            self._shares[source, target] = own / (sum(call.attempts for call in calls) or 1.0)
         return self._shares[source, target]
 
     def _gain(self, cause: int, excess: float, causes: Collection[int]) -> float:
@@ -295,12 +298,14 @@ def _refuses(used: Usage, count: int) -> bool:
 
 
 def _refused_share(used: Usage) -> float:
-    """Of all calls; 0 where only attackers are refused."""
+    """The share of all calls that were refused; 0 if only attackers are refused."""
     return used.refusals / max(1, used.ended) if used.rejected + used.throttled else 0.0
 
 
 def _throttle(used: Usage) -> str:
-    return "scaling" if 2 * used.unscaled > used.throttled else "streams" if 2 * used.streams > used.throttled else "rate_limit"
+    if 2 * used.throttled_by_scaling > used.throttled:
+        return "scaling"
+    return "streams" if 2 * used.throttled_by_streams > used.throttled else "rate_limit"
 
 
 def _scales(used: Usage) -> bool:

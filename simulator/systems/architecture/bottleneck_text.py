@@ -76,7 +76,7 @@ STORED = N_("Unstable: the load on {part} exceeds its capacity, so its queues gr
 
 def sentence(found: Bottleneck, parts: Sequence[Drawn], cut_off: str = "") -> tuple[str, dict[str, str]]:
     """(template, values). cut_off: the clients for which alone the component is unreachable."""
-    names, kinds, named = [one.name for one in parts], [one.kind for one in parts], parts[found.component]
+    names, kinds, named = [part.name for part in parts], [part.kind for part in parts], parts[found.component]
     part = {"part": names[found.component]}
     if not found.saturated:
         is_replicated = found.resource == "cores" and named.kind == "store" and named.instances > 1

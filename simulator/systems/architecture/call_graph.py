@@ -1,6 +1,6 @@
-"""What one call of each endpoint of a diagram does: the calls it makes, how long it takes, and how often it fails.
+"""Estimates for one call of each endpoint of a diagram: the calls it makes, its duration, and its failure rate.
 
-Everything is for an idle system without faults, and doubts are settled towards fewer calls. So retries count only where declared errors
+Everything is for an idle system without faults, and estimates err towards fewer calls. So retries count only where declared errors
 or a timeout below the idle latency cause them. A retry storm that needs overload or a fault is left to the limits of a run.
 """
 
@@ -14,19 +14,19 @@ import numpy as np
 
 from simulator.parts.load import laws
 from simulator.parts.load.options import Service
-from simulator.systems.architecture.checked import calls, offered
 from simulator.systems.architecture.config import Config
 from simulator.systems.architecture.drawing import Clients, Drawn, Link, QueuePart
 from simulator.systems.architecture.steps import Call, Step
+from simulator.systems.architecture.validation import calls, endpoint_names
 
 Key = tuple[str, str]
 """(component, endpoint)."""
 DELIVER = "(deliver)"
-"""The endpoint by which a queue hands a message to its target."""
+"""The endpoint by which a queue delivers a message to its target."""
 HUGE = 1e18
 """No count is larger, so that products stay finite."""
 NOTHING_RECORDED = np.zeros((2, 0), np.int64)
-USUAL_LINK = Link()
+DEFAULT_LINK = Link()
 
 
 @dataclass(slots=True)
@@ -63,7 +63,7 @@ class CallGraph:
         self.parts = {part.name: part for part in config.parts}
         self.profiles: dict[Key, Profile] = {}
         self._links = {(link.source, link.target): link for link in config.links}
-        self._offered = {part.name: offered(part, self.parts) for part in config.parts}
+        self._endpoint_names = {part.name: endpoint_names(part, self.parts) for part in config.parts}
         self._attempts: dict[tuple[str, Key], tuple[float, float, float]] = {}
         deadlines = [part.patience_ms / 1000 for part in config.parts if part.kind == "clients" and part.patience_ms]
         self._horizon_s = min([duration_s, *deadlines])
@@ -77,9 +77,9 @@ class CallGraph:
 
     def _add(self, part: Drawn) -> None:
         if part.kind == "service":
-            for one in part.endpoints:
-                profile = self.profiles[part.name, one.name] = self._of_steps(part.name, one.steps, part.speed)
-                profile.success *= 1 - one.errors
+            for endpoint in part.endpoints:
+                profile = self.profiles[part.name, endpoint.name] = self._of_steps(part.name, endpoint.steps, part.speed)
+                profile.success *= 1 - endpoint.errors
         elif part.kind == "function":
             self.profiles[part.name, "call"] = self._of_steps(part.name, part.steps, 1.0)
         elif part.kind == "store":
@@ -89,33 +89,33 @@ class CallGraph:
             self.profiles[part.name, "put"] = Profile({(part.name, DELIVER): 1.0}, work_s=mean_s(part.work), latency_s=mean_s(part.work))
         elif part.kind != "clients":
             work_s, hits = mean_s(part.work), (part.hit_share or 0.0) if part.kind == "cache" else 0.0
-            for name in self._offered[part.name]:
+            for name in self._endpoint_names[part.name]:
                 profile = self.profiles[part.name, name] = Profile(work_s=work_s, latency_s=work_s)
                 self._call(profile, part.name, Call(part=part.target, endpoint=name, share=1.0 if name == "write" else 1 - hits))
 
     def _add_delivery(self, queue: QueuePart) -> None:
         """The queue's number of attempts replaces that of its link."""
-        tries = (queue.error_tries or 3) if queue.events else min(queue.tries, 100)
+        attempts = (queue.error_tries or 3) if queue.events else min(queue.tries, 100)
         ends = queue.name, queue.target
         pauses = {"backoff_ms": (queue.error_pause_s or 60) * 2000, "backoff_most_ms": inf, "timeout_ms": None} if queue.events else {}
-        self._links[ends] = self._links.get(ends, USUAL_LINK).model_copy(update={"tries": tries, **pauses})
+        self._links[ends] = self._links.get(ends, DEFAULT_LINK).model_copy(update={"tries": attempts, **pauses})
         profile = self.profiles[queue.name, DELIVER] = Profile()
         for share in (1.0, queue.twice_share or 0.0):
             self._call(profile, queue.name, Call(part=queue.target, endpoint=queue.endpoint, share=share))
 
     def _add_request(self, clients: Clients) -> None:
         total = sum(ask.share for ask in clients.asks)
-        asks = [Call(part=ask.part, endpoint=ask.endpoint, share=ask.share / total) for ask in clients.asks if total]
-        usual = clients.asks[-1].part if clients.asks else next(name for name, part in self.parts.items() if part.kind != "clients")
+        requests = [Call(part=ask.part, endpoint=ask.endpoint, share=ask.share / total) for ask in clients.asks if total]
+        default = clients.asks[-1].part if clients.asks else next(name for name, part in self.parts.items() if part.kind != "clients")
         profile = self.profiles[clients.name, ""] = Profile()
-        for ask in asks or [Call(part=usual)]:
-            target, one = self.parts[ask.part], Profile()
+        for ask in requests or [Call(part=default)]:
+            target, request = self.parts[ask.part], Profile()
             if target.kind == "gateway" and (clients.stalls or (clients.anonymous and target.authentication_ms)):
-                one.latency_s = ask.share * (target.header_s if clients.stalls else mean_s(target.work))
+                request.latency_s = ask.share * (target.header_s if clients.stalls else mean_s(target.work))
             else:
-                self._call(one, clients.name, ask)
-            _merge(profile, one, 1.0)
-            profile.latency_s, profile.width = profile.latency_s + one.latency_s, profile.width + one.width
+                self._call(request, clients.name, ask)
+            _merge(profile, request, 1.0)
+            profile.latency_s, profile.width = profile.latency_s + request.latency_s, profile.width + request.width
 
     def _of_steps(self, source: str, steps: Sequence[Step], speed: float, since_s: float = 0.0) -> Profile:
         profile = Profile(latency_s=since_s)
@@ -132,8 +132,8 @@ class CallGraph:
                 self._call(profile, source, step)
             else:
                 width, profile.once = profile.width, profile.once or step.do == "saga"
-                for one in calls([step]):
-                    self._call(profile, source, Call(part=one.part, endpoint=one.endpoint))
+                for call in calls([step]):
+                    self._call(profile, source, Call(part=call.part, endpoint=call.endpoint))
                 profile.width = width
         return profile
 
@@ -151,8 +151,8 @@ class CallGraph:
 
     def _call(self, profile: Profile, source: str, call: Call) -> None:
         """Add a call step to `profile`. Its repeats end at the horizon, or with the first failure of a needed call."""
-        key = call.part, call.endpoint or self._offered[call.part][0]
-        callee, link = self.profiles[key], self._links.get((source, call.part), USUAL_LINK)
+        key = call.part, call.endpoint or self._endpoint_names[call.part][0]
+        callee, link = self.profiles[key], self._links.get((source, call.part), DEFAULT_LINK)
         attempts, seconds, success = self._attempted(source, key, link)
         times_out = link.timeout_ms is not None and callee.latency_s > link.timeout_ms / 1000
         goes_on = 1 - call.share * (1.0 if times_out else 1 - success) if call.needed else 1.0
@@ -176,10 +176,14 @@ class CallGraph:
             callee, timeout_s = self.profiles[key], (link.timeout_ms or inf) / 1000
             attempt_s = callee.latency_s + 2 * _delay_s(link)
             failure = 1 - callee.success * (1 - exp(-timeout_s / attempt_s) if attempt_s > timeout_s else 1.0)
-            attempts, seconds, clock_s, failing, backoff_ms = 0.0, 0.0, 0.0, 1.0, 0.0
+            attempts = seconds = 0.0
+            clock_s, failing, backoff_ms = 0.0, 1.0, 0.0
             for _ in range(1 if link.budget else link.tries):
                 step_s = min(attempt_s, timeout_s) + min(backoff_ms, link.backoff_most_ms) / 2000
-                attempts, seconds, clock_s, failing = attempts + failing, seconds + failing * step_s, clock_s + step_s, failing * failure
+                attempts += failing
+                seconds += failing * step_s
+                clock_s += step_s
+                failing *= failure
                 backoff_ms = backoff_ms * link.multiplier or link.backoff_ms
                 if failing < 1e-6 or clock_s > self._horizon_s:
                     break
@@ -193,7 +197,7 @@ def _callees(part: Drawn) -> set[str]:
         return {part.target}
     steps: Iterable[Step] = part.steps if part.kind == "function" else ()
     if part.kind == "service":
-        steps = (step for one in part.endpoints for step in one.steps)
+        steps = (step for endpoint in part.endpoints for step in endpoint.steps)
     return {call.part for call in calls(steps)}
 
 

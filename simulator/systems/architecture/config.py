@@ -1,31 +1,33 @@
-"""The options of an architecture: its parts, the links between them, zones, what must hold, and the bugs to find."""
+"""The options of an architecture: components, links, zones, atomicity requirements, threats and planted bugs."""
 
 from typing import Literal
 
-from pydantic import Field, field_validator
+from pydantic import Field, ValidationInfo, field_validator
 
 from simulator.engine.words import N_
 from simulator.parts.balancing.choice import chooses
 from simulator.parts.load.options import Exponential
 from simulator.parts.options import CHOSEN, NemesisOptions, Option, quantity
-from simulator.systems.architecture.checked import check_calls, check_names
 from simulator.systems.architecture.drawing import (
     INSTANCES_AT_MOST,
     LAMBDA,
+    MAX_USERS,
     PARTS_AT_MOST,
-    PEOPLE_AT_MOST,
     BalancerPart,
     Clients,
     Drawn,
     Endpoint,
+    FunctionPart,
     Link,
     ServicePart,
     StorePart,
+    instance_count,
 )
 from simulator.systems.architecture.steps import Call, Work
-from simulator.systems.architecture.threats import Threats, check, idle
+from simulator.systems.architecture.threats import Threats, check_threats, is_default
+from simulator.systems.architecture.validation import check_calls, check_names
 
-TWINS = {
+BUGS = {
     "fresh_timeouts": N_("Deadlines are not propagated: each hop uses its own timeout, regardless of how much of the client timeout is "
                          "left."),
     "undoes_once": N_("A saga attempts each compensation only once instead of retrying until it succeeds."),
@@ -61,8 +63,8 @@ class Agreement(Option, title=N_("Atomic groups (sagas)")):
 
 
 def _shop() -> list[ServicePart | Clients | StorePart]:
-    work, asked = Work(time=Exponential(mean_ms=2.0)), Call(part="store", endpoint="read")
-    return [Clients(), ServicePart(name="shop", instances=2, endpoints=[Endpoint(steps=[work, asked])]), StorePart()]
+    work, read = Work(time=Exponential(mean_ms=2.0)), Call(part="store", endpoint="read")
+    return [Clients(), ServicePart(name="shop", instances=2, endpoints=[Endpoint(steps=[work, read])]), StorePart()]
 
 
 class Config(Option, title=N_("Architecture")):
@@ -78,7 +80,7 @@ class Config(Option, title=N_("Architecture")):
     finishes_late_work: bool = quantity(False, N_("Finish work past the deadline"), only_set=True, about=N_(
         "Work that is running at the client's deadline continues, as in code that never checks for cancellation. Off: it is cancelled."))
     agreements: list[Agreement] = quantity([], N_("Atomic groups (sagas)"), max_length=10)
-    threats: Threats = quantity(Threats(), N_("Threats"), exclude_if=idle)
+    threats: Threats = quantity(Threats(), N_("Threats"), exclude_if=is_default)
     functions_at_work: int | None = quantity(
         None, N_("Account concurrency limit"), ge=1, le=1_000_000, only_set=True, source=f"{LAMBDA}, quotas: 1,000", about=N_(
             "Maximum number of busy execution environments across all functions. Empty: only the per-function limits apply."))
@@ -89,28 +91,43 @@ class Config(Option, title=N_("Architecture")):
                     "marks_before_it_sends", "believes_all", "takes_any_cookie", "one_limit_for_all", "refuses_after_work"] = quantity(
         "none", N_("Planted bug"), about=N_("Removes one rule. Find out which invariant is violated."))
 
+    @property
+    def clients(self) -> list[Clients]:
+        """The client components, in the order of the kernel's `clients`."""
+        return [part for part in self.parts if part.kind == "clients"]
+
+    @property
+    def functions(self) -> list[FunctionPart]:
+        """The function components, in the order of the kernel's `pools`."""
+        return [part for part in self.parts if part.kind == "function"]
+
+    @property
+    def instance_roles(self) -> dict[str, str]:
+        """The id of each instance with the name of its component, in the order of the kernel's `nodes`."""
+        return {f"{part.name}-{number}": part.name for part in self.parts for number in range(instance_count(part))}
+
     @field_validator("parts")
     @classmethod
-    def _fits_together(cls, parts: list[Drawn]) -> list[Drawn]:
+    def _check_components(cls, parts: list[Drawn]) -> list[Drawn]:
         check_names(parts)
         check_calls(parts)
-        if sum(getattr(part, "instances", 1) for part in parts) > INSTANCES_AT_MOST:
+        if sum(map(instance_count, parts)) > INSTANCES_AT_MOST:
             raise ValueError(N_("The total number of instances must not exceed 1,000."))
-        if sum(getattr(part, "people", 0) for part in parts) > PEOPLE_AT_MOST:
+        if sum(part.people for part in parts if part.kind == "clients") > MAX_USERS:
             raise ValueError(N_("The total number of users must not exceed 2,000,000."))
         return parts
 
     @field_validator("functions_at_work")
     @classmethod
-    def _holds_what_is_reserved(cls, most: int | None, info) -> int | None:  # type: ignore[no-untyped-def]
-        reserved = sum(getattr(part, "reserved", None) or 0 for part in info.data.get("parts", []))
-        if most is not None and reserved > most:
+    def _check_reservations(cls, limit: int | None, info: ValidationInfo) -> int | None:
+        reserved = sum(part.reserved or 0 for part in info.data.get("parts", []) if part.kind == "function")
+        if limit is not None and reserved > limit:
             raise ValueError(N_("Total reserved concurrency exceeds the account concurrency limit."))
-        return most
+        return limit
 
     @field_validator("links")
     @classmethod
-    def _ends_are_there(cls, links: list[Link], info) -> list[Link]:  # type: ignore[no-untyped-def]
+    def _check_link_ends(cls, links: list[Link], info: ValidationInfo) -> list[Link]:
         names = {part.name for part in info.data.get("parts", [])}
         for link in links:
             if names and not {link.source, link.target} <= names:
@@ -119,9 +136,9 @@ class Config(Option, title=N_("Architecture")):
 
     @field_validator("threats")
     @classmethod
-    def _attack_what_is_there(cls, threats: Threats, info) -> Threats:  # type: ignore[no-untyped-def]
+    def _check_threat_targets(cls, threats: Threats, info: ValidationInfo) -> Threats:
         if "parts" in info.data:
-            check(threats, info.data["parts"])
+            check_threats(threats, info.data["parts"])
         return threats
 
 

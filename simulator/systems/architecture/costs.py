@@ -13,16 +13,17 @@ from simulator.parts.costs import lookup_table
 from simulator.parts.load import laws
 from simulator.systems.architecture.call_graph import CallGraph
 from simulator.systems.architecture.config import Config
-from simulator.systems.architecture.drawing import Clients
+from simulator.systems.architecture.drawing import Clients, instance_count
 from simulator.systems.architecture.flow import Flow
-from simulator.systems.architecture.kernel import layout as at
+from simulator.systems.architecture.kernel.enums import TIME_USES
+from simulator.systems.architecture.kernel.feature_records import Bucket, CacheEntry, Function, SideEffect
+from simulator.systems.architecture.kernel.layout import HISTOGRAM_MINUTES, TRACKED_REQUESTS, LogColumn
+from simulator.systems.architecture.kernel.records import Event, Task
 from simulator.systems.architecture.outbox import publications
 from simulator.systems.architecture.recorded import recorded
-from simulator.systems.architecture.threats import active
+from simulator.systems.architecture.threats import is_active
 
 EVENTS_PER_CALL, CALL_S = 3, 5e-7
-HISTOGRAM_MINUTES = 240
-"""Bins that a function keeps of its idle times where it learns them: `MINUTES` of kernel/habits.py, which would import Numba."""
 
 FEWER_PARALLEL_CALLS = N_("a single request from {field} fans out into too many parallel calls, so use fewer branches or fewer layers")
 FEWER_CALLS = N_("a single request from {field} causes too many calls, so use fewer repeats, retries or layers")
@@ -41,7 +42,7 @@ def costs(config: Config, duration_ns: int, inputs: Mapping[str, object]) -> Ite
     """Tasks that one request starts at once, and the arrays of state.py that can be large."""
     graph = CallGraph(config, duration_ns / S)
     requests = _requests(config, graph, duration_ns, inputs)
-    task_bytes = at.TASK.itemsize + 8 * (len(config.parts) * at.SPENT + len(at.KEPT)) + 2 * at.EVENT.itemsize
+    task_bytes = Task.dtype.itemsize + 8 * (len(config.parts) * TIME_USES + len(LogColumn)) + 2 * Event.dtype.itemsize
     clients = {place: part for place, part in enumerate(config.parts) if part.kind == "clients"}
     for place, part in clients.items():
         if part.arrivals.law == "closed" and not _cycle_ns(config, graph, part) and _all_times_known(config):
@@ -55,9 +56,10 @@ def costs(config: Config, duration_ns: int, inputs: Mapping[str, object]) -> Ite
         yield Cost(f"parts.{busiest}", cpu_s=one_each.calls() * CALL_S, advice=FEWER_CALLS)
         yield from _per_key_and_user(config, graph, clients)
     yield from _tables(config, graph)
-    effects = {name for part in config.parts if part.kind == "service" for one in part.endpoints for name in (one.deed, one.undoes) if name}
+    endpoints = [endpoint for part in config.parts if part.kind == "service" for endpoint in part.endpoints]
+    effects = {name for endpoint in endpoints for name in (endpoint.deed, endpoint.undoes) if name}
     ledgers = len(effects) + 2 * len(publications(config.parts))
-    yield Cost("parts", ledgers * at.DEEDS_AT_ONCE * at.DEED.itemsize, advice=FEWER_SIDE_EFFECTS)
+    yield Cost("parts", ledgers * TRACKED_REQUESTS * SideEffect.dtype.itemsize, advice=FEWER_SIDE_EFFECTS)
 
 
 def _requests(config: Config, graph: CallGraph, duration_ns: int, inputs: Mapping[str, object]) -> dict[str, float]:
@@ -80,29 +82,30 @@ def _cycle_ns(config: Config, graph: CallGraph, clients: Clients) -> float:
 
 
 def _all_times_known(config: Config) -> bool:
-    """The call graph leaves out cold starts, defences against threats, and recorded work."""
+    """The call graph omits cold starts, defences against threats, and recorded work."""
     recording = any(part.kind == "clients" and part.arrivals.law == "recorded" for part in config.parts)
-    return not (recording or active(config.threats) or any(part.kind == "function" for part in config.parts))
+    return not (recording or is_active(config.threats) or any(part.kind == "function" for part in config.parts))
 
 
 def _per_key_and_user(config: Config, graph: CallGraph, clients: Mapping[int, Clients]) -> Iterator[Cost]:
     most_keys = max(clients, key=lambda place: clients[place].things)
     caches = sum(part.instances for part in config.parts if part.kind == "cache")
-    versions = any(part.kind == "store" for part in config.parts) * sum(vars(part).get("instances", 1) for part in config.parts)
-    functions = [part for part in config.parts if part.kind == "function"]
-    habit_bytes = at.HABIT.itemsize + 8 * HISTOGRAM_MINUTES * any(part.learns for part in functions)
-    key_bytes = caches * at.ENTRY.itemsize + 8 * versions + len(functions) * habit_bytes * any(part.each_thing for part in functions)
+    versions = any(part.kind == "store" for part in config.parts) * sum(map(instance_count, config.parts))
+    functions = config.functions
+    history_bytes = Function.dtype.itemsize + 8 * HISTOGRAM_MINUTES * any(part.learns for part in functions)
+    key_bytes = caches * CacheEntry.dtype.itemsize + 8 * versions
+    key_bytes += len(functions) * history_bytes * any(part.each_thing for part in functions)
     yield Cost(f"parts.{most_keys}.things", clients[most_keys].things * key_bytes, advice=FEWER_KEYS)
     most_users = max(clients, key=lambda place: clients[place].people)
     limits = sum(bool(part.rate_per_s) + bool(part.account_rate_per_s) for part in config.parts if part.kind == "gateway")
     cookies = any(named(part.strategy.name).cookies for part in config.parts if part.kind == "balancer")
-    user_bytes = 8 * _links(graph) * cookies + 2 * limits * at.BUCKET.itemsize
+    user_bytes = 8 * _links(graph) * cookies + 2 * limits * Bucket.dtype.itemsize
     yield Cost(f"parts.{most_users}.people", sum(part.people for part in clients.values()) * user_bytes, advice=FEWER_USERS)
 
 
 def _tables(config: Config, graph: CallGraph) -> Iterator[Cost]:
     """Every link has a row as long as the longest lookup table."""
-    tables = {place: lookup_table(part.strategy, vars(graph.parts[part.target]).get("instances", 1))
+    tables = {place: lookup_table(part.strategy, instance_count(graph.parts[part.target]))
               for place, part in enumerate(config.parts) if part.kind == "balancer"}
     if tables:
         longest = max(tables, key=lambda place: tables[place][1])

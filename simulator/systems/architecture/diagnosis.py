@@ -4,46 +4,47 @@ from collections.abc import Collection, Sequence
 
 import numpy as np
 
+from simulator.systems.architecture.backlog import Backlog, current_backlog
 from simulator.systems.architecture.bottleneck import Bottleneck, Diagnosis
 from simulator.systems.architecture.bottleneck_text import sentence
-from simulator.systems.architecture.kernel import layout as at
+from simulator.systems.architecture.kernel.enums import NodeState
+from simulator.systems.architecture.result_types import BottleneckReport
 from simulator.systems.architecture.run import Run
 from simulator.systems.architecture.usage import Snapshot, Usage, calls, snapshot, usage
-from simulator.systems.architecture.waiting import Waiting, waiting
 
 
 def diagnose(run: Run, before: Snapshot, now: Snapshot) -> tuple[list[Usage], Diagnosis]:
-    """How each component was used in the window that ends now, and what follows from that."""
+    """The usage of each component in the window that ends now, and its diagnosis."""
     components, links = usage(run.state, run.config.parts, before, now), calls(run.state, run.config.parts, before, now)
     return components, Diagnosis(components, links, _down(run, components), now.failed - before.failed, run.optional)
 
 
-def bottleneck(run: Run, there: Waiting, growing: Collection[int] = ()) -> Bottleneck | None:
-    """That of the whole run so far, unless something else is saturated in its last quarter or queues are `growing`."""
-    lately = last_quarter(run, there).bottleneck(growing)
+def bottleneck(run: Run, backlog: Backlog, growing: Collection[int] = ()) -> Bottleneck | None:
+    """The bottleneck of the whole run so far, unless something else is saturated in its last quarter or queues are `growing`."""
+    recent = last_quarter(run, backlog).bottleneck(growing)
     if growing:
-        return lately
-    whole = _since(run, there, 0).bottleneck()
-    is_same = whole and lately and whole.saturated and (whole.component, whole.resource) == (lately.component, lately.resource)
-    return lately if lately and lately.saturated and not is_same else whole
+        return recent
+    whole = _since(run, backlog, 0).bottleneck()
+    is_same = whole and recent and whole.saturated and (whole.component, whole.resource) == (recent.component, recent.resource)
+    return recent if recent and recent.saturated and not is_same else whole
 
 
-def last_quarter(run: Run, there: Waiting) -> Diagnosis:
-    """Of the run so far."""
-    return _since(run, there, run.now_ns * 3 // 4)
+def last_quarter(run: Run, backlog: Backlog) -> Diagnosis:
+    """The diagnosis of the last quarter of the run so far."""
+    return _since(run, backlog, run.now_ns * 3 // 4)
 
 
-def described(run: Run, found: Bottleneck) -> tuple[str, dict[str, str]]:
-    """(template, values) of the sentence that names it."""
+def describe(run: Run, found: Bottleneck) -> tuple[str, dict[str, str]]:
+    """(template, values) of the sentence that names a bottleneck."""
     template, values = sentence(found, run.config.parts, _cut_off(run) if found.resource == "unreachable" else "")
     return template, values | {"part": _stalled_instance(run, found) or values["part"]}
 
 
-def reported(run: Run, found: Bottleneck | None) -> dict[str, object]:
-    """As the summary has it."""
+def bottleneck_report(run: Run, found: Bottleneck | None) -> BottleneckReport:
+    """The fields of the summary that describe a bottleneck."""
     if found is None:
         return {"bottleneck": None, "bottleneck_details": None, "bottleneck_sentence": None}
-    names, (template, values) = [*run.program.names, None], described(run, found)
+    names, (template, values) = [*run.program.names, None], describe(run, found)
     return {
         "bottleneck": names[found.component],
         "bottleneck_details": {"component": names[found.component], "resource": found.resource, "utilisation": found.utilisation,
@@ -58,34 +59,34 @@ def _stalled_instance(run: Run, found: Bottleneck) -> str:
     instances = list(run.cluster.instances(found.component))
     if found.resource not in ("paused", "unreachable") or len(instances) < 2:
         return ""
-    there = waiting(run.state)
-    stalled = [node.id for node in instances if there.paused[node.index] or there.unreachable[node.index]]
+    backlog = current_backlog(run.state)
+    stalled = [node.id for node in instances if backlog.paused[node.index] or backlog.unreachable[node.index]]
     return stalled[0] if len(stalled) == 1 else ""
 
 
 def _cut_off(run: Run) -> str:
     """The clients that are an end of every failed link, if there are such: the fault is then not that of what they call."""
     ends = np.argwhere(run.state.cut)
-    alone = [part.name for part, first in zip(run.config.parts, run.state.parts["first"].tolist(), strict=True)
+    alone = [part.name for part, first in zip(run.config.parts, run.state.components["first_node"].tolist(), strict=True)
              if part.kind == "clients" and len(ends) and (ends == first).any(axis=1).all()]
     return alone[0] if alone else ""
 
 
-def _since(run: Run, there: Waiting, at_ns: int) -> Diagnosis:
-    return diagnose(run, run.evidence.snapshot_before(at_ns), snapshot(run.state, there))[1]
+def _since(run: Run, backlog: Backlog, at_ns: int) -> Diagnosis:
+    return diagnose(run, run.evidence.snapshot_before(at_ns), snapshot(run.state, backlog))[1]
 
 
 def _down(run: Run, components: Sequence[Usage]) -> set[int]:
     """Components that are called and have no instance to serve the calls. A cache that callers bypass limits nothing."""
     state = run.state
-    if not state.cells["ailing"][0] and state.parts["leader"].min() >= 0:
+    if not state.cells["degraded"][0] and state.components["leader"].min() >= 0:
         return set()
-    running = np.add.reduceat((state.nodes["state"] != at.DOWN).astype(np.int64), state.parts["first"])
-    found = set()
+    running = np.add.reduceat((state.nodes["state"] != NodeState.DOWN.value).astype(np.int64), state.components["first_node"])
+    down = set()
     for number, part in enumerate(run.config.parts):
-        is_leaderless = part.kind == "store" and part.reads == "leader" and state.parts["leader"][number] < 0
+        is_leaderless = part.kind == "store" and part.reads == "leader" and state.components["leader"][number] < 0
         callers = {run.config.parts[source].kind for source in state.links["source"][state.links["target"] == number].tolist()}
         is_bypassed = part.kind == "cache" and part.passed_over and callers <= {"service", "function"}
         if components[number].calls and (is_leaderless or not running[number]) and not is_bypassed:
-            found.add(number)
-    return found
+            down.add(number)
+    return down

@@ -1,4 +1,4 @@
-"""The parts of an architecture, as somebody draws them: who asks, services, balancers, caches, queues, stores."""
+"""The options of a diagram's components and links. Field and class names are released: the JSON Schema contains them."""
 
 from typing import Annotated, Literal
 
@@ -9,12 +9,12 @@ from simulator.parts.balancing.choice import Balancing
 from simulator.parts.balancing.strategies import strategies
 from simulator.parts.load.options import Arrivals, Delay, DeterministicService, Exponential, NoDelay, Poisson, Service
 from simulator.parts.options import Option, quantity
-from simulator.systems.architecture.steps import STEPS_AT_MOST, Steps
+from simulator.systems.architecture.steps import MAX_STEPS, Steps
 
 GRPC, LAMBDA = "gRPC, proposal A6", "AWS Lambda Developer Guide"
 ASYNCHRONOUS = f"{LAMBDA}, asynchronous invocation"
 NAME = "^[a-z][a-z0-9_]{0,30}$"
-PARTS_AT_MOST, INSTANCES_AT_MOST, PEOPLE_AT_MOST = 100, 1000, 2_000_000
+PARTS_AT_MOST, INSTANCES_AT_MOST, MAX_USERS = 100, 1000, 2_000_000
 
 
 def _name(default: str) -> str:
@@ -72,7 +72,7 @@ class Endpoint(Option, title=N_("Endpoint")):
     __doc__ = N_("An operation that a service exposes.")
 
     name: str = quantity("get", N_("Name"), min_length=1, max_length=80)
-    steps: Steps = quantity([], N_("Steps"), max_length=STEPS_AT_MOST, about=N_("With no steps, it responds immediately."))
+    steps: Steps = quantity([], N_("Steps"), max_length=MAX_STEPS, about=N_("With no steps, it responds immediately."))
     errors: float = quantity(0.0, N_("Error rate"), ge=0, le=1, about=N_("Fraction of calls that fail after running their steps."))
     deed: str = quantity("", N_("Side effect"), max_length=40, about=N_(
         "An external effect, such as a payment, that must happen at most once per request. Empty: none."))
@@ -104,7 +104,7 @@ class ServicePart(Option, title=N_("Service")):
 
     @property
     def calls_in_memory(self) -> int | None:
-        """How many calls an instance has room for; None: any number."""
+        """The number of calls that fit into an instance's memory; None if there is no limit."""
         return None if self.memory_mb is None else round(self.memory_mb * 1000) // round((self.call_mb or 1.0) * 1000)
 
 
@@ -198,7 +198,7 @@ class FunctionPart(Option, title=N_("Function")):
 
     kind: Literal["function"] = "function"
     name: str = _name("function")
-    steps: Steps = quantity([], N_("Steps"), max_length=STEPS_AT_MOST, about=N_("With no steps, it responds immediately."))
+    steps: Steps = quantity([], N_("Steps"), max_length=MAX_STEPS, about=N_("With no steps, it responds immediately."))
     start: Service = quantity(DeterministicService(mean_ms=250.0), N_("Cold start time"))
     keep_alive_s: float = quantity(600.0, N_("Keep-alive time"), "s", ge=0, le=86_400, about=N_(
         "An environment is shut down after being idle for this long."))
@@ -243,7 +243,7 @@ class FunctionPart(Option, title=N_("Function")):
 
     @field_validator("aim_share")
     @classmethod
-    def _is_the_only_policy(cls, share: float | None, info: ValidationInfo) -> float | None:
+    def _check_no_other_scaling_policy(cls, share: float | None, info: ValidationInfo) -> float | None:
         if share and (info.data.get("each_thing") or info.data.get("learns")):
             raise ValueError(N_("Target utilisation cannot be combined with “One function per key” or “Adaptive keep-alive”."))
         return share
@@ -291,7 +291,7 @@ class GatewayPart(Option, title=N_("Gateway")):
 
     @field_validator("sheds_from")
     @classmethod
-    def _is_a_share_of_something(cls, share: float | None, info: ValidationInfo) -> float | None:
+    def _check_has_connection_limit(cls, share: float | None, info: ValidationInfo) -> float | None:
         if share and not info.data.get("connections"):
             raise ValueError(N_("Load shedding requires a connection limit on the gateway."))
         return share
@@ -299,6 +299,12 @@ class GatewayPart(Option, title=N_("Gateway")):
 
 Drawn = Annotated[Clients | ServicePart | BalancerPart | GatewayPart | CachePart | StorePart | QueuePart | FunctionPart,
                   Field(discriminator="kind")]
+"""Any component of a diagram."""
+
+
+def instance_count(component: Drawn) -> int:
+    """The number of a component's instances. Clients, queues and functions have one."""
+    return 1 if component.kind == "clients" or component.kind == "queue" or component.kind == "function" else component.instances
 
 
 class Link(Option, title=N_("Link")):

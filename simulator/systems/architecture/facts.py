@@ -1,76 +1,82 @@
-"""What everybody else needs to know of architectures: options, Actions, promises, measures, and how a run is built."""
+"""Declares the system to the engine: its options, actions, invariants and measures, and how a run is built."""
 
+from __future__ import annotations
 
+from collections.abc import Mapping
 from types import SimpleNamespace
-from typing import Any
+from typing import TYPE_CHECKING
 
 from simulator.engine.measure import Measure
 from simulator.engine.replication import Order, Replication
+from simulator.engine.simulation import Plan
 from simulator.engine.system import System
 from simulator.engine.totals import MEASURES
 from simulator.engine.words import N_
 from simulator.systems.architecture import measures
 from simulator.systems.architecture.actions import ACTIONS, PERFORMS
-from simulator.systems.architecture.attacks import COUNTED
-from simulator.systems.architecture.config import TWINS, Config
+from simulator.systems.architecture.attacks import THREAT_METRICS
+from simulator.systems.architecture.config import BUGS, Config
 from simulator.systems.architecture.costs import costs, expected_events
+from simulator.systems.architecture.invariants import INVARIANTS
 from simulator.systems.architecture.messages import Answer, Call
 from simulator.systems.architecture.presets import PRESETS
-from simulator.systems.architecture.promises import PROMISES
 from simulator.systems.architecture.story import STORY
 
-
-def cast(config: Config) -> dict[str, Any]:
-    """The instances, by their names; the role of each is the name of its part."""
-    return {f"{part.name}-{number}": SimpleNamespace(role=part.name) for part in config.parts for number in range(getattr(part,
-        "instances", 1))}
+if TYPE_CHECKING:
+    from simulator.systems.architecture.simulation import Architecture, Header
 
 
-def build(config: Config, seed: int, cut: Any, inputs: Any, header: dict[str, Any], keep: bool = True) -> Any:
-    """A Simulation of `config`; the kernel is compiled, or found in its cache, only here."""
+def cast(config: Config) -> dict[str, SimpleNamespace]:
+    """The instances by id. The role of each is the name of its component."""
+    return {instance: SimpleNamespace(role=role) for instance, role in config.instance_roles.items()}
+
+
+def build(config: Config, seed: int, cut: Plan, inputs: Mapping[str, object], header: Header, keep: bool = True) -> Architecture:
+    """Create a simulation. The import is lazy, so that only code that simulates loads Numba and the kernel."""
     from simulator.systems.architecture.simulation import Architecture
 
     return Architecture(ARCHITECTURE, config, seed, cut, inputs, header, keep)
 
 
 def replicate(config: Config, seed: int, order: Order) -> Replication:
-    """A whole run for its numbers only."""
+    """Run one replication of an experiment."""
     from simulator.systems.architecture.replicate import replicate
 
     return replicate(ARCHITECTURE, config, seed, order)
 
 
-def losing(config: Config, path: str, count: int) -> list[dict[str, Any]] | None:
-    """Actions that crash the first `count` instances of the part that `path` counts, at time 0; None where it counts none."""
+def lose_instances(config: Config, path: str, count: int) -> list[dict[str, object]] | None:
+    """Actions that crash the first `count` instances of a component at time 0; None unless `path` names its option `instances`."""
     head, _dot, rest = path.partition(".")
-    place, _dot, tail = rest.partition(".")
-    if (head, tail) != ("parts", "instances") or not place.isdecimal() or int(place) >= len(config.parts):
+    index, _dot, tail = rest.partition(".")
+    if (head, tail) != ("parts", "instances") or not index.isdecimal() or int(index) >= len(config.parts):
         return None
-    part = config.parts[int(place)]
+    part = config.parts[int(index)]
     if not hasattr(part, "instances"):
         return None
     return [{"at_ns": 0, "kind": "crash", "target": f"{part.name}-{number}", "params": {}} for number in range(count)]
 
 
-def settles(config: Config) -> bool:
-    """Whether the load is the same at all times, and nothing breaks by itself."""
-    laws = [part.arrivals.law for part in config.parts if part.kind == "clients"]
-    return not config.nemesis.rate_per_s and not {"curve", "recorded"} & {*laws}
+def has_steady_state(config: Config) -> bool:
+    """Whether the load is stationary and the nemesis is off."""
+    arrivals = {client.arrivals.law for client in config.clients}
+    return not config.nemesis.rate_per_s and not {"curve", "recorded"} & arrivals
 
 
 ARCHITECTURE = System(
-    key="architecture", build=build, replicate=replicate, losing=losing, settles=settles,
+    key="architecture", build=build, replicate=replicate, lose_servers=lose_instances, settles=has_steady_state,
     loads=tuple(f"parts.*.arrivals.{name}" for name in ("rate_per_s", "low_rate_per_s", "high_rate_per_s", "clients")),
     title=N_("Architecture"),
     summary=N_("Your own diagram of services, caches, queues and databases that call each other."),
-    usual={"strategy": ("round_robin", "power_of_two", "least_connections")},
+    default_axes={"strategy": ("round_robin", "power_of_two", "least_connections")},
     config=Config, actions=ACTIONS, performs=PERFORMS, kernel="actors", compiled=True, cast=cast,
-    estimate=expected_events, parse_estimate=measures.calls_added_up, costs=costs,
-    messages=(Call, Answer), properties=tuple(PROMISES.values()), twins=TWINS,
+    estimate=expected_events, parse_estimate=measures.legacy_estimate, costs=costs,
+    messages=(Call, Answer), properties=tuple(INVARIANTS.values()), planted_bugs=BUGS,
     story=STORY, roles={}, presets=PRESETS, gauges=measures.GAUGES, hue=(), status=(), committed=(),
     measures=(*MEASURES, Measure("metrics.retries", better=-1), Measure("metrics.hits", better=1),
               Measure("metrics.unpublished", better=-1), Measure("metrics.unwritten", better=-1),
-              Measure("metrics.goodput", better=1), *[Measure(f"metrics.{name}", better=-1) for name, _title in COUNTED.values()],
+              Measure("metrics.goodput", better=1),
+              *[Measure(f"metrics.{name}", better=-1) for name, _title in THREAT_METRICS.values()],
               Measure("metrics.twice", better=-1),
               Measure("metrics.cost_per_h", better=-1), Measure("stable", N_("No queue grows without bound"), "yes", 1)),
     unjudged=N_("Clients request pages and place orders instead of reading and writing single values, so there is no history for a "

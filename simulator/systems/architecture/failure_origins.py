@@ -1,32 +1,34 @@
-"""Where the failures of a whole run arose, and why. The bottleneck does not say it if the cause is over, or is no lack of capacity."""
+"""The origins and reasons of a whole run's failures. The bottleneck misses a cause that is over, or that is not a lack of capacity."""
 
 import numpy as np
 
 from simulator.engine.words import N_
 from simulator.systems.architecture.bottleneck import Bottleneck
-from simulator.systems.architecture.kernel import layout as at
+from simulator.systems.architecture.kernel.enums import OUTCOME_SLOTS, Outcome
+from simulator.systems.architecture.result_types import FailureReport
 from simulator.systems.architecture.run import Run
 
 REASONS = {
-    "errors": ((at.FAILED,), N_("{share} % of the failures are errors returned by {part}.")),
-    "down": ((at.CRASHED, at.REFUSED, at.NO_INSTANCE), N_("{share} % of the failures occurred while instances of {part} were down.")),
-    "timeouts": ((at.TIMED_OUT, at.LATE), N_("{share} % of the failures are timeouts while waiting for {part}.")),
-    "refusals": ((at.REJECTED, at.LIMITED), N_("{share} % of the failures are calls that {part} rejected or throttled.")),
+    "errors": ((Outcome.FAILED,), N_("{share} % of the failures are errors returned by {part}.")),
+    "down": ((Outcome.CRASHED, Outcome.REFUSED, Outcome.NO_INSTANCE),
+             N_("{share} % of the failures occurred while instances of {part} were down.")),
+    "timeouts": ((Outcome.TIMEOUT, Outcome.LATE), N_("{share} % of the failures are timeouts while waiting for {part}.")),
+    "refusals": ((Outcome.REJECTED, Outcome.LIMITED), N_("{share} % of the failures are calls that {part} rejected or throttled.")),
 }
 
 
-def failure_origins(run: Run, bottleneck: Bottleneck | None, served: bool) -> dict[str, object]:
-    """As the summary has them, the largest first. It gets a sentence if the load is not served and the bottleneck does not explain it."""
-    table = run.state.origins.reshape(-1, at.OUTCOME_SLOTS)
+def failure_origins(run: Run, bottleneck: Bottleneck | None, served: bool) -> FailureReport:
+    """The origins, largest first. The largest gets a sentence if the load is not served and the bottleneck does not explain it."""
+    table = run.state.failure_origins.reshape(-1, OUTCOME_SLOTS)
     counts = np.array([table[:, list(outcomes)].sum(axis=1) for outcomes, _sentence in REASONS.values()])
     rows = sorted(((int(counts[reason, place]), place, [*REASONS][reason]) for reason, place in np.argwhere(counts).tolist()), reverse=True)
-    found: dict[str, object] = {
+    report: FailureReport = {
         "failure_origins": [{"component": run.program.names[place], "reason": reason, "count": count} for count, place, reason in rows]}
     if served or not rows or _is_explained(rows[0][1], rows[0][2], bottleneck):
-        return found
+        return report
     count, place, reason = rows[0]
     template, values = REASONS[reason][1], {"share": f"{100 * count // counts.sum()}", "part": run.program.names[place]}
-    return found | {"failures": template.format(**values), "failures_template": template, "failures_values": values}
+    return {**report, "failures": template.format(**values), "failures_template": template, "failures_values": values}
 
 
 def _is_explained(place: int, reason: str, found: Bottleneck | None) -> bool:

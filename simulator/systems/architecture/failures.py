@@ -1,4 +1,4 @@
-"""Why calls time out or fail where nothing is saturated: a component or a link is too slow for the timeouts, or a component returns errors.
+"""Explains failed calls when nothing is saturated: a component or a link is too slow for the timeouts, or a component returns errors.
 
 Errors are followed along the calls to the component at which they arise. Timeouts are followed to where most of the time is spent; if that
 is in a queue, the cause is saturation, which bottleneck.py names.
@@ -10,7 +10,7 @@ from typing import NamedTuple
 from simulator.systems.architecture.usage import Call, Usage
 
 ASYNCHRONOUS = ("queue", "store")
-"""Nobody who calls one of these waits for the calls that it makes."""
+"""The callers of these components do not wait for the calls that they make in turn."""
 FAILING, FAILURES_AT_LEAST = 0.01, 3
 """From this share and count on, failed or refused calls need an explanation."""
 
@@ -31,7 +31,7 @@ class Failures:
         self._components, self._calls = components, calls
 
     def origin(self, call: Call) -> Origin | None:
-        """Of the timeouts and errors on a link; None if they are few, or due to saturation or a fault."""
+        """The origin of the timeouts and errors on a link; None if they are few, or due to saturation or a fault."""
         is_failing = max(call.timeouts, call.failures) >= max(FAILURES_AT_LEAST, FAILING * call.ended)
         return self._origin(call, frozenset()) if is_failing else None
 

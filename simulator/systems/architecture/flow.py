@@ -1,4 +1,4 @@
-"""How many calls each endpoint of a diagram gets in a run: the clients' requests, multiplied along the call graph.
+"""Estimates the calls that each endpoint of a diagram gets in a run: the clients' requests, multiplied along the call graph.
 
 An endpoint passes on no more calls than its cores, threads and rate limits allow. Loops through queues are summed as a geometric series.
 """
@@ -25,7 +25,7 @@ class Flow:
         self._overload: dict[Key, float] = defaultdict(lambda: 1.0)
 
     def calls(self) -> float:
-        """Requests, calls and deliveries in all. Whoever waits for an overloaded endpoint gets to fewer of its later calls."""
+        """Requests, calls and deliveries in all. A caller of an overloaded endpoint makes fewer of its later calls."""
         self._note_overload(self._spread(self._sources)[0])
         closed = {part.name for part in self._clients if part.arrivals.law == "closed"}
         sources = {key: count / (self._overload[key] if key[0] in closed else 1) for key, count in self._sources.items()}
@@ -50,7 +50,7 @@ class Flow:
         return arrived, {key: count for key, count in waiting.items() if count > 0}
 
     def _note_overload(self, arrived: Mapping[Key, float]) -> None:
-        """How many times its capacity each endpoint is offered, times the same for the worst one that it waits for."""
+        """Set each endpoint's overload: its offered load over its capacity, times the overload of the worst endpoint that it waits for."""
         for key in reversed(self._order):
             below = max((self._overload[callee] for callee in _callees(self._graph.profiles[key]) if callee[1] != DELIVER), default=1.0)
             answers_the_rest = self._graph.parts[key[0]].kind == "cache" or self._graph.profiles[key].once
@@ -63,7 +63,7 @@ class Flow:
         return sum(profiles[key].latency_s + profiles[key[0], "put"].latency_s for key in self._order if key[1] == DELIVER) or 1e-9
 
     def _capacity_of(self, key: Key) -> float:
-        """How many calls can get as far as calling others, if the endpoint has its component to itself."""
+        """The number of calls that can get as far as calling others, if the endpoint has its component to itself."""
         part, profile = self._graph.parts[key[0]], self._graph.profiles[key]
         options = vars(part)
         instances = options.get("instances", 1)
@@ -94,12 +94,12 @@ def _concurrency(part: Drawn, endpoint: str) -> float:
 
 
 def _misses(clients: list[Clients], ttl_s: float | None, duration_s: float) -> float:
-    """Of a cache that holds every key: one for each key and time to live."""
+    """The misses of a cache that holds every key: one for each key and TTL."""
     return max((part.things for part in clients), default=1) * (1 + duration_s / (ttl_s or inf))
 
 
 def _geometric_sum(ratio: float, terms: float) -> float:
-    """1 + ratio + ratio^2 + ..., with so many terms."""
+    """1 + ratio + ratio^2 + ..., with this many terms."""
     terms = max(1.0, terms)
     if abs(ratio - 1) < 1e-9:
         return terms
@@ -117,7 +117,7 @@ def _in_call_order(profiles: Mapping[Key, Profile], sources: list[Key]) -> list[
     seen = set(sources)
     stack = [(key, _callees(profiles[key])) for key in sources]
     while stack:
-        callee = next((one for one in stack[-1][1] if one not in seen), None)
+        callee = next((key for key in stack[-1][1] if key not in seen), None)
         if callee is None:
             done.append(stack.pop()[0])
         else:

@@ -1,78 +1,95 @@
-"""What a gateway does with a request, in which order, and the arrays in which the kernel remembers addresses."""
+"""The program of a gateway, and the kernel's arrays for rate limits and connections."""
 
-from typing import Any
+from __future__ import annotations
 
-import numpy as np
+from typing import TYPE_CHECKING, NamedTuple
 
 from simulator.engine.clock import S
 from simulator.parts.load.options import DeterministicService
+from simulator.parts.machine_code.tables import Table, table_of
 from simulator.systems.architecture import attacks
-from simulator.systems.architecture.kernel import layout as at
-from simulator.systems.architecture.kernel.layout import Array
+from simulator.systems.architecture.config import Config
+from simulator.systems.architecture.drawing import Drawn, GatewayPart
+from simulator.systems.architecture.kernel.enums import Opcode, ThreadUse, ThreatKind
+from simulator.systems.architecture.kernel.feature_records import RateLimiter
+from simulator.systems.architecture.kernel.records import Op
+
+if TYPE_CHECKING:
+    from simulator.systems.architecture.program import Program
 
 STALL = "(stalls)"
-"""The endpoint of a gateway that is reached by who never finishes a request."""
-IDLE_CONNECTION = 75 * S
-"""So long a connection stays open without a request: NGINX's keepalive_timeout."""
+"""The endpoint of a gateway that is reached by clients that never finish their requests, as in a Slowloris attack."""
+KEEPALIVE_TIMEOUT = 75 * S
+"""How long an idle connection stays open: NGINX's keepalive_timeout."""
 
 
-def write(program: Any, part: Any, name: str) -> None:
-    """The operations of an endpoint. Refusals that cost no work come first."""
+class RateLimit(NamedTuple):
+    """One rate limit of a gateway. by_key: for each account instead of each address."""
+
+    gateway: GatewayPart
+    rate_per_s: float
+    by_key: bool
+
+
+def rate_limits(config: Config) -> list[RateLimit]:
+    """The rate limits of all gateways, in the order of `State.rate_limiters`."""
+    return [RateLimit(gateway, rate, by_key) for gateway in config.parts if gateway.kind == "gateway"
+            for rate, by_key in ((gateway.rate_per_s, False), (gateway.account_rate_per_s, True)) if rate]
+
+
+def emit_endpoint(program: Program, gateway: GatewayPart, name: str) -> None:
+    """Emit an endpoint of a gateway. Refusals that cost no work come first."""
     if name == STALL:
-        return _stall(program, part)
-    program.endpoints[part.name, name]["threaded"] = at.IF_FREE if part.cookies else 1
-    limiters = [number for number, (gateway, _rate, _by_thing) in enumerate(_limits(program.config)) if gateway.name == part.name]
+        _emit_stall(program, gateway)
+        return
+    if gateway.cookies:
+        program.endpoint.thread_use = ThreadUse.OPTIONAL
+    limiters = [number for number, limit in enumerate(rate_limits(program.config)) if limit.gateway.name == gateway.name]
     before, after = ([], limiters) if program.config.faulty == "refuses_after_work" else (limiters, [])
-    if part.sheds_from:
-        program.op(at.SHED, share=part.sheds_from)
-    if part.streams:
-        program.op(at.STREAM, times=part.streams, branch=int(part.counts_cancelled))
+    if gateway.sheds_from:
+        program.emit(Op(code=Opcode.SHED_LOAD, probability=gateway.sheds_from))
+    if gateway.streams:
+        program.emit(Op(code=Opcode.OPEN_STREAM, count=gateway.streams, flag=gateway.counts_cancelled))
     for limiter in before:
-        program.op(at.LIMIT, branch=limiter)
-    if part.handshake_ms:
-        program.op(at.CONNECT, law=IDLE_CONNECTION)
-        program.work(DeterministicService(mean_ms=part.handshake_ms))
-    if part.authentication_ms:
-        program.work(DeterministicService(mean_ms=part.authentication_ms))
-        program.op(at.VERIFY)
-    attacks.guard(program, part)
-    program.work(part.work)
-    program.call(part.name, part.target, name)
+        program.emit(Op(code=Opcode.RATE_LIMIT, operand=limiter))
+    if gateway.handshake_ms:
+        program.emit(Op(code=Opcode.CONNECT, duration=KEEPALIVE_TIMEOUT))
+        program.emit_work(DeterministicService(mean_ms=gateway.handshake_ms))
+    if gateway.authentication_ms:
+        program.emit_work(DeterministicService(mean_ms=gateway.authentication_ms))
+        program.emit(Op(code=Opcode.AUTHENTICATE))
+    attacks.emit_defences(program, gateway)
+    program.emit_work(gateway.work)
+    program.emit_call(gateway.target, name)
     for limiter in after:
-        program.op(at.LIMIT, branch=limiter)
-    program.op(at.DONE)
-    return None
+        program.emit(Op(code=Opcode.RATE_LIMIT, operand=limiter))
+    program.emit(Op(code=Opcode.RETURN))
 
 
-def _stall(program: Any, part: Any) -> None:
-    if part.cookies and program.config.faulty == "takes_any_cookie":
-        program.endpoints[part.name, STALL]["threaded"] = at.IF_FREE
-        program.op(at.NOTE, branch=at.COOKIE)
-        program.work(part.work)
-        program.call(part.name, part.target, "")
-        program.op(at.DONE)
+def _emit_stall(program: Program, gateway: GatewayPart) -> None:
+    """A stalled request holds a connection until the header timeout, unless a bug lets it in with a forged SYN cookie."""
+    if gateway.cookies and program.config.faulty == "takes_any_cookie":
+        program.endpoint.thread_use = ThreadUse.OPTIONAL
+        program.emit(Op(code=Opcode.RECORD_THREAT, operand=ThreatKind.FORGED_COOKIE, flag=True))
+        program.emit_work(gateway.work)
+        program.emit_call(gateway.target, "")
+        program.emit(Op(code=Opcode.RETURN))
     else:
-        program.work(DeterministicService(mean_ms=part.header_s * 1000), at.PAUSE, persistent=at.STUBBORN)
-        program.op(at.FAIL)
+        program.emit_timed(Op(code=Opcode.SLEEP, flag=True), DeterministicService(mean_ms=gateway.header_s * 1000))
+        program.emit(Op(code=Opcode.FAIL))
 
 
-def arrays(config: Any, parts: Array, things: int) -> dict[str, Array]:
-    """The limits in thousandths of a request, what each address has used of them, and its connections, whose rows `parts` are told."""
-    limits, addresses = _limits(config), at.STRANGER + 1 + sum(part.people for part in config.parts if part.kind == "clients")
-    limiters = np.zeros(len(limits), at.LIMITER)
-    for rule, (part, rate, by_thing) in zip(limiters, limits, strict=True):
-        rule["rate"], rule["burst"], rule["by_thing"] = round(rate * 1000), part.burst * 1000, by_thing
-        rule["delay"] = -1 if part.delay is None else part.delay * 1000
-        rule["forgets"] = not by_thing and (not part.by_address or config.faulty == "one_limit_for_all")
-    buckets = np.zeros((2 * len(limits), max(addresses, things)), at.BUCKET)  # the second half: by address, whatever the limit is
-    buckets["at"] = -1
-    connected = [number for number, part in enumerate(config.parts)
-                 if any(getattr(part, option, None) for option in ("streams", "handshake_ms", "connection_s"))]
-    parts["connections"][connected] = np.arange(len(connected))
-    return {"limiters": limiters, "buckets": buckets, "connections": np.zeros((len(connected), addresses), at.CONNECTION)}
+def rate_limiter_table(config: Config) -> Table[RateLimiter]:
+    """The kernel's record of each rate limit."""
+    return table_of(RateLimiter, [
+        RateLimiter(rate=round(rate_per_s * 1000), burst=gateway.burst * 1000, by_key=by_key,
+                    delay_above=-1 if gateway.delay is None else gateway.delay * 1000,
+                    shared_bucket=not by_key and (not gateway.by_address or config.faulty == "one_limit_for_all"))
+        for gateway, rate_per_s, by_key in rate_limits(config)])
 
 
-def _limits(config: Any) -> list[tuple[Any, float, bool]]:
-    """(gateway, rate, whether it counts by thing) of each limit."""
-    return [(part, rate, by_thing) for part in config.parts if part.kind == "gateway"
-            for rate, by_thing in ((part.rate_per_s, False), (part.account_rate_per_s, True)) if rate]
+def tracks_connections(component: Drawn) -> bool:
+    """Whether a component needs a row of `State.connections`."""
+    if component.kind == "gateway":
+        return bool(component.streams or component.handshake_ms)
+    return component.kind == "balancer" and bool(component.connection_s)

@@ -1,17 +1,18 @@
-"""How the calls of a diagram use its links: not at all, or only for results that the caller can do without."""
+"""Finds the links of a diagram that are unused, and the components that are reached only by optional calls."""
 
 from simulator.engine.words import N_
-from simulator.systems.architecture.kernel import layout as at
+from simulator.systems.architecture.kernel.enums import Opcode, RetryMode
 from simulator.systems.architecture.program import Program
+from simulator.systems.architecture.result_types import UnusedLinkReport
 
 UNUSED = N_("The link from {source} to {target} has no effect: clients call the components listed in their requests (the asks field), "
             "or the first component by default.")
 
 
-def unused_link(program: Program) -> dict[str, object]:
+def unused_link(program: Program) -> UnusedLinkReport:
     """The summary's sentence about the first link from clients that they do not call; empty if there is none."""
     for link in program.config.links:
-        if (link.source, link.target) not in program.links and program.parts[link.source].kind == "clients":
+        if (link.source, link.target) not in program.links and program.components[link.source].kind == "clients":
             values = {"source": link.source, "target": link.target}
             return {"unused_link": UNUSED.format(**values), "unused_link_template": UNUSED, "unused_link_values": values}
     return {}
@@ -20,10 +21,10 @@ def unused_link(program: Program) -> dict[str, object]:
 def optional_components(program: Program) -> frozenset[int]:
     """The numbers of the components that no request or message needs: every path to them has an optional call."""
     ends = list(program.links)
-    calls = [(ends[op["link"]], op["otherwise"] == place + 1 and not op.get("persistent"))
-             for place, op in enumerate(program.ops) if op["code"] == at.CALL]
-    required = [link for link, goes_on in calls if not (goes_on and program.parts[link[0]].kind in ("service", "function"))]
-    needed = [name for name, part in program.parts.items() if part.kind in ("clients", "queue")]
+    calls = [(ends[op.link], op.otherwise == pc + 1 and op.retry == RetryMode.LINK_POLICY)
+             for pc, op in enumerate(program.ops) if op.code == Opcode.CALL]
+    required = [link for link, is_optional in calls if not (is_optional and program.components[link[0]].kind in ("service", "function"))]
+    needed = [name for name, part in program.components.items() if part.kind in ("clients", "queue")]
     for name in needed:
         needed += dict.fromkeys(target for source, target in required if source == name and target not in needed)
     return frozenset(number for number, name in enumerate(program.names) if name not in needed)

@@ -1,37 +1,44 @@
-"""What is measured while an architecture runs, and how much there will be to do."""
+"""The gauges of a running architecture, and the size estimate for stored documents."""
 
+from __future__ import annotations
+
+from collections.abc import Mapping
 from math import isnan, nan
-from typing import Any
+from typing import TYPE_CHECKING
 
 import numpy as np
 
 from simulator.engine.clock import S
 from simulator.engine.words import N_
-from simulator.systems.architecture.checked import calls
+from simulator.parts.load.options import Arrivals
+from simulator.systems.architecture.config import Config
 from simulator.systems.architecture.drawing import Drawn
 from simulator.systems.architecture.queues import pending
 from simulator.systems.architecture.recorded import recorded
+from simulator.systems.architecture.validation import calls
+
+if TYPE_CHECKING:
+    from simulator.systems.architecture.world import World
 
 
-def waiting(world: Any) -> float:
+def queued_requests(world: World) -> float:
     """Requests and messages that are queued, or that hang at an instance which is paused or unreachable, timed out or not."""
-    there = world.run.recording.recent.waiting
-    return float(there.length.sum())
+    return float(world.run.recording.recent.backlog.length.sum())
 
 
-def busiest(world: Any) -> float:
+def highest_utilisation(world: World) -> float:
     """The highest utilisation of a component over the last two seconds, in %."""
     return 100.0 * max((share for share in world.run.recording.recent.utilisation if not isnan(share)), default=nan)
 
 
-def dead_letters(world: Any) -> float:
-    """Of all queues so far; unknown without a queue."""
-    return float(world.run.state.nodes["refused"].sum()) if _has_queue(world.options.parts) else nan
+def dead_letters(world: World) -> float:
+    """The dead letters of all queues so far; NaN without a queue."""
+    return float(world.run.state.nodes["dead_letters"].sum()) if _has_queue(world.options.parts) else nan
 
 
-def pending_messages(world: Any) -> float:
-    """Accepted by a queue and not finished; unknown without a queue."""
-    return float(pending(world.run.state.nodes)) if _has_queue(world.options.parts) else nan
+def pending_messages(world: World) -> float:
+    """Messages that a queue has accepted and not finished; NaN without a queue."""
+    return float(pending(world.run.state.nodes).sum()) if _has_queue(world.options.parts) else nan
 
 
 def _has_queue(parts: list[Drawn]) -> bool:
@@ -39,26 +46,26 @@ def _has_queue(parts: list[Drawn]) -> bool:
 
 
 GAUGES = {
-    "waiting": (N_("Queued requests"), "", waiting),
-    "busiest": (N_("Highest utilisation, last 2 s"), "%", busiest),
+    "waiting": (N_("Queued requests"), "", queued_requests),
+    "busiest": (N_("Highest utilisation, last 2 s"), "%", highest_utilisation),
     "dead_letters": (N_("Dead letters"), "", dead_letters),
     "pending_messages": (N_("Pending messages"), "", pending_messages),
 }
 
 
-def calls_added_up(config: Any, duration_ns: int, inputs: Any) -> float:
-    """Three events a call, and as many calls a request as there are in all endpoints together, at most fifty.
+def legacy_estimate(config: Config, duration_ns: int, inputs: Mapping[str, object]) -> float:
+    """The events of a run: three for each call, and for each request as many calls as all endpoints have together, at most fifty.
 
-    The estimate by which stored documents were accepted, so it must not grow. New runs go by costs.py.
+    Stored documents were accepted by this estimate, so it must not grow. New runs use costs.py.
     """
-    each = sum(len(list(calls(one.steps))) for part in config.parts if part.kind == "service" for one in part.endpoints)
-    clients = [part.arrivals for part in config.parts if part.kind == "clients"]
-    arrivals = recorded(config, inputs)[0]
-    replayed = sum(law.law == "recorded" for law in clients) * int(np.searchsorted(arrivals, duration_ns, "right"))
-    drawn = sum(_rate(law) for law in clients if law.law != "recorded") * duration_ns / S
-    return (replayed + drawn) * 3 * min(50, 2 + each)
+    steps = [step for part in config.parts if part.kind == "service" for endpoint in part.endpoints for step in endpoint.steps]
+    processes = [client.arrivals for client in config.clients]
+    times = recorded(config, inputs)[0]
+    replayed = sum(arrivals.law == "recorded" for arrivals in processes) * int(np.searchsorted(times, duration_ns, "right"))
+    generated = sum(_rate(arrivals) for arrivals in processes if arrivals.law != "recorded") * duration_ns / S
+    return (replayed + generated) * 3 * min(50, 2 + len(list(calls(steps))))
 
 
-def _rate(arrivals: Any) -> float:
-    return float(getattr(arrivals, "rate_per_s", 0.0) or getattr(arrivals, "high_rate_per_s", 0.0) or getattr(arrivals, "clients",
-        0) or 100.0)
+def _rate(arrivals: Arrivals) -> float:
+    options = vars(arrivals)
+    return float(options.get("rate_per_s") or options.get("high_rate_per_s") or options.get("clients") or 100.0)

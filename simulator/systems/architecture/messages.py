@@ -1,4 +1,4 @@
-"""What instances say to each other."""
+"""The messages between instances. Traces hold the names of the classes and their fields."""
 
 from typing import NamedTuple
 

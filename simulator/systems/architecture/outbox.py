@@ -1,102 +1,105 @@
-"""A row for a store and a message about it for a queue, and what follows when somebody crashes between the two.
+"""Write-and-publish steps: a row in a database and a message about it in a queue, with or without a transactional outbox.
 
-Written one after the other, one of them may lack for ever. By an outbox, row and message are written in one transaction of the store. A
-relay there sends the message until the queue has answered, and marks it as sent after that: it may come twice, and is never lost.
+With a dual write, a crash between the two can leave one of them missing forever. With an outbox, both are written in one transaction of
+the database. A relay there sends the message until the queue acknowledges it, and only then marks it as sent: delivery is at least once.
 """
 
-from collections.abc import Iterator
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
-from typing import Any
+from typing import TYPE_CHECKING
 
 import numpy as np
 
-from simulator.systems.architecture.kernel import layout as at
+from simulator.systems.architecture.drawing import Drawn, QueuePart, StorePart
+from simulator.systems.architecture.kernel.enums import Opcode, Recovery, RetryMode, ThreadUse
+from simulator.systems.architecture.kernel.layout import State
+from simulator.systems.architecture.kernel.records import Op
+from simulator.systems.architecture.steps import Publish, Step
+
+if TYPE_CHECKING:
+    from simulator.systems.architecture.program import Program
 
 ROW, MESSAGE, RELAY = "write", "put", "relay"
-"""What an endpoint does for a publication: the store writes the row, the queue takes the message, the store relays it."""
+"""The roles of a publication's endpoints: the database writes the row, the queue accepts the message, the database relays it."""
 
 
 @dataclass(frozen=True, slots=True)
 class Publication:
-    """A step that writes and publishes. about: whose it is, such as "orders.place"."""
+    """A write-and-publish step. name: of the endpoint that contains it, such as "orders.place"."""
 
-    step: Any
-    about: str
+    step: Publish
+    name: str
 
-    def endpoint(self, does: str) -> str:
-        """The name of the endpoint that does its row, its message or its relay; so are its deeds called."""
-        return f"{does} ({self.about})"
+    def endpoint(self, role: str) -> str:
+        """The name of the endpoint with this role, which is also that of its side effect."""
+        return f"{role} ({self.name})"
 
     @property
     def endpoints(self) -> list[tuple[str, str]]:
-        """(part, endpoint) of all that it needs."""
-        found = [(self.step.part, self.endpoint(ROW)), (self.step.queue, self.endpoint(MESSAGE))]
-        return [*found, (self.step.part, self.endpoint(RELAY))] if self.step.way == "outbox" else found
+        """(component, endpoint) of all endpoints that it needs."""
+        both = [(self.step.part, self.endpoint(ROW)), (self.step.queue, self.endpoint(MESSAGE))]
+        return [*both, (self.step.part, self.endpoint(RELAY))] if self.step.way == "outbox" else both
 
 
-def publications(parts: list[Any]) -> list[Publication]:
-    """Those of all parts; each has a name of its own."""
-    found = []
-    for part in parts:
-        lists = [(part.name, part.steps)] if part.kind == "function" else []
-        lists += [(f"{part.name}.{one.name}", one.steps) for one in part.endpoints] if part.kind == "service" else []
-        for name, steps in lists:
-            found += [Publication(step, f"{name} {number}" if number else name) for number, step in enumerate(published(steps))]
-    return found
+def publications(components: Iterable[Drawn]) -> list[Publication]:
+    """The write-and-publish steps of all components, each with a unique name."""
+    programs: list[tuple[str, list[Step]]] = []
+    for component in components:
+        if component.kind == "function":
+            programs.append((component.name, component.steps))
+        elif component.kind == "service":
+            programs += [(f"{component.name}.{endpoint.name}", endpoint.steps) for endpoint in component.endpoints]
+    return [Publication(step, f"{name} {number}" if number else name)
+            for name, steps in programs for number, step in enumerate(_publish_steps(steps))]
 
 
-def published(steps: Any) -> Iterator[Any]:
-    """The steps among these that write and publish, also those of branches."""
+def _publish_steps(steps: Iterable[Step]) -> Iterator[Publish]:
     for step in steps:
         if step.do == "publish":
             yield step
         elif step.do == "together":
             for branch in step.branches:
-                yield from published(branch)
+                yield from _publish_steps(branch)
 
 
-def write_and_publish(program: Any, part: Any, step: Any) -> None:
-    """Operations of the service that does both; an outbox leaves it the row alone."""
-    one = next(one for one in program.publications if one.step is step)
-    wanted = [(step.part, one.endpoint(ROW)), (step.queue, one.endpoint(MESSAGE))]
-    if step.way == "outbox":
-        wanted.pop()
-    elif step.way == "publish_first":
-        wanted.reverse()
-    for target, endpoint in wanted:
-        program.call(part.name, target, endpoint)
+def emit_write_and_publish(program: Program, step: Publish) -> None:
+    """Emit the calls of the component that has the step. With an outbox it only writes the row."""
+    publication = next(publication for publication in program.publications if publication.step is step)
+    write, publish = publication.endpoints[:2]
+    for target, endpoint in {"outbox": [write], "write_first": [write, publish], "publish_first": [publish, write]}[step.way]:
+        program.emit_call(target, endpoint)
 
 
-def commit(program: Any, part: Any, name: str) -> None:
-    """A store or a queue has what it was asked to keep: operations that note it, and hand the message of an outbox to its relay."""
-    if not any(name in (one.endpoint(ROW), one.endpoint(MESSAGE)) for one in program.publications):
+def emit_commit(program: Program, component: StorePart | QueuePart, name: str) -> None:
+    """If the endpoint stores a publication's row or message, emit its side effect, and start the relay of an outbox."""
+    if not any(name in (publication.endpoint(ROW), publication.endpoint(MESSAGE)) for publication in program.publications):
         return
-    program.op(at.DO, branch=program.deeds[name], times=1)
-    relay = (part.name, name.replace(ROW, RELAY, 1))
-    if part.kind == "store" and relay in program.endpoints:
-        program.op(at.SPAWN, endpoint=program.number(*relay))
+    program.emit(Op(code=Opcode.APPLY_EFFECT, operand=program.effects[name], flag=True))
+    relay = (component.name, name.replace(ROW, RELAY, 1))
+    if component.kind == "store" and relay in program.endpoints:
+        program.emit(Op(code=Opcode.SPAWN, endpoint=program.endpoint_id(*relay)))
 
 
-def relay(program: Any, part: Any, one: Publication) -> None:
-    """Operations of a relay. After a crash it sends anew whatever is not marked as sent."""
-    program.endpoints[part.name, one.endpoint(RELAY)].update(threaded=0, durable=at.MENDED)
+def emit_relay(program: Program, database: StorePart, publication: Publication) -> None:
+    """Emit the relay of an outbox. After a crash it resends every message that is not marked as sent."""
+    program.endpoint.thread_use, program.endpoint.recovery = ThreadUse.NONE, Recovery.COMPENSATE
     if program.config.faulty == "marks_before_it_sends":
-        program.work(part.write)
-        sent = program.call(part.name, one.step.queue, one.endpoint(MESSAGE), persistent=at.ONCE)
-        program.ops[sent]["otherwise"] = sent + 1
+        program.emit_work(database.write)
+        program.emit_best_effort_call(publication.step.queue, publication.endpoint(MESSAGE))
     else:
-        sent = program.call(part.name, one.step.queue, one.endpoint(MESSAGE), persistent=at.STUBBORN)
-        program.ops[sent]["otherwise"] = sent
-        program.work(part.write, otherwise=sent)
-    program.op(at.DONE)
+        send = program.emit_call(publication.step.queue, publication.endpoint(MESSAGE), retry=RetryMode.RETRY_FOREVER)
+        mark = program.emit_work(database.write)
+        program.ops[send].otherwise = program.ops[mark].otherwise = send
 
 
-def unmatched(run: Any) -> tuple[int, int]:
-    """(rows without their message, messages without their row) as things stand, of the last requests."""
-    rows, messages = 0, 0
-    for one in run.program.publications:
-        row, message = (run.state.deeds[run.program.deeds[one.endpoint(does)]] for does in (ROW, MESSAGE))
-        written, told = (np.where(mine["done"] > 0, mine["request"], -1) for mine in (row, message))
-        rows += int(((written > told) & (written >= 0)).sum())
-        messages += int(((told > written) & (told >= 0)).sum())
-    return rows, messages
+def unmatched(program: Program, state: State) -> tuple[int, int]:
+    """(rows without their message, messages without their row) at this moment, among the requests that are still tracked."""
+    unpublished = unwritten = 0
+    for publication in program.publications:
+        histories = (state.side_effects[program.effects[publication.endpoint(role)]] for role in (ROW, MESSAGE))
+        written, published = (np.where(history["applied"] > 0, history["request"], -1) for history in histories)
+        unpublished += int(((written > published) & (written >= 0)).sum())
+        unwritten += int(((published > written) & (published >= 0)).sum())
+    return unpublished, unwritten

@@ -1,4 +1,4 @@
-"""Providers of functions, as presets: what each lets a function do by default, every value with its source."""
+"""Presets for serverless providers: their default limits and prices, each value with its source."""
 
 from simulator.engine.preset import Preset, nested
 from simulator.engine.words import N_

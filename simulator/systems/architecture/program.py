@@ -1,344 +1,374 @@
-"""From a drawing to what the kernel runs: each endpoint becomes a short program, each pair of parts that talk a link."""
+"""Translates a diagram for the kernel: each endpoint becomes a short program, and each pair of components with a call a link."""
 
 from collections import Counter
-from dataclasses import dataclass, field
+from collections.abc import Sequence
 from functools import cached_property
-from typing import Any
+from typing import NamedTuple
 
 from simulator.engine.chance import key
 from simulator.engine.clock import MS, S
+from simulator.parts.balancing.choice import Balancing
 from simulator.parts.balancing.strategies import Strategy, named
 from simulator.parts.load import laws
+from simulator.parts.load.options import Service
 from simulator.systems.architecture import attacks, gateways, outbox
-from simulator.systems.architecture.checked import BEFORE, endpoint, offered
-from simulator.systems.architecture.gateways import STALL
-from simulator.systems.architecture.kernel import layout as at
+from simulator.systems.architecture.config import Config
+from simulator.systems.architecture.drawing import CachePart, Clients, Drawn, QueuePart, ServicePart, StorePart
+from simulator.systems.architecture.kernel.enums import Opcode, Recovery, RetryMode, Routing, ThreadUse
+from simulator.systems.architecture.kernel.records import Endpoint, Op
+from simulator.systems.architecture.steps import Call, Saga, Step, Together
+from simulator.systems.architecture.validation import backend, endpoint_name, endpoint_names, first_server
 
+# The names of internal endpoints appear in traces and are part of the random seeds.
 DELIVER = "(hands on)"
-"""The endpoint by which a queue sees to what it has taken."""
+"""The endpoint with which a queue delivers a message that it has accepted."""
 AUDIT = "(looks after)"
-"""The endpoint of a client by which it is found out whether what belongs together has happened together."""
-READ, STORED = "read", "write"
+"""The endpoint with which a client checks the atomicity of a request's side effects."""
+READ, WRITE = "read", "write"
 
 
-@dataclass
+class PendingSaga(NamedTuple):
+    """A saga whose compensation has yet to be emitted."""
+
+    saga: Saga
+    calls: list[int]  # the pc of each step
+    effect: int  # the side effect that tracks the saga itself
+
+
 class Program:
-    """ops: of all endpoints, one after the other, as fields of layout.OP; works: laws of their work. endpoints: by (part, endpoint), in
-    order."""
+    """The operations of all endpoints of a diagram. The `emit` methods append to the current endpoint, and return the operation's pc."""
 
-    config: Any
-    seed: int
-    ops: list[dict[str, Any]] = field(default_factory=list)
-    works: list[list[float]] = field(default_factory=list)
-    branches: list[int] = field(default_factory=list)
-    endpoints: dict[tuple[str, str], dict[str, int]] = field(default_factory=dict)
-    links: dict[tuple[str, str], int] = field(default_factory=dict)
-    deeds: dict[str, int] = field(default_factory=dict)
-    _detours: list[tuple[int, Any, Any]] = field(default_factory=list)
-    _numbered: int = 0
-    _places: int = 0
-    _where: str = ""
-    _works: int = 0
-
-    def __post_init__(self) -> None:
-        self.parts = {part.name: part for part in self.config.parts}
-        self.names = list(self.parts)
-        self.threats = self.config.threats
-        for agreement in self.config.agreements:  # what belongs together lies together
-            for deed in agreement.deeds:
-                self.deeds.setdefault(deed, len(self.deeds))
-        self.publications = outbox.publications(self.config.parts)
-        for one in self.publications:
-            for does in (outbox.ROW, outbox.MESSAGE):
-                self.deeds[one.endpoint(does)] = len(self.deeds)
-        for part in self.config.parts:
-            for name in self._offered(part):
-                self.endpoints[part.name, name] = {
-                    "part": self.names.index(part.name), "first": 0, "leads": 0, "threaded": 1, "durable": 0, "accepted": 0}
-        self._numbers = {one: number for number, one in enumerate(self.endpoints)}
-        for part in self.config.parts:
-            for name in self._offered(part):
-                self._begin(part, name)
-                if part.kind != "gateway" and name in offered(part, self.parts):
-                    attacks.guard(self, part)
-                if not attacks.write(self, part, name):
-                    _WRITERS[part.kind](self, part, name)
+    def __init__(self, config: Config, seed: int) -> None:
+        self.config, self.seed, self.threats = config, seed, config.threats
+        self.components = {component.name: component for component in config.parts}
+        self.names = list(self.components)
+        self.publications = outbox.publications(config.parts)
+        self.ops: list[Op] = []
+        self.demands: list[list[float]] = []  # the parameters of each operation's distribution
+        self.branches: list[int] = []
+        self.links: dict[tuple[str, str], int] = {}  # by (source, target)
+        self.effects: dict[str, int] = {}  # side effects by name
+        self.endpoints = {(component.name, name): Endpoint(component=number)
+                          for number, component in enumerate(config.parts) for name in self._endpoints_of(component)}
+        self.current = "", ""  # (component, endpoint) that is being emitted
+        self._endpoint_ids = {endpoint: number for number, endpoint in enumerate(self.endpoints)}
+        self._pending_sagas: list[PendingSaga] = []
+        self._pending_bypasses: list[tuple[int, Call]] = []
+        self._stream = 0  # numbers the random streams of operations
+        self._position = 0  # calls and forks of the current endpoint so far
+        self._has_service_work = False
+        for agreement in config.agreements:  # an AUDIT needs the side effects of a group to be adjacent
+            for name in agreement.deeds:
+                self.effect_id(name)
+        for publication in self.publications:
+            for role in (outbox.ROW, outbox.MESSAGE):
+                self.effects[publication.endpoint(role)] = len(self.effects)
+        for component in config.parts:
+            for name in self._endpoints_of(component):
+                self._emit_endpoint(component, name)
 
     @property
-    def audited(self) -> bool:
-        """Whether somebody looks later what has become of each request."""
+    def is_audited(self) -> bool:
+        """Whether the side effects of each request are checked for atomicity."""
         return bool(self.config.agreements or self.publications)
 
-    def _offered(self, part: Any) -> list[str]:
-        replayed = self.parts.get(self.threats.replayed.target)
-        return [*_endpoints(part, self.parts, self.audited),
-                *attacks.endpoints(self, part, offered(replayed, self.parts) if replayed else ()),
-                *[name for one in self.publications for owner, name in one.endpoints if owner == part.name]]
+    @property
+    def endpoint(self) -> Endpoint:
+        """The record of the endpoint that is being emitted."""
+        return self.endpoints[self.current]
 
     @property
-    def where(self) -> str:
-        """The endpoint that is being written: its part, "/" and its name."""
-        return self._where
-
-    def _begin(self, part: Any, name: str) -> None:
-        self._places, self._where = 0, f"{part.name}/{name}"
-        self.endpoints[part.name, name]["first"] = len(self.ops)
-
-    def op(self, code: int, **fields: Any) -> int:
-        """Add an operation; its place."""
-        usual = {"link": -1, "endpoint": -1, "times": 1, "otherwise": -1, "detour": -1, "share": 1.0}
-        salt = key(self.seed, f"draw/{self._where}/{code}/{fields.get('place', self._places)}")
-        self.ops.append(usual | {"code": code, "key": key(self.seed, f"{self._where}/{self._numbered}"), "salt": salt} | fields)
-        self._numbered += 1
-        self.works.append([0.0] * 4)
-        return len(self.ops) - 1
-
-    def work(self, law: Any, code: int = at.WORK, **fields: Any) -> int:
-        """Work, a pause or a lag of a law."""
-        kind, values = laws.service_law(law)
-        if code == at.WORK and self.parts[self._where.partition("/")[0]].kind == "service" and not self._works:
-            fields["key"], self._works = key(self.seed, "service"), 1  # a balancer before one service draws as the load balancer does
-        made = self.op(code, law=kind, **fields)
-        self.works[made][:len(values)] = values
-        return made
-
-    def call(self, source: str, target: str, wanted: str, **fields: Any) -> int:
-        """A call of an endpoint of another part."""
-        threats = self.threats
-        asks_many = target == threats.lying.store and threats.lying.asked > 1 and wanted in ("", READ)
-        past = attacks.before_call(self, source, target, wanted or offered(self.parts[target], self.parts)[0], fields.get("share", 1.0))
-        made = attacks.ask_many(self, source, target, **fields) if asks_many else self.ask(source, target, wanted, **fields)
-        if past >= 0:
-            self.ops[past]["branch"] = made + 1
-        return made
-
-    def ask(self, source: str, target: str, wanted: str, **fields: Any) -> int:
-        """A call that nobody attacks."""
-        link = self.links.setdefault((source, target), len(self.links))
-        name = wanted if wanted in (DELIVER, AUDIT, STALL) else endpoint(self.parts[target], wanted, self.parts)
-        self._places += 1
-        return self.op(at.CALL, link=link, endpoint=self.number(target, name), place=self._places - 1, **fields)
+    def next_pc(self) -> int:
+        """The pc that the next operation will get."""
+        return len(self.ops)
 
     @cached_property
-    def chosen(self) -> list[Any]:
-        """The options of the strategy of each link: a balancer's own, else each instance in turn."""
-        usual = named("round_robin").config()
-        return [getattr(self.parts[source], "strategy", usual) for source, _target in self.links]
+    def strategy_options(self) -> list[Balancing]:
+        """The options of each link's strategy: a balancer's own, otherwise round robin."""
+        sources, default = [self.components[source] for source, _target in self.links], named("round_robin").config()
+        return [source.strategy if source.kind == "balancer" else default for source in sources]
 
     @cached_property
     def strategies(self) -> list[Strategy]:
         """The strategy of each link."""
-        return [named(one.name) for one in self.chosen]
+        return [named(options.name) for options in self.strategy_options]
 
     @property
-    def asked(self) -> list[str]:
-        """What clients want, in the order of layout.ASK; where several want the same, with their names."""
-        clients = [part for part in self.config.parts if part.kind == "clients"]
-        asks = [(part.name, f"{ask.part}.{endpoint(self.parts[ask.part], ask.endpoint, self.parts)}" if ask else "request")
-                for part in clients for ask in (part.asks or [None])]
-        wanted = Counter(what for _who, what in asks)
-        return [f"{who}: {what}" if wanted[what] > 1 else what for who, what in asks]
+    def request_names(self) -> list[str]:
+        """The name of each request type, prefixed with its client's if several clients send it."""
+        requests: list[tuple[str, str]] = []
+        for client in self.config.clients:
+            names = [f"{ask.part}.{endpoint_name(self.components[ask.part], ask.endpoint, self.components)}" for ask in client.asks]
+            requests += [(client.name, name) for name in names or ["request"]]
+        senders = Counter(name for _client, name in requests)
+        return [f"{client}: {name}" if senders[name] > 1 else name for client, name in requests]
 
-    def number(self, part: str, name: str) -> int:
-        """The number of an endpoint."""
-        return self._numbers[part, name]
+    def endpoint_id(self, component: str, name: str) -> int:
+        """The index of an endpoint."""
+        return self._endpoint_ids[component, name]
 
-    def deed(self, name: str) -> int:
-        """The number of a deed."""
-        return self.deeds.setdefault(name, len(self.deeds))
+    def effect_id(self, name: str) -> int:
+        """The index of a side effect, which is assigned on first use."""
+        return self.effects.setdefault(name, len(self.effects))
 
-    def steps(self, part: Any, steps: list[Any], later: list[Any]) -> None:
-        """Operations for steps; `later`: sagas whose way back is still to be written."""
+    def _endpoints_of(self, component: Drawn) -> list[str]:
+        if component.kind == "clients":
+            own = [str(number) for number in range(max(1, len(component.asks)))] + ([AUDIT] if self.is_audited else [])
+        else:
+            own = [*endpoint_names(component, self.components), *{"queue": [DELIVER], "gateway": [gateways.STALL]}.get(component.kind, [])]
+        published = [name for publication in self.publications for owner, name in publication.endpoints if owner == component.name]
+        return [*own, *attacks.extra_endpoints(self, component), *published]
+
+    def _emit_endpoint(self, component: Drawn, name: str) -> None:
+        self.current, self._position = (component.name, name), 0
+        self.endpoint.first_op = self.next_pc
+        if component.kind != "gateway" and name in endpoint_names(component, self.components):
+            attacks.emit_defences(self, component)
+        if attacks.is_extra_endpoint(name):
+            attacks.emit_endpoint(self, component, name)
+        elif component.kind == "clients":
+            _emit_client(self, component, name)
+        elif component.kind == "gateway":
+            gateways.emit_endpoint(self, component, name)
+        elif component.kind == "service":
+            _emit_service(self, component, name)
+        elif component.kind == "function":
+            self.emit_steps(component.steps)
+            self.emit_return_and_handlers()
+        elif component.kind == "balancer":
+            self.emit_work(component.work)
+            self.emit_call(component.target, name)
+            self.emit(Op(code=Opcode.RETURN))
+        elif component.kind == "cache":
+            _emit_cache(self, component, name)
+        elif component.kind == "store":
+            _emit_database(self, component, name)
+        else:
+            _emit_queue(self, component, name)
+
+    # Operations
+
+    def emit(self, op: Op) -> int:
+        """Append an operation, and give it its random streams."""
+        where = "/".join(self.current)
+        op.key = op.key or key(self.seed, f"{where}/{self._stream}")
+        op.salt = key(self.seed, f"draw/{where}/{op.code.value}/{self._position}")
+        self._stream += 1
+        self.ops.append(op)
+        self.demands.append([0.0] * 4)
+        return len(self.ops) - 1
+
+    def emit_timed(self, op: Op, time: Service) -> int:
+        """Append an operation whose duration is drawn from a distribution."""
+        op.distribution, parameters = laws.service_law(time)
+        pc = self.emit(op)
+        self.demands[pc][:len(parameters)] = parameters
+        return pc
+
+    def emit_work(self, time: Service) -> int:
+        """Append work on a core."""
+        op = Op(code=Opcode.WORK)
+        if self.components[self.current[0]].kind == "service" and not self._has_service_work:
+            op.key, self._has_service_work = key(self.seed, "service"), True  # the same draws as in the load balancer system
+        return self.emit_timed(op, time)
+
+    def emit_call(self, target: str, endpoint: str, probability: float = 1.0, count: int = 1, retry: RetryMode = RetryMode.LINK_POLICY,
+                  operand: int = 0) -> int:
+        """Append a call with the attacks on its link. Returns the operation whose `otherwise` handles a failure."""
+        lying = self.threats.lying
+        skip = attacks.emit_before_call(self, target, endpoint_name(self.components[target], endpoint, self.components), probability)
+        if target == lying.store and lying.asked > 1 and endpoint in ("", READ):
+            pc = attacks.emit_quorum_read(self, target, probability, count)
+        else:
+            pc = self.emit_direct_call(target, endpoint, Op(probability=probability, count=count, retry=retry, operand=operand))
+        if skip is not None:
+            self.ops[skip].target = pc + 1
+        return pc
+
+    def emit_best_effort_call(self, target: str, endpoint: str, retry: RetryMode = RetryMode.NO_RETRY, probability: float = 1.0) -> None:
+        """Append a call whose failure is ignored."""
+        pc = self.emit_call(target, endpoint, probability, retry=retry)
+        self.ops[pc].otherwise = pc + 1
+
+    def emit_direct_call(self, target: str, endpoint: str, op: Op) -> int:
+        """Append `op` as a CALL of this endpoint, without attacks."""
+        op.code, op.position = Opcode.CALL, self._position
+        op.link = self.links.setdefault((self.current[0], target), len(self.links))
+        op.endpoint = self.endpoint_id(target, endpoint_name(self.components[target], endpoint, self.components))
+        pc = self.emit(op)
+        self._position += 1
+        return pc
+
+    # Steps
+
+    def emit_steps(self, steps: Sequence[Step]) -> None:
+        """Append the steps of a service or a function. `emit_return_and_handlers` has to follow."""
         for step in steps:
-            if step.do in ("work", "pause"):
-                self.work(step.time, at.WORK if step.do == "work" else at.PAUSE)
+            if step.do == "work":
+                self.emit_work(step.time)
+            elif step.do == "pause":
+                self.emit_timed(Op(code=Opcode.SLEEP), step.time)
             elif step.do == "call":
-                made = self.call(part.name, step.part, step.endpoint, share=step.share, times=step.times)
-                self.ops[made]["otherwise"] = -1 if step.needed else made + 1
-                self._detours.append((made, step, self.parts[step.part]))
+                pc = self.emit_call(step.part, step.endpoint, step.share, step.times)
+                self.ops[pc].otherwise = -1 if step.needed else pc + 1
+                self._pending_bypasses.append((pc, step))
             elif step.do == "together":
-                self._together(part, step, later)
+                self._emit_parallel(step)
             elif step.do == "publish":
-                outbox.write_and_publish(self, part, step)
+                outbox.emit_write_and_publish(self, step)
             else:
-                self._saga(part, step, later)
+                self._emit_saga(step)
 
-    def detours(self, part: Any) -> None:
-        """Past caches that are down, to what stands behind them. Their chance is numbered apart, so that all else draws as without them."""
-        numbered, self._detours, left = self._numbered, [], self._detours
-        for asked, step, cache in left:
-            made, behind = asked, cache
-            while behind.kind == "cache" and behind.passed_over:
-                self.ops[made]["detour"], self._numbered = len(self.ops), -len(self.ops)
-                behind = self.parts[behind.target]
-                made = self.call(part.name, behind.name, step.endpoint, times=step.times)
-                self.ops[made]["otherwise"] = -1 if step.needed else made + 1
-                self.op(at.JUMP, branch=asked + 1)
-        self._numbered = numbered
+    def emit_return_and_handlers(self) -> None:
+        """End the main path of an endpoint, and append the failure handlers of its steps behind it."""
+        self.emit(Op(code=Opcode.RETURN))
+        for saga in self._pending_sagas:
+            self._emit_compensation(saga)
+        stream = self._stream
+        for pc, step in self._pending_bypasses:
+            self._emit_bypass(pc, step)
+        self._stream, self._pending_sagas, self._pending_bypasses = stream, [], []
 
-    def _together(self, part: Any, step: Any, later: list[Any]) -> None:
-        """The branches stand behind what is written so far; who has split jumps over them."""
+    def _emit_bypass(self, first_call: int, step: Call) -> None:
+        """Call the component behind a cache that is down. Its random streams are numbered apart, so that all others stay the same."""
+        pc, target = first_call, self.components[step.part]
+        while target.kind == "cache" and target.passed_over:
+            self.ops[pc].bypass, self._stream = self.next_pc, -self.next_pc
+            target = self.components[target.target]
+            pc = self.emit_call(target.name, step.endpoint, count=step.times)
+            self.ops[pc].otherwise = -1 if step.needed else pc + 1
+            self.emit(Op(code=Opcode.JUMP, target=first_call + 1))
+
+    def _emit_parallel(self, step: Together) -> None:
+        """A FORK, a JUMP over the branches, at which the task continues after they have joined, and then the branches."""
         if not step.branches:
             return
-        self._places += 1
-        made = self.op(at.SPLIT, branch=len(self.branches), times=len(step.branches), place=self._places - 1)
         first = len(self.branches)
+        self.emit(Op(code=Opcode.FORK, operand=first, count=len(step.branches), position=self._position))
+        self._position += 1
         self.branches += [0] * len(step.branches)
-        over = self.op(at.JUMP)
+        jump = self.emit(Op(code=Opcode.JUMP))
         for number, branch in enumerate(step.branches):
-            self.branches[first + number] = len(self.ops)
-            self.steps(part, branch, later)
-            self.op(at.JOIN)
-        self.ops[over]["branch"] = len(self.ops)
-        assert over == made + 1, "what follows a split is where it goes on"
+            self.branches[first + number] = self.next_pc
+            self.emit_steps(branch)
+            self.emit(Op(code=Opcode.JOIN))
+        self.ops[jump].target = self.next_pc
 
-    def _saga(self, part: Any, saga: Any, later: list[Any]) -> None:
-        """Who asks for the same once more finds what became of it."""
-        itself = self.deed(f"saga {len(self.ops)}")
-        entered = self.op(at.ENTER, branch=itself)
-        made_of = [self.call(part.name, one.part, one.endpoint) for one in saga.steps]
-        self.op(at.LEAVE, branch=itself, times=1)
-        self.ops[entered]["otherwise"] = len(self.ops)
-        later.append((saga, made_of, itself))
+    def _emit_saga(self, saga: Saga) -> None:
+        """A saga is tracked like a side effect, so that a retry of the request gets the result of the first execution."""
+        effect = self.effect_id(f"saga {self.next_pc}")
+        begin = self.emit(Op(code=Opcode.BEGIN_SAGA, operand=effect))
+        calls = [self.emit_call(step.part, step.endpoint) for step in saga.steps]
+        self.emit(Op(code=Opcode.END_SAGA, operand=effect, flag=True))
+        self.ops[begin].otherwise = self.next_pc
+        self._pending_sagas.append(PendingSaga(saga, calls, effect))
 
-    def back(self, part: Any, saga: Any, made_of: list[int], itself: int) -> None:
-        """The way back of a saga: the call that has failed may have done its work all the same, so it is undone first."""
-        tries = at.ONCE if self.config.faulty == "undoes_once" else at.STUBBORN
-        for one, made in reversed(list(zip(saga.steps, made_of, strict=True))):
-            self.ops[made]["otherwise"] = len(self.ops)
-            if one.undo:
-                undone = self.call(part.name, one.part, one.undo, persistent=tries)
-                self.ops[undone]["otherwise"] = undone + 1
-        self.op(at.LEAVE, branch=itself, times=0)
-        self.op(at.FAIL)
+    def _emit_compensation(self, pending: PendingSaga) -> None:
+        """Compensate in reverse order, starting with the step that failed: it may have taken effect anyway."""
+        retry = RetryMode.NO_RETRY if self.config.faulty == "undoes_once" else RetryMode.RETRY_FOREVER
+        for step, pc in reversed(list(zip(pending.saga.steps, pending.calls, strict=True))):
+            self.ops[pc].otherwise = self.next_pc
+            if step.undo:
+                self.emit_best_effort_call(step.part, step.undo, retry)
+        self.emit(Op(code=Opcode.END_SAGA, operand=pending.effect))
+        self.emit(Op(code=Opcode.FAIL))
 
 
-def _endpoints(part: Any, parts: dict[str, Any], audited: bool) -> list[str]:
-    if part.kind == "clients":
-        return [str(number) for number in range(max(1, len(part.asks)))] + ([AUDIT] if audited else [])
-    return [*offered(part, parts), *{"queue": [DELIVER], "gateway": [STALL]}.get(part.kind, [])]
-
-
-def _clients(program: Program, part: Any, name: str) -> None:
+def _emit_client(program: Program, client: Clients, name: str) -> None:
     if name == AUDIT:
-        return _audit(program)
-    asks = part.asks or [None]
-    ask = asks[int(name)]
-    first = next(one.name for one in program.config.parts if one.kind != "clients")
-    target = ask.part if ask else first
-    stalled = part.stalls and program.parts[target].kind == "gateway"
-    program.call(part.name, target, STALL if stalled else ask.endpoint if ask else "")
-    program.op(at.DONE)
-    return None
-
-
-def _audit(program: Program) -> None:
-    """One after the other, the agreements that are to be kept first come first."""
-    due = [(one.within_s, one.deeds[0], len(one.deeds)) for one in program.config.agreements]
-    due += [(one.step.within_s, one.endpoint(outbox.ROW), 2) for one in program.publications]
-    for within_s, first, count in sorted(due, key=lambda one: one[0]):
-        program.op(at.SETTLE, branch=program.deeds[first], times=count, law=laws.whole(within_s * 1e9))
-    program.op(at.DONE)
-
-
-def _service(program: Program, part: Any, name: str) -> None:
-    one = next(one for one in part.endpoints if one.name == name)
-    later: list[Any] = []
-    program.steps(part, one.steps, later)
-    if one.errors:
-        program.op(at.FAIL, share=one.errors, branch=1)
-    if one.deed:
-        program.op(at.DO, branch=program.deed(one.deed), times=int(part.remembers and program.config.faulty != "forgets_what_it_did"),
-                   law=0 if part.memory_s is None else laws.whole(part.memory_s * S))
-    if one.undoes:
-        program.op(at.UNDO, branch=program.deed(one.undoes))
-    program.op(at.DONE)
-    for saga, made_of, itself in later:
-        program.back(part, saga, made_of, itself)
-    program.detours(part)
-    if any(step.do == "saga" for step in one.steps):
-        program.endpoints[part.name, name]["durable"] = at.MENDED
-
-
-def _balancer(program: Program, part: Any, name: str) -> None:
-    program.work(part.work)
-    program.call(part.name, part.target, name)
-    program.op(at.DONE)
-
-
-def _cache(program: Program, part: Any, name: str) -> None:
-    program.work(part.work)
-    writes = name == STORED and _behind(program, part).kind == "store"
-    looked = -1 if writes else program.op(at.LOOK)
-    program.call(part.name, part.target, name)
-    if not writes:
-        program.op(at.KEEP)
-        program.ops[looked]["branch"] = len(program.ops)
-    elif part.forgets and program.config.faulty != "keeps_what_was_written":
-        program.op(at.DROP)
-    program.op(at.DONE)
-
-
-def _behind(program: Program, part: Any) -> Any:
-    """The part that answers in the end."""
-    while part.kind in BEFORE:
-        part = program.parts[part.target]
-    return part
-
-
-def _store(program: Program, part: Any, name: str) -> None:
-    relayed = next((one for one in program.publications if one.endpoint(outbox.RELAY) == name), None)
-    if relayed:
-        return outbox.relay(program, part, relayed)
-    writes = name != READ
-    lying = program.threats.lying
-    lied_to = lying.store == part.name and not writes
-    program.endpoints[part.name, name]["leads"] = at.EACH if lied_to and lying.asked > 1 else int(writes or part.reads == "leader")
-    program.work(part.write if writes else part.read)
-    if writes:
-        if part.flush_ms:
-            program.op(at.FLUSH, law=laws.whole(part.flush_ms * MS))
-        program.work(part.lag, at.WRITE)
-        outbox.commit(program, part, name)
+        _emit_audits(program)
     else:
-        program.op(at.READ)
-    if lied_to:
-        program.op(at.LIE, times=int(lying.asked == 1))
-    program.op(at.DONE)
-    return None
+        request = client.asks[int(name)] if client.asks else None
+        target, endpoint = (request.part, request.endpoint) if request else (first_server(program.config.parts), "")
+        stalls = client.stalls and program.components[target].kind == "gateway"
+        program.emit_call(target, gateways.STALL if stalls else endpoint)
+    program.emit(Op(code=Opcode.RETURN))
 
 
-def _queue(program: Program, part: Any, name: str) -> None:
+def _emit_audits(program: Program) -> None:
+    """One AUDIT for each group of side effects. They run in sequence, so the one with the shortest time limit comes first."""
+    groups = [(agreement.within_s, agreement.deeds[0], len(agreement.deeds)) for agreement in program.config.agreements]
+    groups += [(publication.step.within_s, publication.endpoint(outbox.ROW), 2) for publication in program.publications]
+    for within_s, first, count in sorted(groups, key=lambda group: group[0]):
+        program.emit(Op(code=Opcode.AUDIT, operand=program.effects[first], count=count, duration=laws.whole(within_s * 1e9)))
+
+
+def _emit_service(program: Program, service: ServicePart, name: str) -> None:
+    endpoint = next(endpoint for endpoint in service.endpoints if endpoint.name == name)
+    program.emit_steps(endpoint.steps)
+    if endpoint.errors:
+        program.emit(Op(code=Opcode.FAIL, probability=endpoint.errors, flag=True))
+    if endpoint.deed:
+        is_idempotent = service.remembers and program.config.faulty != "forgets_what_it_did"
+        retention = 0 if service.memory_s is None else laws.whole(service.memory_s * S)
+        program.emit(Op(code=Opcode.APPLY_EFFECT, operand=program.effect_id(endpoint.deed), flag=is_idempotent, duration=retention))
+    if endpoint.undoes:
+        program.emit(Op(code=Opcode.UNDO_EFFECT, operand=program.effect_id(endpoint.undoes)))
+    program.emit_return_and_handlers()
+    if any(step.do == "saga" for step in endpoint.steps):
+        program.endpoint.recovery = Recovery.COMPENSATE
+
+
+def _emit_cache(program: Program, cache: CachePart, name: str) -> None:
+    program.emit_work(cache.work)
+    if name == WRITE and backend(cache, program.components).kind == "store":
+        program.emit_call(cache.target, name)
+        if cache.forgets and program.config.faulty != "keeps_what_was_written":
+            program.emit(Op(code=Opcode.CACHE_INVALIDATE))
+    else:
+        lookup = program.emit(Op(code=Opcode.CACHE_GET))
+        program.emit_call(cache.target, name)
+        program.emit(Op(code=Opcode.CACHE_PUT))
+        program.ops[lookup].target = program.next_pc
+    program.emit(Op(code=Opcode.RETURN))
+
+
+def _emit_database(program: Program, database: StorePart, name: str) -> None:
+    relayed = next((publication for publication in program.publications if publication.endpoint(outbox.RELAY) == name), None)
+    if relayed:
+        outbox.emit_relay(program, database, relayed)
+    elif name == READ:
+        lying = program.threats.lying
+        if lying.store == database.name and lying.asked > 1:
+            program.endpoint.routing = Routing.REPLICA
+        elif database.reads == "leader":
+            program.endpoint.routing = Routing.LEADER
+        program.emit_work(database.read)
+        program.emit(Op(code=Opcode.READ))
+        if lying.store == database.name:
+            program.emit(Op(code=Opcode.CORRUPT_READ, flag=lying.asked == 1))
+    else:
+        program.endpoint.routing = Routing.LEADER
+        program.emit_work(database.write)
+        if database.flush_ms:
+            program.emit(Op(code=Opcode.FLUSH, duration=laws.whole(database.flush_ms * MS)))
+        program.emit_timed(Op(code=Opcode.WRITE), database.lag)
+        outbox.emit_commit(program, database, name)
+    program.emit(Op(code=Opcode.RETURN))
+
+
+def _emit_queue(program: Program, queue: QueuePart, name: str) -> None:
     if name == DELIVER:
-        program.endpoints[part.name, name] |= {
-            "durable": 0 if program.config.faulty == "forgets_events" else at.REPEATED, "accepted": 1,
-            "threaded": int(not part.events)}
-        queues = [one.name for one in program.config.parts if one.kind == "queue"]
-        event = {"persistent": at.AS_EVENT, "branch": queues.index(part.name)} if part.events else {}
-        made = program.call(part.name, part.target, part.endpoint, **event)
-        if part.twice_share:
-            again = program.call(part.name, part.target, part.endpoint, share=part.twice_share, persistent=at.ONCE)
-            program.ops[again]["otherwise"] = len(program.ops)  # the message was dealt with, whatever becomes of its copy
-        program.op(at.DONE)
-        program.ops[made]["otherwise"] = len(program.ops)
-        program.op(at.DEAD)
-        program.op(at.DONE)
-        return
-    program.endpoints[part.name, name]["threaded"] = 0
-    program.work(part.work)
-    program.op(at.SPAWN, endpoint=program.number(part.name, DELIVER))
-    outbox.commit(program, part, name)
-    program.op(at.DONE)
+        _emit_delivery(program, queue)
+    else:
+        program.endpoint.thread_use = ThreadUse.NONE
+        program.emit_work(queue.work)
+        program.emit(Op(code=Opcode.SPAWN, endpoint=program.endpoint_id(queue.name, DELIVER)))
+        outbox.emit_commit(program, queue, name)
+    program.emit(Op(code=Opcode.RETURN))
 
 
-def _function(program: Program, part: Any, name: str) -> None:
-    later: list[Any] = []
-    program.steps(part, part.steps, later)
-    program.op(at.DONE)
-    for saga, made_of, itself in later:
-        program.back(part, saga, made_of, itself)
-    program.detours(part)
-
-
-_WRITERS = {"function": _function, "gateway": gateways.write, "clients": _clients, "service": _service, "balancer": _balancer,
-            "cache": _cache, "store": _store, "queue": _queue}
+def _emit_delivery(program: Program, queue: QueuePart) -> None:
+    """The queue's threads limit its concurrent deliveries. The dead-letter handler comes last."""
+    program.endpoint.delivers_message = True
+    program.endpoint.recovery = Recovery.NONE if program.config.faulty == "forgets_events" else Recovery.REPEAT
+    if queue.events:
+        program.endpoint.thread_use = ThreadUse.NONE
+        policy = [component.name for component in program.config.parts if component.kind == "queue"].index(queue.name)
+        delivery = program.emit_call(queue.target, queue.endpoint, retry=RetryMode.REDELIVER, operand=policy)
+    else:
+        delivery = program.emit_call(queue.target, queue.endpoint)
+    if queue.twice_share:  # the message counts as processed, whatever happens to its duplicate
+        program.emit_best_effort_call(queue.target, queue.endpoint, probability=queue.twice_share)
+    program.emit(Op(code=Opcode.RETURN))
+    program.ops[delivery].otherwise = program.emit(Op(code=Opcode.DEAD_LETTER))

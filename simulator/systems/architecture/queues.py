@@ -1,4 +1,4 @@
-"""What became of the messages that queues accepted: each is processed, a dead letter, lost, or still pending."""
+"""The outcomes of the messages that queues accepted: each is processed, a dead letter, lost, or still pending."""
 
 from collections.abc import Collection
 from math import sqrt
@@ -7,61 +7,65 @@ import numpy as np
 
 from simulator.judges.messages import Messages
 from simulator.judges.service import HANGING_AT_LEAST
+from simulator.parts.machine_code.tables import Ints, Table
+from simulator.systems.architecture.backlog import Backlog, open_messages
 from simulator.systems.architecture.failures import ASYNCHRONOUS
-from simulator.systems.architecture.kernel.layout import Array
+from simulator.systems.architecture.kernel.layout import nodes_of
+from simulator.systems.architecture.kernel.records import Node
+from simulator.systems.architecture.result_types import QueueSummary
 from simulator.systems.architecture.run import Run
-from simulator.systems.architecture.waiting import Waiting, open_messages
 
 LEFT_SHARE, LEFT_SQUARED = 0.1, 10
 """A backlog is unfinished work, even if it is shrinking, from this share of all n requests and from sqrt(LEFT_SQUARED * n) on:
 100 of 1,000, or 20 of 40. A queue at 95 % load has that many waiting in about 1 % of the runs or fewer."""
 
 
-def pending(nodes: Array) -> int:
-    """Messages that these instances have accepted and not finished."""
-    return int((nodes["accepted"] - nodes["processed"] - nodes["refused"] - nodes["lost"]).sum())
+def pending(nodes: Table[Node]) -> Ints:
+    """[node]: the messages that it has accepted and not finished."""
+    return nodes["accepted"] - nodes["processed"] - nodes["dead_letters"] - nodes["lost"]
 
 
-def outcomes(run: Run) -> list[dict[str, str | int]]:
-    """Of each queue, all messages of the run."""
-    found: list[dict[str, str | int]] = []
+def queue_summaries(run: Run) -> list[QueueSummary]:
+    """All messages of the run, by queue."""
+    summaries = []
     for number, part in enumerate(run.config.parts):
         if part.kind == "queue":
-            nodes = run.state.nodes[run.state.nodes["part"] == number]
-            accepted, processed, dead, lost = (int(nodes[name].sum()) for name in ("accepted", "processed", "refused", "lost"))
-            found.append({"name": part.name, "accepted": accepted, "processed": processed, "dead_letters": dead, "lost": lost,
-                          "pending": pending(nodes)})
-    return found
+            nodes = run.state.nodes[nodes_of(run.state, number)]
+            summaries.append(QueueSummary(
+                name=part.name, accepted=int(nodes["accepted"].sum()), processed=int(nodes["processed"].sum()),
+                dead_letters=int(nodes["dead_letters"].sum()), lost=int(nodes["lost"].sum()), pending=int(pending(nodes).sum())))
+    return summaries
 
 
-def counted(run: Run, there: Waiting, growing: Collection[int]) -> dict[str, list[int]]:
-    """The fields of Messages for each queue and each outbox that is stuck: those of non-hostile clients after the warm-up.
+def measured_messages(run: Run, backlog: Backlog, growing: Collection[int]) -> dict[str, list[int]]:
+    """The fields of Messages for each queue and each outbox that is stuck, counting those of non-hostile clients after the warm-up.
 
     growing: the components whose backlog keeps growing.
     """
     if all(part.kind != "queue" for part in run.config.parts):
         return {}
-    nodes, (unfinished, old), found = run.state.nodes, open_messages(run.state), {}
-    counts = nodes["counted_done"], nodes["counted_failed"], unfinished, old
+    nodes, results = run.state.nodes, {}
+    pending_by_node, overdue_by_node = open_messages(run.state)
     for number, part in enumerate(run.config.parts):
-        mine = nodes["part"] == number
-        processed, failed, left, overdue = (int(row[mine].sum()) for row in counts)
+        instances = nodes_of(run.state, number)
+        processed, failed = int(nodes["measured_processed"][instances].sum()), int(nodes["measured_failed"][instances].sum())
+        left, overdue = int(pending_by_node[instances].sum()), int(overdue_by_node[instances].sum())
         if part.kind == "queue":
-            queued = int(there.total[np.isin(nodes["part"], _downstream(run, number))].sum())
+            queued = int(backlog.total[np.isin(nodes["component"], _downstream(run, number))].sum())
             overdue = max(left_over(min(left, queued), processed + failed + left), overdue * (overdue >= HANGING_AT_LEAST or not processed))
-            found[part.name] = list(Messages(processed, failed, left, overdue, int(number in growing)))
+            results[part.name] = list(Messages(processed, failed, left, overdue, int(number in growing)))
         elif overdue >= HANGING_AT_LEAST:
-            found[part.name] = list(Messages(processed, 0, left, overdue, 0))
-    return found
+            results[part.name] = list(Messages(processed, 0, left, overdue, 0))
+    return results
 
 
 def _downstream(run: Run, queue: int) -> list[int]:
     """A queue and the components at which its messages may wait."""
-    links, found = run.state.links, [queue]
-    for place in found:
-        if place == queue or run.config.parts[place].kind not in ASYNCHRONOUS:
-            found += [target for target in links["target"][links["source"] == place].tolist() if target not in found]
-    return found
+    links, reached = run.state.links, [queue]
+    for component in reached:
+        if component == queue or run.config.parts[component].kind not in ASYNCHRONOUS:
+            reached += [target for target in links["target"][links["source"] == component].tolist() if target not in reached]
+    return reached
 
 
 def left_over(queued: int, count: int) -> int:

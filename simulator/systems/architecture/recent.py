@@ -4,17 +4,18 @@ from collections import deque
 from math import nan
 
 import numpy as np
+from numpy.typing import NDArray
 
 from simulator.engine.clock import S
+from simulator.systems.architecture.backlog import Backlog, current_backlog
 from simulator.systems.architecture.bottleneck import RESOURCES, Bottleneck
 from simulator.systems.architecture.diagnosis import diagnose
-from simulator.systems.architecture.kernel.layout import Array
+from simulator.systems.architecture.kernel.layout import nodes_of
 from simulator.systems.architecture.run import Run
 from simulator.systems.architecture.usage import snapshot
-from simulator.systems.architecture.waiting import Waiting, waiting
 
 WINDOW_NS = 2 * S
-SAMPLES_A_DIAGNOSIS = 5
+SAMPLES_PER_DIAGNOSIS = 5
 """A diagnosis costs as much as several samples. After an action there is one at the next sample."""
 COLUMNS = {"bottleneck": "i4", "bottleneck_resource": "u1", "bottleneck_utilisation": "f4", "saturated": "u1", "queued_at": "i4",
            "queued": "u4", "refused_at": "i4", "refused_share": "f4"}
@@ -22,39 +23,39 @@ NONE = Bottleneck(-1, RESOURCES[0], nan, False)
 
 
 class Recent:
-    """waiting: at the last sample. utilisation: of each component; unknown for clients."""
+    """A sliding window over a run. backlog: at the last sample. utilisation: of each component; NaN for clients."""
 
     def __init__(self, run: Run) -> None:
-        self._run, self.waiting = run, waiting(run.state)
+        self._run, self.backlog = run, current_backlog(run.state)
         self.utilisation = [nan] * len(run.config.parts)
-        self._snapshots = deque([snapshot(run.state, self.waiting)])
-        self._found, self._samples, self._last_action_ns = NONE, 0, -1
+        self._snapshots = deque([snapshot(run.state, self.backlog)])
+        self._bottleneck, self._samples, self._last_action_ns = NONE, 0, -1
         self._rows: list[tuple[float, ...]] = []
         self._utilisations: list[list[float]] = []
 
-    def sample(self, there: Waiting) -> None:
+    def sample(self, backlog: Backlog) -> None:
         """Add a row for this moment."""
-        run, self.waiting = self._run, there
-        if self._samples % SAMPLES_A_DIAGNOSIS == 0 or run.cells["healthy"] != self._last_action_ns:
+        run, self.backlog = self._run, backlog
+        if self._samples % SAMPLES_PER_DIAGNOSIS == 0 or run.state.cells["last_action"][0] != self._last_action_ns:
             self._diagnose()
         self._samples += 1
-        found, part = self._found, run.state.parts[self._found.queued_at]
-        queued = int(there.total[part["first"]:part["first"] + part["count"]].sum()) if found.queued_at >= 0 else 0
+        found = self._bottleneck
+        queued = int(backlog.total[nodes_of(run.state, found.queued_at)].sum()) if found.queued_at >= 0 else 0
         self._rows.append((found.component, RESOURCES.index(found.resource), found.utilisation, found.saturated, found.queued_at, queued,
                            found.refused_at, found.refused_share))
         self._utilisations.append(self.utilisation)
 
-    def take(self) -> dict[str, Array]:
+    def take(self) -> dict[str, NDArray[np.number]]:
         """The columns of the samples since the last call; `utilisation` has a value for each sample and component."""
         rows, utilisations = np.array(self._rows, float).reshape(-1, len(COLUMNS)), np.array(self._utilisations, "f4").reshape(-1)
         self._rows, self._utilisations = [], []
         return {name: rows[:, place].astype(kind) for place, (name, kind) in enumerate(COLUMNS.items())} | {"utilisation": utilisations}
 
     def _diagnose(self) -> None:
-        now, earlier = snapshot(self._run.state, self.waiting), self._snapshots
+        now, earlier = snapshot(self._run.state, self.backlog), self._snapshots
         while len(earlier) > 1 and earlier[1].at_ns <= now.at_ns - WINDOW_NS:
             earlier.popleft()
         components, diagnosis = diagnose(self._run, earlier[0], now)
         earlier.append(now)
         self.utilisation = [nan if used.kind == "clients" else used.utilisation for used in components]
-        self._found, self._last_action_ns = diagnosis.bottleneck() or NONE, int(self._run.cells["healthy"])
+        self._bottleneck, self._last_action_ns = diagnosis.bottleneck() or NONE, int(self._run.state.cells["last_action"][0])

@@ -1,8 +1,7 @@
-"""A replication of an architecture: the kernel and the judges of every run, few samples, nothing kept of single calls."""
+"""One replication of an experiment: the same kernel and verdicts as any run, with few samples and no trace."""
 
 from collections import deque
 from dataclasses import dataclass
-from typing import Any
 
 import numpy as np
 
@@ -11,124 +10,125 @@ from simulator.engine.clock import MS, S
 from simulator.engine.replication import Order, Replication
 from simulator.engine.simulation import Plan
 from simulator.engine.system import System
+from simulator.judges.load import account
 from simulator.judges.tail import NOTHING
-from simulator.systems.architecture.judgement import account, assess, ended, hanging_users, honest, kinds, messages, tail, unanswered
-from simulator.systems.architecture.kernel import layout as at
-from simulator.systems.architecture.kernel.layout import Array
+from simulator.parts.machine_code.tables import Floats, Ints
+from simulator.systems.architecture.config import Config
+from simulator.systems.architecture.drawing import instance_count
+from simulator.systems.architecture.kernel.enums import FAILURES, OUTCOME_NAMES
+from simulator.systems.architecture.kernel.layout import State, nodes_of
 from simulator.systems.architecture.simulation import Architecture
 from simulator.systems.architecture.summary import cost_per_h
 from simulator.systems.architecture.usage import busy_ns, function_shares, functions_ns
+from simulator.systems.architecture.verdicts import Requests, assess, hanging_users, message_results, results_by_type, unanswered
 
 HOUR_NS = 3600 * S
 
 
 @dataclass(frozen=True, slots=True)
 class Counts:
-    """From the very beginning until some time. sent: requests that count; busy_ns: of each instance's cores; looked, hits: in caches;
-    functions_ns: of each function's environments, and of its calls."""
+    """Totals from time 0 to some moment."""
 
-    sent: int
-    busy_ns: Array
+    sent: int  # requests of non-hostile clients
+    busy_ns: Floats  # of each instance's cores
     retries: int
-    looked: int
-    hits: int
-    functions_ns: Array
+    cache_lookups: int
+    cache_hits: int
+    functions_ns: Floats  # usage.functions_ns
 
 
-def replicate(facts: System, config: Any, seed: int, order: Order) -> Replication:
-    """One replication. ActionRefused where the system refuses an Action of the Order."""
+def replicate(facts: System, config: Config, seed: int, order: Order) -> Replication:
+    """Run one replication. Raises ActionRefused if the system refuses one of the order's actions."""
     step = max(1, order.duration_ns // order.samples)
     stops = sorted({*range(step, order.duration_ns, step), order.warm_ns or order.duration_ns, order.duration_ns})
     cut = Plan(order.duration_ns, order.duration_ns, order.duration_ns)
     run = Architecture(facts, config, seed, cut, order.inputs, {"warm_up_ns": order.warm_ns}, keep=False)
     if run.interpreted and compiled.POSSIBLE:
-        raise compiled.NotCompiled  # thousands follow
+        raise compiled.NotCompiled  # thousands of replications follow
     run.objective = order.objective
-    levels, before, waiting = [], _counts(run), deque(order.actions)
+    in_system, before, actions = [], _counts(run.state), deque(order.actions)
     for stop in stops:
-        while waiting and waiting[0].at_ns < stop:
-            action = waiting.popleft()
+        while actions and actions[0].at_ns < stop:
+            action = actions.popleft()
             run.advance(action.at_ns)
             run.apply(action)
         if stop == order.warm_ns:
-            run.advance(stop - 1)  # what is sent at this very time counts
-            before = _counts(run)
+            run.advance(stop - 1)  # requests sent exactly at the end of the warm-up are measured
+            before = _counts(run.state)
         run.advance(stop)
-        run.evidence.look(stop, run.state)
-        levels.append(int(run.cells["in_system"]))
+        run.evidence.observe(stop, run.state)
+        in_system.append(int(run.state.cells["in_system"][0]))
         order.beat()
-    times, known = np.array(stops), np.array(levels)
+    times, levels = np.array(stops), np.array(in_system)
     if order.levels_only:
-        return Replication({}, {}, {}, True, "", {}, NOTHING, 0, 0, times, known)
-    return _measured(run, order, times, known, before)
+        return Replication({}, {}, {}, True, "", {}, NOTHING, 0, 0, times, levels)
+    return _measure(run, order, times, levels, before)
 
 
-def _counts(run: Architecture) -> Counts:
-    state = run.state
-    counting = [not part.hostile for part in run.config.parts if part.kind == "clients"]
-    hits = int(state.shelves["hits"].sum())
-    return Counts(int(state.clients["sent"][counting].sum()), busy_ns(state).astype(float),
-                  int(state.links["retries"].sum()), hits + int(state.shelves["misses"].sum()), hits, functions_ns(state))
+def _counts(state: State) -> Counts:
+    hits = int(state.caches["hits"].sum())
+    return Counts(int(state.clients["sent"][state.clients["hostile"] == 0].sum()), busy_ns(state).astype(float),
+                  int(state.links["retries"].sum()), hits + int(state.caches["misses"].sum()), hits, functions_ns(state))
 
 
-def _measured(run: Architecture, order: Order, times: Array, levels: Array, before: Counts) -> Replication:
-    # The beginning counts here: a queue that grows has grown from the first request on, and the longer the look, the surer.
-    checked, over, now = assess(run, 0), ended(run), _counts(run)
-    stability = checked.stability
-    span_ns, ok, sent = run.now_ns - run.warm_ns, int(over[at.OK]), now.sent - before.sent
-    busy = _busy(run, (now.busy_ns - before.busy_ns) / span_ns, (now.functions_ns - before.functions_ns) / span_ns)
-    missed, latencies = unanswered(run, checked.unfinished), tail(run)
-    warm = int(times.searchsorted(order.warm_ns))
-    worst = warm + int(levels[warm:].argmax())
+def _measure(run: Architecture, order: Order, times: Ints, levels: Ints, before: Counts) -> Replication:
+    # Stability is assessed with the warm-up: a growing queue grows from the first request on, and a longer series is more reliable.
+    assessment, now = assess(run, 0), _counts(run.state)
+    stability, requests = assessment.stability, Requests(run, assessment.unfinished.open)
+    span_ns, sent = run.now_ns - run.warm_ns, now.sent - before.sent
+    utilisations = _utilisations(run, (now.busy_ns - before.busy_ns) / span_ns, (now.functions_ns - before.functions_ns) / span_ns)
+    missed, latencies = unanswered(run, requests, assessment.unfinished), requests.latencies()
+    first = int(times.searchsorted(order.warm_ns))
+    worst = first + int(levels[first:].argmax())
     scalars: dict[str, object] = {
-        "sent": sent, "ok": ok, "failed": int(over.sum()) - ok, "events": run.events, "span_s": span_ns / S,
-        "offered_per_s": sent / span_ns * S, "goodput_per_s": ok / span_ns * S, "throughput_per_s": ok / span_ns * S,
-        "utilisation": max(busy.values(), default=0.0), "server_hours": _instances(run) * span_ns / HOUR_NS,
+        "sent": sent, "ok": requests.ok, "failed": requests.failed, "events": run.events, "span_s": span_ns / S,
+        "offered_per_s": sent / span_ns * S, "goodput_per_s": requests.ok / span_ns * S, "throughput_per_s": requests.ok / span_ns * S,
+        "utilisation": max(utilisations.values(), default=0.0), "server_hours": _mean_instances(run) * span_ns / HOUR_NS,
         "worst_ns": int(times[worst]), "worst_in_system": int(levels[worst]), "unanswered": missed}
-    if queued := messages(run, checked):
-        scalars["messages"] = queued
-    if (users := hanging_users(run, checked.unfinished)).users:
+    if messages := message_results(run, assessment):
+        scalars["messages"] = messages
+    if (users := hanging_users(run, assessment.unfinished)).users:
         scalars["users"] = list(users)
     if order.objective is not None:
-        found = account(run, order.objective, missed, latencies)
-        scalars |= {"asked": found.asked, "timely": found.timely}
-    return Replication(scalars, {name: int(count) for name, count in zip(at.OUTCOMES[2:], over[2:], strict=False)},
-                       _extras(run, now, before, busy), stability.stable, stability.template, stability.params,
-                       latencies.rows, latencies.shortest, latencies.longest, times, levels)
+        slo = account(requests, order.objective, missed, latencies)
+        scalars |= {"asked": slo.asked, "timely": slo.timely}
+    failures = {OUTCOME_NAMES[outcome]: int(requests.outcomes[outcome]) for outcome in FAILURES}
+    return Replication(scalars, failures, _extras(run, requests, now, before, utilisations), stability.stable, stability.template,
+                       stability.params, latencies.rows, latencies.shortest, latencies.longest, times, levels)
 
 
-def _busy(run: Architecture, cores: Array, functions: Array) -> dict[str, float]:
-    """The share of its cores that each part was using, or a function of its concurrency limit; cores, functions: averages of `Counts`."""
-    names = [part.name for part in run.config.parts if part.kind == "function"]
-    found: dict[str, float] = dict(zip(names, function_shares(run.state, functions[0], functions[1]).tolist(), strict=True))
-    for part, drawn in zip(run.state.parts, run.config.parts, strict=True):
-        if drawn.kind not in ("clients", "function"):
-            mine = slice(int(part["first"]), int(part["first"] + part["count"]))
-            found[drawn.name] = float(cores[mine].sum() / run.state.nodes["cores"][mine].sum())
-    return found
+def _utilisations(run: Architecture, cores: Floats, functions: Floats) -> dict[str, float]:
+    """The utilisation of each component's cores, or of a function's concurrency limit. cores, functions: time averages of Counts."""
+    names = [function.name for function in run.config.functions]
+    utilisations: dict[str, float] = dict(zip(names, function_shares(run.state, functions[0], functions[1]).tolist(), strict=True))
+    for number, part in enumerate(run.config.parts):
+        if part.kind not in ("clients", "function"):
+            nodes = nodes_of(run.state, number)
+            utilisations[part.name] = float(cores[nodes].sum() / run.state.nodes["cores"][nodes].sum())
+    return utilisations
 
 
-def _instances(run: Architecture) -> float:
-    """How many instances there are, and of functions how many environments there were on average."""
-    drawn = sum(getattr(part, "instances", 1) for part in run.config.parts if part.kind not in ("clients", "function"))
+def _mean_instances(run: Architecture) -> float:
+    """The number of instances, plus the mean number of function environments."""
+    instances = sum(instance_count(part) for part in run.config.parts if part.kind not in ("clients", "function"))
     pools = run.state.pools
-    areas = pools["busy_area"] + pools["rested_area"] + (pools["busy"] + pools["resting"]) * float(run.now_ns)
-    return float(drawn + areas.sum() / run.now_ns)
+    areas = pools["busy_area"] + pools["idle_area"] + (pools["busy"] + pools["idle"]) * float(run.now_ns)
+    return float(instances + areas.sum() / run.now_ns)
 
 
-def _extras(run: Architecture, now: Counts, before: Counts, busy: dict[str, float]) -> dict[str, float]:
-    """What it costs, how busy each part was, and how each kind of request fared."""
-    found = {f"{name}_utilisation": share for name, share in busy.items()}
-    cost = sum(cost_per_h(run, part, getattr(part, "instances", 1)) for part in run.config.parts)
+def _extras(run: Architecture, requests: Requests, now: Counts, before: Counts, utilisations: dict[str, float]) -> dict[str, float]:
+    """The utilisation of each component, the cost, retries, cache hits, and the results of each request type."""
+    extras = {f"{name}_utilisation": share for name, share in utilisations.items()}
+    cost = sum(cost_per_h(run, part) for part in run.config.parts)
     if cost:
-        found["cost_per_h"] = cost
+        extras["cost_per_h"] = cost
     if now.sent > before.sent:
-        found["retries_per_request"] = (now.retries - before.retries) / (now.sent - before.sent)
-    if now.looked > before.looked:
-        found["cache_hits"] = (now.hits - before.hits) / (now.looked - before.looked)
-    for kind in kinds(run) if int(honest(run).sum()) > 1 else ():
-        if kind.latencies.count:
-            found[f"{kind.name}_p99_ms"] = (kind.latencies.quantile(0.99) or 0.0) / MS
-        if kind.ok + kind.failed:
-            found[f"{kind.name}_failed"] = kind.failed / (kind.ok + kind.failed)
-    return found
+        extras["retries_per_request"] = (now.retries - before.retries) / (now.sent - before.sent)
+    if now.cache_lookups > before.cache_lookups:
+        extras["cache_hits"] = (now.cache_hits - before.cache_hits) / (now.cache_lookups - before.cache_lookups)
+    for result in results_by_type(run, requests) if int(requests.is_measured.sum()) > 1 else ():
+        if result.latencies.count:
+            extras[f"{result.name}_p99_ms"] = (result.latencies.quantile(0.99) or 0.0) / MS
+        if result.ok + result.failed:
+            extras[f"{result.name}_failed"] = result.failed / (result.ok + result.failed)
+    return extras

@@ -1,44 +1,57 @@
-"""What the parts of an execution know of each other: pictures, promises, numbers and faults all look at one run."""
+"""The interface of a running architecture, for the modules that observe it or inject faults. simulation.py implements it."""
 
-from typing import Any, Protocol
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Protocol
 
 from simulator.engine.system import System
 from simulator.engine.trace import Trace
 from simulator.judges.objective import Objective
+from simulator.systems.architecture.config import Config
 from simulator.systems.architecture.evidence import Evidence
+from simulator.systems.architecture.kernel.enums import Command
 from simulator.systems.architecture.kernel.layout import State
+from simulator.systems.architecture.kernel.records import Cells
 from simulator.systems.architecture.program import Program
+
+if TYPE_CHECKING:
+    from simulator.systems.architecture.segment_writer import SegmentWriter
+    from simulator.systems.architecture.world import Instance, World
 
 
 class Run(Protocol):
-    """An architecture while it runs."""
+    """A running architecture."""
 
     facts: System
-    config: Any
+    config: Config
     program: Program
-    optional: frozenset[int]
-    state: State
+    optional: frozenset[int]  # the components that no request needs
+    state: State  # replaced whenever an array grows
     trace: Trace
-    keep: bool
+    keep: bool  # it writes a trace
     warm_ns: int
     now_ns: int
-    cluster: Any
+    cluster: World
+    recording: SegmentWriter
     objective: Objective | None
     evidence: Evidence
 
     @property
-    def cells(self) -> Any:
-        """The kernel's single numbers."""
+    def cells(self) -> Cells:
+        """The kernel's scalar variables."""
 
     @property
     def events(self) -> int:
-        """Events run so far."""
+        """The number of events processed so far."""
 
-    def deed(self, deed: int, of: int, factor: float = 1.0) -> None:
-        """Have the kernel do something, now."""
+    def command(self, command: Command, target: int, factor: float = 1.0) -> None:
+        """Have the kernel execute a command now."""
 
-    def notice(self, node: Any, up: bool) -> None:
-        """The others will find out that an instance is gone, or back."""
+    def detect(self, node: Instance, up: bool) -> None:
+        """Schedule the detection of an instance's crash or restart."""
 
-    def forget(self, node: Any, wiped: bool) -> None:
-        """What an instance has no longer after a restart."""
+    def drop_volatile_state(self, node: Instance, wiped: bool) -> None:
+        """Discard the data that an instance loses in a restart."""
+
+    def flush_cache(self, cache_id: int) -> None:
+        """Empty a cache instance."""

@@ -1,258 +1,272 @@
-"""An architecture that runs: the Simulation contract over its kernel."""
+"""A running architecture: implements engine.simulation.Simulation on top of the kernel."""
 
 from collections.abc import Callable, Mapping
+from functools import partial
 from heapq import heappop, heappush
-from typing import Any
+from itertools import count
+from typing import SupportsInt, TypedDict
 
 from simulator.engine import compiled
 from simulator.engine.action import Action, ActionRefused
 from simulator.engine.clock import MS, NEVER, S
 from simulator.engine.faults import perform
 from simulator.engine.nemesis import Nemesis
+from simulator.engine.simulation import Plan
 from simulator.engine.standstill import StandstillDetector
 from simulator.engine.system import System
 from simulator.engine.trace import Trace
 from simulator.judges.objective import Objective
 from simulator.parts.load import laws
-from simulator.systems.architecture import promises, span
+from simulator.parts.machine_code.tables import Ints
+from simulator.systems.architecture import invariants, span
+from simulator.systems.architecture.backlog import Backlog, current_backlog
+from simulator.systems.architecture.config import Config
 from simulator.systems.architecture.evidence import Evidence
-from simulator.systems.architecture.judgement import take_account
-from simulator.systems.architecture.kernel import layout as at
+from simulator.systems.architecture.kernel.enums import Command, Outcome, Status
 from simulator.systems.architecture.kernel.interpretation import interpreted
-from simulator.systems.architecture.kernel.layout import BEGIN, NOTHING
+from simulator.systems.architecture.kernel.layout import State
+from simulator.systems.architecture.kernel.records import Cells
 from simulator.systems.architecture.link_use import optional_components
 from simulator.systems.architecture.program import Program
 from simulator.systems.architecture.recorded import recorded
-from simulator.systems.architecture.recording import Recording
-from simulator.systems.architecture.state import choosing_among, new_state, with_more_events, with_more_tasks
+from simulator.systems.architecture.result_types import SpanSummary, Summary
+from simulator.systems.architecture.segment_writer import SegmentWriter
+from simulator.systems.architecture.state import new_state, with_eligible, with_larger_heap, with_more_tasks
 from simulator.systems.architecture.summary import summary
 from simulator.systems.architecture.usage import billed
-from simulator.systems.architecture.waiting import Waiting, waiting
+from simulator.systems.architecture.verdicts import take_account
 from simulator.systems.architecture.world import Instance, World
 
 if compiled.POSSIBLE:
     from simulator.systems.architecture.kernel.compilation import compiled_run
 
-INTERPRETED_AT_MOST = 1_000_000
-"""Events that plain Python has done before the machine code for them is there, about: who asks for more is told to wait."""
-SAMPLES_A_LOOK = 4
-"""The verdicts need far fewer samples than a viewer, and in a hunt, which has none, finding who waits is most of the work."""
+MAX_INTERPRETED_EVENTS = 1_000_000
+"""About as many events as plain Python processes while the kernel compiles. A larger run waits for the compiler."""
+SAMPLES_PER_OBSERVATION = 4
+"""The verdicts need far fewer samples than a viewer. In a hunt, which has no viewer, computing the backlog is most of the work."""
+
+
+class Header(TypedDict, total=False):
+    """The field of a trace's header that the simulation reads. The others only enter the digest."""
+
+    warm_up_ns: SupportsInt
 
 
 class Architecture:
-    """One execution. `keep` False: no single call is kept, only promises and numbers are."""
+    """One execution of a diagram. Without `keep`, no individual calls are traced: only violations and statistics are kept."""
 
-    def __init__(self, facts: System, config: Any, seed: int, cut: Any, inputs: Mapping[str, Any], header: dict[str, Any],
+    def __init__(self, facts: System, config: Config, seed: int, cut: Plan, inputs: Mapping[str, object], header: Header,
                  keep: bool = True) -> None:
-        self.facts, self.config, self.cut, self.keep = facts, config, cut, keep
-        self.trace, self.warm_ns, self.now_ns = Trace(header), int(header.get("warm_up_ns", 0)), 0
+        self.facts, self.config = facts, config
+        self.cut, self.keep = cut, keep
+        self.trace = Trace(dict(header))
+        self.warm_ns, self.now_ns = int(header.get("warm_up_ns", 0)), 0
         self.program = Program(config, seed)
         self.optional = optional_components(self.program)
         self.state = new_state(self.program, seed, self.warm_ns, keep, recorded(config, inputs))
-        self._standstill = StandstillDetector(int(self.state.clients["closed"].sum()))
+        self._standstill = StandstillDetector(int(self.state.clients["closed_users"].sum()))
         self.interpreted = True
-        self._look_for_machine_code()
+        self._switch_to_compiled_kernel()
         if self.interpreted:
-            if compiled.POSSIBLE and facts.estimate(config, cut.duration_ns, inputs) > INTERPRETED_AT_MOST:
+            if compiled.POSSIBLE and facts.estimate(config, cut.duration_ns, inputs) > MAX_INTERPRETED_EVENTS:
                 raise compiled.NotCompiled
-            self.state, self._run = interpreted(self.state, self.program.strategies)
-        self.cluster = World(self)
+            self.state, self._kernel = interpreted(self.state, self.program.strategies)
+        self.cluster: World = World(self)
         self._specs = {spec.kind: spec for spec in facts.actions}
         self.nemesis = Nemesis(config.nemesis, seed, cut.duration_ns, [kind for kind in self._specs if kind not in facts.refuses])
-        self.recording = Recording(self, cut)
-        self._agenda: list[tuple[int, int, Callable[..., None], tuple[Any, ...]]] = []
-        self._expected = 0
-        self._waiting: tuple[int, Waiting] | None = None
+        self.recording: SegmentWriter = SegmentWriter(self, cut)
+        self._callbacks: list[tuple[int, int, Callable[[], None]]] = []  # a heap of (time, order, callback)
+        self._callback_order = count()
+        self._cached_backlog: tuple[int, Backlog] | None = None  # with the number of events at which it was computed
         self.objective: Objective | None = None
         self.evidence = Evidence(self.state)
-        self.deed(BEGIN, 0)
+        self.command(Command.START, 0)
         if self.warm_ns:
-            self.expect(self.warm_ns - 1, self._end_warm_up)
+            self._call_later(self.warm_ns - 1, self._end_warm_up)
 
     def _end_warm_up(self) -> None:
         self.evidence.billed_in_warm_up = billed(self.state)
 
-    def _look_for_machine_code(self) -> None:
-        """Change over from plain Python as soon as the kernel is compiled."""
+    def _switch_to_compiled_kernel(self) -> None:
+        """Leave plain Python if the compiled kernel has become available."""
         if self.interpreted and compiled.POSSIBLE:
-            state = at.State(*self.state)
-            if run := compiled_run(state, self.program.strategies):
-                self.state, self._run, self.interpreted = state, run, False
+            state = State(*self.state)
+            if kernel := compiled_run(state, self.program.strategies):
+                self.state, self._kernel, self.interpreted = state, kernel, False
 
     @property
-    def cells(self) -> Any:
-        """The kernel's single numbers."""
+    def cells(self) -> Cells:
+        """The kernel's scalar variables."""
         return self.state.cells[0]
 
     @property
     def events(self) -> int:
-        """Events run so far."""
-        return int(self.cells["events"])
+        """The number of events processed so far."""
+        return int(self.state.cells["events"][0])
 
     def advance(self, until_ns: int) -> None:
-        """Run every event with time <= until_ns. At equal times: events, what was expected, the sample, the nemesis."""
+        """Process every event with time <= until_ns. At equal times the order is: kernel events, callbacks, the sample, the nemesis."""
         assert until_ns >= self.now_ns, "time runs forward"
         while True:
-            stop = min(until_ns, self._agenda[0][0] if self._agenda else NEVER, self.recording.next_ns, self.nemesis.next_ns)
-            self._to(stop)
-            while self._agenda and self._agenda[0][0] == stop:
-                _at, _order, effect, values = heappop(self._agenda)
-                effect(*values)
+            stop = min(until_ns, self._callbacks[0][0] if self._callbacks else NEVER, self.recording.next_ns, self.nemesis.next_ns)
+            self._run_kernel(stop)
+            while self._callbacks and self._callbacks[0][0] == stop:
+                _time, _order, callback = heappop(self._callbacks)
+                callback()
             if self.recording.next_ns == stop:
-                self.recording.sample(self._who_waits)
-                if stop % (SAMPLES_A_LOOK * self.cut.sample_ns) == 0 or stop == self.cut.duration_ns:
-                    self.evidence.look(stop, self.state, self._who_waits())
+                self.recording.sample(self._backlog)
+                if stop % (SAMPLES_PER_OBSERVATION * self.cut.sample_ns) == 0 or stop == self.cut.duration_ns:
+                    self.evidence.observe(stop, self.state, self._backlog())
                 if stop % self.cut.window_ns == 0 or stop == self.cut.duration_ns:
                     take_account(self)
             while self.nemesis.next_ns == stop:
-                self._strike()
+                self._inject_nemesis_fault()
             if stop == until_ns:
                 return
 
-    def _who_waits(self) -> Waiting:
-        """Only an event or an action changes it, and many samples follow neither."""
-        if self._waiting is None or self._waiting[0] != self.events:
-            self._waiting = self.events, waiting(self.state)
-        return self._waiting[1]
+    def _backlog(self) -> Backlog:
+        """The backlog is cached: only an event or an action changes it, and many samples follow neither."""
+        if self._cached_backlog is None or self._cached_backlog[0] != self.events:
+            self._cached_backlog = self.events, current_backlog(self.state)
+        return self._cached_backlog[1]
 
-    def _to(self, until_ns: int, deed: int = NOTHING, of: int = 0, factor: float = 1.0) -> None:
-        """Let the kernel run, with more room whenever it asks for it."""
-        while True:
-            said = self._run(self.state, until_ns, deed, of, factor)
-            deed = NOTHING
-            if said == at.NO_TASKS:
+    def _run_kernel(self, until_ns: int, command: Command = Command.NONE, target: int = 0, factor: float = 1.0) -> None:
+        """Run the kernel, and make room whenever one of its arrays is full."""
+        while (status := self._kernel(self.state, until_ns, command, target, factor)) != Status.FINISHED:
+            command = Command.NONE
+            if status == Status.TASKS_FULL:
                 self.state = with_more_tasks(self.state)
-            elif said == at.NO_EVENTS:
-                self.state = with_more_events(self.state)
-            elif said == at.NO_ROWS:
-                requests = self.state.clients["sent"][self.state.clients["closed"] > 0].sum()
-                self._standstill.check(int(self.cells["now"]), int(requests), int(self.state.links["retries"].sum()))
-                self.recording.drain()
+            elif status == Status.HEAP_FULL:
+                self.state = with_larger_heap(self.state)
             else:
-                break
+                requests = self.state.clients["sent"][self.state.clients["closed_users"] > 0].sum()
+                self._standstill.check(int(self.cells.now), int(requests), int(self.state.links["retries"].sum()))
+                self.recording.drain()
         self.now_ns = until_ns
-        if self.cells["troubles"]:
-            promises.tell(self)
+        if self.state.cells["violations"][0]:
+            invariants.collect_violations(self)
 
-    def deed(self, deed: int, of: int, factor: float = 1.0) -> None:
-        """Have the kernel do something, now. It has not stopped without room for one more step."""
-        self._waiting = None
-        self._to(self.now_ns, deed, of, factor)
+    def command(self, command: Command, target: int, factor: float = 1.0) -> None:
+        """Have the kernel execute a command now. It always has room for that: it only finishes with room for one more step."""
+        self._cached_backlog = None
+        self._run_kernel(self.now_ns, command, target, factor)
 
-    def expect(self, after_ns: int, effect: Callable[..., None], *values: Any) -> None:
-        """`effect(*values)` will happen after so long."""
-        self._expected += 1
-        heappush(self._agenda, (self.now_ns + after_ns, self._expected, effect, values))
+    def _call_later(self, delay_ns: int, callback: Callable[[], None]) -> None:
+        heappush(self._callbacks, (self.now_ns + delay_ns, next(self._callback_order), callback))
 
-    # What is done to it
+    # Actions and faults
 
     def apply(self, action: Action) -> None:
-        """Do `action` at now_ns. ActionRefused where its target or a param is wrong or it would change nothing."""
+        """Perform an action at now_ns. Raises ActionRefused if its target or a parameter is invalid, or if it would change nothing."""
         assert action.at_ns == self.now_ns, "an Action happens now"
-        self._do(action)
+        self._perform(action)
 
-    def _do(self, action: Action, by: str = "") -> None:
-        self._waiting = None
+    def _perform(self, action: Action, by: str = "") -> None:
+        self._cached_backlog = None
         perform(self.cluster, self._specs[action.kind], action, by=by)
-        self.cells["ailing"], self.cells["healthy"] = self.cluster.ailing(), self.now_ns
+        self.cells.degraded, self.cells.last_action = self.cluster.is_degraded(), self.now_ns
 
-    def _strike(self) -> None:
+    def _inject_nemesis_fault(self) -> None:
         action = self.nemesis.strike(self.cluster)
         if action is None:
             return
         try:
-            self._do(action, "nemesis")
+            self._perform(action, "nemesis")
         except ActionRefused as refused:
             self.cluster.telling.action(self.cluster, action.document() | {
                 "refused": True, "said": str(refused), "values": refused.values, "by": "nemesis"})
 
-    def notice(self, node: Instance, up: bool) -> None:
-        """After the detection time the others know that an instance is gone, or back; a store that has lost its leader finds another
-        one."""
-        self.expect(laws.whole(self.config.detection_ms * MS), self._know, int(self.state.nodes["part"][node.index]))
-        part = int(self.state.nodes["part"][node.index])
-        if self.config.parts[part].kind == "store" and not up and self.state.parts["leader"][part] == node.index:
-            self.state.parts["leader"][part] = -1
-            self.expect(laws.whole(self.config.parts[part].failover_s * S), self._elect, part)
-        elif up and self.state.parts["leader"][part] < 0 and self.config.parts[part].kind == "store":
-            self.expect(laws.whole(self.config.detection_ms * MS), self._elect, part)
-
-    def _know(self, part: int) -> None:
-        there = [node.index for node in self.cluster.instances(part) if node.state not in ("down", "removed")]
-        self.state = choosing_among(self.state, self.program, part, there)
-
-    def _elect(self, part: int) -> None:
-        """Another instance leads: the one that has most; what it lacks of what was acknowledged is lost."""
-        if self.state.parts["leader"][part] >= 0:
+    def detect(self, node: Instance, up: bool) -> None:
+        """Let callers detect an instance's crash or restart after the detection time. A database without a leader elects one."""
+        component_id, detection_ns = int(self.state.nodes["component"][node.index]), laws.whole(self.config.detection_ms * MS)
+        self._call_later(detection_ns, partial(self._update_eligible, component_id))
+        part = self.config.parts[component_id]
+        if part.kind != "store":
             return
-        there = [node.index for node in self.cluster.instances(part) if node.state == "up"]
-        if there:
-            self.state.parts["leader"][part] = max(there, key=lambda node: (int(self.state.versions[node].max()), -node))
-            self._know(part)
+        database = self.state.components[component_id]
+        if not up and database.leader == node.index:
+            database.leader = -1
+            self._call_later(laws.whole(part.failover_s * S), partial(self._elect_leader, component_id))
+        elif up and database.leader < 0:
+            self._call_later(detection_ns, partial(self._elect_leader, component_id))
 
-    def forget(self, node: Instance, wiped: bool) -> None:
-        """What an instance has no longer after a restart: a cache is empty, a store without its disk as well."""
-        shelf = int(self.state.nodes["shelf"][node.index])
-        if shelf >= 0:
-            self.flush(shelf)
-        if wiped and self.config.parts[int(self.state.nodes["part"][node.index])].kind == "store":
+    def _update_eligible(self, component_id: int) -> None:
+        nodes = [node.index for node in self.cluster.instances(component_id) if node.state not in ("down", "removed")]
+        self.state = with_eligible(self.state, self.program, component_id, nodes)
+
+    def _elect_leader(self, component_id: int) -> None:
+        """The most up-to-date replica becomes the leader. Acknowledged writes that it lacks are lost."""
+        database = self.state.components[component_id]
+        if database.leader >= 0:
+            return
+        candidates = [node.index for node in self.cluster.instances(component_id) if node.state == "up"]
+        if candidates:
+            database.leader = max(candidates, key=lambda node: (int(self.state.versions[node].max()), -node))
+            self._update_eligible(component_id)
+
+    def drop_volatile_state(self, node: Instance, wiped: bool) -> None:
+        """Discard the data that an instance loses in a restart: a cache's entries, and a database's if its disk is wiped."""
+        cache_id = int(self.state.nodes["cache"][node.index])
+        if cache_id >= 0:
+            self.flush_cache(cache_id)
+        if wiped and self.program.components[node.role].kind == "store":
             self.state.versions[node.index] = 0
 
-    def flush(self, shelf: int) -> None:
-        """A cache is empty; who fetches goes on."""
-        self.state.entries["expires"][shelf] = -1
-        row = self.state.shelves[shelf]
-        row["newest"], row["oldest"], row["held"] = -1, -1, 0
+    def flush_cache(self, cache_id: int) -> None:
+        """Empty a cache instance. Fetches in progress continue."""
+        self.state.cache_entries["expires"][cache_id] = -1
+        cache = self.state.caches[cache_id]
+        cache.newest = cache.oldest = -1
+        cache.entry_count = 0
 
     def actions(self) -> list[tuple[str, str, str]]:
-        """(kind, target, reason) of all that can be asked of instances and of the whole system now; reason "" where it would do
-        something."""
-        found = []
+        """(kind, target, reason) of every action on an instance or on the whole system. The reason is empty if it would have an effect."""
+        actions = []
         for spec in self.facts.actions:
             reason = self.facts.refuses.get(spec.kind, "")
             if spec.role == "":
-                found.append((spec.kind, "", reason))
+                actions.append((spec.kind, "", reason))
             for node in self.cluster.ordered:
                 if spec.suits(node.role):
-                    found.append((spec.kind, node.id, reason or spec.refused(node.id, node.state)))
-        return found
+                    actions.append((spec.kind, node.id, reason or spec.refused(node.id, node.state)))
+        return actions
 
-    # What it tells
+    # Output
 
-    def keyframe(self) -> dict[str, Any]:
-        """The visible state, complete, as JSON."""
+    def keyframe(self) -> dict[str, object]:
+        """The complete visible state, as JSON."""
         return self.recording.keyframe()
 
-    def tables(self, wanted: bool = True) -> dict[str, Any]:
-        """What happened since the last call, by table and column; "meta" says how many messages were kept."""
-        self._look_for_machine_code()
+    def tables(self, wanted: bool = True) -> dict[str, object]:
+        """The events since the last call, by table and column. "meta" says how many messages were kept."""
+        self._switch_to_compiled_kernel()
         if not self.keep:
             return {}
         return self.recording.tables(self.trace.take(), wanted)
 
-    def columns(self, table: str, rows: Any) -> dict[str, list[Any]]:
-        """Rows of `calls`, as the Trace hashes them, as columns of JSON values."""
+    def columns(self, table: str, rows: Ints) -> dict[str, list[int | str | None]]:
+        """Convert rows of the call log, as the trace hashes them, to columns of JSON values."""
         assert table == "calls"
         return self.recording.columns(rows)
 
-    def unfinished(self, table: str) -> Any:
-        """The calls that are not over."""
+    def unfinished(self, table: str) -> Ints:
+        """The unfinished calls, as rows of the call log."""
         assert table == "calls"
-        return self.recording.live()
+        return self.recording.open_calls()
 
-    def summary(self) -> dict[str, Any]:
-        """The run's numbers so far, as JSON."""
+    def summary(self) -> Summary:
+        """The results so far."""
         self.recording.drain()
         return summary(self)
 
     def standing(self) -> tuple[int, int]:
-        """(requests that wait for their answer, requests that have failed so far)."""
-        return int(self.cells["in_system"]), int(self.state.outcomes[:, at.OK + 1:].sum())
+        """(requests that wait for a response, requests that have failed so far)."""
+        return int(self.cells.in_system), int(self.state.outcomes[:, Outcome.OK + 1:].sum())
 
     def mark(self) -> span.Mark:
-        """How things stand, for `since`."""
+        """A snapshot of the counters, for `since`."""
         return span.mark(self)
 
-    def since(self, before: span.Mark) -> dict[str, Any]:
-        """The numbers of what has happened since then, named as in the summary."""
+    def since(self, before: span.Mark) -> SpanSummary:
+        """The results since a snapshot."""
         return span.since(self, before)

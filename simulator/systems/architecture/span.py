@@ -1,63 +1,59 @@
-"""The numbers of a part of a run: what has happened since a Mark, to each kind of request, also to those that had been sent before."""
+"""The results of a part of a run: the requests that finished after a Mark, including those that were sent before it."""
 
 from dataclasses import dataclass
-from typing import Any
 
-from simulator.engine.clock import MS
 from simulator.parts.load.histogram import Histogram
-from simulator.systems.architecture.judgement import verdict
-from simulator.systems.architecture.kernel import layout as at
-from simulator.systems.architecture.kernel.layout import Array
+from simulator.parts.machine_code.tables import Ints
+from simulator.systems.architecture.invariants import violations
+from simulator.systems.architecture.kernel.enums import Outcome
+from simulator.systems.architecture.result_types import Percentiles, SpanRequests, SpanSummary, metric
 from simulator.systems.architecture.run import Run
-from simulator.systems.architecture.summary import PERCENTILES, summary
+from simulator.systems.architecture.summary import percentiles_ms, summary
+from simulator.systems.architecture.verdicts import assess
 
 
 @dataclass(frozen=True, slots=True)
 class Mark:
-    """How things stood at a time: how requests of each kind had ended, and their latencies so far."""
+    """A snapshot of the cumulative counters."""
 
     at_ns: int
-    outcomes: Array
-    latencies: Array
-    sent: int
+    outcomes: Ints  # State.outcomes
+    latencies: Ints  # State.histogram
+    messages: int
     retries: int
-    hits: int
-    looked: int
-    breaches: frozenset[str]
+    cache_hits: int
+    cache_lookups: int
+    violated: frozenset[str]  # keys of invariants
 
 
 def mark(run: Run) -> Mark:
-    """How things stand now."""
-    state, shelves = run.state, run.state.shelves
-    hits = int(shelves["hits"].sum())
-    return Mark(run.now_ns, state.outcomes.copy(), state.histogram.copy(), int(run.cells["sent"]), int(state.links["retries"].sum()),
-                hits, hits + int(shelves["misses"].sum()), frozenset(run.cluster.telling.breaches))
+    """A snapshot of the counters now."""
+    state, hits = run.state, int(run.state.caches["hits"].sum())
+    return Mark(run.now_ns, state.outcomes.copy(), state.histogram.copy(), int(run.cells.sent), int(state.links["retries"].sum()),
+                hits, hits + int(state.caches["misses"].sum()), frozenset(violations(run)))
 
 
-def since(run: Run, before: Mark) -> dict[str, Any]:
-    """What the summary would say of the time since then. The run must have no warm-up: what is sent in one is in no histogram."""
+def since(run: Run, before: Mark) -> SpanSummary:
+    """The results since a snapshot. The run must have no warm-up, because requests sent in one are in no histogram."""
     assert run.warm_ns == 0, "every request counts"
-    now, whole = mark(run), summary(run)
+    now = mark(run)
     outcomes, latencies = now.outcomes - before.outcomes, now.latencies - before.latencies
-    looked, longest = now.looked - before.looked, int(run.state.asks["latency_max"].max())
-    own = {"retries": now.retries - before.retries, "hits": (now.hits - before.hits) / looked if looked else None}
+    ok, failed = outcomes[:, Outcome.OK], outcomes[:, Outcome.OK + 1:].sum(axis=1)
+    lookups, longest = now.cache_lookups - before.cache_lookups, int(run.state.request_types["latency_max"].max())
+    values = {"retries": now.retries - before.retries, "hits": (now.cache_hits - before.cache_hits) / lookups if lookups else None}
     return {
-        "breaches": [row for key, row in run.cluster.telling.breaches.items() if key not in before.breaches],
-        "stable": verdict(run, before.at_ns).stable,
-        "latency_ms": _latency(latencies.sum(axis=0), longest), "messages": {"sent": now.sent - before.sent},
-        "operations": _ended(outcomes.sum(axis=0)) | {"open": int(run.cells["in_system"])},
-        "metrics": [row | {"value": own[row["key"]]} for row in whole["metrics"] if row["key"] in own],
-        "requests": [{"name": name, **_ended(outcomes[ask]), "latency_ms": _latency(latencies[ask], longest)}
-                     for ask, name in enumerate(run.program.asked)],
+        "breaches": [violation for key, violation in violations(run).items() if key not in before.violated],
+        "stable": assess(run, before.at_ns).stability.stable,
+        "latency_ms": _percentiles(latencies.sum(axis=0), longest),
+        "messages": {"sent": now.messages - before.messages},
+        "operations": {"ok": int(ok.sum()), "fail": int(failed.sum()), "open": int(run.cells.in_system)},
+        "metrics": [metric(row["key"], row["title"], values[row["key"]], row["unit"])
+                    for row in summary(run)["metrics"] if row["key"] in values],
+        "requests": [SpanRequests(name=name, ok=int(ok[type_id]), fail=int(failed[type_id]),
+                                  latency_ms=_percentiles(latencies[type_id], longest))
+                     for type_id, name in enumerate(run.program.request_names)],
     }
 
 
-def _ended(outcomes: Array) -> dict[str, int]:
-    return {"ok": int(outcomes[at.OK]), "fail": int(outcomes[at.OK + 1:].sum())}
-
-
-def _latency(cells: Array, longest: int) -> dict[str, float | None]:
-    """In ms; None where nothing was answered."""
-    histogram = Histogram(cells, 0, longest)
-    found = {"mean": histogram.mean, **{name: histogram.quantile(q) for name, q in PERCENTILES.items()}}
-    return {name: ns / MS if histogram.count else None for name, ns in found.items()}
+def _percentiles(buckets: Ints, longest: int) -> Percentiles:
+    return percentiles_ms(Histogram(buckets, 0, longest))

@@ -1,280 +1,360 @@
-"""The kernel's arrays as a run finds them at time 0, and more room when they are full."""
+"""Builds the kernel's state for time 0, and grows its arrays when they are full."""
 
 from collections.abc import Sequence
-from typing import Any
+from typing import TypedDict
 
 import numpy as np
 
 from simulator.engine.chance import key
-from simulator.engine.clock import MS, NEVER, S
+from simulator.engine.clock import MS, S
 from simulator.parts.balancing.strategies import MEMORY_COLUMNS, SHARED_CELLS, SLOTS, TRUTH_COLUMNS
 from simulator.parts.load import laws
 from simulator.parts.load.histogram import BUCKETS
 from simulator.parts.load.rate_curve import cumulated
 from simulator.parts.load.workload import THINKING
-from simulator.systems.architecture import gateways
-from simulator.systems.architecture.attacks import arrays
-from simulator.systems.architecture.drawing import Drawn, Link
-from simulator.systems.architecture.functions import LONGEST_CALL, pools, redeliveries, share_account
-from simulator.systems.architecture.kernel import layout as at
-from simulator.systems.architecture.kernel.layout import Array, State
+from simulator.parts.machine_code.tables import Floats, Ints, Table, concatenated, new_grid, new_table, table_of
+from simulator.systems.architecture import drawing
+from simulator.systems.architecture.attacks import threat_table
+from simulator.systems.architecture.config import Config
+from simulator.systems.architecture.drawing import CachePart, Clients, Drawn, instance_count
+from simulator.systems.architecture.functions import MAX_FUNCTION_DURATION, function_arrays, redelivery_table, unreserved_limit
+from simulator.systems.architecture.gateways import rate_limiter_table, tracks_connections
+from simulator.systems.architecture.kernel.enums import OUTCOME_SLOTS, TIME_USES
+from simulator.systems.architecture.kernel.feature_records import Bucket, Cache, CacheEntry, Connection, CoreSlot, SideEffect
+from simulator.systems.architecture.kernel.layout import ANONYMOUS, TRACKED_REQUESTS, LogColumn, State, nodes_of
+from simulator.systems.architecture.kernel.records import (
+    Cells,
+    Client,
+    Component,
+    Endpoint,
+    Event,
+    Link,
+    Node,
+    Op,
+    RequestType,
+    Task,
+    Violation,
+)
 from simulator.systems.architecture.program import AUDIT, Program
 from simulator.systems.architecture.zones import zones
 
-TASKS_AT_FIRST, ROWS, TROUBLES = 4096, 16_384, 64
-MANY = 1 << 40
+INITIAL_TASKS, CALL_LOG_ROWS, MAX_VIOLATIONS = 4096, 16_384, 64
+UNLIMITED = 1 << 40
+QUEUE_CORES = 4
 
 
-def new_state(program: Program, seed: int, warm_ns: int, keep: bool, recorded: Array) -> State:
-    """The State of a Program before the first event. recorded: see recorded.py."""
+def new_state(program: Program, seed: int, warm_ns: int, logs_calls: bool, recorded: Ints) -> State:
+    """The state before the first event. recorded: see recorded.py."""
     config = program.config
-    parts, nodes = _parts(config)
-    things = max([part.things for part in config.parts if part.kind == "clients"], default=1)
-    things = max(things, int(recorded[2].max(initial=0)) + 1)
-    people = sum(part.people for part in config.parts if part.kind == "clients")
-    cookies = people if any(strategy.cookies for strategy in program.strategies) else 0
-    state = State(**_work(program, len(parts), warm_ns, keep), **_load(program, seed), recorded=recorded, **_between(config, nodes),
-                  **pools(config, nodes, seed, things), redeliveries=redeliveries(config),
-                  **gateways.arrays(config, parts, things), **arrays(program, seed, people), **_stored(config, nodes, things),
-                  **_balancing(program, nodes, cookies), parts=parts, nodes=nodes,
-                  links=_links(program, seed), owned=np.full((at.STRANGER + 1 + people, 3), -1, np.int64), deeds=_deeds(program))
-    state.cells["altered"], state.cells["people"], state.cells["cancels"] = state.extra.any(), people, not config.finishes_late_work
-    state.cells["defers"] = any(_defers(part) for part in config.parts)
-    state.links["layer"][state.informed] = np.arange(len(state.informed))
-    share_account(state, config)
-    for link, strategy in enumerate(program.strategies):
-        values = strategy.params(program.chosen[link])
-        state.params[link, :len(values)] = values
-        state.links["learns"][link], state.links["serves"][link] = strategy.learns, strategy.serves
-        state.links["tabled"][link] = people if strategy.cookies else 0
-    for part in range(len(parts)):
-        state = choosing_among(state, program, part, range(int(parts["first"][part]), int(parts["first"][part] + parts["count"][part])))
+    components, nodes, limiters = _components(config), _nodes(config), rate_limiter_table(config)
+    keys = max([*(client.things for client in config.clients), int(recorded[2].max(initial=0)) + 1])
+    users = sum(client.people for client in config.clients)
+    addresses, extra_delay = ANONYMOUS + 1 + users, _cross_zone_delays(config, nodes)
+    caches = [_cache(part) for part in config.parts if part.kind == "cache" for _instance in range(part.instances)] or [Cache()]
+    has_database = any(part.kind == "store" for part in config.parts)
+    state = State(
+        cells=table_of(Cells, [_cells(config, warm_ns, logs_calls, bool(extra_delay.any()))]),
+        tasks=_free_tasks(0, INITIAL_TASKS),
+        heap=new_table(Event, 2 * INITIAL_TASKS + sum(_closed_users(client) for client in config.clients)),
+        path=np.zeros((INITIAL_TASKS, len(components) * TIME_USES), np.int64),
+        ops=table_of(Op, program.ops),
+        demands=np.array(program.demands),
+        branches=np.array([*program.branches, 0], np.int64),
+        endpoints=table_of(Endpoint, program.endpoints.values()),
+        components=components,
+        nodes=nodes,
+        recorded=recorded,
+        cut=np.zeros((len(nodes), len(nodes)), np.int64),
+        extra_delay=extra_delay,
+        loss=np.zeros((len(nodes), len(nodes))),
+        caches=table_of(Cache, caches),
+        cache_entries=new_grid(CacheEntry, len(caches), keys),
+        versions=np.zeros((len(nodes), keys) if has_database else (1, 1), np.int64),
+        last_writes=np.full((addresses, 3), -1, np.int64),
+        side_effects=new_grid(SideEffect, max(1, len(program.effects)), TRACKED_REQUESTS if program.effects else 1),
+        redelivery_policies=redelivery_table(config),
+        rate_limiters=limiters,
+        buckets=new_grid(Bucket, 2 * len(limiters), max(addresses, keys)),
+        connections=new_grid(Connection, sum(map(tracks_connections, config.parts)), addresses),
+        threats=threat_table(config, seed),
+        tokens=np.full(addresses if config.threats.stolen.thieves else 0, -1, np.int64),
+        critical_path=np.zeros(len(components) * TIME_USES, np.int64),
+        failure_origins=np.zeros(len(components) * OUTCOME_SLOTS, np.int64),
+        call_log=np.zeros((CALL_LOG_ROWS if logs_calls else 0, len(LogColumn)), np.int64),
+        violations=new_table(Violation, MAX_VIOLATIONS),
+        **_load_arrays(program, seed),
+        **_balancing_arrays(program, seed, nodes, users),
+        **function_arrays(config, seed, keys))
+    for component_id in range(len(components)):
+        instances = nodes_of(state, component_id)
+        state = with_eligible(state, program, component_id, range(instances.start, instances.stop))
     return state
 
 
-def choosing_among(state: State, program: Program, part: int, nodes: Sequence[int]) -> State:
-    """`state`, in which the calls of a part go to these nodes; strategies that build a table build it anew."""
-    first = int(state.parts["first"][part])
-    mine = np.array(nodes, np.int64) - first
-    state.eligible[part, :len(nodes)] = mine
-    state.parts["eligible"][part] = len(nodes)
-    for link, strategy in enumerate(program.strategies):
-        if strategy.build is not None and nodes and state.links["target"][link] == part:
-            key = int(state.links["pick_key"][link])
-            built = np.asarray(strategy.build(mine, state.weight[first:], state.params[link], key), np.int64)
-            if len(built) > state.table.shape[1]:
-                state = state._replace(table=np.pad(state.table, ((0, 0), (0, len(built) - state.table.shape[1]))))
-            state.table[link, :len(built)], state.links["tabled"][link] = built, len(built)
+def with_eligible(state: State, program: Program, component_id: int, nodes: Sequence[int]) -> State:
+    """The state in which calls of a component go to these nodes. Strategies with a lookup table rebuild it."""
+    first = int(state.components["first_node"][component_id])
+    instances = np.array(nodes, np.int64) - first
+    state.eligible[component_id, :len(nodes)] = instances
+    state.components["eligible_count"][component_id] = len(nodes)
+    for link_id, strategy in enumerate(program.strategies):
+        if strategy.build is not None and nodes and state.links["target"][link_id] == component_id:
+            pick_key = int(state.links["pick_key"][link_id])
+            table = np.asarray(strategy.build(instances, state.weight[first:], state.params[link_id], pick_key), np.int64)
+            if len(table) > state.table.shape[1]:
+                state = state._replace(table=np.pad(state.table, ((0, 0), (0, len(table) - state.table.shape[1]))))
+            state.table[link_id, :len(table)], state.links["table_size"][link_id] = table, len(table)
     return state
 
 
 def with_more_tasks(state: State) -> State:
-    """`state` with room for twice as many tasks."""
-    size = len(state.tasks)
-    tasks = np.concatenate([state.tasks, at.empty_tasks(size, size)])
-    tasks["next"][-1] = state.cells["free_row"][0]
-    state.cells["free_row"] = size
-    state.cells["free_rows"] += size
-    finished = np.pad(state.finished, ((0, size * int(state.cells["keep"][0])), (0, 0)))
-    return with_more_events(state._replace(tasks=tasks, finished=finished, path=np.concatenate([state.path, np.zeros_like(state.path)])))
+    """The state with twice as many task rows, and a heap and a call log to match."""
+    size, cells = len(state.tasks), state.cells[0]
+    tasks = concatenated(state.tasks, _free_tasks(size, size))
+    tasks[-1].next = cells.free_row
+    cells.free_row = size
+    cells.free_rows += size
+    call_log = np.pad(state.call_log, ((0, size if cells.logs_calls else 0), (0, 0)))
+    return with_larger_heap(state._replace(tasks=tasks, call_log=call_log, path=np.concatenate([state.path, np.zeros_like(state.path)])))
 
 
-def with_more_events(state: State) -> State:
-    """`state` with room for twice as many events to come."""
-    return state._replace(heap=np.concatenate([state.heap, np.zeros_like(state.heap)]))
+def with_larger_heap(state: State) -> State:
+    """The state with room for twice as many events."""
+    return state._replace(heap=concatenated(state.heap, new_table(Event, len(state.heap))))
 
 
-def _defers(part: Drawn) -> bool:
-    """Whether calls or messages may be held there that wait for no core, thread or environment."""
+def _free_tasks(first_row: int, count: int) -> Table[Task]:
+    """Free rows, numbered from `first_row`. Each links to the next, and the last to none."""
+    tasks = new_table(Task, count)
+    tasks["next"] = np.arange(first_row + 1, first_row + count + 1)
+    tasks["next"][-1] = -1
+    return tasks
+
+
+def _cells(config: Config, warm_ns: int, logs_calls: bool, network_altered: bool) -> Cells:
+    return Cells(
+        free_rows=INITIAL_TASKS,
+        logs_calls=logs_calls,
+        warm_up_end=warm_ns,
+        users=sum(client.people for client in config.clients),
+        cancels_late_work=not config.finishes_late_work,
+        may_defer=any(map(_may_defer, config.parts)),
+        network_altered=network_altered,
+        account_limit=config.functions_at_work or 0,
+        unreserved_limit=unreserved_limit(config),
+        bug_fresh_timeouts=config.faulty == "fresh_timeouts",
+        bug_unbounded_burst=config.faulty == "saves_up_growth",
+        bug_overcommit=config.faulty == "crowds_environments",
+        bug_timeout_ignores_init=config.faulty == "overlooks_slow_starts")
+
+
+def _may_defer(part: Drawn) -> bool:
+    """Whether a component may hold back calls or messages that wait for no core, thread or environment."""
     if part.kind == "gateway":
         return part.delay is not None and part.burst > part.delay
     return (part.kind == "queue" and part.events) or (part.kind == "cache" and part.shared)
 
 
-def _work(program: Program, parts: int, warm_ns: int, keep: bool) -> dict[str, Array]:
-    """What is to be done, what is under way, and what is told of it."""
-    cells, faulty = np.zeros(1, at.CELLS), program.config.faulty
-    closed = sum(part.arrivals.clients for part in program.config.parts if part.kind == "clients" and part.arrivals.law == "closed")
-    cells["free_rows"], cells["keep"], cells["warm"] = TASKS_AT_FIRST, keep, warm_ns
-    cells["first_ready"] = cells["last_ready"] = cells["event"] = -1
-    cells["fresh"], cells["hoards"] = faulty == "fresh_timeouts", faulty == "saves_up_growth"
-    return {
-        "cells": cells, "tasks": at.empty_tasks(TASKS_AT_FIRST), "path": np.zeros((TASKS_AT_FIRST, parts * at.SPENT), np.int64),
-        "heap": np.zeros(2 * TASKS_AT_FIRST + closed, at.EVENT), "ops": _records(at.OP, program.ops), "demands": np.array(program.works),
-        "branches": np.array([*program.branches, 0], np.int64), "endpoints": _records(at.ENDPOINT, list(program.endpoints.values())),
-        "blame": np.zeros(parts * at.SPENT, np.int64), "origins": np.zeros(parts * at.OUTCOME_SLOTS, np.int64),
-        "finished": np.zeros((ROWS if keep else 0, len(at.KEPT)), np.int64),
-        "troubles": np.zeros(TROUBLES, at.TROUBLE),
-    }
+# Components and their instances
 
 
-def _load(program: Program, seed: int) -> dict[str, Array]:
-    """Who sends what, and what has become of it."""
-    clients, gaps, asks = _clients(program, seed)
-    return {"clients": clients, "gaps": gaps, "asks": asks, "curves": _curves(program, clients),
-            "outcomes": np.zeros((len(asks), at.OUTCOME_SLOTS), np.int64), "histogram": np.zeros((len(asks), BUCKETS, 2), np.int64)}
+def _components(config: Config) -> Table[Component]:
+    components, first_node, connection_row = [], 0, 0
+    for part in config.parts:
+        components.append(Component(first_node=first_node, node_count=instance_count(part), leader=first_node,
+                                    connection_row=connection_row if tracks_connections(part) else 0))
+        first_node += instance_count(part)
+        connection_row += tracks_connections(part)
+    return table_of(Component, components)
 
 
-def _between(config: Any, nodes: Array) -> dict[str, Array]:
-    """The network between the instances."""
-    count = len(nodes)
-    return {"cut": np.zeros((count, count), np.int64), "extra": _across(config, nodes), "loss": np.zeros((count, count))}
+def _nodes(config: Config) -> Table[Node]:
+    nodes = table_of(Node, [node for number, part in enumerate(config.parts) for node in [_node(number, part)] * instance_count(part)])
+    for field, kind in (("cache", "cache"), ("pool", "function")):
+        is_of_kind = np.array([part.kind == kind for part in config.parts])[nodes["component"]]
+        nodes[field][is_of_kind] = np.arange(is_of_kind.sum())
+    return nodes
 
 
-def _stored(config: Any, nodes: Array, things: int) -> dict[str, Array]:
-    """What caches and stores hold."""
-    shelves, stores = _shelves(config, nodes), any(part.kind == "store" for part in config.parts)
-    return {"shelves": shelves, "entries": _entries(len(shelves), things),
-            "versions": np.zeros((len(nodes), things) if stores else (1, 1), np.int64)}
-
-
-def _balancing(program: Program, nodes: Array, cookies: int) -> dict[str, Array]:
-    """What the strategies know, by link."""
-    links, count = len(program.links), len(nodes)
-    informed = [link for link, strategy in enumerate(program.strategies) if strategy.truthful]
-    truth = np.zeros((max(1, len(informed)), count, TRUTH_COLUMNS))
-    truth[:, :, SLOTS] = nodes["cores"]
-    looked_at = np.isin(nodes["part"], [program.names.index(target) for link, (_source, target) in enumerate(program.links)
-                                        if link in informed])
-    nodes["slots"] = np.where(looked_at, nodes["cores"], 0)
-    nodes["first"] = np.cumsum(nodes["slots"]) - nodes["slots"]
-    return {"informed": np.array(informed, np.int64), "truth": truth, "slots": np.zeros(max(1, nodes["slots"].sum()), at.SLOT),
-            "eligible": np.zeros((len(program.config.parts), count), np.int64), "in_flight": np.zeros((links, count), np.int64),
-            "weight": nodes["cores"] / nodes["stretch"], "table": np.zeros((links, cookies), np.int64),
-            "memory": np.zeros((links, count, MEMORY_COLUMNS)), "shared": np.zeros((links, SHARED_CELLS)), "params": np.zeros((links, 16))}
-
-
-def _records(kind: np.dtype[Any], rows: list[dict[str, Any]]) -> Array:
-    found = np.zeros(len(rows), kind)
-    for record, row in zip(found, rows, strict=True):
-        for name, value in row.items():
-            record[name] = value
-    return found
-
-
-def _parts(config: Any) -> tuple[Array, Array]:
-    parts = np.zeros(len(config.parts), at.PART)
-    counts = [getattr(part, "instances", 1) for part in config.parts]
-    parts["count"], parts["first"] = counts, np.cumsum(counts) - counts
-    parts["leader"] = parts["first"]
-    nodes = np.zeros(sum(counts), at.NODE)
-    nodes["part"] = np.repeat(np.arange(len(parts)), counts)
-    nodes["threads"] = nodes["backlog"] = nodes["shelf"] = nodes["pool"] = -1
-    nodes["stretch"], nodes["cores"] = 1.0, 1
-    for number, part in enumerate(config.parts):
-        mine = nodes[parts["first"][number]:parts["first"][number] + counts[number]]
-        _equip(mine, part)
-        mine["free"], mine["idle"] = mine["cores"], mine["threads"]
-    return parts, nodes
-
-
-def _equip(nodes: Array, part: Any) -> None:
-    """What the instances of a part have."""
-    nodes["cores"] = MANY if part.kind == "clients" else getattr(part, "cores", 4)
-    if part.kind == "service":
-        nodes["stretch"] = 1.0 / part.speed
-        nodes["threads"] = -1 if part.threads is None else part.threads
-        nodes["backlog"] = -1 if part.backlog is None else part.backlog
-        if part.calls_in_memory is not None:
-            nodes["threads"] = threads = min(part.threads or MANY, part.calls_in_memory)
-            nodes["backlog"] = min(MANY if part.backlog is None else part.backlog, part.calls_in_memory - threads)
-    elif part.kind == "gateway" and part.connections is not None:
-        nodes["threads"], nodes["backlog"] = part.connections, 0
-    elif part.kind == "function":
-        nodes["cores"] = MANY
-    elif part.kind == "store" and part.connections is not None:
-        nodes["threads"], nodes["backlog"] = part.connections, 0
+def _node(component_id: int, part: Drawn) -> Node:
+    """An instance of a component. Connections, memory and a queue's concurrent deliveries are all modelled as threads."""
+    node = Node(component=component_id)
+    if part.kind == "clients" or part.kind == "function":
+        node.cores = UNLIMITED
     elif part.kind == "queue":
-        nodes["threads"] = -1 if part.events else part.at_once
+        node.cores, node.threads = QUEUE_CORES, -1 if part.events else part.at_once
+    else:
+        node.cores = part.cores
+    if part.kind == "service":
+        node.slowdown = 1.0 / part.speed
+        node.threads = -1 if part.threads is None else part.threads
+        node.backlog = -1 if part.backlog is None else part.backlog
+        if part.calls_in_memory is not None:
+            node.threads = min(part.threads or UNLIMITED, part.calls_in_memory)
+            node.backlog = min(UNLIMITED if part.backlog is None else part.backlog, part.calls_in_memory - node.threads)
+    elif (part.kind == "gateway" or part.kind == "store") and part.connections is not None:
+        node.threads, node.backlog = part.connections, 0
+    node.free_cores, node.free_threads = node.cores, node.threads
+    return node
 
 
-def _links(program: Program, seed: int) -> Array:
-    drawn = {(link.source, link.target): link for link in program.config.links}
-    links, balancers = np.zeros(len(program.links), at.LINK), [*(part.name for part in program.config.parts if part.kind == "balancer"), ""]
-    for link, (source, target) in zip(links, program.links, strict=True):
-        one = drawn.get((source, target), Link())
-        link["source"], link["target"] = program.names.index(source), program.names.index(target)
-        link["law"], link["a"], link["b"] = laws.delay_law(one.delay)
-        link["timeout"] = -1 if one.timeout_ms is None else laws.whole(one.timeout_ms * MS)
-        if getattr(program.parts[source], "events", False):
-            link["timeout"] = LONGEST_CALL
-        link["tries"] = program.parts[source].tries if program.parts[source].kind == "queue" else one.tries
-        link["backoff"], link["most"], link["multiplier"] = one.backoff_ms * MS, one.backoff_most_ms * MS, one.multiplier
-        link["tokens"] = link["full"] = one.budget
-        link["ratio"], link["grpc_jitter"] = one.ratio, one.grpc_jitter
-        link["pins"] = laws.whole((getattr(program.parts[source], "connection_s", None) or 0) * S)
-        for name in ("key", "backoff_key", "pick_key"):
-            link[name] = key(seed, f"{name}/{source}->{target}")
-        if source == balancers[0]:  # as the load balancer draws
-            link["pick_key"] = key(seed, "strategy")
-    return links
+def _cache(cache: CachePart) -> Cache:
+    return Cache(ttl=-1 if cache.ttl_s is None else laws.whole(cache.ttl_s * S), capacity=-1 if cache.capacity is None else cache.capacity,
+                 single_flight=cache.shared, hit_ratio=-1.0 if cache.hit_share is None else cache.hit_share)
 
 
-def _clients(program: Program, seed: int) -> tuple[Array, Array, Array]:
-    drawn = [part for part in program.config.parts if part.kind == "clients"]
-    clients, gaps = np.zeros(len(drawn), at.CLIENT), np.zeros((max(1, len(drawn)), 8))
-    asks: list[dict[str, Any]] = []
-    for number, part in enumerate(drawn):
-        client = clients[number]
-        law = key(seed, "arrivals" if number == 0 else f"arrivals/{part.name}")
-        client["law"], values = laws.arrival_law(part.arrivals, law)
-        gaps[number, :len(values)] = values
-        client["first"], client["asks"] = len(asks), max(1, len(part.asks))
+def _cross_zone_delays(config: Config, nodes: Table[Node]) -> Ints:
+    """[node, node]: the additional delay between instances in different zones."""
+    zone = np.array(zones(config, nodes["component"].tolist()))
+    delays: Ints = (zone[:, None] != zone[None, :]) * np.int64(laws.whole(config.zones.cross_ms * MS))
+    return delays
+
+
+# Links and load balancing
+
+
+class _BalancingArrays(TypedDict):
+    links: Table[Link]
+    eligible: Ints
+    in_flight: Ints
+    weight: Floats
+    load_aware_links: Ints
+    truth: Floats
+    slots: Table[CoreSlot]
+    table: Ints
+    memory: Floats
+    shared: Floats
+    params: Floats
+
+
+def _balancing_arrays(program: Program, seed: int, nodes: Table[Node], users: int) -> _BalancingArrays:
+    """The links and the arrays of their strategies. Also assigns core slots to the nodes behind load-aware strategies."""
+    options = {(link.source, link.target): link for link in program.config.links}
+    links = [_link(program, seed, *ends, options.get(ends) or drawing.Link()) for ends in program.links]
+    params, load_aware = np.zeros((len(links), 16)), list[int]()
+    for link_id, (link, strategy) in enumerate(zip(links, program.strategies, strict=True)):
+        values = strategy.params(program.strategy_options[link_id])
+        params[link_id, :len(values)] = values
+        link.calls_observe, link.calls_served = strategy.learns, strategy.serves
+        link.table_size = users if strategy.cookies else 0
+        if strategy.truthful:
+            link.truth_layer = len(load_aware)
+            load_aware.append(link_id)
+    truth = np.zeros((max(1, len(load_aware)), len(nodes), TRUTH_COLUMNS))
+    truth[:, :, SLOTS] = nodes["cores"]
+    nodes["slots"] = np.where(np.isin(nodes["component"], [links[link_id].target for link_id in load_aware]), nodes["cores"], 0)
+    nodes["first"] = np.cumsum(nodes["slots"]) - nodes["slots"]
+    return _BalancingArrays(
+        links=table_of(Link, links),
+        eligible=np.zeros((len(program.names), len(nodes)), np.int64),
+        in_flight=np.zeros((len(links), len(nodes)), np.int64),
+        weight=nodes["cores"] / nodes["slowdown"],
+        load_aware_links=np.array(load_aware, np.int64),
+        truth=truth,
+        slots=new_table(CoreSlot, max(1, int(nodes["slots"].sum()))),
+        table=np.zeros((len(links), max((link.table_size for link in links), default=0)), np.int64),
+        memory=np.zeros((len(links), len(nodes), MEMORY_COLUMNS)),
+        shared=np.zeros((len(links), SHARED_CELLS)),
+        params=params)
+
+
+def _link(program: Program, seed: int, source: str, target: str, options: drawing.Link) -> Link:
+    link = Link(
+        source=program.names.index(source),
+        target=program.names.index(target),
+        timeout=-1 if options.timeout_ms is None else laws.whole(options.timeout_ms * MS),
+        max_attempts=options.tries,
+        backoff=int(options.backoff_ms * MS),
+        max_backoff=int(options.backoff_most_ms * MS),
+        backoff_multiplier=options.multiplier,
+        grpc_jitter=options.grpc_jitter,
+        retry_tokens=options.budget,
+        max_retry_tokens=options.budget,
+        token_ratio=options.ratio,
+        delay_key=key(seed, f"key/{source}->{target}"),
+        backoff_key=key(seed, f"backoff_key/{source}->{target}"),
+        pick_key=key(seed, f"pick_key/{source}->{target}"))
+    link.delay_distribution, link.delay_a, link.delay_b = laws.delay_law(options.delay)
+    caller = program.components[source]
+    if caller.kind == "queue":
+        link.max_attempts = caller.tries
+        if caller.events:
+            link.timeout = MAX_FUNCTION_DURATION
+    elif caller.kind == "balancer":
+        link.connection_lifetime = laws.whole((caller.connection_s or 0) * S)
+        if caller is next(part for part in program.config.parts if part.kind == "balancer"):
+            link.pick_key = key(seed, "strategy")  # the first balancer draws as the load balancer system does
+    return link
+
+
+# Clients
+
+
+class _LoadArrays(TypedDict):
+    clients: Table[Client]
+    request_types: Table[RequestType]
+    gaps: Floats
+    curves: Floats
+    outcomes: Ints
+    histogram: Ints
+
+
+def _load_arrays(program: Program, seed: int) -> _LoadArrays:
+    """The clients, their request types and the statistics of these."""
+    parts = program.config.clients
+    clients = [_client(program, seed, client_id, part) for client_id, part in enumerate(parts)]
+    gaps, request_types = np.zeros((max(1, len(parts)), 8)), list[RequestType]()
+    for client_id, (client, part) in enumerate(zip(clients, parts, strict=True)):
+        client.arrival_distribution, parameters = laws.arrival_law(part.arrivals, client.arrival_key)
+        gaps[client_id, :len(parameters)] = parameters
+        client.first_request_type = len(request_types)
         shares = np.cumsum([ask.share for ask in part.asks] or [1.0])
-        for place, share in enumerate(shares):
-            asks.append({"endpoint": program.number(part.name, str(place)), "client": number, "latency_min": NEVER,
-                         "until": share / (shares[-1] or 1.0)})
-        client["patience"] = -1 if part.patience_ms is None else laws.whole(part.patience_ms * MS)
-        client["factor"], client["keys"], client["skew"], client["population"] = 1.0, part.things, part.skew, part.people
-        client["addresses"] = at.STRANGER + 1 + sum(other.people for other in drawn[:number])
-        client["resets"], client["anonymous"], client["hostile"] = part.resets, part.anonymous, part.hostile
-        client["key"], client["audit"] = law, program.number(part.name, AUDIT) if program.audited else -1
-        for name in ("ask_key", "key_key", "source_key", "draw_key"):
-            client[name] = key(seed, f"{name}/{part.name}")
-        if number == 0:
-            client["source_key"] = key(seed, "source")
-        if part.arrivals.law == "closed":
-            client["closed"], client["think"] = part.arrivals.clients, part.arrivals.think_ms * MS
-            client["think_law"], client["think_key"] = THINKING.index(part.arrivals.think), key(seed, f"think/{part.name}")
-    return clients, gaps, _records(at.ASK, asks)
+        request_types += [RequestType(endpoint=program.endpoint_id(part.name, str(number)), client=client_id,
+                                      cumulative_share=share / (shares[-1] or 1.0)) for number, share in enumerate(shares)]
+    curves = _rate_curves(parts, clients)
+    return _LoadArrays(
+        clients=table_of(Client, clients),
+        request_types=table_of(RequestType, request_types),
+        gaps=gaps,
+        curves=curves,
+        outcomes=np.zeros((len(request_types), OUTCOME_SLOTS), np.int64),
+        histogram=np.zeros((len(request_types), BUCKETS, 2), np.int64))
 
 
-def _curves(program: Program, clients: Array) -> Array:
-    """How the rate of each client goes, where somebody has drawn it."""
-    drawn = {number: cumulated(part.arrivals) for number, part in enumerate(part for part in program.config.parts if part.kind == "clients")
-             if part.arrivals.law == "curve"}
-    curves = np.full((max(1, len(clients)), 4, max([curve.shape[1] for curve, *_repeats in drawn.values()], default=1)), np.inf)
-    for number, (curve, repeat, each) in drawn.items():
-        curves[number, :, :curve.shape[1]] = curve
-        clients["curved"][number], clients["repeat"][number], clients["each"][number] = 1, repeat, each
+def _client(program: Program, seed: int, client_id: int, part: Clients) -> Client:
+    """The first client uses the random streams of the load balancer system, and so sends the same requests."""
+    client = Client(
+        request_type_count=max(1, len(part.asks)),
+        timeout=-1 if part.patience_ms is None else laws.whole(part.patience_ms * MS),
+        keys=part.things,
+        skew=part.skew,
+        users=part.people,
+        first_address=ANONYMOUS + 1 + sum(earlier.people for earlier in program.config.clients[:client_id]),
+        audit_endpoint=program.endpoint_id(part.name, AUDIT) if program.is_audited else -1,
+        resets=part.resets,
+        anonymous=part.anonymous,
+        hostile=part.hostile,
+        arrival_key=key(seed, "arrivals" if client_id == 0 else f"arrivals/{part.name}"),
+        user_key=key(seed, "source" if client_id == 0 else f"source_key/{part.name}"),
+        request_type_key=key(seed, f"ask_key/{part.name}"),
+        item_key=key(seed, f"key_key/{part.name}"),
+        draw_key=key(seed, f"draw_key/{part.name}"))
+    if part.arrivals.law == "closed":
+        client.closed_users, client.think = part.arrivals.clients, part.arrivals.think_ms * MS
+        client.think_law, client.think_key = THINKING.index(part.arrivals.think), key(seed, f"think/{part.name}")
+    return client
+
+
+def _closed_users(part: Clients) -> int:
+    return part.arrivals.clients if part.arrivals.law == "closed" else 0
+
+
+def _rate_curves(parts: list[Clients], clients: list[Client]) -> Floats:
+    """The rate curves of the clients that have one. Also sets the fields of those clients that describe it."""
+    pieces = {client_id: cumulated(part.arrivals) for client_id, part in enumerate(parts) if part.arrivals.law == "curve"}
+    curves = np.full((max(1, len(clients)), 4, max((curve.shape[1] for curve, *_period in pieces.values()), default=1)), np.inf)
+    for client_id, (curve, period, requests) in pieces.items():
+        curves[client_id, :, :curve.shape[1]] = curve
+        client = clients[client_id]
+        client.has_curve, client.curve_period, client.curve_requests = True, period, requests
     return curves
-
-
-def _across(config: Any, nodes: Array) -> Array:
-    """How much longer messages take because the instances are in different zones."""
-    at_zone = np.array(zones(config, nodes["part"].tolist()))
-    return (at_zone[:, None] != at_zone[None, :]) * np.int64(laws.whole(config.zones.cross_ms * MS))
-
-
-def _shelves(config: Any, nodes: Array) -> Array:
-    caches = [(node, config.parts[part]) for node, part in enumerate(nodes["part"].tolist()) if config.parts[part].kind == "cache"]
-    shelves = np.zeros(max(1, len(caches)), at.SHELF)
-    for place, (node, part) in enumerate(caches):
-        nodes["shelf"][node], shelf = place, shelves[place]
-        shelf["ttl"] = -1 if part.ttl_s is None else laws.whole(part.ttl_s * S)
-        shelf["capacity"] = -1 if part.capacity is None else part.capacity
-        shelf["lru"], shelf["shared"], shelf["newest"], shelf["oldest"] = 1, part.shared, -1, -1
-        shelf["share"] = -1.0 if part.hit_share is None else part.hit_share
-    return shelves
-
-
-def _entries(shelves: int, things: int) -> Array:
-    entries = np.zeros((shelves, things), at.ENTRY)
-    entries["expires"] = -1
-    return entries
-
-
-def _deeds(program: Program) -> Array:
-    deeds = np.zeros((max(1, len(program.deeds)), at.DEEDS_AT_ONCE if program.deeds else 1), at.DEED)
-    deeds["request"] = -1
-    return deeds

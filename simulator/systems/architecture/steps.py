@@ -1,4 +1,4 @@
-"""What an endpoint does, step by step: work, calls of other parts one after the other or together, and sagas."""
+"""The options of an endpoint's steps: work, pauses, sequential and parallel calls, sagas, and write-and-publish."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from simulator.engine.words import N_
 from simulator.parts.load.options import Exponential, Service
 from simulator.parts.options import Option, quantity
 
-STEPS_AT_MOST, BRANCHES_AT_MOST = 40, 16
+MAX_STEPS, MAX_BRANCHES = 40, 16
 
 
 class Work(Option, title=N_("Work")):
@@ -43,7 +43,7 @@ class Together(Option, title=N_("Parallel")):
     __doc__ = N_("Runs several branches in parallel. The next step waits for all of them.")
 
     do: Literal["together"] = "together"
-    branches: list[list[Step]] = quantity([], N_("Branches"), max_length=BRANCHES_AT_MOST)
+    branches: list[list[Step]] = quantity([], N_("Branches"), max_length=MAX_BRANCHES)
 
 
 class Part(Option, title=N_("Saga step")):

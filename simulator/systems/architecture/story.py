@@ -1,4 +1,4 @@
-"""What happens in an architecture, in sentences."""
+"""The sentences that narrate the messages and actions of an architecture."""
 
 from simulator.engine.narration import Line
 from simulator.engine.words import N_

@@ -1,6 +1,4 @@
-"""The numbers of a run: latencies by request, what time went on by part, how busy each part was, what it cost."""
-
-from typing import Any
+"""The summary of a run: latency by request type, critical path and utilisation by component, cost and other metrics."""
 
 import numpy as np
 
@@ -8,138 +6,175 @@ from simulator.engine import ENGINE_VERSION
 from simulator.engine.clock import MS, S
 from simulator.engine.words import N_
 from simulator.parts.load.histogram import Histogram
-from simulator.systems.architecture import queues
-from simulator.systems.architecture.attacks import metrics
-from simulator.systems.architecture.judgement import judged
-from simulator.systems.architecture.kernel import layout as at
+from simulator.parts.machine_code.tables import Floats
+from simulator.systems.architecture.attacks import threat_metrics
+from simulator.systems.architecture.drawing import Drawn, FunctionPart, instance_count
+from simulator.systems.architecture.invariants import applicable_invariants, violations
+from simulator.systems.architecture.kernel.enums import FAILURES, OUTCOME_NAMES, TIME_USES, Outcome, TimeUse
+from simulator.systems.architecture.kernel.feature_records import Pool
+from simulator.systems.architecture.kernel.layout import State, nodes_of
 from simulator.systems.architecture.outbox import unmatched
-from simulator.systems.architecture.promises import at_stake
-from simulator.systems.architecture.recording import message_totals
+from simulator.systems.architecture.queues import queue_summaries
+from simulator.systems.architecture.result_types import (
+    ComponentSummary,
+    Latency,
+    Metric,
+    Percentiles,
+    QueueSummary,
+    RequestSummary,
+    Summary,
+    metric,
+)
 from simulator.systems.architecture.run import Run
+from simulator.systems.architecture.segment_writer import message_totals
 from simulator.systems.architecture.usage import billed, busy_ns, function_shares, functions_ns
-
-PERCENTILES = {"p50": 0.5, "p90": 0.9, "p99": 0.99}
-MESSAGES = (("processed", "processed", N_("Messages processed")), ("dead", "dead_letters", N_("Dead letters")),
-            ("lost", "lost", N_("Messages lost")), ("pending", "pending", N_("Pending messages")))
-"""The metrics of a queue: (the end of its key, the name in `queues`, title)."""
+from simulator.systems.architecture.verdicts import verdicts
 
 
-def summary(run: Run) -> dict[str, Any]:
-    """The summary of a run as it stands, as JSON; latencies are of answered requests that were sent after the warm-up."""
-    state, telling = run.state, run.cluster.telling
+def summary(run: Run) -> Summary:
+    """The results so far. Latencies are those of successful requests that were sent after the warm-up."""
+    state = run.state
     outcomes, span_s = state.outcomes.sum(axis=0), max(0, run.now_ns - run.warm_ns) / S
-    ok, failed = int(outcomes[at.OK]), int(outcomes[at.OK + 1:].sum())
-    parts = _parts(run, span_s)
-    slowest = max(parts, key=lambda part: part["share"] or 0.0, default=None)
-    busiest = max((part for part in parts if part["kind"] != "clients"), key=lambda part: part["utilisation"], default=None)
+    ok, failed = int(outcomes[Outcome.OK]), int(outcomes[Outcome.OK + 1:].sum())
+    components, queues = _components(run, span_s), queue_summaries(run)
+    slowest = max(components, key=lambda row: row["share"] or 0.0, default=None)
+    busiest = max((row for row in components if row["kind"] != "clients"), key=lambda row: row["utilisation"], default=None)
     return {
-        "events": run.events, "messages": message_totals(state),
-        "operations": {"ok": ok, "fail": failed, "info": 0, "open": int(state.cells["in_system"][0])},
-        "latency_ms": _latency(run, None), "throughput_per_s": ok / span_s if span_s else 0.0,
-        "requests": [{"name": name, "ok": int(state.outcomes[ask, at.OK]), "failed": int(state.outcomes[ask, at.OK + 1:].sum()),
-                      "latency_ms": _latency(run, ask)}
-                     for ask, name in enumerate(run.program.asked)],
-        "outcomes": {name: int(count) for name, count in zip(at.OUTCOMES[2:], outcomes[2:], strict=False) if count},
-        "parts": parts, "slowest": slowest["name"] if slowest and slowest["share"] else None,
+        "events": run.events,
+        "messages": message_totals(state),
+        "operations": {"ok": ok, "fail": failed, "info": 0, "open": int(run.cells.in_system)},
+        "latency_ms": _latency(state, slice(None)),
+        "throughput_per_s": ok / span_s if span_s else 0.0,
+        "requests": [_request_type(state, type_id, name) for type_id, name in enumerate(run.program.request_names)],
+        "outcomes": {OUTCOME_NAMES[outcome]: int(outcomes[outcome]) for outcome in FAILURES if outcomes[outcome]},
+        "parts": components,
+        "slowest": slowest["name"] if slowest and slowest["share"] else None,
         "busiest": busiest["name"] if busiest and busiest["utilisation"] else None,
-        "queues": queues.outcomes(run),
-        "breaches": list(telling.breaches.values()), "reached": {}, "promises": at_stake(run),
-        "metrics": [{"key": key, "title": title, "value": value, "unit": unit} for key, title, value, unit in _metrics(run, parts, span_s)],
-        **judged(run), "span_s": span_s, "engine_version": ENGINE_VERSION, "digest": run.trace.digest() if run.keep else None,
+        "queues": queues,
+        "breaches": list(violations(run).values()),
+        "reached": {},
+        "promises": applicable_invariants(run),
+        "metrics": _metrics(run, components, queues, span_s),
+        **verdicts(run),
+        "span_s": span_s,
+        "engine_version": ENGINE_VERSION,
+        "digest": run.trace.digest() if run.keep else None,
     }
 
 
-def _latency(run: Run, ask: int | None) -> dict[str, Any]:
-    """Of one kind of request, or of all, in ms; None where there is none."""
-    state = run.state
-    cells = state.histogram.sum(axis=0) if ask is None else state.histogram[ask]
-    chosen = state.asks if ask is None else state.asks[ask:ask + 1]
-    histogram = Histogram(cells, int(chosen["latency_min"].min()), int(chosen["latency_max"].max()))
+def percentiles_ms(histogram: Histogram) -> Percentiles:
+    """The mean and the percentiles of a histogram of nanoseconds."""
     if not histogram.count:
-        return {"mean": None, **dict.fromkeys(PERCENTILES), "max": None, "count": 0}
-    return {"mean": histogram.mean / MS, **{name: histogram.quantile(q) / MS for name, q in PERCENTILES.items()},
-            "max": histogram.maximum / MS, "count": histogram.count}
+        return Percentiles(mean=None, p50=None, p90=None, p99=None)
+    p50, p90, p99 = (histogram.quantile(share) / MS for share in (0.5, 0.9, 0.99))
+    return Percentiles(mean=histogram.mean / MS, p50=p50, p90=p90, p99=p99)
 
 
-def _parts(run: Run, span_s: float) -> list[dict[str, Any]]:
-    """Each part: how busy it was, and the share of the time of all requests that went on it, by what it did there."""
-    state, found = run.state, []
-    blame = state.blame.reshape(len(state.parts), at.SPENT)
-    whole, ok = float(blame.sum()), int(state.outcomes[:, at.OK].sum())
-    shares, longest = _utilisations(run), np.maximum(state.nodes["most_queued"], run.evidence.longest)
-    for number, (part, drawn) in enumerate(zip(state.parts, run.config.parts, strict=True)):
-        mine = slice(int(part["first"]), int(part["first"] + part["count"]))
-        nodes, spent = state.nodes[mine], blame[number]
-        found.append({
-            "name": drawn.name, "kind": drawn.kind, "instances": len(nodes), "utilisation": float(shares[mine].mean()),
-            "answered": int((nodes["done"] - nodes["failed"]).sum()), "failed": int(nodes["failed"].sum()),
-            "longest_queue": int(longest[mine].max()),
-            "share": float(spent.sum()) / whole if whole else None,
-            **{name: float(spent[column]) / ok / MS if ok else None for name, column in (
-                ("waited_ms", at.WAITED), ("worked_ms", at.WORKED), ("travelled_ms", at.TRAVELLED), ("in_vain_ms", at.IN_VAIN))},
-            "cost": cost_per_h(run, drawn, len(nodes)) * span_s / 3600,
-        })
-    return found
+def _latency(state: State, type_ids: slice) -> Latency:
+    types = state.request_types[type_ids]
+    histogram = Histogram(state.histogram[type_ids].sum(axis=0), int(types["latency_min"].min()), int(types["latency_max"].max()))
+    return {**percentiles_ms(histogram), "max": histogram.maximum / MS if histogram.count else None, "count": histogram.count}
 
 
-def _utilisations(run: Run) -> at.Array:
-    """float64[n]: the share of its cores that each instance has used, and a function of its concurrency limit."""
+def _request_type(state: State, type_id: int, name: str) -> RequestSummary:
+    outcomes = state.outcomes[type_id]
+    return RequestSummary(name=name, ok=int(outcomes[Outcome.OK]), failed=int(outcomes[Outcome.OK + 1:].sum()),
+                          latency_ms=_latency(state, slice(type_id, type_id + 1)))
+
+
+def _components(run: Run, span_s: float) -> list[ComponentSummary]:
+    state, rows = run.state, []
+    paths = state.critical_path.reshape(len(state.components), TIME_USES)
+    total, ok = float(paths.sum()), int(state.outcomes[:, Outcome.OK].sum())
+    utilisations, longest = _utilisations(run), np.maximum(state.nodes["longest_queue"], run.evidence.longest_queue)
+    for number, part in enumerate(run.config.parts):
+        instances = nodes_of(state, number)
+        nodes, mean_ms = state.nodes[instances], [float(ns) / ok / MS if ok else None for ns in paths[number]]
+        rows.append(ComponentSummary(
+            name=part.name,
+            kind=part.kind,
+            instances=len(nodes),
+            utilisation=float(utilisations[instances].mean()),
+            answered=int((nodes["responses"] - nodes["failed"]).sum()),
+            failed=int(nodes["failed"].sum()),
+            longest_queue=int(longest[instances].max()),
+            share=float(paths[number].sum()) / total if total else None,
+            waited_ms=mean_ms[TimeUse.WAITING],
+            worked_ms=mean_ms[TimeUse.WORK],
+            travelled_ms=mean_ms[TimeUse.NETWORK],
+            in_vain_ms=mean_ms[TimeUse.WASTED],
+            cost=cost_per_h(run, part) * span_s / 3600))
+    return rows
+
+
+def _utilisations(run: Run) -> Floats:
+    """[node]: the utilisation of its cores, or of a function's concurrency limit."""
     state, now_ns = run.state, max(1, run.now_ns)
-    found: at.Array = busy_ns(state) / state.nodes["cores"] / now_ns
-    found[state.nodes["pool"] >= 0] = function_shares(state, *functions_ns(state) / now_ns)
-    return found
+    utilisations: Floats = busy_ns(state) / state.nodes["cores"] / now_ns
+    utilisations[state.nodes["pool"] >= 0] = function_shares(state, *functions_ns(state) / now_ns)
+    return utilisations
 
 
-def cost_per_h(run: Run, drawn: Any, instances: int) -> float:
-    """What a part costs: its instances by the hour, functions by their calls and by memory and time after the warm-up."""
-    if drawn.kind != "function":
-        return float(getattr(drawn, "price", 0.0) * instances)
+def cost_per_h(run: Run, part: Drawn) -> float:
+    """The hourly cost of a component. Instances are billed by the hour, and functions by calls and GB-seconds after the warm-up."""
+    if part.kind != "function":
+        return 0.0 if part.kind == "clients" else float(part.price * instance_count(part))
     hours = (run.now_ns - run.warm_ns) / S / 3600
     if hours <= 0:
         return 0.0
-    place = [part.name for part in run.config.parts if part.kind == "function"].index(drawn.name)
-    busy_s, ready_s, calls = (billed(run.state) - run.evidence.billed_in_warm_up)[:, place].tolist()
-    by_time = (busy_s - ready_s) * drawn.price_gb_s + ready_s * drawn.price_ready_busy_gb_s
-    by_calls = calls * drawn.price_per_million / 1_000_000
-    return float(drawn.memory_gb * (by_time / hours + drawn.provisioned * 3600 * drawn.price_ready_gb_s) + by_calls / hours)
+    pool_id = [function.name for function in run.config.functions].index(part.name)
+    busy_s, provisioned_s, calls = (billed(run.state) - run.evidence.billed_in_warm_up)[:, pool_id].tolist()
+    by_time = (busy_s - provisioned_s) * part.price_gb_s + provisioned_s * part.price_ready_busy_gb_s
+    by_calls = calls * part.price_per_million / 1_000_000
+    return float(part.memory_gb * (by_time / hours + part.provisioned * 3600 * part.price_ready_gb_s) + by_calls / hours)
 
 
-def _environments(pool: Any, part: Any, now_ns: int) -> list[tuple[str, str, Any, str]]:
-    """Who started environments, who waited for one, and how many there were on average."""
-    calls, span_ns = int(pool["cold"] + pool["waited"] + pool["warm"]), now_ns or 1
-    found: list[tuple[str, str, Any, str]] = [
-        (f"{part.name}_cold", N_("Cold starts"), int(pool["cold"]) / calls if calls else None, "share")]
-    if part.concurrency or part.wait_s:
-        found.append((f"{part.name}_waited", N_("Calls queued for an environment"),
-                      int(pool["waited"]) / calls if calls else None, "share"))
-    found += [
-        (f"{part.name}_busy", N_("Busy environments"), float(pool["busy_area"] + pool["busy"] * now_ns) / span_ns, ""),
-        (f"{part.name}_idle", N_("Idle environments"), float(pool["rested_area"] + pool["resting"] * now_ns) / span_ns, ""),
-        (f"{part.name}_refused", N_("Calls throttled"), int(pool["refused"]), ""),
+def _function_metrics(pool: Pool, function: FunctionPart, now_ns: int) -> list[Metric]:
+    """Cold starts, throttled calls, and the mean numbers of environments."""
+    name, calls, span_ns = function.name, int(pool.cold + pool.waited + pool.warm), now_ns or 1
+    busy_area, idle_area = float(pool.busy_area + pool.busy * now_ns), float(pool.idle_area + pool.idle * now_ns)
+    metrics = [metric(f"{name}_cold", N_("Cold starts"), int(pool.cold) / calls if calls else None, "share")]
+    if function.concurrency or function.wait_s:
+        waited = int(pool.waited) / calls if calls else None
+        metrics.append(metric(f"{name}_waited", N_("Calls queued for an environment"), waited, "share"))
+    metrics += [
+        metric(f"{name}_busy", N_("Busy environments"), busy_area / span_ns),
+        metric(f"{name}_idle", N_("Idle environments"), idle_area / span_ns),
+        metric(f"{name}_refused", N_("Calls throttled"), int(pool.refused)),
     ]
-    if part.each_thing or part.learns:
-        found.append((f"{part.name}_idle_memory", N_("Cumulative idle memory"),
-                      part.memory_gb * float(pool["rested_area"] + pool["resting"] * now_ns) / S, "GB s"))
-    if part.timeout_s:
-        found.append((f"{part.name}_cut_off", N_("Function timeouts"), int(pool["overrun"]), ""))
-    return found
+    if function.each_thing or function.learns:
+        metrics.append(metric(f"{name}_idle_memory", N_("Cumulative idle memory"), function.memory_gb * idle_area / S, "GB s"))
+    if function.timeout_s:
+        metrics.append(metric(f"{name}_cut_off", N_("Function timeouts"), int(pool.timed_out)))
+    return metrics
 
 
-def _metrics(run: Run, parts: list[dict[str, Any]], span_s: float) -> list[tuple[str, str, Any, str]]:
-    state, shelves = run.state, run.state.shelves
-    looked = int(shelves["hits"].sum() + shelves["misses"].sum())
-    found: list[tuple[str, str, Any, str]] = [("retries", N_("Retries"), int(state.links["retries"].sum()), "")]
-    if looked:
-        found.append(("hits", N_("Cache hit rate"), int(shelves["hits"].sum()) / looked, "share"))
-    for pool, part in zip(state.pools, [part for part in run.config.parts if part.kind == "function"], strict=True):
-        found += _environments(pool, part, run.now_ns)
-    for queue in queues.outcomes(run):
-        found += [(f"{queue['name']}_{key}", title, queue[name], "") for key, name, title in MESSAGES if name != "lost" or queue[name]]
+def _queue_metrics(queue: QueueSummary) -> list[Metric]:
+    name = queue["name"]
+    return [
+        metric(f"{name}_processed", N_("Messages processed"), queue["processed"]),
+        metric(f"{name}_dead", N_("Dead letters"), queue["dead_letters"]),
+        *([metric(f"{name}_lost", N_("Messages lost"), queue["lost"])] if queue["lost"] else []),
+        metric(f"{name}_pending", N_("Pending messages"), queue["pending"]),
+    ]
+
+
+def _metrics(run: Run, components: list[ComponentSummary], queues: list[QueueSummary], span_s: float) -> list[Metric]:
+    state = run.state
+    hits, misses = int(state.caches["hits"].sum()), int(state.caches["misses"].sum())
+    metrics = [metric("retries", N_("Retries"), int(state.links["retries"].sum()))]
+    if hits + misses:
+        metrics.append(metric("hits", N_("Cache hit rate"), hits / (hits + misses), "share"))
+    for pool, function in zip(state.pools, run.config.functions, strict=True):
+        metrics += _function_metrics(pool, function, run.now_ns)
+    for queue in queues:
+        metrics += _queue_metrics(queue)
     if run.program.publications:
-        rows, messages = unmatched(run)
-        found += [("unpublished", N_("Written, not published"), rows, ""), ("unwritten", N_("Published, not written"), messages, "")]
-    found += metrics(run, span_s)
-    cost = sum(part["cost"] for part in parts)
+        unpublished, unwritten = unmatched(run.program, state)
+        metrics.append(metric("unpublished", N_("Written, not published"), unpublished))
+        metrics.append(metric("unwritten", N_("Published, not written"), unwritten))
+    metrics += threat_metrics(run.config, state, span_s)
+    cost = sum(component["cost"] for component in components)
     if cost:
-        found.append(("cost_per_h", N_("Cost per hour"), cost / span_s * 3600 if span_s else 0.0, ""))
-    return found
+        metrics.append(metric("cost_per_h", N_("Cost per hour"), cost / span_s * 3600 if span_s else 0.0))
+    return metrics

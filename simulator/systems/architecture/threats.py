@@ -1,12 +1,13 @@
-"""What somebody may do to messages and answers, and what defends against it. Nothing of this leaves the simulation."""
+"""The options of simulated attacks on calls and responses, and of the defences against them. Nothing here leaves the simulation."""
 
-from typing import Any
+from collections.abc import Sequence
 
 from simulator.engine.words import N_
 from simulator.parts.options import Option, quantity
+from simulator.systems.architecture.drawing import Drawn
 
 
-def _part(title: str) -> str:
+def _component(title: str) -> str:
     return quantity("", title, max_length=40)
 
 
@@ -17,8 +18,8 @@ def _share() -> float:
 class Forgery(Option, title=N_("Spoofed responses")):
     __doc__ = N_("An attacker impersonates the called component and responds in its place. The real component never receives the call.")
 
-    source: str = _part(N_("From"))
-    target: str = _part(N_("To"))
+    source: str = _component(N_("From"))
+    target: str = _component(N_("To"))
     share: float = _share()
     authenticated: bool = quantity(False, N_("Authenticate responses"), about=N_(
         "The caller rejects a spoofed response and gets the genuine response instead."))
@@ -28,8 +29,8 @@ class Forgery(Option, title=N_("Spoofed responses")):
 class Alteration(Option, title=N_("Message tampering")):
     __doc__ = N_("An attacker modifies a call in transit, for example the amount of a payment.")
 
-    source: str = _part(N_("From"))
-    target: str = _part(N_("To"))
+    source: str = _component(N_("From"))
+    target: str = _component(N_("To"))
     share: float = _share()
     coded: bool = quantity(False, N_("Sign messages (HMAC)"), about=N_(
         "A tampered message fails verification. The receiver rejects it, and it is resent."))
@@ -40,8 +41,8 @@ class Alteration(Option, title=N_("Message tampering")):
 class Replay(Option, title=N_("Replay attack")):
     __doc__ = N_("An attacker captures a call and sends it again. A service with idempotency keys executes it only once.")
 
-    source: str = _part(N_("From"))
-    target: str = _part(N_("To"))
+    source: str = _component(N_("From"))
+    target: str = _component(N_("To"))
     share: float = _share()
     after_s: float = quantity(1.0, N_("Replay delay"), "s", ge=0, le=86_400)
 
@@ -79,21 +80,21 @@ class Threats(Option, title=N_("Threats")):
     stolen: Theft = quantity(Theft(), N_("Stolen tokens"))
 
 
-def idle(threats: Threats) -> bool:
-    """Whether nothing was chosen; then none of it is written into documents, and those of before stay as they are."""
+def is_default(threats: Threats) -> bool:
+    """Whether no option is set. The group is then omitted from documents, so that earlier documents stay unchanged."""
     return threats == Threats()
 
 
-def active(threats: Threats) -> bool:
-    """Whether anybody does anything, or defends against it."""
+def is_active(threats: Threats) -> bool:
+    """Whether any attack or defence is configured."""
     links = (threats.forged, threats.changed, threats.replayed)
-    return any(one.source and one.target for one in links) or bool(threats.lying.store or threats.stolen.thieves)
+    return any(link.source and link.target for link in links) or bool(threats.lying.store or threats.stolen.thieves)
 
 
-def check(threats: Threats, parts: list[Any]) -> None:
-    """ValueError where a threat speaks of a part that is not there, or of another kind."""
+def check_threats(threats: Threats, parts: Sequence[Drawn]) -> None:
+    """Raise ValueError if a threat names a component that is missing or of the wrong kind."""
     kinds = {part.name: part.kind for part in parts}
-    named = {one for each in (threats.forged, threats.changed, threats.replayed) for one in (each.source, each.target) if one}
+    named = {name for link in (threats.forged, threats.changed, threats.replayed) for name in (link.source, link.target) if name}
     if not named <= set(kinds):
         raise ValueError(N_("A threat refers to a component that does not exist."))
     if kinds.get(threats.replayed.source) == "function":
@@ -105,6 +106,6 @@ def check(threats: Threats, parts: list[Any]) -> None:
         return
     if kinds.get(lying.store) != "store":
         raise ValueError(N_("Only database instances can be Byzantine replicas."))
-    instances = next(part.instances for part in parts if part.name == lying.store)
+    instances = next(part.instances for part in parts if part.kind == "store" and part.name == lying.store)
     if not max(lying.count, lying.asked) <= instances or lying.equal > lying.asked:
         raise ValueError(N_("A read cannot query more replicas than exist, or require more matching replies than the replicas it queries."))

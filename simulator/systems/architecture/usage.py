@@ -1,48 +1,60 @@
-"""How much of each component's capacity was in use between two moments, and how many requests were queued for it on average."""
+"""The utilisation and the mean queue lengths of each component between two snapshots."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
+from enum import IntEnum
 from typing import NamedTuple
 
 import numpy as np
 
 from simulator.engine.clock import NEVER, S
+from simulator.parts.machine_code.tables import Bools, Floats, Ints
+from simulator.systems.architecture.backlog import Backlog
 from simulator.systems.architecture.drawing import Drawn
-from simulator.systems.architecture.kernel import layout as at
-from simulator.systems.architecture.kernel.layout import Array, State
-from simulator.systems.architecture.waiting import Waiting
+from simulator.systems.architecture.kernel.enums import NodeState
+from simulator.systems.architecture.kernel.layout import State
 
-BUSY, QUEUED, HELD, OUTSIDE, PRESENT, ENDED = range(6)
-COUNTS = ("done", "refusals", "honest_done", "rejected", "throttled", "unscaled", "streams", "expired", "errors")
-"""Rows of `Snapshot.totals`: integrals over time of busy cores, calls queued for one, threads in use, calls queued for one and calls in
-progress; then COUNTS."""
-LINK_COUNTS = ("calls", "retries", "ended", "failures", "timeouts", "awaited", "wasted", "travelled")
-"""Rows of `Snapshot.links`."""
+COUNTS = ("responses", "refusals", "honest_responses", "rejected", "throttled", "throttled_by_scaling", "throttled_by_streams", "expired",
+          "errors")
+"""The fields of Node that are rows of `Snapshot.counts`."""
+LINK_COUNTS = ("attempts", "retries", "ended", "failures", "timeouts", "wait_time", "wasted_time", "network_time")
+"""The fields of Link that are rows of `Snapshot.links`."""
 POOLS = {"service": "threads", "store": "connections", "gateway": "connections", "function": "concurrency", "queue": "deliveries"}
 EARLIER_CALLS = 1e-6
 """The weight of a call before the window."""
 HOT, HOT_QUEUE = 0.99, 10
-"""One instance stands for its component if it is this busy with so many calls queued; in a short window any instance may be by chance."""
+"""One instance stands for its component if it is this busy with this many calls queued; in a short window any instance may be by chance."""
+
+
+class Area(IntEnum):
+    """The rows of `Snapshot.areas`: integrals over time."""
+
+    BUSY_CORES = 0  # of a function: busy environments
+    CORE_QUEUE = 1
+    BUSY_THREADS = 2  # of a function: calls being served
+    THREAD_QUEUE = 3  # of a function: calls queued for an environment
+    CALLS_IN_PROGRESS = 4
 
 
 class Snapshot(NamedTuple):
-    """The kernel's counters at a moment. totals: float64[rows, n]; links: float64[rows, l].
+    """The kernel's counters at a moment. The arrays have a column for each node or link.
 
     failed: requests of non-hostile clients that have failed, and dead letters.
     """
 
     at_ns: int
-    totals: Array
-    links: Array
+    areas: Floats
+    counts: Floats
+    links: Floats
     failed: int
-    waiting: Waiting
+    backlog: Backlog
 
 
 class Call(NamedTuple):
     """A link in a window. attempts: with a trace of the earlier ones, since a stalled caller makes none.
 
     in_order: its source has one endpoint, so a call that takes this link goes on to the source's later links.
-    ended, failures, timeouts: as in layout.LINK. awaited, wasted, travelled: the mean number of calls in those states.
+    ended, failures, timeouts: as in kernel.records.Link. awaited, wasted, travelled: the mean number of calls in those states.
     """
 
     source: int
@@ -93,8 +105,8 @@ class Usage:
     honest: int
     rejected: int
     throttled: int
-    unscaled: int
-    streams: int
+    throttled_by_scaling: int
+    throttled_by_streams: int
     expired: int
     errors: int
     waiting: int
@@ -104,46 +116,51 @@ class Usage:
 
     @property
     def utilisation(self) -> float:
-        """Of its cores; of a function, whose cores have no limit, that of its concurrency limit."""
+        """The utilisation of its cores, or for a function, whose cores are unlimited, of its concurrency limit."""
         return self.pool.utilisation if self.kind == "function" else self.cores.utilisation
 
 
-def busy_ns(state: State) -> Array:
-    """int64[n]: the time for which the cores of each instance have been busy, added up."""
+def busy_ns(state: State) -> Ints:
+    """[node]: the total busy time of its cores."""
     nodes = state.nodes
-    found: Array = nodes["busy_area"] + (nodes["cores"] - nodes["free"]) * (nodes["state"] == at.UP) * state.cells["now"][0]
-    return found
+    busy_cores = (nodes["cores"] - nodes["free_cores"]) * (nodes["state"] == NodeState.UP.value)
+    busy: Ints = nodes["busy_area"] + busy_cores * state.cells["now"][0]
+    return busy
 
 
-def functions_ns(state: State) -> Array:
-    """float64[2, functions]: so far, the time for which environments were busy, and that for which calls were served, added up."""
+def functions_ns(state: State) -> Floats:
+    """[2, pool]: the total time so far for which environments were busy, and for which calls were served."""
     pools, now = state.pools, state.cells["now"][0]
     return np.array([pools["busy_area"] + pools["busy"] * now, pools["calls_area"] + pools["calls"] * now], float)
 
 
-def billed(state: State) -> Array:
-    """float64[3, functions]: so far, the seconds for which environments were busy, those of them that were provisioned, and the calls."""
+def billed(state: State) -> Floats:
+    """[3, pool]: the busy seconds of all environments so far, those of the provisioned ones, and the number of calls."""
     pools, now = state.pools, state.cells["now"][0]
-    ready = pools["ready_area"] + np.minimum(pools["busy"], pools["provisioned"]) * now
-    return np.array([functions_ns(state)[0] / S, ready / S, pools["cold"] + pools["waited"] + pools["warm"]], float)
+    provisioned = pools["provisioned_busy_area"] + np.minimum(pools["busy"], pools["provisioned"]) * now
+    return np.array([functions_ns(state)[0] / S, provisioned / S, pools["cold"] + pools["waited"] + pools["warm"]], float)
 
 
-def snapshot(state: State, waiting: Waiting) -> Snapshot:
+def snapshot(state: State, backlog: Backlog) -> Snapshot:
     """The counters now."""
     nodes, pools, now = state.nodes, state.pools, state.cells["now"][0]
-    totals = np.array([
-        busy_ns(state), nodes["queue_area"] + nodes["queued"] * now, nodes["held_area"] + (nodes["threads"] - nodes["idle"]) * now,
-        nodes["outside_area"] + nodes["outside"] * now, nodes["residence"], *(nodes[name] for name in COUNTS)], float)
+    areas = np.array([
+        busy_ns(state),
+        nodes["core_queue_area"] + nodes["core_queue"] * now,
+        nodes["thread_area"] + (nodes["threads"] - nodes["free_threads"]) * now,
+        nodes["thread_queue_area"] + nodes["thread_queue"] * now,
+        nodes["residence"]], float)
     if len(pools):
         functions = nodes["pool"] >= 0
-        totals[BUSY, functions], totals[HELD, functions] = functions_ns(state)
-        totals[OUTSIDE, functions] = pools["wanting_area"] + pools["wanting"] * now
-    failed = state.clients["failed"][state.clients["hostile"] == 0].sum() + nodes["refused"].sum()
-    return Snapshot(int(now), totals, np.array([state.links[name] for name in LINK_COUNTS], float), int(failed), waiting)
+        areas[Area.BUSY_CORES, functions], areas[Area.BUSY_THREADS, functions] = functions_ns(state)
+        areas[Area.THREAD_QUEUE, functions] = pools["queue_area"] + pools["queued_calls"] * now
+    counts, links = np.array([nodes[name] for name in COUNTS], float), np.array([state.links[name] for name in LINK_COUNTS], float)
+    failed = state.clients["failed"][state.clients["hostile"] == 0].sum() + nodes["dead_letters"].sum()
+    return Snapshot(int(now), areas, counts, links, int(failed), backlog)
 
 
 def calls(state: State, parts: Sequence[Drawn], before: Snapshot, now: Snapshot) -> list[Call]:
-    """Each link between the two snapshots."""
+    """The use of each link between the two snapshots."""
     change, sources = now.links - before.links, state.links["source"].tolist()
     in_order = [_has_one_endpoint(parts[source]) for source in sources]
     return list(map(Call, sources, state.links["target"].tolist(), in_order, (change[0] + EARLIER_CALLS * before.links[0]).tolist(),
@@ -151,32 +168,34 @@ def calls(state: State, parts: Sequence[Drawn], before: Snapshot, now: Snapshot)
 
 
 def usage(state: State, parts: Sequence[Drawn], before: Snapshot, now: Snapshot) -> list[Usage]:
-    """Each component between the two snapshots; `now` is of the state as it is."""
-    nodes, first = state.nodes, state.parts["first"]
-    change = now.totals - before.totals
-    mean = change[:ENDED] / max(1, now.at_ns - before.at_ns)
-    is_store = np.array([part.kind == "store" for part in parts])
-    cores = _utilisation(state, mean[BUSY] / nodes["cores"], mean[QUEUED], is_store)
-    pools = _utilisation(state, _pool_shares(state, mean), mean[OUTSIDE], is_store)
+    """The use of each component between the two snapshots. `now` has to be a snapshot of the current state."""
+    nodes, first = state.nodes, state.components["first_node"]
+    mean = (now.areas - before.areas) / max(1, now.at_ns - before.at_ns)
+    is_database = np.array([part.kind == "store" for part in parts])
+    cores = _utilisation(state, mean[Area.BUSY_CORES] / nodes["cores"], mean[Area.CORE_QUEUE], is_database)
+    pools = _utilisation(state, _pool_shares(state, mean), mean[Area.THREAD_QUEUE], is_database)
     sent = [np.bincount(state.links["target"], count, len(parts)) for count in now.links[:2] - before.links[:2]]
     may_grow = np.zeros(len(parts), bool)
-    may_grow[nodes["pool"][first] >= 0] = state.pools["started"] < state.pools["limit"]
-    there, earlier = now.waiting, before.waiting
-    counts = np.add.reduceat(np.array([there.cores - earlier.cores, there.threads - earlier.threads, *change[ENDED:], there.total,
-                                       there.deferred, there.paused, there.unreachable], np.int64), first, axis=1).T.tolist()
+    may_grow[nodes["pool"][first] >= 0] = state.pools["environments"] < state.pools["limit"]
+    backlog, earlier = now.backlog, before.backlog
+    counts = np.add.reduceat(np.array([backlog.cores - earlier.cores, backlog.threads - earlier.threads, *(now.counts - before.counts),
+                                       backlog.total, backlog.deferred, backlog.paused, backlog.unreachable], np.int64),
+                             first, axis=1).T.tolist()
     counts = [[*row[:2], int(attempts), int(retries), *row[2:]] for row, attempts, retries in zip(counts, *sent, strict=True)]
-    means, accounts = np.add.reduceat(mean, first, axis=1).T.tolist(), _account_shares(state, mean[BUSY])[first].tolist()
-    return [Usage(part.kind, _pool_name(part), Resource(core_share, busy, queued, count[0]), Resource(pool_share, held, outside, count[1]),
-                  present, account, grows, *count[2:])
-            for part, core_share, pool_share, (busy, queued, held, outside, present), account, grows, count
-            in zip(parts, cores.tolist(), pools.tolist(), means, accounts, may_grow.tolist(), counts, strict=True)]
+    means, accounts = np.add.reduceat(mean, first, axis=1).T.tolist(), _account_shares(state, mean[Area.BUSY_CORES])[first].tolist()
+    core_use = [Resource(share, area[Area.BUSY_CORES], area[Area.CORE_QUEUE], count[0])
+                for share, area, count in zip(cores.tolist(), means, counts, strict=True)]
+    pool_use = [Resource(share, area[Area.BUSY_THREADS], area[Area.THREAD_QUEUE], count[1])
+                for share, area, count in zip(pools.tolist(), means, counts, strict=True)]
+    return [Usage(part.kind, _pool_name(part), core_use[number], pool_use[number], means[number][Area.CALLS_IN_PROGRESS], accounts[number],
+                  bool(may_grow[number]), *counts[number][2:]) for number, part in enumerate(parts)]
 
 
-def function_shares(state: State, busy: Array, served: Array) -> Array:
+def function_shares(state: State, busy: Floats, served: Floats) -> Floats:
     """The share of its own concurrency limit, or of the account's if that is more, that each function's environments and calls take."""
-    pools, lent = state.pools, max(1, int(state.cells["lent"][0]))
-    found: Array = np.maximum(served / (pools["limit"] * pools["concurrency"]), pools["shares"] * busy / lent)
-    return found
+    pools, unreserved = state.pools, max(1, int(state.cells["unreserved_limit"][0]))
+    shares: Floats = np.maximum(served / (pools["limit"] * pools["concurrency"]), pools["unreserved"] * busy / unreserved)
+    return shares
 
 
 def _has_one_endpoint(part: Drawn) -> bool:
@@ -190,30 +209,30 @@ def _pool_name(part: Drawn) -> str:
     return POOLS.get(part.kind, "threads")
 
 
-def _account_shares(state: State, busy: Array) -> Array:
-    """float64[n]: for each function that shares its account's limit, the utilisation of that by all of them."""
-    shares, lent = np.zeros(len(busy)), int(state.cells["lent"][0])
-    if lent >= NEVER:
+def _account_shares(state: State, busy: Floats) -> Floats:
+    """[node]: for each function that shares its account's limit, the utilisation of that by all of them."""
+    shares, unreserved = np.zeros(len(busy)), int(state.cells["unreserved_limit"][0])
+    if unreserved >= NEVER:
         return shares
-    shares[state.nodes["pool"] >= 0] = state.pools["shares"]
-    found: Array = shares * (shares * busy).sum() / max(1, lent)
-    return found
+    shares[state.nodes["pool"] >= 0] = state.pools["unreserved"]
+    utilisations: Floats = shares * (shares * busy).sum() / max(1, unreserved)
+    return utilisations
 
 
-def _pool_shares(state: State, mean: Array) -> Array:
+def _pool_shares(state: State, mean: Floats) -> Floats:
     nodes = state.nodes
-    found: Array = mean[HELD] / np.maximum(nodes["threads"], 1)
+    shares: Floats = mean[Area.BUSY_THREADS] / np.maximum(nodes["threads"], 1)
     if len(state.pools):
         functions = nodes["pool"] >= 0
-        found[functions] = function_shares(state, mean[BUSY, functions], mean[HELD, functions])
-    return found
+        shares[functions] = function_shares(state, mean[Area.BUSY_CORES, functions], mean[Area.BUSY_THREADS, functions])
+    return shares
 
 
-def _utilisation(state: State, shares: Array, queued: Array, by_busiest: Array) -> Array:
-    """By component: the mean over its instances that are not down, or the share of one that is overloaded. A store is as busy as its
+def _utilisation(state: State, shares: Floats, queued: Floats, by_busiest: Bools) -> Floats:
+    """By component: the mean over its instances that are not down, or the share of one that is overloaded. A database is as busy as its
     busiest instance, since only the leader takes writes."""
-    first, is_there = state.parts["first"], state.nodes["state"] != at.DOWN
-    mean = np.add.reduceat(shares * is_there, first) / np.maximum(1, np.add.reduceat(is_there.astype(np.int64), first))
-    stands_for = by_busiest[state.nodes["part"]] | ((shares >= HOT) & (queued >= HOT_QUEUE))
-    found: Array = np.minimum(1.0, np.maximum(mean, np.maximum.reduceat(shares * stands_for, first)))
-    return found
+    first, is_running = state.components["first_node"], state.nodes["state"] != NodeState.DOWN.value
+    mean = np.add.reduceat(shares * is_running, first) / np.maximum(1, np.add.reduceat(is_running.astype(np.int64), first))
+    stands_for = by_busiest[state.nodes["component"]] | ((shares >= HOT) & (queued >= HOT_QUEUE))
+    utilisations: Floats = np.minimum(1.0, np.maximum(mean, np.maximum.reduceat(shares * stands_for, first)))
+    return utilisations

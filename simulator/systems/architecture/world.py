@@ -1,30 +1,36 @@
-"""The instances and links of a run as the engine's faults and its nemesis know them: what is done to them is passed on to the kernel."""
+"""Presents the instances and links of a run as the cluster that engine.faults and engine.nemesis expect, and forwards faults to the kernel.
+
+Public names here are given by those modules.
+"""
 
 from collections.abc import Iterator
 from dataclasses import dataclass
-from typing import Any
 
-from simulator.engine.telling import Telling
-from simulator.systems.architecture.kernel.layout import FALL, HALT, RISE
+from simulator.engine.telling import Operation, Telling
+from simulator.systems.architecture.kernel.enums import Command
+from simulator.systems.architecture.kernel.layout import nodes_of
 from simulator.systems.architecture.run import Run
 
 
 @dataclass(slots=True)
 class Disk:
-    """A disk that nobody slows."""
+    """A placeholder: architectures have no disk faults."""
 
     fsync_ns: int = 0
 
 
 class Instance:
-    """One instance of a part. role: the name of the part."""
+    """An instance of a component. index: its row of the kernel's nodes. role: the component's name."""
 
     __slots__ = ("disk", "drift_ppm", "handling_ns", "id", "index", "links", "role", "skew_ns", "state")
 
     def __init__(self, index: int, id: str, role: str) -> None:
-        self.index, self.id, self.role, self.state = index, id, role, "up"
-        self.handling_ns, self.skew_ns, self.drift_ppm, self.disk = 0, 0, 0.0, Disk()
-        self.links: dict[str, Any] = {}
+        self.index, self.id, self.role = index, id, role
+        self.state = "up"
+        self.handling_ns = self.skew_ns = 0
+        self.drift_ppm = 0.0
+        self.disk = Disk()
+        self.links: dict[str, Wire] = {}
 
     @property
     def engine_state(self) -> str:
@@ -37,113 +43,112 @@ class Instance:
 
 
 class Wire:
-    """One direction between two instances. What is done to it holds once `judge` is called."""
+    """One direction of the network between two instances. Changes take effect when `judge` is called."""
 
-    __slots__ = ("_usual_ns", "_way", "cut", "duplicate", "extra_ns", "loss", "network", "run")
+    __slots__ = ("_base_delay_ns", "_ends", "cut", "duplicate", "extra_ns", "loss", "network", "run")
 
-    def __init__(self, run: Run, src: int, dst: int) -> None:
-        self.run, self._way, self._usual_ns = run, (src, dst), int(run.state.extra[src, dst])
-        self.cut, self.extra_ns, self.loss, self.duplicate, self.network = False, 0, 0.0, 0.0, self
+    def __init__(self, run: Run, source: int, target: int) -> None:
+        self.run, self.network = run, self
+        self._ends, self._base_delay_ns = (source, target), int(run.state.extra_delay[source, target])
+        self.cut, self.extra_ns = False, 0
+        self.loss = self.duplicate = 0.0
 
     @property
     def altered(self) -> bool:
-        """Whether it is not as the Config says, though messages get through."""
+        """Whether a fault delays or drops its messages, apart from a link failure."""
         return bool(self.extra_ns or self.loss)
 
     def judge(self) -> None:
-        """Tell the kernel."""
+        """Write its state to the kernel."""
         state = self.run.state
-        state.cut[self._way], state.loss[self._way], state.extra[self._way] = self.cut, self.loss, self._usual_ns + self.extra_ns
-        state.cells["altered"] = 1
+        state.cut[self._ends] = self.cut
+        state.loss[self._ends] = self.loss
+        state.extra_delay[self._ends] = self._base_delay_ns + self.extra_ns
+        state.cells["network_altered"] = True
 
 
 class World:
-    """What engine.faults and engine.nemesis ask of a Cluster, over a run of the kernel."""
+    """The part of engine.Cluster's interface that faults and the nemesis use, backed by the kernel."""
 
     unborn = 0
 
     def __init__(self, run: Run) -> None:
         self.run, self.facts, self.options = run, run.facts, run.config
         self.telling = Telling(run.trace if run.keep else None, (), {})
-        names = [part.name for part in run.config.parts]
-        firsts = run.state.parts["first"]
-        parts = run.state.nodes["part"].tolist()
-        self.ordered = [Instance(index, f"{names[part]}-{index - int(firsts[part])}", names[part]) for index, part in enumerate(parts)]
+        self.ordered = [Instance(index, id, role) for index, (id, role) in enumerate(run.config.instance_roles.items())]
         self.nodes = {node.id: node for node in self.ordered}
         self.cut: set[tuple[str, str]] = set()
         self.altered: dict[tuple[str, str], Wire] = {}
         self._wires: dict[tuple[str, str], Wire] = {}
-        self.armed: dict[Any, Any] = {}
+        self.armed: dict[str, str] = {}  # always empty: architectures have no crash points
         self.came = None
 
     @property
     def now_ns(self) -> int:
-        """The time of the run."""
+        """The simulation time."""
         return self.run.now_ns
 
     @property
     def event(self) -> int:
-        """The number of what is done now."""
+        """The sequence number of the current event."""
         return int(self.run.state.cells["event"][0])
 
     @property
     def next_event(self) -> int:
-        """The number that comes next."""
+        """The next sequence number."""
         return int(self.run.state.cells["sequence"][0]) + 1
 
     @property
-    def operations(self) -> list[Any]:
-        """None that a judge of consistency could follow."""
+    def operations(self) -> list[Operation]:
+        """Empty: there is no history that a consistency checker could use."""
         return []
 
     def of(self, role: str) -> list[Instance]:
-        """The instances of a part."""
+        """The instances of the component with this name."""
         return [node for node in self.ordered if node.role == role]
 
+    def instances(self, component_id: int) -> Iterator[Instance]:
+        """The instances of the component with this index."""
+        return iter(self.ordered[nodes_of(self.run.state, component_id)])
+
     def action_row(self) -> int:
-        """An Action is done now: it is the cause of what follows."""
+        """Give the current action a sequence number, which makes it the cause of what follows."""
         cells = self.run.state.cells
-        cells["sequence"] += 1
-        cells["event"] = cells["sequence"]
+        cells["event"] = cells["sequence"] = self.next_event
         return self.event
 
     def link(self, node: Instance, dst: str) -> Wire:
-        """The wire from an instance to another one."""
-        pair = (node.id, dst)
-        if pair not in self._wires:
-            self._wires[pair] = Wire(self.run, node.index, self.nodes[dst].index)
-        return self._wires[pair]
+        """The wire from an instance to the one with id `dst`."""
+        ends = (node.id, dst)
+        if ends not in self._wires:
+            self._wires[ends] = Wire(self.run, node.index, self.nodes[dst].index)
+        return self._wires[ends]
 
     def crash(self, node: Instance) -> None:
-        """All that it was doing fails."""
+        """Crash an instance, unless it is down."""
         if node.state != "down":
             node.state = "down"
-            self.run.deed(FALL, node.index)
-            self.run.notice(node, False)
+            self.run.command(Command.CRASH, node.index)
+            self.run.detect(node, False)
 
     def restart(self, node: Instance, wiped: bool = False) -> None:
-        """It is there again, with what it had stored, unless its disk is new."""
+        """Restart an instance. It keeps its durable data unless its disk is wiped."""
         node.state = "up"
-        self.run.forget(node, wiped)
-        self.run.deed(RISE, node.index)
-        self.run.notice(node, True)
+        self.run.drop_volatile_state(node, wiped)
+        self.run.command(Command.RECOVER, node.index)
+        self.run.detect(node, True)
         self.telling.health(self, node)
 
     def resume(self, node: Instance) -> None:
-        """It goes on."""
+        """Resume a paused instance."""
         node.state = "up"
-        self.run.deed(RISE, node.index)
+        self.run.command(Command.RECOVER, node.index)
 
     def judge(self, node: Instance) -> None:
-        """Its state was changed."""
+        """Apply a change that a fault has made to `node.state`."""
         if node.state == "paused":
-            self.run.deed(HALT, node.index)
+            self.run.command(Command.PAUSE, node.index)
 
-    def ailing(self) -> bool:
-        """Whether anything is not as it should be."""
+    def is_degraded(self) -> bool:
+        """Whether any instance or link has a fault."""
         return bool(self.cut) or any(wire.altered for wire in self.altered.values()) or any(node.state != "up" for node in self.ordered)
-
-    def instances(self, part: int) -> Iterator[Instance]:
-        """Those of a part, by its number."""
-        first, count = self.run.state.parts["first"][part], self.run.state.parts["count"][part]
-        return iter(self.ordered[first:first + count])

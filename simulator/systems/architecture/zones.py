@@ -1,15 +1,17 @@
-"""Where the instances of an architecture stand."""
+"""The placement of instances in zones."""
 
 from collections import Counter
 from collections.abc import Iterable
-from typing import Any
+
+from simulator.systems.architecture.config import Config
 
 
-def zones(config: Any, parts: Iterable[int]) -> list[int]:
-    """The zone of each instance, from 1; parts: the number of each one's part. One that is not told is spread over all."""
-    found, seen = [], Counter[int]()
-    for part in parts:
-        told = getattr(config.parts[part], "zone", 0)
-        found.append((told - 1 if told else seen[part]) % config.zones.count + 1)
-        seen[part] += 1
-    return found
+def zones(config: Config, component_ids: Iterable[int]) -> list[int]:
+    """The zone of each instance, from 1, given the component of each. A component without a zone is spread round robin over all."""
+    result, placed = [], Counter[int]()
+    for component_id in component_ids:
+        part = config.parts[component_id]
+        zone = 0 if part.kind == "clients" or part.kind == "function" else part.zone
+        result.append((zone - 1 if zone else placed[component_id]) % config.zones.count + 1)
+        placed[component_id] += 1
+    return result

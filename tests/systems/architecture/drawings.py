@@ -30,7 +30,7 @@ def go(run, until, *deeds):
 def answered(run, part):
     """How many calls the instances of a part have answered, well or not."""
     number = [one.name for one in run.config.parts].index(part)
-    return int(run.state.nodes["done"][run.state.nodes["part"] == number].sum())
+    return int(run.state.nodes["responses"][run.state.nodes["component"] == number].sum())
 
 
 def at_rate(rate_per_s):

@@ -29,7 +29,7 @@ def finished(name, seed):
     """(the summary, all calls as rows, the samples, the levels, requests sent) of a run under the nemesis."""
     run = built(DIAGRAMS[name]() | {"nemesis": ROUGH | {"until_share": 1.0}}, seed, 5 * SECONDS)
     go(run, SECONDS).recording.drain()
-    columns = run.columns("calls", np.concatenate([*run.recording._rows, run.unfinished("calls")]))
+    columns = run.columns("calls", np.concatenate([*run.recording._calls, run.unfinished("calls")]))
     rows = [dict(zip(columns, values, strict=True)) for values in zip(*columns.values(), strict=True)]
     tables = run.tables()
     return run.summary(), rows, tables["samples"], tables["levels"], int(run.state.clients["sent"].sum())
@@ -105,7 +105,7 @@ def test_queue_lengths_and_utilisation_of_every_sample_are_those_of_the_calls():
     store = {"kind": "store", "name": "db", "cores": 1, "read": at_rate(90)}
     run = go(built({"parts": [clients(100), service("app", None, "db", threads=3), store]}, seconds=SECONDS), SECONDS)
     run.recording.drain()
-    columns = run.columns("calls", np.concatenate([*run.recording._rows, run.unfinished("calls")]))
+    columns = run.columns("calls", np.concatenate([*run.recording._calls, run.unfinished("calls")]))
     arrived, began, left = (np.array([np.inf if ns is None else ns for ns in columns[f"{name}_ns"]]) for name in ("arrived", "began",
                                                                                                                   "left"))
     at_app, at_db = (np.array(columns["instance"]) == name for name in ("app-0", "db-0"))

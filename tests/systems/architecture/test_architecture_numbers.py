@@ -144,4 +144,4 @@ def test_a_budget_is_above_its_half_again_after_so_many_successes(failures, succ
     config = {"parts": [clients(1, arrivals={"law": "deterministic", "rate_per_s": 1}), service("app")], "detection_ms": 0,
               "links": [link("clients", "app", budget=10)]}
     run = go(built(config, seconds=100, keep=False), failures + 0.5, (0.5, "crash", "app-0"), (failures + 0.5, "restart", "app-0"))
-    assert [go(run, failures + count + 0.5).state.links["tokens"][0] > 5 for count in (successes - 1, successes)] == [False, True]
+    assert [go(run, failures + count + 0.5).state.links["retry_tokens"][0] > 5 for count in (successes - 1, successes)] == [False, True]

@@ -30,7 +30,7 @@ def test_a_saga_goes_on_once_whoever_leads_it_is_there_again(threads):
     for second in range(1, 14, 2):
         go(run, second + 1, (second, "crash", "orders-0"), (second + 0.1, "restart", "orders-0"))
     assert go(run, 20).cluster.telling.breaches == {}
-    assert [int(run.state.nodes["outside"][node.index]) for node in run.cluster.of("orders")] == [0, 0]
+    assert [int(run.state.nodes["thread_queue"][node.index]) for node in run.cluster.of("orders")] == [0, 0]
 
 
 @pytest.mark.parametrize(("twin", "broken"), [("none", []), ("saves_up_growth", ["starts_in_bounds"])])

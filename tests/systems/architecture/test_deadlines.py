@@ -31,7 +31,7 @@ def test_the_backend_works_until_the_deadline(kind, finishes, busy_s, answered):
 
 def test_a_pause_gives_up_its_thread_at_the_deadline():
     run = behind_a_front({"kind": "service", "name": "back", "threads": 1, "endpoints": [{"steps": [{"do": "pause", "time": LONG}]}]})
-    assert [int(go(run, until).state.nodes["idle"][-1]) for until in (1.199, 1.2)] == [0, 1]
+    assert [int(go(run, until).state.nodes["free_threads"][-1]) for until in (1.199, 1.2)] == [0, 1]
 
 
 def test_no_call_is_sent_after_the_deadline():

@@ -6,7 +6,7 @@ from math import sqrt
 import numpy as np
 import pytest
 
-from simulator.systems.architecture.kernel import layout as at
+from simulator.systems.architecture.kernel.enums import Outcome
 from tests.systems.architecture.drawings import at_rate, built, chain, clients, constant, go, link, service
 
 pytestmark = pytest.mark.xdist_group("architecture")
@@ -24,7 +24,7 @@ def calls(config, seconds):
     """The calls that are over, as columns."""
     run = go(built(config, seconds=seconds), seconds)
     run.recording.drain()
-    return {name: np.array(column) for name, column in run.columns("calls", np.concatenate(run.recording._rows)).items()}
+    return {name: np.array(column) for name, column in run.columns("calls", np.concatenate(run.recording._calls)).items()}
 
 
 def layers(attempts, last, **each_link):
@@ -86,7 +86,7 @@ def test_a_cookie_belongs_to_a_user_of_one_group():
     groups = [clients(50, name=name, people=1) for name in ("a", "b")]
     balancer = {"kind": "balancer", "target": "app", "strategy": {"name": "sticky_cookie", "first": "round_robin"}}
     run = go(built({"parts": [*groups, balancer, service("app", instances=2)]}, seconds=5), 5)
-    assert sorted(run.state.nodes["done"][-2:]) == sorted(run.state.outcomes[:, at.OK])
+    assert sorted(run.state.nodes["responses"][-2:]) == sorted(run.state.outcomes[:, Outcome.OK])
 
 
 @pytest.mark.parametrize(("options", "low", "high"), [({}, 0.0, 1.0), ({"grpc_jitter": True}, 0.8, 1.2)], ids=["full", "grpc"])

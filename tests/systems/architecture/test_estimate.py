@@ -7,8 +7,7 @@ from simulator.scenarios.library import builtin
 from simulator.scenarios.mistake import Mistake
 from simulator.scenarios.play import prepare, simulate
 from simulator.scenarios.size import expected_work
-from simulator.systems.architecture.costs import EVENTS_PER_CALL, HISTOGRAM_MINUTES
-from simulator.systems.architecture.kernel.habits import MINUTES
+from simulator.systems.architecture.costs import EVENTS_PER_CALL
 from tests.extremes.diagrams import call, chain, clients, every_kind, fan_out, loop, service, together
 
 REQUESTS = 10
@@ -70,10 +69,6 @@ def test_two_hops_through_queues_to_the_same_service_are_no_loop():
 
 def test_a_queue_loop_that_grows_runs_at_the_capacity_of_its_queue():
     assert calls_of_a_request(loop(2)) * REQUESTS > REQUESTS / 0.0001
-
-
-def test_the_size_of_a_functions_histogram_is_that_of_the_kernel():
-    assert HISTOGRAM_MINUTES == MINUTES
 
 
 @pytest.mark.proof

@@ -81,7 +81,7 @@ def test_who_comes_while_an_environment_starts_waits_for_it_and_is_counted_apart
     config = function(10, "deterministic", steps=working(50), start=constant(990), concurrency=20)
     run = go(built(config, seconds=20, keep=False), 20)
     pool = run.state.pools[0]
-    assert (pool["cold"], pool["waited"], pool["started"]) == (1, 9, 1)
+    assert (pool.cold, pool.waited, pool.environments) == (1, 9, 1)
     assert told(run)["waited"] == pytest.approx(9 / 200, rel=0.01)
 
 
@@ -97,8 +97,8 @@ def test_who_may_wait_is_served_as_environments_grow_and_refused_when_that_takes
     config = function(2, "deterministic", steps=working(100_000), start=constant(0.0001), burst=1, growth_per_s=1, wait_s=3.2)
     run = go(built(config, seconds=20, keep=False), 20)
     pool = run.state.pools[0]
-    assert pool["cold"] == pytest.approx(20, abs=1) and pool["wanting"] == pytest.approx(2 * 3.2, abs=1)
-    assert told(run)["refused"] == 40 - pool["cold"] - pool["wanting"] > 10
+    assert pool.cold == pytest.approx(20, abs=1) and pool.queued_calls == pytest.approx(2 * 3.2, abs=1)
+    assert told(run)["refused"] == 40 - pool.cold - pool.queued_calls > 10
 
 
 def test_a_call_that_takes_too_long_is_cut_off_and_takes_its_environment_along():

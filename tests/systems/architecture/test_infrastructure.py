@@ -10,7 +10,7 @@ pytestmark = pytest.mark.xdist_group("architecture")
 
 
 def done(run, part):
-    return [int(run.state.nodes["done"][node.index]) for node in run.cluster.of(part)]
+    return [int(run.state.nodes["responses"][node.index]) for node in run.cluster.of(part)]
 
 
 def balanced(connection_s):

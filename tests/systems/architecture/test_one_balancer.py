@@ -6,8 +6,8 @@ import pytest
 from simulator.engine.clock import S
 from simulator.engine.rows import CUT, DELIVERED, LOST
 from simulator.parts.balancing.strategies import strategies
-from simulator.systems.architecture.kernel import layout as at
-from simulator.systems.architecture.recording import ANSWER, CALL
+from simulator.systems.architecture.kernel.enums import Outcome
+from simulator.systems.architecture.segment_writer import CALL, RESPONSE
 from tests.systems.architecture.drawings import ROUGH, built, chain, clients, go, service, shop
 from tests.systems.load_balancer.twins import balancer, requests
 
@@ -41,7 +41,7 @@ def served_by(run, first):
     for server in range(SERVERS):
         node = run.cluster.nodes[first].index + server
         came = messages["arrive_ns"][(messages["kind"] == CALL) & (messages["dst"] == node)]
-        left = messages["sent_ns"][(messages["kind"] == ANSWER) & (messages["src"] == node)]
+        left = messages["sent_ns"][(messages["kind"] == RESPONSE) & (messages["src"] == node)]
         found += [(server, *times) for times in zip(sorted(came.tolist()), sorted(left.tolist()), strict=False)]
     return found
 
@@ -55,9 +55,9 @@ def test_what_reaches_a_part_is_answered_there_or_still_there():
         came += np.bincount(messages["dst"][(messages["kind"] == CALL) & (messages["fate"] == DELIVERED)], minlength=len(run.state.nodes))
         tasks = run.state.tasks
         calls = tasks[(tasks["id"] >= 0) & (tasks["frame_id"] == tasks["id"])]
-        there = calls[(calls["arrived"] >= 0) & (calls["outcome"] == at.UNDECIDED)]
+        there = calls[(calls["arrived"] >= 0) & (calls["outcome"] == Outcome.OPEN)]
         still = np.bincount(there["node"], minlength=len(came))
-        assert (came - run.state.nodes["done"] - still)[others].tolist() == [0] * len(others)
+        assert (came - run.state.nodes["responses"] - still)[others].tolist() == [0] * len(others)
     assert came[others].sum() > 3000
 
 

@@ -34,7 +34,7 @@ def test_a_sudden_load_of_200_calls_a_second_meets_each_provider(key, refused, e
     parts[0]["arrivals"]["law"] = "deterministic"
     run = go(built({"parts": parts, "links": [link("clients", "function")]}, seconds=20, keep=False), 20)
     assert run.state.pools["refused"][0] == pytest.approx(refused, rel=0.05)
-    assert run.state.pools["started"][0] == pytest.approx(environments, rel=0.15)
+    assert run.state.pools["environments"][0] == pytest.approx(environments, rel=0.15)
 
 
 @pytest.mark.parametrize(("key", "cut_off"), [("aws_lambda", True), ("google_functions", False), ("azure_functions", False)])
@@ -64,7 +64,7 @@ def steady(seconds, rate_per_s=100, **function):
 
 @pytest.mark.parametrize(("function", "environments"), [({}, 167), ({"concurrency": 10}, 17), ({"limit": 120}, 120)])
 def test_a_hundred_calls_at_once_fill_60_percent_of_the_environments_that_are_kept(function, environments):
-    assert go(steady(200, aim_share=0.6, **function), 200).state.pools["started"][0] == environments
+    assert go(steady(200, aim_share=0.6, **function), 200).state.pools["environments"][0] == environments
 
 
 @pytest.mark.parametrize(("aim_share", "cold"), [(None, True), (0.6, False)])
@@ -77,16 +77,16 @@ def test_half_as_much_load_again_meets_no_cold_start_where_there_is_headroom(aim
 def test_headroom_goes_with_the_load_and_then_costs_no_events():
     run = go(steady(1000, aim_share=0.6), 200, (100, "rate", "", {"factor": 0.0}))
     events = run.events
-    assert (run.state.pools["started"][0], go(run, 1000).events) == (0, events)
+    assert (run.state.pools["environments"][0], go(run, 1000).events) == (0, events)
 
 
 def test_spare_environments_come_and_go_any_number_of_times():
     """None of them is ever used, so each leaves an entry at the bottom of the heap."""
     run = steady(4000, 0.9, aim_share=0.1, limit=10, keep_alive_s=30, start=constant(10))
     for at in range(200, 4000, 200):
-        assert go(run, at).state.pools["started"][0] >= 9
-        assert go(run, at + 100, (at, "rate", "", {"factor": 0.1}), (at + 100, "rate", "", {"factor": 1.0})).state.pools["started"][0] <= 2
-    assert run.state.pools["returned"][0] > run.state.idle.shape[1] >= run.state.pools["size"][0]
+        assert go(run, at).state.pools["environments"][0] >= 9
+        assert go(run, at + 100, (at, "rate", "", {"factor": 0.1}), (at + 100, "rate", "", {"factor": 1.0})).state.pools["environments"][0] <= 2
+    assert run.state.pools["prewarmed"][0] > run.state.available.shape[1] >= run.state.pools["heap_size"][0]
     assert run.state.pools["cold"][0] == 1
 
 

@@ -6,7 +6,7 @@ from simulator.judges.objective import Objective
 from simulator.scenarios.document import parse
 from simulator.scenarios.experiments import cell, verdicts
 from simulator.scenarios.experiments.replication import record
-from simulator.systems.architecture.measures import waiting
+from simulator.systems.architecture.measures import queued_requests
 from tests.systems.architecture.drawings import at_rate, built, chain, clients, constant, go, link, service
 
 pytestmark = pytest.mark.xdist_group("architecture")
@@ -166,7 +166,7 @@ def test_requests_that_hang_at_an_instance_that_gets_no_more_are_not_a_growing_q
 def test_calls_that_time_out_at_a_paused_instance_stay_in_its_queue():
     run = go(built(in_a_row(clients(50), store(1000), timeout_ms=100)), 20, (10, "pause", "db-0"))
     found, db = run.summary(), run.keyframe()["nodes"][1]["fields"]
-    assert waiting(run.cluster) == db["waiting"]
+    assert queued_requests(run.cluster) == db["waiting"]
     assert db["waiting"] == found["parts"][1]["longest_queue"] == found["operations"]["fail"] + found["operations"]["open"] > 400
 
 

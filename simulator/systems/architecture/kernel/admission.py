@@ -1,125 +1,129 @@
-"""Which calls a function takes: at once, after they have stood in line for an environment, or not at all. Compiled by Numba."""
+"""Admission control of a function: a call gets an environment at once, is queued for one, or is throttled."""
 
-from typing import Any
-
+from simulator.engine.clock import S
 from simulator.parts.load import laws
 from simulator.parts.machine_code.inner import plain
-from simulator.systems.architecture.kernel.environments import get_one, leave_it
-from simulator.systems.architecture.kernel.events import later, wake
-from simulator.systems.architecture.kernel.headroom import watch
-from simulator.systems.architecture.kernel.layout import GROWN, WANTING
+from simulator.systems.architecture.kernel.autoscaler import schedule_autoscaler_tick
+from simulator.systems.architecture.kernel.enums import EventKind, Stage
+from simulator.systems.architecture.kernel.environments import acquire_environment, release_environment
+from simulator.systems.architecture.kernel.events import schedule, set_timer
+from simulator.systems.architecture.kernel.feature_records import Pool
+from simulator.systems.architecture.kernel.layout import View
+from simulator.systems.architecture.kernel.records import Cells
 
-ADMITTED_AT_ONCE = 8
-SECOND = 1_000_000_000
+ADMISSIONS_PER_STEP = 8
+"""Bounds the events that one step adds for a pool. An ADMIT_QUEUED at the same time admits the next calls."""
 
 
 @plain
-def enter(s: Any, c: Any, r: int) -> bool:
-    """Call r gets an environment, or waits for one; False where it gets none."""
-    p = s.nodes[s.tasks[r].node].pool
-    pool = s.pools[p]
-    if pool.gap > 0 and not is_in_rate(pool, c.now):
+def admit_function_call(s: View, c: Cells, row: int) -> bool:
+    """Give a call an environment, or queue it for one. False if it has to be throttled."""
+    pool_id = s.nodes[s.tasks[row].node].pool
+    pool = s.pools[pool_id]
+    if pool.call_interval > 0 and not is_within_call_rate(pool, c.now):
         return False
-    watch(s, c, p)
-    if pool.wanting == 0 and get_one(s, c, r, p):
+    schedule_autoscaler_tick(s, c, pool_id)
+    if pool.queued_calls == 0 and acquire_environment(s, c, row, pool_id):
         return True
-    if pool.patience == 0:
+    if pool.queue_timeout == 0:
         return False
-    stand_in_line(s, c, r, p)
+    queue_for_environment(s, c, row, pool_id)
     return True
 
 
 @plain
-def is_in_rate(pool: Any, now: int) -> bool:
-    """Whether there were not too many calls in the last second."""
-    due = max(pool.due, now)
-    if due - now >= SECOND:
+def is_within_call_rate(pool: Pool, now: int) -> bool:
+    """Count a call against the rate limit, which allows a burst of one second. False if it exceeds the limit."""
+    due = max(pool.next_call_at, now)
+    if due - now >= S:
         return False
-    pool.due = due + pool.gap
+    pool.next_call_at = due + pool.call_interval
     return True
 
 
 @plain
-def make_room(s: Any, c: Any, r: int) -> None:
-    """Call r is over. Calls of any function may have waited for that, because all share an account."""
-    leave_it(s, c, r)
-    if c.wanting > 0:
-        for p in range(len(s.pools)):
-            admit(s, c, p)
+def finish_function_call(s: View, c: Cells, row: int) -> None:
+    """Release a call's environment. This may admit queued calls of any function, because all share the account's limit."""
+    release_environment(s, c, row)
+    if c.queued_calls > 0:
+        for pool_id in range(len(s.pools)):
+            admit_queued_calls(s, c, pool_id)
 
 
 @plain
-def stand_in_line(s: Any, c: Any, r: int, p: int) -> None:
-    """Call r waits until there is one, or it has waited for long enough. All wait equally long, so the first one gives up first."""
-    pool = s.pools[p]
-    s.tasks[r].next = -1
-    if pool.wanting > 0:
-        s.tasks[pool.last].next = r
+def queue_for_environment(s: View, c: Cells, row: int, pool_id: int) -> None:
+    """Queue a call until it gets an environment or times out. All calls have the same timeout, so the head times out first."""
+    pool, call = s.pools[pool_id], s.tasks[row]
+    call.next = -1
+    if pool.queued_calls > 0:
+        s.tasks[pool.queue_tail].next = row
     else:
-        pool.first = r
-    pool.last = r
-    pool.wanting += 1
-    pool.wanting_area -= c.now
-    node = s.nodes[s.tasks[r].node]
-    node.most_queued = max(node.most_queued, pool.wanting)
-    c.wanting += 1
-    wake(s, c, r, c.now + pool.patience, WANTING)
-    look_again(s, c, p)
+        pool.queue_head = row
+    pool.queue_tail = row
+    pool.queued_calls += 1
+    pool.queue_area -= c.now
+    c.queued_calls += 1
+    node = s.nodes[call.node]
+    node.longest_queue = max(node.longest_queue, pool.queued_calls)
+    set_timer(s, c, row, c.now + pool.queue_timeout, Stage.QUEUED_FOR_ENVIRONMENT)
+    wait_for_scaling_token(s, c, pool_id)
 
 
 @plain
-def leave_line(s: Any, c: Any, p: int) -> None:
-    """The first one in the line waits no longer."""
-    pool = s.pools[p]
-    call = s.tasks[pool.first]
-    pool.first = call.next
+def drop_first_queued_call(s: View, c: Cells, pool_id: int) -> None:
+    """Remove the call at the head of the queue, which has timed out."""
+    pool = s.pools[pool_id]
+    call = s.tasks[pool.queue_head]
+    pool.queue_head = call.next
     call.timer = -1
-    pool.wanting -= 1
-    pool.wanting_area += c.now
-    c.wanting -= 1
+    pool.queued_calls -= 1
+    pool.queue_area += c.now
+    c.queued_calls -= 1
 
 
 @plain
-def look_again(s: Any, c: Any, p: int) -> None:
-    """As soon as one more may be started, the first in the line is looked at."""
-    pool = s.pools[p]
-    lacks = 1.0 - pool.fair - (c.now - pool.filled) * pool.growth / 1e9
-    if pool.wanting > 0 and pool.growing < 0 and lacks > 0.0 and pool.growth > 0.0:
-        pool.growing = later(s, c, c.now + 1 + laws.whole(min(lacks / pool.growth * 1e9, laws.LONGEST)), GROWN, p)
+def wait_for_scaling_token(s: View, c: Cells, pool_id: int) -> None:
+    """If queued calls lack a scaling token, schedule their admission for the time at which the bucket will have one."""
+    pool = s.pools[pool_id]
+    missing = 1.0 - pool.correct_tokens - (c.now - pool.refilled_at) * pool.refill_rate / 1e9
+    if pool.queued_calls > 0 and pool.admit_timer < 0 and missing > 0.0 and pool.refill_rate > 0.0:
+        wait = 1 + laws.whole(min(missing / pool.refill_rate * 1e9, laws.LONGEST))
+        pool.admit_timer = schedule(s, c, c.now + wait, EventKind.ADMIT_QUEUED, pool_id)
 
 
 @plain
-def admit(s: Any, c: Any, p: int) -> None:
-    """Those who wait get what there is, the first one first."""
-    pool = s.pools[p]
-    for _call in range(ADMITTED_AT_ONCE):
-        if pool.wanting == 0:
+def admit_queued_calls(s: View, c: Cells, pool_id: int) -> None:
+    """Give environments to queued calls in FIFO order."""
+    pool = s.pools[pool_id]
+    for _call in range(ADMISSIONS_PER_STEP):
+        if pool.queued_calls == 0:
             return
-        r, after = pool.first, s.tasks[pool.first].next
-        waited = pool.warm
-        if not get_one(s, c, r, p):
-            return look_again(s, c, p)
-        pool.waited += pool.warm - waited  # what it has got is warm, but not at once
-        pool.warm = waited
-        pool.first = after
-        pool.wanting -= 1
-        pool.wanting_area += c.now
-        c.wanting -= 1
-    if pool.wanting > 0 and pool.growing < 0:
-        pool.growing = later(s, c, c.now, GROWN, p)
-    return None
+        row, warm_before = pool.queue_head, pool.warm
+        following = s.tasks[row].next  # acquire_environment may overwrite it
+        if not acquire_environment(s, c, row, pool_id):
+            wait_for_scaling_token(s, c, pool_id)
+            return
+        pool.waited += pool.warm - warm_before  # a queued call counts as having waited, even if its environment is warm
+        pool.warm = warm_before
+        pool.queue_head = following
+        pool.queued_calls -= 1
+        pool.queue_area += c.now
+        c.queued_calls -= 1
+    if pool.queued_calls > 0 and pool.admit_timer < 0:
+        pool.admit_timer = schedule(s, c, c.now, EventKind.ADMIT_QUEUED, pool_id)
 
 
 @plain
-def grow(s: Any, c: Any, p: int) -> None:
-    """More may be started than before."""
-    s.pools[p].growing = -1
-    admit(s, c, p)
+def handle_admit_timer(s: View, c: Cells, pool_id: int) -> None:
+    """Handle an ADMIT_QUEUED."""
+    s.pools[pool_id].admit_timer = -1
+    admit_queued_calls(s, c, pool_id)
 
 
 @plain
-def disperse(s: Any, c: Any, p: int) -> None:
-    """Nobody waits any more."""
-    c.wanting -= s.pools[p].wanting
-    s.pools[p].wanting_area += s.pools[p].wanting * c.now
-    s.pools[p].wanting = 0
+def clear_call_queue(s: View, c: Cells, pool_id: int) -> None:
+    """Empty the queue of a function that has crashed."""
+    pool = s.pools[pool_id]
+    c.queued_calls -= pool.queued_calls
+    pool.queue_area += pool.queued_calls * c.now
+    pool.queued_calls = 0

@@ -1,246 +1,272 @@
-"""How a task calls another part: attempts, answers, retries with pauses and a budget, deadlines. Compiled by Numba.
+"""The caller's side of a call: attempts, responses, timeouts, retries with backoff and a budget, and deadlines.
 
-The back-off before retry n is initial * multiplier^(n - 1), at most `most`. The pause is uniform between 0 and that (full jitter), or
-between 0.8 and 1.2 times that, as in gRPC (proposal A6). The budget is gRPC's: it holds `full` tokens; a failure takes one, a success gives
-`ratio` back, and while half of them or fewer are left nothing is tried again. """
+The backoff before retry n is backoff * multiplier^(n - 1), capped at `max_backoff`. The actual pause is uniform between 0 and that (full
+jitter), or between 0.8 and 1.2 times that, as in gRPC (proposal A6). The retry budget is gRPC's: a failure takes one token, a success
+returns `token_ratio`, and there are no retries while at most half of `max_retry_tokens` are left.
 
-from typing import Any
+In this module `row` is the calling task and `attempt_row` the task that it started.
+"""
 
 from simulator.engine.chance import uniform
 from simulator.engine.clock import NEVER
 from simulator.parts.load import laws
 from simulator.parts.machine_code.inner import inline, plain
-from simulator.systems.architecture.kernel.connections import chosen, pinned
+from simulator.systems.architecture.kernel.connections import pick_node, pinned_node
 from simulator.systems.architecture.kernel.counters import count_backoff, count_response, count_timeout
-from simulator.systems.architecture.kernel.draws import draw_of
-from simulator.systems.architecture.kernel.events import add_path, carry_on, free_row, later, number, take_row, wake, write_down
-from simulator.systems.architecture.kernel.instances import bury, fail, is_orphan, spend
-from simulator.systems.architecture.kernel.layout import (
-    ARRIVED,
-    ARRIVING,
-    AS_EVENT,
-    ASKING,
-    CRASHED,
-    EACH,
-    FLYING,
-    GOING,
-    IN_VAIN,
-    LOST,
-    NO_INSTANCE,
-    OK,
-    PAUSING,
-    RECEIVING,
-    REFUSED,
-    STOPPED,
-    STUBBORN,
-    TIMED_OUT,
-    TRAVELLED,
-    UNDECIDED,
+from simulator.systems.architecture.kernel.draws import call_draw
+from simulator.systems.architecture.kernel.enums import EventKind, Outcome, RetryMode, Routing, Stage, TimeUse
+from simulator.systems.architecture.kernel.events import (
+    add_path,
+    add_time,
+    allocate_task,
+    free_task,
+    init_call,
+    is_orphan,
+    log_call,
+    make_ready,
+    next_sequence,
+    schedule,
+    set_timer,
 )
-from simulator.systems.architecture.kernel.network import way
+from simulator.systems.architecture.kernel.instances import discard_lost_call, fail
+from simulator.systems.architecture.kernel.layout import View
+from simulator.systems.architecture.kernel.network import transmit
+from simulator.systems.architecture.kernel.records import Cells
 from simulator.systems.architecture.kernel.redelivery import redeliver
 
-LONGEST_PAUSE = 1_000_000_000
-"""Between two attempts of what is tried until it succeeds."""
+MAX_BACKOFF_FOREVER = 1_000_000_000
+"""With RETRY_FOREVER the backoff may grow to this, even if the link's cap is lower."""
 
 
 @plain
-def call(s: Any, c: Any, r: int) -> None:
-    """Task r is at a call: it makes it, unless it is skipped at random or the deadline has expired."""
-    task, op = s.tasks[r], s.ops[s.tasks[r].pc]
-    if op.share < 1.0 and uniform(op.key, draw_of(op.salt, task.draw, op.place, task.turn, 0)) >= op.share:
-        return next_turn(s, c, r)
-    if c.now >= task.deadline and not op.persistent:
-        return do_without(s, c, r, TIMED_OUT)
-    task.tries = 0
-    return attempt(s, c, r)
+def start_call(s: View, c: Cells, row: int) -> None:
+    """Execute a CALL, unless it is skipped at random or the deadline has expired."""
+    task = s.tasks[row]
+    op = s.ops[task.pc]
+    if op.probability < 1.0 and uniform(op.key, call_draw(op.salt, task.draw, op.position, task.repetition, 0)) >= op.probability:
+        finish_repetition(s, c, row)
+    elif c.now >= task.deadline and op.retry == RetryMode.LINK_POLICY:
+        fail_call(s, c, row, Outcome.TIMEOUT)
+    else:
+        task.attempts = 0
+        start_attempt(s, c, row)
 
 
 @plain
-def attempt(s: Any, c: Any, r: int) -> None:
-    """Task r makes an attempt of the call that it is at."""
-    a = take_row(s, c)
-    task, one = s.tasks[r], s.tasks[a]
+def start_attempt(s: View, c: Cells, row: int) -> None:
+    """Create the task for one attempt of the current CALL, start its timeout, and send it."""
+    attempt_row = allocate_task(s, c)
+    task, attempt = s.tasks[row], s.tasks[attempt_row]
     op = s.ops[task.pc]
     link = s.links[op.link]
-    one.request, one.ask, one.key, one.source = task.request, task.ask, task.key, task.source
-    one.parent, one.parent_id, one.frame, one.frame_id, one.caller = r, task.id, a, one.id, task.node
-    one.link, one.part, one.endpoint, one.attempt = op.link, link.target, op.endpoint, task.tries
-    one.draw = draw_of(op.salt, task.draw, op.place, task.turn, task.tries)
-    one.deadline, one.promised = (NEVER, NEVER) if op.persistent else (task.deadline, task.promised)
-    if c.fresh and link.timeout >= 0:
-        one.deadline = c.now + link.timeout
-    one.out, one.out_cause, one.back, one.back_cause = number(c), c.event, -1, -1
-    begin_life(c, one)
-    limit = one.deadline if link.timeout < 0 else min(one.deadline, c.now + link.timeout)
-    link.calls += 1
-    link.retries += task.tries > 0
-    task.tries += 1
-    task.awaits, task.awaited, task.since, task.stage, task.timer = one.id, a, c.now, ASKING, -1
-    if limit < NEVER:
-        wake(s, c, r, limit, ASKING)
-    one.node = choose(s, c, a)
-    if one.node < 0:
-        one.outcome = NO_INSTANCE
-        return carry_on(s, c, a, RECEIVING)
-    one.counted = 1
-    s.in_flight[op.link, one.node] += 1
-    delay = way(s, c, a, task.node, one.node, 0)
-    if delay == 0:
-        return carry_on(s, c, a, ARRIVING)
-    if delay < 0:
-        one.stage, one.arrived = LOST, delay
-        return None
-    one.stage = FLYING
-    later(s, c, c.now + delay, ARRIVED, a)
-    return None
+    init_call(c, attempt, attempt_row)
+    attempt.request = task.request
+    attempt.request_type = task.request_type
+    attempt.key = task.key
+    attempt.source = task.source
+    attempt.parent, attempt.parent_id = row, task.id
+    attempt.caller = task.node
+    attempt.link = op.link
+    attempt.component = link.target
+    attempt.endpoint = op.endpoint
+    attempt.attempt = task.attempts
+    attempt.draw = call_draw(op.salt, task.draw, op.position, task.repetition, task.attempts)
+    attempt.call_message, attempt.call_cause = next_sequence(c), c.event
+    attempt.response_message = attempt.response_cause = -1
+    if op.retry == RetryMode.LINK_POLICY:
+        attempt.deadline, attempt.client_deadline = task.deadline, task.client_deadline
+    else:
+        attempt.deadline = attempt.client_deadline = NEVER
+    if c.bug_fresh_timeouts and link.timeout >= 0:
+        attempt.deadline = c.now + link.timeout
 
-
-@inline
-def begin_life(c: Any, task: Any) -> None:
-    """Nothing has become of a call yet."""
-    task.sent, task.arrived, task.began, task.left, task.done = c.now, -1, -1, -1, -1
-    task.outcome, task.pc, task.turn, task.tries, task.awaits, task.timer = UNDECIDED, -1, 0, 0, -1, -1
-    task.open, task.thread, task.counted, task.flies, task.ahead, task.wrote, task.saw, task.environment = 0, 0, 0, 0, 0, -1, -1, -1
-    task.expires, task.overdue, task.errors, task.stream, task.dead, task.blamed, task.origin = -1, -1, 0, 0, 0, -1, -1
-
-
-@plain
-def choose(s: Any, c: Any, a: int) -> int:
-    """The instance that attempt a goes to; -1 where there is none."""
-    one = s.tasks[a]
-    part = s.parts[one.part]
-    leads = s.endpoints[one.endpoint].leads
-    if leads == EACH:
-        return int(part.first + (one.request + s.ops[s.tasks[one.parent].pc].branch) % part.count)
-    if leads:
-        return int(part.leader)
-    return int(pinned(s, c, a) if s.links[one.link].pins else chosen(s, a))
-
-
-@inline
-def forget(s: Any, a: int) -> None:
-    """Attempt a is no longer in flight for its caller."""
-    one = s.tasks[a]
-    if one.counted:
-        one.counted = 0
-        s.in_flight[one.link, one.node] -= 1
-
-
-@plain
-def receive(s: Any, c: Any, a: int) -> None:
-    """The answer of attempt a reaches its caller, who may have given up."""
-    one = s.tasks[a]
-    r, link = one.parent, s.links[one.link]
-    task = s.tasks[r]
-    one.done = c.now
-    forget(s, a)
-    if link.learns and one.node >= 0:
-        s.observe(one.node, one.link, c.now - one.sent, one.outcome)
-    write_down(s, c, a)
-    if task.id == one.parent_id and task.awaits == one.id:
-        c.event = one.back
-        task.event, task.awaits, task.timer = c.event, -1, -1
-        count_response(s, a)
-        if one.outcome == OK:
-            if link.full > 0.0:
-                link.tokens = min(link.full, link.tokens + link.ratio)
-            add_path(s, r, a)
-            spend(s, r, one.part, TRAVELLED, (c.now - one.sent) - (one.left - one.arrived))
-            task.saw = one.saw if one.saw >= 0 else task.saw
-            task.wrote = one.wrote if one.wrote >= 0 else task.wrote
-            next_turn(s, c, r)
-        else:
-            spend(s, r, one.part, IN_VAIN, c.now - one.sent)
-            try_again(s, c, r, one.outcome)
-    free_row(s, c, a)
-
-
-@plain
-def give_up(s: Any, c: Any, r: int) -> None:
-    """Task r waits for an answer no longer."""
-    task = s.tasks[r]
-    spend(s, r, s.tasks[task.awaited].part, IN_VAIN, c.now - task.since)
-    count_timeout(s, r)
-    abandon(s, c, r)
-    try_again(s, c, r, TIMED_OUT)
-
-
-@plain
-def interrupt(s: Any, c: Any, r: int) -> None:
-    """The instance of task r is halted: it will make its call anew."""
-    abandon(s, c, r)
-    s.tasks[r].stage = STOPPED
-
-
-@plain
-def abandon(s: Any, c: Any, r: int) -> None:
-    """Task r waits neither for a time nor for its attempt, if it has one under way."""
-    task = s.tasks[r]
-    if task.awaits >= 0:
-        forget(s, task.awaited)
-        if s.tasks[task.awaited].stage == LOST:
-            bury(s, c, task.awaited)
-    task.awaits = task.timer = -1
-
-
-@plain
-def try_again(s: Any, c: Any, r: int, outcome: int) -> None:
-    """An attempt has failed: there is another one after a pause, or the call has failed."""
-    task, op = s.tasks[r], s.ops[s.tasks[r].pc]
-    link = s.links[op.link]
-    if op.detour >= 0 and outcome in (REFUSED, CRASHED, NO_INSTANCE):
-        task.pc, task.turn = op.detour, 0
-        return carry_on(s, c, r, GOING)
-    if op.persistent == AS_EVENT:
-        return redeliver(s, c, r, outcome)
-    if link.full > 0.0:
-        link.tokens = max(0.0, link.tokens - 1.0)
-    allowed = task.tries < link.tries and c.now < task.deadline and (link.full == 0.0 or link.tokens > link.full / 2.0)
-    if (op.persistent == STUBBORN or (allowed and op.persistent == 0)) and not is_orphan(s, r):
-        longest = float(link.backoff)
-        for _retry in range(min(task.tries - 1, 30)):
-            longest *= link.multiplier
-        drawn = uniform(link.backoff_key, draw_of(op.salt, task.draw, op.place, task.turn, task.tries))
-        pause = laws.whole(min(longest, float(max(link.most, LONGEST_PAUSE) if op.persistent else link.most))
-                           * (0.8 + 0.4 * drawn if link.grpc_jitter else drawn))
-        task.since = c.now
-        return wake(s, c, r, c.now + pause if op.persistent else min(c.now + pause, task.deadline), PAUSING)
-    return do_without(s, c, r, outcome)
-
-
-@plain
-def do_without(s: Any, c: Any, r: int, outcome: int) -> None:
-    """The call has failed for good: task r goes on where its program provides for that, as a saga does, or fails too."""
-    task, op = s.tasks[r], s.ops[s.tasks[r].pc]
-    if op.otherwise == task.pc + 1:  # an optional call: its other repetitions are still made
-        return next_turn(s, c, r)
-    if not is_orphan(s, r) and s.tasks[task.frame].origin < 0:
-        s.tasks[task.frame].origin = task.blamed
-    if op.otherwise >= 0:
-        task.pc, task.turn = op.otherwise, 0
-        return carry_on(s, c, r, GOING)
-    return fail(s, c, r, outcome)
-
-
-@plain
-def retry(s: Any, c: Any, r: int) -> None:
-    """The pause before another attempt is over."""
-    task, op = s.tasks[r], s.ops[s.tasks[r].pc]
-    spend(s, r, s.links[op.link].target, IN_VAIN, c.now - task.since)
-    count_backoff(s, r)
+    link.attempts += 1
+    link.retries += task.attempts > 0
+    task.attempts += 1
+    task.awaited_row, task.awaited_id = attempt_row, attempt.id
+    task.since = c.now
+    task.stage = Stage.AWAITING_RESPONSE
     task.timer = -1
-    if c.now >= task.deadline and not op.persistent:
-        return do_without(s, c, r, TIMED_OUT)
-    return attempt(s, c, r)
+    timeout_at = attempt.deadline if link.timeout < 0 else min(attempt.deadline, c.now + link.timeout)
+    if timeout_at < NEVER:
+        set_timer(s, c, row, timeout_at, Stage.AWAITING_RESPONSE)
+
+    attempt.node = route(s, c, attempt_row)
+    if attempt.node < 0:
+        attempt.outcome = Outcome.NO_INSTANCE
+        make_ready(s, c, attempt_row, Stage.RETURNING)
+        return
+    attempt.in_flight = True
+    s.in_flight[op.link, attempt.node] += 1
+    delay = transmit(s, c, attempt_row, task.node, attempt.node, False)
+    if delay == 0:
+        make_ready(s, c, attempt_row, Stage.ARRIVING)
+    elif delay < 0:
+        attempt.stage = Stage.LOST
+        attempt.arrived = delay
+    else:
+        attempt.stage = Stage.IN_TRANSIT
+        schedule(s, c, c.now + delay, EventKind.CALL_DELIVERED, attempt_row)
 
 
 @plain
-def next_turn(s: Any, c: Any, r: int) -> None:
-    """The call is over: it is made once more, or the task goes on with what follows."""
-    task = s.tasks[r]
-    task.turn, task.blamed = task.turn + 1, -1
-    if task.turn >= s.ops[task.pc].times:
-        task.turn = 0
+def route(s: View, c: Cells, attempt_row: int) -> int:
+    """The node that an attempt goes to, or -1 if there is none."""
+    attempt = s.tasks[attempt_row]
+    component = s.components[attempt.component]
+    routing = s.endpoints[attempt.endpoint].routing
+    if routing == Routing.REPLICA:
+        return component.first_node + (attempt.request + s.ops[s.tasks[attempt.parent].pc].operand) % component.node_count
+    if routing == Routing.LEADER:
+        return component.leader
+    return pinned_node(s, c, attempt_row) if s.links[attempt.link].connection_lifetime else pick_node(s, attempt_row)
+
+
+@inline
+def end_in_flight(s: View, attempt_row: int) -> None:
+    """Stop counting an attempt as in flight on its link, if it still is."""
+    attempt = s.tasks[attempt_row]
+    if attempt.in_flight:
+        attempt.in_flight = False
+        s.in_flight[attempt.link, attempt.node] -= 1
+
+
+@plain
+def receive_response(s: View, c: Cells, attempt_row: int) -> None:
+    """Hand an attempt's response to its caller, unless that has stopped waiting, and free the attempt."""
+    attempt = s.tasks[attempt_row]
+    row, link = attempt.parent, s.links[attempt.link]
+    task = s.tasks[row]
+    attempt.done = c.now
+    end_in_flight(s, attempt_row)
+    if link.calls_observe and attempt.node >= 0:
+        s.observe(attempt.node, attempt.link, c.now - attempt.sent, attempt.outcome)
+    log_call(s, c, attempt_row)
+    if task.id == attempt.parent_id and task.awaited_id == attempt.id:
+        c.event = task.event = attempt.response_message
+        task.awaited_id = task.timer = -1
+        count_response(s, attempt_row)
+        if attempt.outcome == Outcome.OK:
+            if link.max_retry_tokens > 0.0:
+                link.retry_tokens = min(link.max_retry_tokens, link.retry_tokens + link.token_ratio)
+            add_path(s, row, attempt_row)
+            add_time(s, row, attempt.component, TimeUse.NETWORK, (c.now - attempt.sent) - (attempt.left - attempt.arrived))
+            if attempt.version_read >= 0:
+                task.version_read = attempt.version_read
+            if attempt.version_written >= 0:
+                task.version_written = attempt.version_written
+            finish_repetition(s, c, row)
+        else:
+            add_time(s, row, attempt.component, TimeUse.WASTED, c.now - attempt.sent)
+            handle_failed_attempt(s, c, row, attempt.outcome)
+    free_task(s, c, attempt_row)
+
+
+@plain
+def time_out_attempt(s: View, c: Cells, row: int) -> None:
+    """Stop waiting for a response, because the attempt's timeout or the deadline has expired."""
+    task = s.tasks[row]
+    add_time(s, row, s.tasks[task.awaited_row].component, TimeUse.WASTED, c.now - task.since)
+    count_timeout(s, row)
+    stop_waiting(s, c, row)
+    handle_failed_attempt(s, c, row, Outcome.TIMEOUT)
+
+
+@plain
+def suspend(s: View, c: Cells, row: int) -> None:
+    """Suspend a task whose timer fired while its instance is paused. It repeats its operation when the instance resumes."""
+    stop_waiting(s, c, row)
+    s.tasks[row].stage = Stage.SUSPENDED
+
+
+@plain
+def stop_waiting(s: View, c: Cells, row: int) -> None:
+    """Cancel a task's timer, and abandon its outstanding attempt if it has one."""
+    task = s.tasks[row]
+    if task.awaited_id >= 0:
+        end_in_flight(s, task.awaited_row)
+        if s.tasks[task.awaited_row].stage == Stage.LOST:
+            discard_lost_call(s, c, task.awaited_row)
+    task.awaited_id = task.timer = -1
+
+
+@plain
+def handle_failed_attempt(s: View, c: Cells, row: int, outcome: Outcome) -> None:
+    """Bypass a cache that is down, schedule a retry, or fail the call."""
+    task = s.tasks[row]
+    op = s.ops[task.pc]
+    link = s.links[op.link]
+    if op.bypass >= 0 and outcome in (Outcome.REFUSED, Outcome.CRASHED, Outcome.NO_INSTANCE):
+        task.pc, task.repetition = op.bypass, 0
+        make_ready(s, c, row, Stage.RUNNABLE)
+        return
+    if op.retry == RetryMode.REDELIVER:
+        redeliver(s, c, row, outcome)
+        return
+    if link.max_retry_tokens > 0.0:
+        link.retry_tokens = max(0.0, link.retry_tokens - 1.0)
+    has_budget = link.max_retry_tokens == 0.0 or link.retry_tokens > link.max_retry_tokens / 2.0
+    link_allows = task.attempts < link.max_attempts and c.now < task.deadline and has_budget
+    if (op.retry == RetryMode.RETRY_FOREVER or (op.retry == RetryMode.LINK_POLICY and link_allows)) and not is_orphan(s, row):
+        start_backoff(s, c, row)
+    else:
+        fail_call(s, c, row, outcome)
+
+
+@plain
+def start_backoff(s: View, c: Cells, row: int) -> None:
+    """Sleep before the next attempt."""
+    task = s.tasks[row]
+    op = s.ops[task.pc]
+    link, forever = s.links[op.link], op.retry == RetryMode.RETRY_FOREVER
+    backoff = float(link.backoff)
+    for _retry in range(min(task.attempts - 1, 30)):
+        backoff *= link.backoff_multiplier
+    backoff = min(backoff, float(max(link.max_backoff, MAX_BACKOFF_FOREVER) if forever else link.max_backoff))
+    jitter = uniform(link.backoff_key, call_draw(op.salt, task.draw, op.position, task.repetition, task.attempts))
+    end = c.now + laws.whole(backoff * (0.8 + 0.4 * jitter if link.grpc_jitter else jitter))
+    task.since = c.now
+    set_timer(s, c, row, end if forever else min(end, task.deadline), Stage.SLEEPING)
+
+
+@plain
+def finish_backoff(s: View, c: Cells, row: int) -> None:
+    """Retry after a backoff, unless the deadline has expired."""
+    task = s.tasks[row]
+    op = s.ops[task.pc]
+    add_time(s, row, s.links[op.link].target, TimeUse.WASTED, c.now - task.since)
+    count_backoff(s, row)
+    task.timer = -1
+    if c.now >= task.deadline and op.retry == RetryMode.LINK_POLICY:
+        fail_call(s, c, row, Outcome.TIMEOUT)
+    else:
+        start_attempt(s, c, row)
+
+
+@plain
+def fail_call(s: View, c: Cells, row: int, outcome: Outcome) -> None:
+    """Handle a call that has finally failed: continue at its failure handler, such as a saga's compensation, or fail the task."""
+    task = s.tasks[row]
+    op = s.ops[task.pc]
+    if op.otherwise == task.pc + 1:  # an optional call: its other repetitions are still made
+        finish_repetition(s, c, row)
+        return
+    if not is_orphan(s, row) and s.tasks[task.frame].failure_origin < 0:
+        s.tasks[task.frame].failure_origin = task.last_failure
+    if op.otherwise >= 0:
+        task.pc, task.repetition = op.otherwise, 0
+        make_ready(s, c, row, Stage.RUNNABLE)
+    else:
+        fail(s, c, row, outcome)
+
+
+@plain
+def finish_repetition(s: View, c: Cells, row: int) -> None:
+    """Continue with the next repetition of the CALL, or with the next operation."""
+    task = s.tasks[row]
+    task.repetition += 1
+    task.last_failure = -1
+    if task.repetition >= s.ops[task.pc].count:
+        task.repetition = 0
         task.pc += 1
-    carry_on(s, c, r, GOING)
+    make_ready(s, c, row, Stage.RUNNABLE)

@@ -1,6 +1,4 @@
-"""Who sends requests: when, what for, and what becomes of them. Compiled by Numba."""
-
-from typing import Any
+"""Load generation: when clients send which requests, and the statistics of finished requests."""
 
 import numpy as np
 
@@ -10,159 +8,197 @@ from simulator.parts.load import laws
 from simulator.parts.load.buckets import bucket_of
 from simulator.parts.load.rate_curve import expected_until, reached_at
 from simulator.parts.load.workload import FIRST_THOUGHTS, think_time, zipf
-from simulator.parts.machine_code.inner import plain
-from simulator.systems.architecture.kernel.calls import begin_life
+from simulator.parts.machine_code.inner import inline, plain
 from simulator.systems.architecture.kernel.connections import address_of
-from simulator.systems.architecture.kernel.draws import derived
-from simulator.systems.architecture.kernel.events import carry_on, free_row, later, number, take_row, tell, write_down
-from simulator.systems.architecture.kernel.layout import ARRIVAL, FORGOTTEN, GOING, OK, OLD_READ, STRANGER
+from simulator.systems.architecture.kernel.draws import derive_draw
+from simulator.systems.architecture.kernel.enums import EventKind, Invariant, Outcome, Stage
+from simulator.systems.architecture.kernel.events import (
+    allocate_task,
+    free_task,
+    init_call,
+    log_call,
+    make_ready,
+    next_sequence,
+    report_violation,
+    schedule,
+)
+from simulator.systems.architecture.kernel.layout import ANONYMOUS, View
+from simulator.systems.architecture.kernel.records import Cells
 
 
 @plain
-def send(s: Any, c: Any, i: int) -> None:
-    """Client i sends its next request; the one after it is scheduled."""
-    client = s.clients[i]
-    r = take_row(s, c)
-    task, k, a = s.tasks[r], client.sent, client.first
-    if client.asks > 1:
-        drawn = uniform(client.ask_key, k)
-        while a < client.first + client.asks - 1 and drawn > s.asks[a].until:
-            a += 1
-    begin_life(c, task)
-    task.request, task.ask, task.draw = k * len(s.clients) + i, a, k if i == 0 else derived(client.draw_key, k, 0)
-    task.source = k if client.population == 0 else below(client.source_key, k, client.population)
-    if client.law == laws.RECORDED_ARRIVALS:
-        task.key = s.recorded[2, k]
+def send_request(s: View, c: Cells, client_id: int) -> None:
+    """Send a client's next request, and schedule the one after it."""
+    client = s.clients[client_id]
+    row = allocate_task(s, c)
+    task, index = s.tasks[row], client.sent
+    request_type = client.first_request_type
+    if client.request_type_count > 1:
+        drawn = uniform(client.request_type_key, index)
+        last_type = request_type + client.request_type_count - 1
+        while request_type < last_type and drawn > s.request_types[request_type].cumulative_share:
+            request_type += 1
+    init_call(c, task, row)
+    task.request = index * len(s.clients) + client_id
+    task.request_type = request_type
+    task.draw = index if client_id == 0 else derive_draw(client.draw_key, index, 0)
+    task.source = index if client.users == 0 else below(client.user_key, index, client.users)
+    if client.arrival_distribution == laws.RECORDED_ARRIVALS:
+        task.key = s.recorded[2, index]
     else:
-        task.key = zipf(client.key_key, k, client.keys, client.skew)
-    task.parent, task.parent_id, task.frame, task.frame_id, task.link, task.attempt = -1, -1, r, task.id, -1, 0
-    task.endpoint, task.part = s.asks[a].endpoint, s.endpoints[s.asks[a].endpoint].part
-    task.node, task.arrived, task.began = s.parts[task.part].first, c.now, c.now
-    task.deadline = task.promised = NEVER if client.patience < 0 else c.now + client.patience
-    task.pc, task.out, task.back, task.out_cause, task.back_cause = s.endpoints[task.endpoint].first, number(c), -1, -1, -1
-    task.event = task.out
+        task.key = zipf(client.item_key, index, client.keys, client.skew)
+    task.parent = task.parent_id = task.link = -1
+    task.attempt = 0
+    task.endpoint = s.request_types[request_type].endpoint
+    task.component = s.endpoints[task.endpoint].component
+    task.node = s.components[task.component].first_node
+    task.pc = s.endpoints[task.endpoint].first_op
+    task.arrived = task.began = c.now
+    task.deadline = task.client_deadline = NEVER if client.timeout < 0 else c.now + client.timeout
+    task.event = task.call_message = next_sequence(c)
+    task.call_cause = task.response_message = task.response_cause = -1
     c.in_system += 1
-    c.area -= c.now
+    c.in_system_area -= c.now
     client.sent += 1
-    client.waiting += 1
-    schedule(s, c, i)
-    carry_on(s, c, r, GOING)
-    if client.audit >= 0:
-        look_after(s, c, r, client.audit)
+    client.outstanding += 1
+    draw_next_arrival(s, c, client_id)
+    make_ready(s, c, row, Stage.RUNNABLE)
+    if client.audit_endpoint >= 0:
+        start_audit(s, c, row, client.audit_endpoint)
 
 
 @plain
-def look_after(s: Any, c: Any, r: int, endpoint: int) -> None:
-    """Somebody will look later what became of request r."""
-    a = take_row(s, c)
-    task, one = s.tasks[r], s.tasks[a]
-    begin_life(c, one)
-    one.request, one.ask, one.draw, one.source, one.key = task.request, -1, task.draw, task.source, task.key
-    one.parent, one.parent_id, one.frame, one.frame_id, one.link, one.attempt = -1, -1, a, one.id, -1, 0
-    one.endpoint, one.part, one.node, one.arrived, one.began = endpoint, task.part, task.node, c.now, c.now
-    one.deadline, one.promised, one.pc, one.out, one.event = NEVER, NEVER, s.endpoints[endpoint].first, -1, task.out
-    carry_on(s, c, a, GOING)
+def start_audit(s: View, c: Cells, row: int, endpoint: int) -> None:
+    """Start the background task that later checks the atomicity of a request's side effects."""
+    auditor_row = allocate_task(s, c)
+    request, auditor = s.tasks[row], s.tasks[auditor_row]
+    init_call(c, auditor, auditor_row)
+    auditor.request = request.request
+    auditor.request_type = -1
+    auditor.draw = request.draw
+    auditor.source = request.source
+    auditor.key = request.key
+    auditor.parent = auditor.parent_id = auditor.link = -1
+    auditor.attempt = 0
+    auditor.endpoint = endpoint
+    auditor.component = request.component
+    auditor.node = request.node
+    auditor.pc = s.endpoints[endpoint].first_op
+    auditor.arrived = auditor.began = c.now
+    auditor.deadline = auditor.client_deadline = NEVER
+    auditor.call_message = -1
+    auditor.event = request.call_message
+    make_ready(s, c, auditor_row, Stage.RUNNABLE)
 
 
 @plain
-def gather(s: Any, c: Any, i: int) -> None:
-    """Before the first event: people who wait for answers think, each of them, and then send their first request."""
-    client = s.clients[i]
-    for one in range(client.closed):
-        later(s, c, think_time(client, FIRST_THOUGHTS + one), ARRIVAL, i)
+def start_closed_loop(s: View, c: Cells, client_id: int) -> None:
+    """Schedule the first request of each closed-loop user, after a think time."""
+    client = s.clients[client_id]
+    for user in range(client.closed_users):
+        schedule(s, c, think_time(client, FIRST_THOUGHTS + user), EventKind.NEXT_REQUEST, client_id)
 
 
 @plain
-def schedule(s: Any, c: Any, i: int) -> None:
-    """When client i will send its next request, at the load there is now."""
-    client = s.clients[i]
-    gap = laws.gap(client.law, s.gaps[i], s.recorded, client.key, client.sent)
+def draw_next_arrival(s: View, c: Cells, client_id: int) -> None:
+    """Draw the nominal time of an open-loop client's next request, if it has one, and schedule it."""
+    client = s.clients[client_id]
+    gap = laws.gap(client.arrival_distribution, s.gaps[client_id], s.recorded, client.arrival_key, client.sent)
     if gap < 0.0:
         return
-    exact = gap + client.carry
-    ns = np.floor(min(exact, laws.LONGEST) + 0.5)
-    client.carry = exact - ns
-    client.drawn += np.int64(ns)
-    expect(s, c, i)
+    exact = gap + client.nominal_carry
+    rounded = np.floor(min(exact, laws.LONGEST) + 0.5)
+    client.nominal_carry = exact - rounded
+    client.nominal += int(rounded)
+    schedule_arrival(s, c, client_id)
 
 
 @plain
-def expect(s: Any, c: Any, i: int) -> None:
-    """The next request comes when the nominal clock, which runs `factor` times as fast, shows its time."""
-    client = s.clients[i]
-    if client.curved:
-        expected = client.base_expected + (client.drawn - client.base_nominal) / (client.factor * 1e9)
-        time = reached_at(s.curves[i], client.repeat, client.each, expected)
+def schedule_arrival(s: View, c: Cells, client_id: int) -> None:
+    """Convert the nominal time of the next request to simulation time at the current load factor, and schedule it."""
+    client = s.clients[client_id]
+    if client.has_curve:
+        expected = client.base_expected + (client.nominal - client.base_nominal) / (client.load_factor * 1e9)
+        time = reached_at(s.curves[client_id], client.curve_period, client.curve_requests, expected)
         if time < 0.0:
             client.timer = -1
             return
-        client.arrival = max(c.now, laws.whole(time))
+        client.next_arrival = max(c.now, laws.whole(time))
     else:
-        client.arrival = client.base + laws.whole((client.drawn - client.base_nominal) / client.factor)
-    client.timer = later(s, c, client.arrival, ARRIVAL, i)
+        client.next_arrival = client.base_time + laws.whole((client.nominal - client.base_nominal) / client.load_factor)
+    client.timer = schedule(s, c, client.next_arrival, EventKind.NEXT_REQUEST, client_id)
 
 
 @plain
-def change_load(s: Any, c: Any, i: int, factor: float) -> None:
-    """Client i sends `factor` times as many requests as at first, from now on."""
-    client = s.clients[i]
-    if client.curved:
-        expected = expected_until(s.curves[i], client.repeat, client.each, float(c.now))
-        client.base_nominal += laws.whole((expected - client.base_expected) * client.factor * 1e9)
+def set_load(s: View, c: Cells, client_id: int, factor: float) -> None:
+    """From now on, let a client send at `factor` times its initial rate."""
+    client = s.clients[client_id]
+    if client.has_curve:
+        expected = expected_until(s.curves[client_id], client.curve_period, client.curve_requests, float(c.now))
+        client.base_nominal += laws.whole((expected - client.base_expected) * client.load_factor * 1e9)
         client.base_expected = expected
     else:
-        client.base_nominal += laws.whole((c.now - client.base) * client.factor)
-    client.base, client.factor = c.now, factor
-    expect(s, c, i)
+        client.base_nominal += laws.whole((c.now - client.base_time) * client.load_factor)
+    client.base_time = c.now
+    client.load_factor = factor
+    schedule_arrival(s, c, client_id)
 
 
 @plain
-def end_request(s: Any, c: Any, r: int) -> None:
-    """A request is over for its client."""
-    task = s.tasks[r]
+def finish_request(s: View, c: Cells, row: int) -> None:
+    """End a root task: a client's request, or a background task."""
+    task = s.tasks[row]
     task.done = c.now
-    write_down(s, c, r)
-    if task.ask < 0:
-        if task.outcome != OK and s.endpoints[task.endpoint].accepted:
-            tell(s, c, FORGOTTEN, r, task.part)
-        return free_row(s, c, r)
-    ask, latency = s.asks[task.ask], c.now - task.sent
+    log_call(s, c, row)
+    if task.request_type < 0:
+        if task.outcome != Outcome.OK and s.endpoints[task.endpoint].delivers_message:
+            report_violation(s, c, Invariant.NO_LOST_MESSAGES, row, task.component)
+        free_task(s, c, row)
+        return
     c.in_system -= 1
-    c.area += c.now
-    client = s.clients[ask.client]
-    client.waiting -= 1
-    client.answered += task.outcome == OK
-    client.failed += task.outcome != OK
-    if client.closed:
-        later(s, c, c.now + think_time(client, task.request // len(s.clients)), ARRIVAL, ask.client)
-    if task.outcome == OK:
-        look_back(s, c, r)
-    if task.sent >= c.warm:
-        s.outcomes[task.ask, task.outcome] += 1
-        if task.outcome == OK:
-            explained = 0
-            for i in range(len(s.blame)):
-                s.blame[i] += s.path[r, i]
-                explained += s.path[r, i]
-            c.unaccounted += abs(latency - explained)
-            bucket = bucket_of(latency)
-            s.histogram[task.ask, bucket, 0] += 1
-            s.histogram[task.ask, bucket, 1] += latency
-            ask.latency_min = min(ask.latency_min, latency)
-            ask.latency_max = max(ask.latency_max, latency)
-    return free_row(s, c, r)
+    c.in_system_area += c.now
+    client_id = s.request_types[task.request_type].client
+    client = s.clients[client_id]
+    client.outstanding -= 1
+    client.succeeded += task.outcome == Outcome.OK
+    client.failed += task.outcome != Outcome.OK
+    if client.closed_users:
+        schedule(s, c, c.now + think_time(client, task.request // len(s.clients)), EventKind.NEXT_REQUEST, client_id)
+    if task.outcome == Outcome.OK:
+        check_read_your_writes(s, c, row)
+    if task.sent >= c.warm_up_end:
+        s.outcomes[task.request_type, task.outcome] += 1
+        if task.outcome == Outcome.OK:
+            record_latency(s, c, row)
+    free_task(s, c, row)
+
+
+@inline
+def record_latency(s: View, c: Cells, row: int) -> None:
+    """Add a successful request to the latency histogram and to the total critical path."""
+    task = s.tasks[row]
+    request_type, latency = s.request_types[task.request_type], c.now - task.sent
+    path, explained = s.path[row], 0
+    for column in range(len(s.critical_path)):
+        s.critical_path[column] += path[column]
+        explained += path[column]
+    c.unaccounted += abs(latency - explained)
+    bucket = bucket_of(latency)
+    s.histogram[task.request_type, bucket, 0] += 1
+    s.histogram[task.request_type, bucket, 1] += latency
+    request_type.latency_min = min(request_type.latency_min, latency)
+    request_type.latency_max = max(request_type.latency_max, latency)
 
 
 @plain
-def look_back(s: Any, c: Any, r: int) -> None:
-    """Whoever has written something does not read what was there before."""
-    task, address = s.tasks[r], address_of(s, r)
-    if address == STRANGER:
+def check_read_your_writes(s: View, c: Cells, row: int) -> None:
+    """Remember a user's last write, and report a later read of that key that returned an older version."""
+    task, address = s.tasks[row], address_of(s, row)
+    if address == ANONYMOUS:
         return
-    mine = s.owned[address]
-    if task.wrote >= 0:
-        mine[0], mine[1] = task.key, task.wrote
-    elif task.saw >= 0 and mine[0] == task.key and mine[1] > task.saw and task.sent >= mine[2]:
-        tell(s, c, OLD_READ, r, task.key)
-    if task.wrote >= 0:
-        mine[2] = c.now
+    last_write = s.last_writes[address]
+    key, version, acknowledged = last_write[0], last_write[1], last_write[2]
+    if task.version_written >= 0:
+        last_write[0], last_write[1], last_write[2] = task.key, task.version_written, c.now
+    elif 0 <= task.version_read < version and task.key == key and task.sent >= acknowledged:
+        report_violation(s, c, Invariant.READ_YOUR_WRITES, row, task.key)

@@ -1,6 +1,4 @@
-"""The kernel and the strategies of its links as machine code."""
-
-from collections.abc import Callable
+"""Compiles the kernel and the strategies of its links with Numba, or loads them from the disk cache."""
 
 from numba import types
 
@@ -13,64 +11,75 @@ from simulator.parts.machine_code.compilation import Unit, can_be_had, entry_poi
 from simulator.parts.machine_code.state_view import Called, StateView, addresses
 from simulator.systems.architecture.kernel import (
     admission,
+    autoscaler,
+    available_environments,
+    caches,
     calls,
     clients,
     connections,
     counters,
-    deeds,
+    databases,
     draws,
+    enums,
     environments,
     events,
     faults,
+    function_timeouts,
     gateways,
-    habits,
-    headroom,
+    instance_load,
     instances,
+    keep_alive_policy,
     layout,
-    limits,
     loop,
     network,
+    operations,
+    rate_limits,
     redelivery,
-    shelves,
+    side_effects,
     strategy_calls,
     threats,
-    time_outs,
-    truth,
 )
-from simulator.systems.architecture.kernel.layout import State
+from simulator.systems.architecture.kernel.layout import RunKernel, State
 
-FUNCTIONS = {"pick": Called(types.int64, 4, owner=1), "observe": Called(types.void, 4, owner=1), "served": Called(types.void, 5, owner=1)}
-STRATEGIES = Calls(strategy_calls.called, (layout, strategy_calls))
-KERNEL = (*USED, *STRATEGIES.modules, buckets, compilable, laws, inner, priority_queues, rate_curve, workload,
-          admission, calls, clients, connections, counters, deeds, draws, environments, events, faults, gateways, habits, headroom,
-          instances, limits, loop, network, redelivery, shelves, slots, threats, time_outs, truth)
+STRATEGY_FUNCTIONS = {
+    "pick": Called(types.int64, 4, owner=1),
+    "observe": Called(types.void, 4, owner=1),
+    "served": Called(types.void, 5, owner=1),
+}
+"""The functions of layout.View. Each link has its own, selected by the second argument."""
+STRATEGY_CALLS = Calls(strategy_calls.adapt, (enums, layout, strategy_calls))
+KERNEL = (*USED, *STRATEGY_CALLS.modules, buckets, compilable, laws, inner, priority_queues, rate_curve, slots, workload,
+          admission, autoscaler, available_environments, caches, calls, clients, connections, counters, databases, draws, environments,
+          events, faults, function_timeouts, gateways, instance_load, instances, keep_alive_policy, loop, network, operations,
+          rate_limits, redelivery, side_effects, threats)
+"""The modules whose code and constants are part of the cache key. Record layouts enter it through the StateView."""
 
 
-def compiled_run(state: State, strategies: list[Strategy]) -> Callable[..., int] | None:
-    """loop.run, which gets a State like this one; strategies: of each link. None where another process is still compiling it."""
+def compiled_run(state: State, strategies: list[Strategy]) -> RunKernel | None:
+    """The compiled `loop.run` for links with these strategies, or None while another process is still compiling it."""
     view = _view(state)
-    unit = Unit(loop.run, types.int64(view, types.int64, types.int64, types.int64, types.float64), KERNEL)
-    if not can_be_had([unit, *[one for strategy in strategies for one in units(strategy, view, STRATEGIES)]]):
+    kernel = Unit(loop.run, types.int64(view, types.int64, types.int64, types.int64, types.float64), KERNEL)
+    if not can_be_had([kernel, *[unit for strategy in strategies for unit in units(strategy, view, STRATEGY_CALLS)]]):
         return None
-    entry, functions = entry_point(unit), sum((places(strategy, view, STRATEGIES) for strategy in strategies), ())
-    seen, cells = state, addresses(state, functions)
-    address = cells.ctypes.data
+    entry, functions = entry_point(kernel), sum((places(strategy, view, STRATEGY_CALLS) for strategy in strategies), ())
+    last_state, table = state, addresses(state, functions)
+    address = table.ctypes.data
 
-    def run(state: State, until_ns: int, deed: int, of: int, factor: float) -> int:
-        nonlocal seen, cells, address
-        if seen is not state:  # another one, with more room
-            seen, cells = state, addresses(state, functions)
-            address = cells.ctypes.data
-        return int(entry(address, until_ns, deed, of, factor))
+    def run(state: State, until_ns: int, command: int, target: int, factor: float) -> int:
+        nonlocal last_state, table, address
+        if last_state is not state:  # some arrays have grown
+            last_state, table = state, addresses(state, functions)
+            address = table.ctypes.data
+        return int(entry(address, until_ns, command, target, factor))
 
     return run
 
 
-_known: list[StateView] = []
+_views: list[StateView] = []
 
 
 def _view(state: State) -> StateView:
-    """What compiled code sees of any State: all are alike."""
-    if not _known:
-        _known.append(StateView(state, FUNCTIONS))
-    return _known[0]
+    """The Numba type of a State, which is the same for all."""
+    if not _views:
+        _views.append(StateView(state, STRATEGY_FUNCTIONS))
+    return _views[0]

@@ -1,51 +1,51 @@
-"""The connection of each person to a gateway, or through a balancer of layer 4. Compiled by Numba."""
-
-from typing import Any
+"""Users' addresses and connections, and the choice of an instance by a link's strategy."""
 
 from simulator.parts.machine_code.inner import plain
-from simulator.systems.architecture.kernel.layout import DOWN, STRANGER
+from simulator.systems.architecture.kernel.enums import NodeState
+from simulator.systems.architecture.kernel.layout import ANONYMOUS, View
+from simulator.systems.architecture.kernel.records import Cells, Client
 
 
 @plain
-def client_of(s: Any, r: int) -> Any:
-    """The clients that sent the request of task r."""
-    return s.clients[s.tasks[r].request % len(s.clients)]
+def client_of(s: View, row: int) -> Client:
+    """The client that sent a task's request."""
+    return s.clients[s.tasks[row].request % len(s.clients)]
 
 
 @plain
-def address_of(s: Any, r: int) -> int:
-    """The address from which the request of task r came. People of different clients never share one."""
-    client = client_of(s, r)
-    return int(client.addresses + s.tasks[r].source) if client.population else STRANGER
+def address_of(s: View, row: int) -> int:
+    """The address of the user who sent a task's request. Users of different clients never share one."""
+    client = client_of(s, row)
+    return client.first_address + s.tasks[row].source if client.users else ANONYMOUS
 
 
 @plain
-def pinned(s: Any, c: Any, a: int) -> int:
-    """The instance that the connection of attempt a leads to. A strategy chooses only where there is no connection."""
-    one, address = s.tasks[a], address_of(s, a)
-    link = s.links[one.link]
-    connection = s.connections[s.parts[link.source].connections, address]
-    if address == STRANGER or c.now >= connection.until or s.nodes[connection.node].state == DOWN:
-        connection.node, connection.until = chosen(s, a), c.now + link.pins
-        if connection.node < 0:
-            connection.until = 0
-    return int(connection.node)
+def pinned_node(s: View, c: Cells, attempt_row: int) -> int:
+    """Layer 4 balancing: the node that the user's connection leads to. The strategy picks one only for a new connection."""
+    attempt, address = s.tasks[attempt_row], address_of(s, attempt_row)
+    link = s.links[attempt.link]
+    connection = s.connections[s.components[link.source].connection_row, address]
+    if address == ANONYMOUS or c.now >= connection.closes_at or s.nodes[connection.node].state == NodeState.DOWN:
+        connection.node = pick_node(s, attempt_row)
+        connection.closes_at = c.now + link.connection_lifetime if connection.node >= 0 else 0
+    return connection.node
 
 
 @plain
-def chosen(s: Any, a: int) -> int:
-    """The instance that the strategy of its link chooses for attempt a; -1 where there is none."""
-    one = s.tasks[a]
-    part = s.parts[one.part]
-    if part.eligible < 2:
-        return int(part.first + s.eligible[one.part, 0]) if part.eligible else -1
-    address = address_of(s, a)
-    sender = s.cells[0].people + one.request if address == STRANGER else address - STRANGER - 1
-    return int(s.pick(one.draw, one.link, sender, part.eligible))
+def pick_node(s: View, attempt_row: int) -> int:
+    """The node that the link's strategy picks for an attempt, or -1 if none is eligible."""
+    attempt = s.tasks[attempt_row]
+    component = s.components[attempt.component]
+    if component.eligible_count < 2:
+        return component.first_node + s.eligible[attempt.component, 0] if component.eligible_count else -1
+    address = address_of(s, attempt_row)
+    source = s.cells[0].users + attempt.request if address == ANONYMOUS else address - ANONYMOUS - 1
+    return int(s.pick(attempt.draw, attempt.link, source, component.eligible_count))
 
 
 @plain
-def close_stream(s: Any, r: int) -> None:
-    """Call r no longer counts against the streams of its connection."""
-    s.tasks[r].stream = 0
-    s.connections[s.parts[s.tasks[r].part].connections, address_of(s, r)].streams -= 1
+def close_stream(s: View, row: int) -> None:
+    """Stop counting a call against the stream limit of its connection."""
+    call = s.tasks[row]
+    call.holds_stream = False
+    s.connections[s.components[call.component].connection_row, address_of(s, row)].streams -= 1

@@ -1,142 +1,134 @@
-"""Counters for the verdicts: refusals and failures by their cause, and what became of a queue's messages. Compiled by Numba."""
+"""Counters for the verdicts: refusals and failures by cause, and the outcomes of a queue's messages."""
 
 from simulator.engine.clock import S
 from simulator.parts.machine_code.inner import plain
 from simulator.systems.architecture.kernel.connections import client_of
-from simulator.systems.architecture.kernel.layout import (
-    ASKING,
-    AT_WORK,
-    LATE,
-    LOST,
-    OK,
-    OUTCOME_SLOTS,
-    PAUSING,
-    REJECTED,
-    STREAM,
-    TIMED_OUT,
-    UP,
-    State,
-)
+from simulator.systems.architecture.kernel.enums import OUTCOME_SLOTS, NodeState, Opcode, Outcome, Recovery, Stage
+from simulator.systems.architecture.kernel.layout import View
 
 
 @plain
-def count_refusal(s: State, r: int, outcome: int) -> None:
-    """The instance of task r itself refuses it: REJECTED for lack of room, LIMITED for its rate, or LATE."""
-    node = s.nodes[s.tasks[r].node]
-    node.refusals += outcome != LATE
-    if client_of(s, r).hostile:
+def count_refusal(s: View, row: int, outcome: Outcome) -> None:
+    """Count a call that its own instance refuses: REJECTED for lack of capacity, LIMITED by a rate limit, or LATE."""
+    node = s.nodes[s.tasks[row].node]
+    node.refusals += outcome != Outcome.LATE
+    if client_of(s, row).hostile:
         return
-    if outcome == REJECTED:
+    if outcome == Outcome.REJECTED:
         node.rejected += 1
-    elif outcome == LATE:
+    elif outcome == Outcome.LATE:
         node.expired += 1
     else:
         node.throttled += 1
         if node.pool >= 0:
-            node.unscaled += s.pools[node.pool].due - s.cells[0].now < S
+            node.throttled_by_scaling += s.pools[node.pool].next_call_at - s.cells[0].now < S  # it was within the limit on calls
         else:
-            node.streams += s.ops[s.tasks[r].pc].code == STREAM
+            node.throttled_by_streams += s.ops[s.tasks[row].pc].code == Opcode.OPEN_STREAM
 
 
 @plain
-def count_answer(s: State, r: int) -> None:
-    """Call r is over at its instance. What an instance does by itself, such as delivering a message, is no answer to anybody."""
-    call = s.tasks[r]
+def count_completion(s: View, row: int) -> None:
+    """Count a call that has ended at its instance. A background task, such as the delivery of a message, is not a response."""
+    call = s.tasks[row]
     node = s.nodes[call.node]
-    if call.parent >= 0 or call.ask >= 0:
-        node.done += 1
-        node.failed += call.outcome != OK
-        if not client_of(s, r).hostile:
-            node.honest_done += 1
+    if call.parent >= 0 or call.request_type >= 0:
+        node.responses += 1
+        node.failed += call.outcome != Outcome.OK
+        if not client_of(s, row).hostile:
+            node.honest_responses += 1
             node.residence += call.left - call.arrived
-            if call.parent < 0 and call.outcome != OK and call.sent >= s.cells[0].warm:
-                s.origins[_origin(s, r)] += 1
-    elif s.endpoints[call.endpoint].accepted:
-        count_message(s, r)
-    elif s.endpoints[call.endpoint].durable:  # the relay of an outbox
-        node.counted_done += call.sent >= s.cells[0].warm and not client_of(s, r).hostile
+            if call.parent < 0 and call.outcome != Outcome.OK and call.sent >= s.cells[0].warm_up_end:
+                s.failure_origins[_failure_origin(s, row)] += 1
+    elif s.endpoints[call.endpoint].delivers_message:
+        _count_message(s, row)
+    elif s.endpoints[call.endpoint].recovery != Recovery.NONE:  # the relay of an outbox
+        node.measured_processed += call.sent >= s.cells[0].warm_up_end and not client_of(s, row).hostile
 
 
 @plain
-def _origin(s: State, r: int) -> int:
-    """Where and how the failure of call r arose: in a call that it made, or else at its own component."""
-    call = s.tasks[r]
-    return int(call.origin if call.origin >= 0 else call.part * OUTCOME_SLOTS + call.outcome)
+def _failure_origin(s: View, row: int) -> int:
+    """Where and how a call's failure arose: in a call that it made, or else at its own component."""
+    call = s.tasks[row]
+    return call.failure_origin if call.failure_origin >= 0 else call.component * OUTCOME_SLOTS + call.outcome
 
 
 @plain
-def count_error(s: State, r: int) -> None:
-    """Task r has reached a FAIL operation: an error of its endpoint, unless it ends a saga's compensation."""
-    if not client_of(s, r).hostile and s.ops[s.tasks[r].pc].branch:
-        s.nodes[s.tasks[r].node].errors += 1
+def count_error(s: View, row: int) -> None:
+    """Count a FAIL operation, if it is the endpoint's own error and not, say, the end of a saga's compensation."""
+    if not client_of(s, row).hostile and s.ops[s.tasks[row].pc].flag:
+        s.nodes[s.tasks[row].node].errors += 1
 
 
 @plain
-def count_response(s: State, a: int) -> None:
-    """The response to attempt a has reached a caller that still waits for it."""
-    one = s.tasks[a]
-    if one.outcome != OK:
-        s.tasks[one.parent].blamed = _origin(s, a)
-    if client_of(s, a).hostile:
+def count_response(s: View, attempt_row: int) -> None:
+    """Count a response that has reached a caller that still waits for it."""
+    attempt = s.tasks[attempt_row]
+    if attempt.outcome != Outcome.OK:
+        s.tasks[attempt.parent].last_failure = _failure_origin(s, attempt_row)
+    if client_of(s, attempt_row).hostile:
         return
-    link, waited = s.links[one.link], one.done - one.sent
+    link, waited = s.links[attempt.link], attempt.done - attempt.sent
     link.ended += 1
-    link.awaited += waited
-    link.travelled += waited - (one.left - one.arrived)
-    if one.outcome != OK:
+    link.wait_time += waited
+    link.network_time += waited - (attempt.left - attempt.arrived)
+    if attempt.outcome != Outcome.OK:
         link.failures += 1
-        link.wasted += waited
+        link.wasted_time += waited
 
 
 @plain
-def count_timeout(s: State, r: int) -> None:
-    """Task r stops waiting for its attempt. That says nothing about the speed of the target if a fault holds it up, or if most of
-    the time until the deadline was spent before the attempt."""
-    task, one = s.tasks[r], s.tasks[s.tasks[r].awaited]
-    last = s.tasks[_holding_up(s, r)]
-    task.blamed = last.blamed if last.blamed >= 0 else last.part * OUTCOME_SLOTS + TIMED_OUT
-    if client_of(s, r).hostile:
+def count_timeout(s: View, row: int) -> None:
+    """Count an attempt that a task stops waiting for.
+
+    It is not held against the target's speed if a fault blocked it, or if most of the time until the deadline was spent before it.
+    """
+    task, now = s.tasks[row], s.cells[0].now
+    attempt, blocker = s.tasks[task.awaited_row], s.tasks[_blocking_call(s, row)]
+    task.last_failure = blocker.last_failure if blocker.last_failure >= 0 else blocker.component * OUTCOME_SLOTS + Outcome.TIMEOUT
+    if client_of(s, row).hostile:
         return
-    link, waited = s.links[one.link], s.cells[0].now - task.since
+    link, waited = s.links[attempt.link], now - task.since
     link.ended += 1
-    link.awaited += waited
-    if last.stage == LOST or last.node < 0 or s.nodes[last.node].state != UP:
+    link.wait_time += waited
+    if blocker.stage == Stage.LOST or blocker.node < 0 or s.nodes[blocker.node].state != NodeState.UP:
         return
-    link.travelled += waited if one.arrived < 0 else waited - ((s.cells[0].now if one.left < 0 else one.left) - one.arrived)
-    needed = max(waited, one.due - task.since) if one.stage in (AT_WORK, PAUSING) else waited
-    if waited == link.timeout or 0 <= client_of(s, r).patience <= 2 * needed:
+    link.network_time += waited if attempt.arrived < 0 else waited - ((now if attempt.left < 0 else attempt.left) - attempt.arrived)
+    needed = max(waited, attempt.due - task.since) if attempt.stage in (Stage.WORKING, Stage.SLEEPING) else waited
+    if waited == link.timeout or 0 <= client_of(s, row).timeout <= 2 * needed:
         link.timeouts += 1
-        link.wasted += waited
+        link.wasted_time += waited
 
 
 @plain
-def _holding_up(s: State, r: int) -> int:
-    """The call that holds up the attempt of task r, following those that have taken at least half of its time."""
-    now, row = s.cells[0].now, s.tasks[r].awaited
-    while s.tasks[row].stage == ASKING and s.tasks[row].awaits >= 0 and 2 * (now - s.tasks[row].since) >= now - s.tasks[r].since:
-        row = s.tasks[row].awaited
-    return int(row)
+def _blocking_call(s: View, row: int) -> int:
+    """The row of the call that holds up a task's attempt, found by following nested calls that took at least half of its time."""
+    now, blocker_row = s.cells[0].now, s.tasks[row].awaited_row
+    while True:
+        blocker = s.tasks[blocker_row]
+        if blocker.stage != Stage.AWAITING_RESPONSE or blocker.awaited_id < 0 or 2 * (now - blocker.since) < now - s.tasks[row].since:
+            return blocker_row
+        blocker_row = blocker.awaited_row
 
 
 @plain
-def count_backoff(s: State, r: int) -> None:
-    """The back-off of task r is over."""
-    if not client_of(s, r).hostile:
-        s.links[s.ops[s.tasks[r].pc].link].wasted += s.cells[0].now - s.tasks[r].since
+def count_backoff(s: View, row: int) -> None:
+    """Count a finished backoff as wasted time."""
+    if not client_of(s, row).hostile:
+        s.links[s.ops[s.tasks[row].pc].link].wasted_time += s.cells[0].now - s.tasks[row].since
 
 
 @plain
-def count_message(s: State, r: int) -> None:
-    """The message of task r was processed, became a dead letter, or was lost."""
-    c, task = s.cells[0], s.tasks[r]
-    node, processed = s.nodes[task.node], task.outcome == OK and not task.dead
+def _count_message(s: View, row: int) -> None:
+    """Count a queue's message as processed, as a dead letter, or as lost."""
+    c, task = s.cells[0], s.tasks[row]
+    node, processed = s.nodes[task.node], task.outcome == Outcome.OK and not task.dead_letter
     node.processed += processed
-    node.refused += task.dead
-    node.lost += task.outcome != OK and not task.dead
+    node.dead_letters += task.dead_letter
+    node.lost += task.outcome != Outcome.OK and not task.dead_letter
     if processed:
-        node.longest = max(node.longest, c.now - task.sent)
-    if task.sent >= c.warm and not client_of(s, r).hostile:
-        node.counted_done += processed
-        node.counted_failed += not processed
-        if task.dead and task.blamed >= 0:
-            s.origins[task.blamed] += 1
+        node.longest_processing = max(node.longest_processing, c.now - task.sent)
+    if task.sent >= c.warm_up_end and not client_of(s, row).hostile:
+        node.measured_processed += processed
+        node.measured_failed += not processed
+        if task.dead_letter and task.last_failure >= 0:
+            s.failure_origins[task.last_failure] += 1

@@ -1,7 +1,7 @@
-"""The number by which a call makes its random draws. Compiled by Numba.
+"""The index at which a call reads its random streams: `Task.draw`.
 
-It depends on the request and on the path of calls, repetitions and attempts that leads to the call, never on what else happens, so lanes
-of a comparison meet the same work and the same errors. No two paths share a number.
+It depends only on the request and on the path of calls, repetitions and attempts that leads to the call. So the lanes of a comparison get
+the same work and the same errors (common random numbers). No two paths share an index.
 """
 
 import numpy as np
@@ -9,19 +9,19 @@ import numpy as np
 from simulator.engine.chance import bits
 from simulator.parts.machine_code.inner import inline
 
-U21 = np.uint64(21)
-"""A number has 43 bits, which leaves room for the 64 draws that a distribution may make with it."""
+DRAW_SHIFT = np.uint64(21)
+"""An index has 43 bits, which leaves room for the 64 numbers that a distribution may draw for it."""
 
 
 @inline
-def derived(salt: int, draw: int, repetition: int) -> int:
-    """A number that is independent of `draw`, and of that for any other salt or repetition."""
-    return int(np.int64(bits(bits(salt, draw), repetition) >> U21))
+def derive_draw(salt: int, draw: int, repetition: int) -> int:
+    """An index that is independent of `draw`, and of the index for any other salt or repetition."""
+    return int(np.int64(bits(bits(salt, draw), repetition) >> DRAW_SHIFT))
 
 
 @inline
-def draw_of(salt: int, draw: int, place: int, turn: int, attempt: int) -> int:
-    """The number of a call. The very first call of an endpoint keeps its caller's, so that a chain draws as a load balancer's request."""
-    if place == 0 and turn == 0 and attempt == 0:
+def call_draw(salt: int, draw: int, position: int, repetition: int, attempt: int) -> int:
+    """The index of an attempt. An endpoint's very first call keeps its caller's, so a chain draws as the load balancer system does."""
+    if position == 0 and repetition == 0 and attempt == 0:
         return draw
-    return derived(salt, draw, (attempt << 16) + turn)
+    return derive_draw(salt, draw, (attempt << 16) + repetition)

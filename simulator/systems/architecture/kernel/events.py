@@ -1,109 +1,170 @@
-"""How tasks get their rows, and how what is to happen gets into the heap. Compiled by Numba."""
-
-from typing import Any
+"""Primitives that all kernel modules use: scheduling events, the ready list, task rows, critical paths and logs."""
 
 from simulator.parts.machine_code.inner import inline, plain
 from simulator.parts.machine_code.priority_queues import heap_push
-from simulator.systems.architecture.kernel.layout import DUE, KEPT, NOWHERE
+from simulator.systems.architecture.kernel.enums import TIME_USES, EventKind, Invariant, Outcome, Stage, TimeUse
+from simulator.systems.architecture.kernel.layout import LogColumn, View
+from simulator.systems.architecture.kernel.records import Cells, Task
 
 
 @inline
-def number(c: Any) -> int:
-    """The next number: by it events of the same time are ordered, and messages are told apart."""
+def next_sequence(c: Cells) -> int:
+    """A new sequence number. It orders events of equal time and identifies messages."""
     c.sequence += 1
     return c.sequence
 
 
 @inline
-def later(s: Any, c: Any, time: int, kind: int, what: int) -> int:
-    """An event of `kind` concerning `what` will happen at `time`; its number."""
-    sequence = number(c)
-    heap_push(s.heap, c.on_the_way, time, sequence, what, kind)
-    c.on_the_way += 1
+def schedule(s: View, c: Cells, time: int, kind: EventKind, what: int) -> int:
+    """Add an event to the heap, and return its sequence number."""
+    sequence = next_sequence(c)
+    heap_push(s.heap, c.heap_size, time, sequence, what, kind)
+    c.heap_size += 1
     return sequence
 
 
 @inline
-def wake(s: Any, c: Any, r: int, time: int, stage: int) -> None:
-    """Task r will be due at `time`, unless something else wakes it before; `stage`: what it does until then."""
-    task = s.tasks[r]
-    task.stage, task.due = stage, time
-    task.timer = later(s, c, time, DUE, r)
+def set_timer(s: View, c: Cells, row: int, time: int, stage: Stage) -> None:
+    """Put a task into `stage` until `time`, unless something else wakes it earlier. Any earlier timer becomes stale."""
+    task = s.tasks[row]
+    task.stage = stage
+    task.due = time
+    task.timer = schedule(s, c, time, EventKind.TASK_TIMER, row)
 
 
 @inline
-def carry_on(s: Any, c: Any, r: int, stage: int) -> None:
-    """Task r goes on at this very time, behind those that do already."""
-    s.tasks[r].stage, s.tasks[r].next = stage, -1
+def make_ready(s: View, c: Cells, row: int, stage: Stage) -> None:
+    """Append a task to the ready list, so that it continues at the current time."""
+    task = s.tasks[row]
+    task.stage = stage
+    task.next = -1
     if c.last_ready >= 0:
-        s.tasks[c.last_ready].next = r
+        s.tasks[c.last_ready].next = row
     else:
-        c.first_ready = r
-    c.last_ready = r
+        c.first_ready = row
+    c.last_ready = row
+
+
+# Task rows
 
 
 @inline
-def take_row(s: Any, c: Any) -> int:
-    """A row for a new task, which has spent no time yet."""
-    r = c.free_row
-    task = s.tasks[r]
+def allocate_task(s: View, c: Cells) -> int:
+    """Take a free row and return it. It has a new `id` and an empty path; its other fields are stale."""
+    row = c.free_row
+    task = s.tasks[row]
     c.free_row = task.next
     c.free_rows -= 1
-    c.used_rows = max(c.used_rows, r + 1)
+    c.used_rows = max(c.used_rows, row + 1)
     task.id = c.next_id
     c.next_id += 1
-    clear_path(s, r)
-    return r
+    clear_path(s, row)
+    return row
 
 
 @inline
-def copy_task(s: Any, r: int, into: int) -> None:
-    """Another row says all that the row of task r says."""
-    s.tasks[into] = s.tasks[r]
+def init_call(c: Cells, task: Task, row: int) -> None:
+    """Reset the progress of a newly allocated task, and make it a call that is sent now. The caller sets its identity."""
+    task.frame, task.frame_id = row, task.id
+    task.outcome = Outcome.OPEN
+    task.sent = c.now
+    task.arrived = task.began = task.left = -1
+    task.done = task.pc = task.timer = -1
+    task.repetition = task.attempts = task.open_branches = 0
+    task.delivery_errors = task.load_on_arrival = 0
+    task.awaited_id = task.last_failure = task.failure_origin = -1
+    task.in_flight = task.holds_thread = task.holds_stream = False
+    task.single_flight = task.dead_letter = False
+    task.environment = task.timeout_at = task.timeout_timer = -1
+    task.version_written = task.version_read = -1
 
 
 @inline
-def clear_path(s: Any, r: int) -> None:
-    """Task r has spent no time."""
-    s.path[r, :] = 0
-
-
-@inline
-def add_path(s: Any, r: int, awaited: int) -> None:
-    """Task r has waited for another one, and so spent its time on the same things."""
-    for i in range(s.path.shape[1]):
-        s.path[r, i] += s.path[awaited, i]
+def copy_task(s: View, row: int, into: int) -> None:
+    """Copy all fields of a task into another row."""
+    s.tasks[into] = s.tasks[row]
 
 
 @plain
-def free_row(s: Any, c: Any, r: int) -> None:
-    """Task r is no more."""
-    task = s.tasks[r]
-    task.id, task.stage, task.timer, task.next = -1, NOWHERE, -1, c.free_row
-    c.free_row = r
+def free_task(s: View, c: Cells, row: int) -> None:
+    """Return a task's row to the free list."""
+    task = s.tasks[row]
+    task.id = task.timer = -1
+    task.stage = Stage.FREE
+    task.next = c.free_row
+    c.free_row = row
     c.free_rows += 1
 
 
 @plain
-def write_down(s: Any, c: Any, r: int) -> None:
-    """Keep what is known of a call that is over."""
-    if not c.keep:
-        return
-    row, task = s.finished[c.rows], s.tasks[r]
-    row[0], row[1], row[2], row[3] = task.out, task.back, task.out_cause, task.back_cause
-    row[4], row[5], row[6] = task.request, task.ask, task.caller if task.parent >= 0 else -1
-    row[7], row[8], row[9], row[10], row[11] = task.node, task.endpoint, task.attempt, task.outcome, task.link
-    row[12], row[13], row[14], row[15], row[16], row[17] = task.sent, task.arrived, task.began, task.left, task.done, task.due
-    c.rows += 1
+def is_orphan(s: View, row: int) -> bool:
+    """Whether the call that a task belongs to has already ended."""
+    task = s.tasks[row]
+    frame = s.tasks[task.frame]
+    return frame.id != task.frame_id or frame.outcome != Outcome.OPEN
+
+
+# Critical paths
+
+
+@inline
+def clear_path(s: View, row: int) -> None:
+    """Set a task's critical path to zero."""
+    s.path[row, :] = 0
+
+
+@inline
+def add_time(s: View, row: int, component: int, use: TimeUse, ns: int) -> None:
+    """Add time spent at a component to a task's critical path."""
+    s.path[row, component * TIME_USES + use] += ns
+
+
+@inline
+def add_path(s: View, row: int, awaited_row: int) -> None:
+    """Add the critical path of an awaited task to that of the task that waited for it."""
+    for column in range(s.path.shape[1]):
+        s.path[row, column] += s.path[awaited_row, column]
+
+
+# Logs
 
 
 @plain
-def tell(s: Any, c: Any, promise: int, r: int, about: int) -> None:
-    """A promise was broken, by task r; only the first ones are told."""
-    if c.troubles < len(s.troubles):
-        row, task = s.troubles[c.troubles], s.tasks[r]
-        row.promise, row.at, row.event, row.node, row.request, row.about = promise, c.now, c.event, task.node, task.request, about
-        c.troubles += 1
+def log_call(s: View, c: Cells, row: int) -> None:
+    """Append a finished call to the call log, if the run keeps one."""
+    if not c.logs_calls:
+        return
+    entry, task = s.call_log[c.logged_calls], s.tasks[row]
+    entry[LogColumn.CALL_MESSAGE] = task.call_message
+    entry[LogColumn.RESPONSE_MESSAGE] = task.response_message
+    entry[LogColumn.CALL_CAUSE] = task.call_cause
+    entry[LogColumn.RESPONSE_CAUSE] = task.response_cause
+    entry[LogColumn.REQUEST] = task.request
+    entry[LogColumn.REQUEST_TYPE] = task.request_type
+    entry[LogColumn.CALLER] = task.caller if task.parent >= 0 else -1
+    entry[LogColumn.NODE] = task.node
+    entry[LogColumn.ENDPOINT] = task.endpoint
+    entry[LogColumn.ATTEMPT] = task.attempt
+    entry[LogColumn.OUTCOME] = task.outcome
+    entry[LogColumn.LINK] = task.link
+    entry[LogColumn.SENT] = task.sent
+    entry[LogColumn.ARRIVED] = task.arrived
+    entry[LogColumn.BEGAN] = task.began
+    entry[LogColumn.LEFT] = task.left
+    entry[LogColumn.DONE] = task.done
+    entry[LogColumn.DUE] = task.due
+    c.logged_calls += 1
 
 
-assert len(KEPT) == 18, "as many as write_down writes"
+@plain
+def report_violation(s: View, c: Cells, invariant: Invariant, row: int, subject: int) -> None:
+    """Record that a task violated an invariant. Violations are dropped while the table is full."""
+    if c.violations < len(s.violations):
+        violation, task = s.violations[c.violations], s.tasks[row]
+        violation.invariant = invariant
+        violation.time = c.now
+        violation.event = c.event
+        violation.node = task.node
+        violation.request = task.request
+        violation.subject = subject
+        c.violations += 1

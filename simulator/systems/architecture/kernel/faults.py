@@ -1,118 +1,122 @@
-"""What is done to an instance from outside: a crash, a restart, a pause, a slowdown. Compiled by Numba."""
-
-from typing import Any
+"""Faults of an instance: crash, pause, recovery from either, and slowdown."""
 
 from simulator.parts.load import laws
 from simulator.parts.machine_code.inner import plain
-from simulator.systems.architecture.kernel.admission import disperse
-from simulator.systems.architecture.kernel.draws import derived
-from simulator.systems.architecture.kernel.events import carry_on, free_row
-from simulator.systems.architecture.kernel.instances import answer, bury, last_until, serve, take, wait_outside
-from simulator.systems.architecture.kernel.layout import (
-    AT_WORK,
-    CALL,
-    CRASHED,
-    DOWN,
-    GOING,
-    HALTED,
-    LOST,
-    MENDED,
-    STOPPED,
-    STUBBORN,
-    UNDECIDED,
-    UP,
+from simulator.systems.architecture.kernel.admission import clear_call_queue
+from simulator.systems.architecture.kernel.draws import derive_draw
+from simulator.systems.architecture.kernel.enums import NodeState, Opcode, Outcome, Recovery, RetryMode, Stage, ThreadUse
+from simulator.systems.architecture.kernel.events import free_task, make_ready
+from simulator.systems.architecture.kernel.instance_load import track_state_change
+from simulator.systems.architecture.kernel.instances import (
+    discard_lost_call,
+    dispatch_cores,
+    dispatch_threads,
+    queue_for_thread,
+    respond,
+    set_cancellable_timer,
 )
-from simulator.systems.architecture.kernel.truth import note_condition
+from simulator.systems.architecture.kernel.layout import View
+from simulator.systems.architecture.kernel.records import Cells
 
 
 @plain
-def fall(s: Any, c: Any, n: int) -> None:
-    """An instance crashes: all that it was doing fails, and who asked for it hears so. What is durable waits until it is back."""
-    node = s.nodes[n]
-    node.busy_area += (node.cores - node.free) * c.now * (node.state == UP)
-    node.queue_area += node.queued * c.now
-    node.held_area += (node.threads - node.idle) * c.now
-    node.outside_area += node.outside * c.now
-    was, node.state, node.free, node.idle, node.queued, node.outside = node.state, DOWN, node.cores, node.threads, 0, 0
-    note_condition(s, c, n, was, 1.0)
+def crash(s: View, c: Cells, node_id: int) -> None:
+    """Crash an instance. Its calls fail, and their callers are notified. Durable calls are suspended until the restart."""
+    node = s.nodes[node_id]
+    previous = node.state
+    node.busy_area += (node.cores - node.free_cores) * c.now * (previous == NodeState.UP)
+    node.core_queue_area += node.core_queue * c.now
+    node.thread_area += (node.threads - node.free_threads) * c.now
+    node.thread_queue_area += node.thread_queue * c.now
+    node.state = NodeState.DOWN
+    node.free_cores = node.cores
+    node.free_threads = node.threads
+    node.core_queue = node.thread_queue = 0
+    track_state_change(s, c, node_id, previous, 1.0)
     if node.pool >= 0:
-        disperse(s, c, node.pool)
-    for r in range(len(s.tasks)):
-        task = s.tasks[r]
-        if task.id < 0 or task.node != n or task.arrived < 0 or (task.frame == r and task.outcome != UNDECIDED):
+        clear_call_queue(s, c, node.pool)
+    for row in range(len(s.tasks)):
+        task = s.tasks[row]
+        if task.id < 0 or task.node != node_id or task.arrived < 0 or (task.frame == row and task.outcome != Outcome.OPEN):
             continue
-        if task.awaits >= 0 and s.tasks[task.awaited].stage == LOST:
-            bury(s, c, task.awaited)
-        task.thread, task.timer, task.awaits = 0, -1, -1
-        if task.frame != r:
-            free_row(s, c, r)
-        elif s.endpoints[task.endpoint].durable:
-            task.stage = STOPPED
+        if task.awaited_id >= 0 and s.tasks[task.awaited_row].stage == Stage.LOST:
+            discard_lost_call(s, c, task.awaited_row)
+        task.holds_thread = False
+        task.timer = task.awaited_id = -1
+        if task.frame != row:
+            free_task(s, c, row)
+        elif s.endpoints[task.endpoint].recovery != Recovery.NONE:
+            task.stage = Stage.SUSPENDED
         else:
-            answer(s, c, r, CRASHED)
+            respond(s, c, row, Outcome.CRASHED)
 
 
 @plain
-def rise(s: Any, c: Any, n: int) -> None:
-    """An instance is there again, after a crash or a halt: what waits there goes on."""
-    node = s.nodes[n]
-    was, node.state = node.state, UP
-    back = was == DOWN
-    node.busy_area -= (node.cores - node.free) * c.now * (was == HALTED)
-    note_condition(s, c, n, was, 1.0)
-    for r in range(len(s.tasks)):
-        task = s.tasks[r]
-        if task.id < 0 or task.node != n:
+def recover(s: View, c: Cells, node_id: int) -> None:
+    """Restart a crashed instance or resume a paused one. Its suspended tasks continue."""
+    node = s.nodes[node_id]
+    previous = node.state
+    node.state = NodeState.UP
+    node.busy_area -= (node.cores - node.free_cores) * c.now * (previous == NodeState.PAUSED)
+    track_state_change(s, c, node_id, previous, 1.0)
+    for row in range(len(s.tasks)):
+        task = s.tasks[row]
+        if task.id < 0 or task.node != node_id:
             continue
-        if task.stage == STOPPED and back:
-            resume(s, c, r)
-        elif task.stage == STOPPED:
-            carry_on(s, c, r, GOING)
-        elif task.stage == AT_WORK and task.timer < 0:
-            last_until(s, c, r, c.now + task.due, AT_WORK)
-    serve(s, c, n)
-    take(s, c, n)
+        if task.stage == Stage.SUSPENDED and previous == NodeState.DOWN:
+            restart_durable_call(s, c, row)
+        elif task.stage == Stage.SUSPENDED:
+            make_ready(s, c, row, Stage.RUNNABLE)
+        elif task.stage == Stage.WORKING and task.timer < 0:
+            set_cancellable_timer(s, c, row, c.now + task.due, Stage.WORKING)
+    dispatch_cores(s, c, node_id)
+    dispatch_threads(s, c, node_id)
 
 
 @plain
-def resume(s: Any, c: Any, r: int) -> None:
-    """A durable call goes on after a crash: from where it was, or with what puts right a call whose answer it will not hear."""
-    task = s.tasks[r]
-    task.since, task.turn, task.tries = c.now, 0, 0
-    task.draw = derived(s.ops[s.endpoints[task.endpoint].first].salt, task.draw, -2)
-    if task.began >= 0 and s.endpoints[task.endpoint].durable == MENDED:
+def restart_durable_call(s: View, c: Cells, row: int) -> None:
+    """Continue a durable call after a crash: at the interrupted operation, or at the failure handler of a CALL whose response is lost."""
+    task = s.tasks[row]
+    endpoint = s.endpoints[task.endpoint]
+    task.since = c.now
+    task.repetition = task.attempts = 0
+    task.draw = derive_draw(s.ops[endpoint.first_op].salt, task.draw, -2)
+    if task.began >= 0 and endpoint.recovery == Recovery.COMPENSATE:
         op = s.ops[task.pc]
-        if op.code == CALL and op.persistent != STUBBORN and op.otherwise >= 0:
+        if op.code == Opcode.CALL and op.retry != RetryMode.RETRY_FOREVER and op.otherwise >= 0:
             task.pc = op.otherwise
-    if s.endpoints[task.endpoint].threaded and s.nodes[task.node].threads >= 0:
-        wait_outside(s, c, r)
+    if endpoint.thread_use != ThreadUse.NONE and s.nodes[task.node].threads >= 0:
+        queue_for_thread(s, c, row)
     else:
-        carry_on(s, c, r, GOING)
+        make_ready(s, c, row, Stage.RUNNABLE)
 
 
 @plain
-def halt(s: Any, c: Any, n: int) -> None:
-    """An instance does nothing for a while; `due` of what it was working on says how much is left."""
-    node = s.nodes[n]
-    was, node.state = node.state, HALTED
-    node.busy_area += (node.cores - node.free) * c.now * (was == UP)
-    note_condition(s, c, n, was, 1.0)
-    for r in range(len(s.tasks)):
-        task = s.tasks[r]
-        if task.id >= 0 and task.node == n and task.stage == AT_WORK:
-            task.due, task.timer = task.due - c.now, -1
+def pause(s: View, c: Cells, node_id: int) -> None:
+    """Pause an instance. Until it resumes, `due` of each working task holds the remaining work."""
+    node = s.nodes[node_id]
+    previous = node.state
+    node.state = NodeState.PAUSED
+    node.busy_area += (node.cores - node.free_cores) * c.now * (previous == NodeState.UP)
+    track_state_change(s, c, node_id, previous, 1.0)
+    for row in range(len(s.tasks)):
+        task = s.tasks[row]
+        if task.id >= 0 and task.node == node_id and task.stage == Stage.WORKING:
+            task.due -= c.now
+            task.timer = -1
 
 
 @plain
-def stretch(s: Any, c: Any, n: int, factor: float) -> None:
-    """An instance takes `factor` times as long as one in good health, also for what it is working on."""
-    node = s.nodes[n]
-    ratio, node.stretch = factor / node.stretch, factor
-    note_condition(s, c, n, node.state, ratio)
-    for r in range(len(s.tasks)):
-        task = s.tasks[r]
-        if task.id >= 0 and task.node == n and task.stage == AT_WORK:
-            if node.state == HALTED:
+def slow(s: View, c: Cells, node_id: int, factor: float) -> None:
+    """Make an instance's work take `factor` times as long as normal, including the work in progress."""
+    node = s.nodes[node_id]
+    ratio = factor / node.slowdown
+    node.slowdown = factor
+    track_state_change(s, c, node_id, node.state, ratio)
+    for row in range(len(s.tasks)):
+        task = s.tasks[row]
+        if task.id >= 0 and task.node == node_id and task.stage == Stage.WORKING:
+            if node.state == NodeState.PAUSED:
                 task.due = laws.whole(task.due * ratio)
             else:
-                last_until(s, c, r, c.now + laws.whole((task.due - c.now) * ratio), AT_WORK)
+                set_cancellable_timer(s, c, row, c.now + laws.whole((task.due - c.now) * ratio), Stage.WORKING)

@@ -1,60 +1,61 @@
-"""What a gateway asks of a request beside its rate: a handshake, room, a stream, credentials. Compiled by Numba."""
-
-from typing import Any
+"""A gateway's checks other than rate limits: TLS handshake, load shedding, stream limit and authentication."""
 
 from simulator.engine.chance import uniform
 from simulator.parts.machine_code.inner import plain
 from simulator.systems.architecture.kernel.connections import address_of, client_of
-from simulator.systems.architecture.kernel.events import carry_on, wake
+from simulator.systems.architecture.kernel.enums import Opcode, Outcome, Stage
+from simulator.systems.architecture.kernel.events import make_ready, set_timer
 from simulator.systems.architecture.kernel.instances import fail, refuse
-from simulator.systems.architecture.kernel.layout import FAILED, GOING, LIMITED, PAUSING, REJECTED, SHED, STRANGER, STREAM, VERIFY
+from simulator.systems.architecture.kernel.layout import ANONYMOUS, View
+from simulator.systems.architecture.kernel.records import Cells
 
 
 @plain
-def connect(s: Any, c: Any, r: int) -> None:
-    """A new connection costs call r a round trip, and then the work of the next operation. `law`: how long it stays open unused."""
-    call, address = s.tasks[r], address_of(s, r)
-    connection = s.connections[s.parts[call.part].connections, address]
-    is_open = address != STRANGER and c.now < connection.until
-    connection.until = c.now + s.ops[call.pc].law
+def connect(s: View, c: Cells, row: int) -> None:
+    """Execute a CONNECT. A new connection costs a round trip and the work of the next operation; an open one skips both."""
+    call, address = s.tasks[row], address_of(s, row)
+    connection = s.connections[s.components[call.component].connection_row, address]
+    is_open = address != ANONYMOUS and c.now < connection.closes_at
+    connection.closes_at = c.now + s.ops[call.pc].duration
     if is_open:
         call.pc += 2
-        return carry_on(s, c, r, GOING)
-    call.since = c.now
-    return wake(s, c, r, c.now + 2 * (call.arrived - call.sent), PAUSING)
+        make_ready(s, c, row, Stage.RUNNABLE)
+    else:
+        call.since = c.now
+        set_timer(s, c, row, c.now + 2 * (call.arrived - call.sent), Stage.SLEEPING)
 
 
 @plain
-def screen(s: Any, c: Any, r: int, code: int) -> None:
-    """Call r goes on, or is refused."""
-    call = s.tasks[r]
-    if code == STREAM and not open_stream(s, r):
-        return refuse(s, c, r, LIMITED)
-    if code == SHED and is_shed(s, r):
-        return refuse(s, c, r, REJECTED)
-    if code == VERIFY and client_of(s, r).anonymous:
-        return fail(s, c, r, FAILED)
-    call.pc += 1
-    return carry_on(s, c, r, GOING)
+def execute_gateway_check(s: View, c: Cells, row: int, code: Opcode) -> None:
+    """Execute an OPEN_STREAM, SHED_LOAD or AUTHENTICATE: the call continues or is refused."""
+    if code == Opcode.OPEN_STREAM and not open_stream(s, row):
+        refuse(s, c, row, Outcome.LIMITED)
+    elif code == Opcode.SHED_LOAD and should_shed(s, row):
+        refuse(s, c, row, Outcome.REJECTED)
+    elif code == Opcode.AUTHENTICATE and client_of(s, row).anonymous:
+        fail(s, c, row, Outcome.FAILED)
+    else:
+        s.tasks[row].pc += 1
+        make_ready(s, c, row, Stage.RUNNABLE)
 
 
 @plain
-def open_stream(s: Any, r: int) -> bool:
-    """Whether the connection has fewer than `times` streams. One that is cancelled at once counts only where `branch` says so."""
-    call, op, address = s.tasks[r], s.ops[s.tasks[r].pc], address_of(s, r)
-    connection = s.connections[s.parts[call.part].connections, address]
-    if connection.streams >= op.times:
+def open_stream(s: View, row: int) -> bool:
+    """Open a stream; False if the connection is at its limit. A stream that the client resets at once counts only with `op.flag`."""
+    call, address = s.tasks[row], address_of(s, row)
+    op, connection = s.ops[call.pc], s.connections[s.components[call.component].connection_row, address]
+    if connection.streams >= op.count:
         return False
-    if address != STRANGER and (op.branch or not client_of(s, r).resets):
-        call.stream = 1
+    if address != ANONYMOUS and (op.flag or not client_of(s, row).resets):
+        call.holds_stream = True
         connection.streams += 1
     return True
 
 
 @plain
-def is_shed(s: Any, r: int) -> bool:
-    """As a scaled trigger of Envoy's overload manager: never while others take `share` of the connections, always when they take all."""
-    call, op = s.tasks[r], s.ops[s.tasks[r].pc]
-    node = s.nodes[call.node]
-    pressure = (node.threads - node.idle - call.thread) / node.threads
-    return bool(uniform(op.key, call.id) * (1.0 - op.share) < pressure - op.share)
+def should_shed(s: View, row: int) -> bool:
+    """A scaled trigger of Envoy's overload manager: the probability rises from 0 at the threshold to 1 when all connections are in use."""
+    call = s.tasks[row]
+    op, node = s.ops[call.pc], s.nodes[call.node]
+    threshold, pressure = op.probability, (node.threads - node.free_threads - call.holds_thread) / node.threads
+    return uniform(op.key, call.id) * (1.0 - threshold) < pressure - threshold

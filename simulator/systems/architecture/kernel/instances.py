@@ -1,297 +1,274 @@
-"""What an instance does with the calls that reach it: threads take them, cores do their work, both in the order of arrival.
+"""The callee's side of a call: threads and cores, each with a FIFO queue.
 
-A core is held for work alone, not while a task waits for an answer; a thread, where there are only so many, from the beginning of a call to
-its end. Nothing begins after its deadline, and work that is running then is cancelled. Compiled by Numba.
+A task holds a core only while it works, not while it waits for a response. If threads are limited, a call holds one from its beginning to
+its response. No work starts after its deadline, and running work is cancelled at the deadline if `cancels_late_work` is set.
 """
-
-from typing import Any
 
 from simulator.parts.load import laws
 from simulator.parts.machine_code.inner import inline, plain
-from simulator.systems.architecture.kernel.admission import enter, make_room
+from simulator.systems.architecture.kernel.admission import admit_function_call, finish_function_call
+from simulator.systems.architecture.kernel.caches import end_single_flight
 from simulator.systems.architecture.kernel.connections import close_stream
-from simulator.systems.architecture.kernel.counters import count_answer, count_refusal
-from simulator.systems.architecture.kernel.environments import start_clock
-from simulator.systems.architecture.kernel.events import carry_on, free_row, later, number, tell, wake, write_down
-from simulator.systems.architecture.kernel.layout import (
-    ANSWERED,
-    AT_WORK,
-    BEGINNING,
-    DOWN,
-    FLYING,
-    GOING,
-    IF_FREE,
-    LATE,
-    LATE_WORK,
-    LIMITED,
-    LOST,
-    OUTSIDE,
-    QUEUED,
-    RECEIVING,
-    REFUSED,
-    REJECTED,
-    SPENT,
-    UNDECIDED,
-    UP,
-    WAITED,
-    WORKED,
+from simulator.systems.architecture.kernel.counters import count_completion, count_refusal
+from simulator.systems.architecture.kernel.enums import EventKind, Invariant, NodeState, Outcome, Stage, ThreadUse, TimeUse
+from simulator.systems.architecture.kernel.environments import is_at_concurrency_limit, start_function_timeout
+from simulator.systems.architecture.kernel.events import (
+    add_time,
+    free_task,
+    is_orphan,
+    log_call,
+    make_ready,
+    next_sequence,
+    report_violation,
+    schedule,
+    set_timer,
 )
-from simulator.systems.architecture.kernel.network import way
-from simulator.systems.architecture.kernel.shelves import land
-from simulator.systems.architecture.kernel.truth import (
-    note_arrival,
-    note_cancelled,
-    note_departure,
-    note_no_work,
-    note_work,
+from simulator.systems.architecture.kernel.instance_load import (
+    track_arrival,
+    track_cancelled_work,
+    track_departure,
+    track_dropped_work,
+    track_work,
 )
-
-
-@inline
-def spend(s: Any, r: int, part: int, on: int, ns: int) -> None:
-    """So much of the time of task r went on something at a part."""
-    s.path[r, part * SPENT + on] += ns
-
-
-@plain
-def is_orphan(s: Any, r: int) -> bool:
-    """Whether the call that a task belongs to is over."""
-    task = s.tasks[r]
-    frame = s.tasks[task.frame]
-    return bool(frame.id != task.frame_id or frame.outcome != UNDECIDED)
-
+from simulator.systems.architecture.kernel.layout import View
+from simulator.systems.architecture.kernel.network import transmit
+from simulator.systems.architecture.kernel.records import Cells
 
 # Threads
 
 
 @plain
-def arrive(s: Any, c: Any, r: int) -> None:
-    """Call r reaches its instance: it is taken, waits outside, or is turned away."""
-    call = s.tasks[r]
+def arrive(s: View, c: Cells, row: int) -> None:
+    """Admit, queue or refuse a call that has reached its instance."""
+    call = s.tasks[row]
     node = s.nodes[call.node]
     call.arrived = call.since = c.now
-    c.event = call.event = call.out
-    if node.state == DOWN:
-        return answer(s, c, r, REFUSED)
-    if node.pool >= 0:
-        if not enter(s, c, r):
-            turn_away(s, c, r)
-        return None
-    if node.threads < 0 or not s.endpoints[call.endpoint].threaded:
-        note_arrival(s, r)
-        return begin(s, c, r)
-    if node.idle == 0 and node.backlog >= 0 and node.outside >= node.backlog:
-        return begin(s, c, r) if s.endpoints[call.endpoint].threaded == IF_FREE else refuse(s, c, r, REJECTED)
-    note_arrival(s, r)
-    wait_outside(s, c, r)
-    return take(s, c, call.node)
-
-
-@plain
-def refuse(s: Any, c: Any, r: int, outcome: int) -> None:
-    """The instance of task r refuses its call."""
-    count_refusal(s, r, outcome)
-    fail(s, c, r, outcome)
-
-
-@plain
-def turn_away(s: Any, c: Any, r: int) -> None:
-    """A function has no environment for call r."""
-    pool = s.pools[s.nodes[s.tasks[r].node].pool]
-    pool.refused += 1
-    count_refusal(s, r, REJECTED if pool.busy >= pool.limit or (pool.shares and c.shared >= c.lent) else LIMITED)
-    answer(s, c, r, LIMITED)
-
-
-@plain
-def wait_outside(s: Any, c: Any, r: int) -> None:
-    """Call r waits for a thread."""
-    call = s.tasks[r]
-    node = s.nodes[call.node]
-    call.stage, call.next = OUTSIDE, -1
-    if node.outside > 0:
-        s.tasks[node.last_outside].next = r
+    c.event = call.event = call.call_message
+    if node.state == NodeState.DOWN:
+        respond(s, c, row, Outcome.REFUSED)
+    elif node.pool >= 0:
+        if not admit_function_call(s, c, row):
+            throttle_function_call(s, c, row)
+    elif node.threads < 0 or s.endpoints[call.endpoint].thread_use == ThreadUse.NONE:
+        track_arrival(s, row)
+        begin(s, c, row)
+    elif node.free_threads == 0 and 0 <= node.backlog <= node.thread_queue:
+        if s.endpoints[call.endpoint].thread_use == ThreadUse.OPTIONAL:
+            begin(s, c, row)
+        else:
+            refuse(s, c, row, Outcome.REJECTED)
     else:
-        node.first_outside = r
-    node.last_outside = r
-    node.outside += 1
-    node.outside_area -= c.now
+        track_arrival(s, row)
+        queue_for_thread(s, c, row)
+        dispatch_threads(s, c, call.node)
 
 
 @plain
-def take(s: Any, c: Any, n: int) -> None:
-    """The idle threads of an instance take the calls that wait outside."""
-    node = s.nodes[n]
-    while node.idle > 0 and node.outside > 0 and node.state == UP:
-        r = node.first_outside
-        node.first_outside = s.tasks[r].next
-        node.outside -= 1
-        node.outside_area += c.now
-        node.idle -= 1
-        node.held_area -= c.now
-        s.tasks[r].thread = 1
-        carry_on(s, c, r, BEGINNING)
-    node.most_queued = max(node.most_queued, node.queued + node.outside)
+def queue_for_thread(s: View, c: Cells, row: int) -> None:
+    """Append a call to its instance's thread queue."""
+    call = s.tasks[row]
+    node = s.nodes[call.node]
+    call.stage = Stage.QUEUED_FOR_THREAD
+    call.next = -1
+    if node.thread_queue > 0:
+        s.tasks[node.thread_queue_tail].next = row
+    else:
+        node.thread_queue_head = row
+    node.thread_queue_tail = row
+    node.thread_queue += 1
+    node.thread_queue_area -= c.now
 
 
 @plain
-def begin(s: Any, c: Any, r: int) -> None:
-    """The program of call r begins."""
-    call = s.tasks[r]
-    spend(s, r, call.part, WAITED, c.now - call.since)
-    if c.now > call.deadline and call.began < 0:  # a saga that a crash has interrupted must still come to an end
-        return refuse(s, c, r, LATE)
+def dispatch_threads(s: View, c: Cells, node_id: int) -> None:
+    """Give an instance's free threads to queued calls."""
+    node = s.nodes[node_id]
+    while node.free_threads > 0 and node.thread_queue > 0 and node.state == NodeState.UP:
+        row = node.thread_queue_head
+        node.thread_queue_head = s.tasks[row].next
+        node.thread_queue -= 1
+        node.thread_queue_area += c.now
+        node.free_threads -= 1
+        node.thread_area -= c.now
+        s.tasks[row].holds_thread = True
+        make_ready(s, c, row, Stage.BEGINNING)
+    node.longest_queue = max(node.longest_queue, node.core_queue + node.thread_queue)
+
+
+@plain
+def begin(s: View, c: Cells, row: int) -> None:
+    """Begin the program of an admitted call, or continue that of a call recovered after a crash."""
+    call = s.tasks[row]
+    add_time(s, row, call.component, TimeUse.WAITING, c.now - call.since)
+    if c.now > call.deadline and call.began < 0:  # a saga that a crash interrupted must finish even after its deadline
+        refuse(s, c, row, Outcome.LATE)
+        return
     call.began = c.now
     if call.environment >= 0:
-        start_clock(s, c, r)
+        start_function_timeout(s, c, row)
     if call.pc < 0:
-        call.pc = s.endpoints[call.endpoint].first
-    return carry_on(s, c, r, GOING)
+        call.pc = s.endpoints[call.endpoint].first_op
+    make_ready(s, c, row, Stage.RUNNABLE)
+
+
+# Responses
 
 
 @plain
-def answer(s: Any, c: Any, r: int, outcome: int) -> None:
-    """Call r is over at its instance: its answer, or an error, sets out, and its thread takes another one."""
-    call = s.tasks[r]
+def respond(s: View, c: Cells, row: int, outcome: Outcome) -> None:
+    """End a call at its instance: release everything that it holds, and send the response."""
+    call = s.tasks[row]
     node = s.nodes[call.node]
-    call.outcome, call.left, call.awaits, call.timer = outcome, c.now, -1, -1
-    count_answer(s, r)
-    if call.flies:
-        land(s, c, r)
+    call.outcome = outcome
+    call.left = c.now
+    call.awaited_id = call.timer = -1
+    count_completion(s, row)
+    if call.single_flight:
+        end_single_flight(s, c, row)
     if call.environment >= 0:
-        make_room(s, c, r)
-    if call.stream:
-        close_stream(s, r)
-    if call.ahead:
-        note_departure(s, c, r)
-    if call.thread:
-        call.thread = 0
-        node.idle += 1
-        node.held_area += c.now
-        take(s, c, call.node)
-    call.back, call.back_cause = number(c), c.event
-    if call.parent < 0:
-        return carry_on(s, c, r, RECEIVING)
-    caller = s.tasks[call.parent]
-    delay = way(s, c, r, call.node, call.caller, 1)
+        finish_function_call(s, c, row)
+    if call.holds_stream:
+        close_stream(s, row)
+    if call.load_on_arrival:
+        track_departure(s, c, row)
+    if call.holds_thread:
+        call.holds_thread = False
+        node.free_threads += 1
+        node.thread_area += c.now
+        dispatch_threads(s, c, call.node)
+    call.response_message, call.response_cause = next_sequence(c), c.event
+    delay = transmit(s, c, row, call.node, call.caller, True) if call.parent >= 0 else 0
     if delay == 0:
-        return carry_on(s, c, r, RECEIVING)
-    if delay > 0:
-        call.stage = FLYING
-        later(s, c, c.now + delay, ANSWERED, r)
-        return None
-    call.done, call.stage = delay, LOST
-    if caller.id != call.parent_id or caller.awaits != call.id:
-        bury(s, c, r)  # nobody will ask what became of it
-    return None
+        make_ready(s, c, row, Stage.RETURNING)
+    elif delay > 0:
+        call.stage = Stage.IN_TRANSIT
+        schedule(s, c, c.now + delay, EventKind.RESPONSE_DELIVERED, row)
+    else:
+        call.stage = Stage.LOST
+        call.done = delay
+        caller = s.tasks[call.parent]
+        if caller.id != call.parent_id or caller.awaited_id != call.id:  # otherwise the caller discards it when it stops waiting
+            discard_lost_call(s, c, row)
 
 
 @plain
-def bury(s: Any, c: Any, r: int) -> None:
-    """Call r was lost, and its caller has given it up."""
-    write_down(s, c, r)
-    free_row(s, c, r)
+def fail(s: View, c: Cells, row: int, outcome: Outcome) -> None:
+    """Fail the call that a task belongs to at once, even if its other branches are still running."""
+    frame, orphaned = s.tasks[row].frame, is_orphan(s, row)
+    if frame != row:
+        free_task(s, c, row)
+    if not orphaned:
+        respond(s, c, frame, outcome)
+
+
+@plain
+def refuse(s: View, c: Cells, row: int, outcome: Outcome) -> None:
+    """Fail a task's call by a decision of its own instance, and count that."""
+    count_refusal(s, row, outcome)
+    fail(s, c, row, outcome)
+
+
+@plain
+def throttle_function_call(s: View, c: Cells, row: int) -> None:
+    """Refuse a call for which a function has no environment. At a concurrency limit it is counted as a lack of capacity."""
+    pool = s.pools[s.nodes[s.tasks[row].node].pool]
+    pool.refused += 1
+    count_refusal(s, row, Outcome.REJECTED if is_at_concurrency_limit(c, pool) else Outcome.LIMITED)
+    respond(s, c, row, Outcome.LIMITED)
+
+
+@plain
+def discard_lost_call(s: View, c: Cells, row: int) -> None:
+    """Log and free a call that the network lost and that its caller no longer waits for."""
+    log_call(s, c, row)
+    free_task(s, c, row)
 
 
 # Cores
 
 
 @inline
-def draw_for(s: Any, r: int, law: int) -> Any:
-    """The number by which the time of a piece of work is drawn; recorded work is that of the request, wherever it is done."""
-    return s.tasks[r].request // len(s.clients) if law == laws.RECORDED_SERVICE else s.tasks[r].draw
+def demand_draw(s: View, row: int, distribution: int) -> int:
+    """The index at which a duration is drawn. Recorded work belongs to the request, whichever component does it."""
+    return s.tasks[row].request // len(s.clients) if distribution == laws.RECORDED_SERVICE else s.tasks[row].draw
 
 
 @plain
-def work(s: Any, c: Any, r: int) -> None:
-    """Task r wants a core of its instance."""
-    task, op = s.tasks[r], s.ops[s.tasks[r].pc]
-    task.demand = laws.demand(op.law, s.demands[task.pc], s.recorded, op.key, draw_for(s, r, op.law))
-    if s.nodes[task.node].slots:
-        note_work(s, c, r)
-    line_up(s, c, r)
-    serve(s, c, task.node)
-
-
-@plain
-def line_up(s: Any, c: Any, r: int) -> None:
-    """Task r waits for a core."""
-    task = s.tasks[r]
-    node = s.nodes[task.node]
-    task.since, task.stage, task.next = c.now, QUEUED, -1
-    if node.queued > 0:
-        s.tasks[node.tail].next = r
+def request_core(s: View, c: Cells, row: int) -> None:
+    """Execute a WORK: draw its duration and queue the task for a core."""
+    task = s.tasks[row]
+    op, node = s.ops[task.pc], s.nodes[task.node]
+    task.demand = laws.demand(op.distribution, s.demands[task.pc], s.recorded, op.key, demand_draw(s, row, op.distribution))
+    if node.slots:
+        track_work(s, c, row)
+    task.since = c.now
+    task.stage = Stage.QUEUED_FOR_CORE
+    task.next = -1
+    if node.core_queue > 0:
+        s.tasks[node.core_queue_tail].next = row
     else:
-        node.head = r
-    node.tail = r
-    node.queued += 1
-    node.queue_area -= c.now
+        node.core_queue_head = row
+    node.core_queue_tail = row
+    node.core_queue += 1
+    node.core_queue_area -= c.now
+    dispatch_cores(s, c, task.node)
 
 
 @plain
-def serve(s: Any, c: Any, n: int) -> None:
-    """The idle cores of an instance begin with what waits for them."""
-    node = s.nodes[n]
-    while node.free > 0 and node.queued > 0 and node.state == UP:
-        r = node.head
-        task = s.tasks[r]
-        node.head = task.next
-        node.queued -= 1
-        node.queue_area += c.now
-        over, late = is_orphan(s, r), c.now > task.deadline
-        if node.slots and (over or late):
-            note_no_work(s, c, r)
-        if over:
-            free_row(s, c, r)
+def dispatch_cores(s: View, c: Cells, node_id: int) -> None:
+    """Give an instance's free cores to queued tasks. Tasks that are orphaned or past their deadline are dropped."""
+    node = s.nodes[node_id]
+    while node.free_cores > 0 and node.core_queue > 0 and node.state == NodeState.UP:
+        row = node.core_queue_head
+        task = s.tasks[row]
+        node.core_queue_head = task.next
+        node.core_queue -= 1
+        node.core_queue_area += c.now
+        orphaned, late = is_orphan(s, row), c.now > task.deadline
+        if node.slots and (orphaned or late):
+            track_dropped_work(s, c, row)
+        if orphaned:
+            free_task(s, c, row)
             continue
-        spend(s, r, task.part, WAITED, c.now - task.since)
+        add_time(s, row, task.component, TimeUse.WAITING, c.now - task.since)
         if late:
-            refuse(s, c, r, LATE)
+            refuse(s, c, row, Outcome.LATE)
             continue
-        if c.now > task.promised:
-            tell(s, c, LATE_WORK, r, task.endpoint)
-        node.free -= 1
+        if c.now > task.client_deadline:
+            report_violation(s, c, Invariant.NO_LATE_WORK, row, task.endpoint)
+        node.free_cores -= 1
         node.busy_area -= c.now
         task.since = c.now
-        last_until(s, c, r, c.now + laws.whole(task.demand * node.stretch), AT_WORK)
-    node.most_queued = max(node.most_queued, node.queued + node.outside)
+        set_cancellable_timer(s, c, row, c.now + laws.whole(task.demand * node.slowdown), Stage.WORKING)
+    node.longest_queue = max(node.longest_queue, node.core_queue + node.thread_queue)
 
 
 @plain
-def last_until(s: Any, c: Any, r: int, end: int, stage: int) -> None:
-    """Task r works or pauses until `end`. If its deadline comes first it wakes then, before it is `due`, and is cancelled."""
-    task = s.tasks[r]
-    wake(s, c, r, min(end, max(task.deadline, c.now)) if c.cancels else end, stage)
+def set_cancellable_timer(s: View, c: Cells, row: int, end: int, stage: Stage) -> None:
+    """Let a task work or sleep until `end`. If its deadline comes first, the timer fires then, and `now < due` marks the cancellation."""
+    task = s.tasks[row]
+    set_timer(s, c, row, min(end, max(task.deadline, c.now)) if c.cancels_late_work else end, stage)
     task.due = end
 
 
 @plain
-def finish_work(s: Any, c: Any, r: int) -> None:
-    """Task r has done its work, or its deadline has come: its core begins with something else."""
-    task = s.tasks[r]
-    n = task.node
-    node = s.nodes[n]
-    node.free += 1
+def finish_work(s: View, c: Cells, row: int) -> None:
+    """Release the core of a task whose work is complete or cancelled."""
+    task = s.tasks[row]
+    node_id = task.node
+    node = s.nodes[node_id]
+    node.free_cores += 1
     node.busy_area += c.now
     task.timer = -1
-    if c.now < task.due and node.slots:
-        note_cancelled(s, c, r)
-    if is_orphan(s, r):
-        free_row(s, c, r)
-    elif c.now < task.due:
-        refuse(s, c, r, LATE)
+    cancelled = c.now < task.due
+    if cancelled and node.slots:
+        track_cancelled_work(s, c, row)
+    if is_orphan(s, row):
+        free_task(s, c, row)
+    elif cancelled:
+        refuse(s, c, row, Outcome.LATE)
     else:
-        spend(s, r, task.part, WORKED, c.now - task.since)
+        add_time(s, row, task.component, TimeUse.WORK, c.now - task.since)
         task.pc += 1
-        carry_on(s, c, r, GOING)
-    serve(s, c, n)
-
-
-@plain
-def fail(s: Any, c: Any, r: int, outcome: int) -> None:
-    """Task r cannot go on: the call that it belongs to fails at once, whatever its other branches do."""
-    frame, over = s.tasks[r].frame, is_orphan(s, r)
-    if frame != r:
-        free_row(s, c, r)
-    if not over:
-        answer(s, c, frame, outcome)
+        make_ready(s, c, row, Stage.RUNNABLE)
+    dispatch_cores(s, c, node_id)

@@ -1,73 +1,95 @@
-"""The kernel in plain Python, for the time until there is machine code: parts/machine_code/interpretation.py runs its functions."""
+"""Runs the kernel in plain Python until the compiled one is available. parts/machine_code/interpretation.py translates its functions."""
 
-from collections.abc import Callable
+from collections.abc import Sequence
 from functools import cache
 from types import SimpleNamespace
-from typing import Any
+from typing import Protocol, cast
 
 import numpy as np
 
 from simulator.parts.balancing.strategies import Strategy
 from simulator.parts.load import buckets, histogram
 from simulator.parts.machine_code import object_view
-from simulator.parts.machine_code.interpretation import Program
+from simulator.parts.machine_code.interpretation import Function, Program
+from simulator.parts.machine_code.tables import Ints
 from simulator.systems.architecture.kernel import events, loop
-from simulator.systems.architecture.kernel.layout import TASK, State
-from simulator.systems.architecture.kernel.strategy_calls import MAKERS
+from simulator.systems.architecture.kernel.layout import RunKernel, State
+from simulator.systems.architecture.kernel.records import Task
+from simulator.systems.architecture.kernel.strategy_calls import ADAPTERS, adapt
 
 HELD = ("cells",)
-"""Python keeps single records of these while it has the kernel do something."""
-RECORDS, ARRAYS = ("cells", "links", "parts"), ("eligible", "in_flight", "weight", "truth", "table", "memory", "shared", "params")
-"""What strategy_calls.py looks at, and what it hands to a strategy."""
-_TASK = object_view.kind(TASK)
+"""Python code keeps references to records of these arrays across kernel calls."""
+ADAPTER_RECORDS = ("cells", "links", "components")
+"""The adapters of strategy_calls.py read these through their views."""
+ADAPTER_ARRAYS = ("eligible", "in_flight", "weight", "truth", "table", "memory", "shared", "params")
+"""They slice these for a strategy, so they need the NumPy arrays."""
+_TASK_CODEC = object_view.codec_of(Task.dtype)
 
 
-def interpreted(state: State, strategies: list[Strategy]) -> tuple[State, Callable[..., int]]:
-    """`state` as a Mirrored one, and loop.run, which gets one like it; strategies: of each link."""
-    mirrored, known = object_view.mirrored(state, HELD, MAKERS), SimpleNamespace()
-    for name, make in MAKERS.items():
-        setattr(mirrored.mirror.view, name, _by_link([make(_with_buffers(getattr(strategy, name))) for strategy in strategies], known))
+def interpreted(state: State, strategies: list[Strategy]) -> tuple[State, RunKernel]:
+    """`state` as a Mirrored State, and the interpreted `loop.run` for it and for links with these strategies."""
+    mirrored, adapter_state = object_view.mirrored(state, HELD, ADAPTERS, "heap_size"), SimpleNamespace()
+    for name in ADAPTERS:
+        by_link = [adapt(_with_buffers(getattr(strategy, name)), name) for strategy in strategies]
+        setattr(mirrored.mirror.view, name, _dispatch_by_link(by_link, adapter_state))
 
-    def run(state: object_view.Mirrored, until_ns: int, deed: int, of: int, factor: float) -> int:
+    def run(state: State, until_ns: int, command: int, target: int, factor: float) -> int:
+        assert isinstance(state, object_view.Mirrored)
         s = state.mirror.look(state)
-        vars(known).update({name: getattr(s, name) for name in RECORDS} | {name: getattr(state, name) for name in ARRAYS})
-        for p in range(len(s.pools)):
-            if not s.idle[p].known:
-                s.idle[p].read(s.pools[p].size)
-        said: int = _loop()(s, until_ns, deed, of, factor)
+        vars(adapter_state).update({name: getattr(s, name) for name in ADAPTER_RECORDS})
+        vars(adapter_state).update({name: getattr(state, name) for name in ADAPTER_ARRAYS})
+        for pool_id in range(len(s.pools)):
+            if not s.available[pool_id].loaded:
+                s.available[pool_id].load(s.pools[pool_id].heap_size)
+        status = _translated_loop()(s, until_ns, command, target, factor)
         state.mirror.rest()
-        return said
+        return status
 
-    return mirrored, run
-
-
-def _by_link(functions: list[Callable[..., Any]], known: SimpleNamespace) -> Callable[..., Any]:
-    return lambda first, link, *rest: functions[link](known, first, link, *rest)
+    return cast(State, mirrored), run
 
 
-def _with_buffers(function: Callable[..., Any]) -> Callable[..., Any]:
-    """Buffers give Python's own numbers, which do not overflow in a draw as those of NumPy do."""
+def _dispatch_by_link(adapters: Sequence[Function], adapter_state: SimpleNamespace) -> Function:
+    return lambda first, link_id, *others: adapters[link_id](adapter_state, first, link_id, *others)
+
+
+def _with_buffers(function: Function) -> Function:
+    """Pass buffers in place of arrays where possible. They yield Python integers, which do not overflow in a draw as NumPy's do."""
     if not object_view.only_indexes(function):
         return function
-    return lambda *given: function(*[object_view.buffer(one) if isinstance(one, np.ndarray) else one for one in given])
+    return lambda *arguments: function(*[object_view.buffer(value) if isinstance(value, np.ndarray) else value for value in arguments])
 
 
 @cache
-def _loop() -> Any:
-    replaced: dict[Any, Callable[..., Any]] = {
-        buckets.bucket_of.py_func: histogram.bucket_of, events.copy_task.py_func: _copy_task,
-        events.clear_path.py_func: _clear_path, events.add_path.py_func: _add_path}
+def _translated_loop() -> RunKernel:
+    replaced: dict[Function, Function] = {
+        buckets.bucket_of.py_func: histogram.bucket_of,
+        events.copy_task.py_func: _copy_task,
+        events.clear_path.py_func: _clear_path,
+        events.add_path.py_func: _add_path,
+    }
     return Program({}, replaced).twin(loop.run)
 
 
-def _copy_task(s: Any, r: int, into: int) -> None:
-    s.tasks[into] = _TASK.read(_TASK.values(s.tasks[r]))
+# Faster equivalents of functions in events.py
 
 
-def _clear_path(s: Any, r: int) -> None:
-    s.path[r].obj.fill(0)
+class _PathRow(Protocol):
+    obj: Ints  # the NumPy array behind the row's buffer
 
 
-def _add_path(s: Any, r: int, awaited: int) -> None:
-    path = s.path[r].obj
-    path += s.path[awaited].obj
+class _ObjectView(Protocol):
+    tasks: object_view.Records
+    path: Sequence[_PathRow]
+
+
+def _copy_task(s: _ObjectView, row: int, into: int) -> None:
+    s.tasks[into] = _TASK_CODEC.to_object(_TASK_CODEC.to_values(s.tasks[row]))
+
+
+def _clear_path(s: _ObjectView, row: int) -> None:
+    s.path[row].obj.fill(0)
+
+
+def _add_path(s: _ObjectView, row: int, awaited_row: int) -> None:
+    path = s.path[row].obj
+    path += s.path[awaited_row].obj

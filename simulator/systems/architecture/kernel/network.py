@@ -1,28 +1,31 @@
-"""How long a message is on its way, and whether it gets there. Compiled by Numba."""
-
-from typing import Any
+"""Network delay and message loss."""
 
 from simulator.engine.chance import uniform
 from simulator.parts.load import laws
 from simulator.parts.machine_code.inner import plain
-from simulator.systems.architecture.kernel.layout import CUT, DROPPED
+from simulator.systems.architecture.kernel.enums import Undelivered
+from simulator.systems.architecture.kernel.layout import View
+from simulator.systems.architecture.kernel.records import Cells
 
 
 @plain
-def way(s: Any, c: Any, r: int, src: int, dst: int, back: int) -> int:
-    """How long call r is on its way between two instances, or its answer (`back` 1); CUT or DROPPED where it does not get there."""
-    link, draw = s.links[s.tasks[r].link], 2 * s.tasks[r].draw + back
-    delay = laws.delay(link.law, link.a, link.b, link.key, draw) if link.law != laws.NO_DELAY else 0
-    s.tasks[r].due = c.now + delay
+def transmit(s: View, c: Cells, row: int, source: int, target: int, is_response: bool) -> int:
+    """Count a message of a call between two nodes, and return its delay, or a negative Undelivered. The caller schedules the delivery."""
+    call = s.tasks[row]
+    link, draw = s.links[call.link], 2 * call.draw + is_response
+    delay = 0
+    if link.delay_distribution != laws.NO_DELAY:
+        delay = laws.delay(link.delay_distribution, link.delay_a, link.delay_b, link.delay_key, draw)
+    call.due = c.now + delay
     c.sent += 1
-    if c.altered:
-        if s.cut[src, dst]:
+    if c.network_altered:
+        if s.cut[source, target]:
             c.cut += 1
-            return CUT
-        if s.loss[src, dst] > 0.0 and uniform(link.backoff_key, -1 - draw) < s.loss[src, dst]:
+            return Undelivered.LINK_DOWN
+        if s.loss[source, target] > 0.0 and uniform(link.backoff_key, -1 - draw) < s.loss[source, target]:
             c.lost += 1
-            return DROPPED
-        delay += s.extra[src, dst]
-        s.tasks[r].due = c.now + delay
+            return Undelivered.DROPPED
+        delay += s.extra_delay[source, target]
+        call.due = c.now + delay
     c.delivered += delay == 0
     return delay

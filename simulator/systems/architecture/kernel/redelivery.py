@@ -1,28 +1,30 @@
-"""How a queue hands on an event once more, as AWS Lambda does it with what is invoked asynchronously. Compiled by Numba.
+"""Redelivery of a queue's events, as for asynchronous invocations of AWS Lambda.
 
-After an error there are so many retries, each after a longer pause. Where too much was asked of the target, or it could not be reached,
-the event waits for a second, then twice as long and so on, until it is too old. What is tried no more is a dead letter.
+After an error the event is retried a limited number of times, with a growing backoff. If the target throttles it or is unreachable, the
+backoff starts at a second and doubles, until the event is too old. An event that is no longer retried becomes a dead letter.
 """
 
-from typing import Any
-
 from simulator.parts.machine_code.inner import plain
-from simulator.systems.architecture.kernel.events import carry_on, wake
-from simulator.systems.architecture.kernel.layout import FAILED, GOING, LATE, PAUSING, TIMED_OUT
+from simulator.systems.architecture.kernel.enums import Outcome, Stage
+from simulator.systems.architecture.kernel.events import make_ready, set_timer
+from simulator.systems.architecture.kernel.layout import View
+from simulator.systems.architecture.kernel.records import Cells
 
 
 @plain
-def redeliver(s: Any, c: Any, r: int, outcome: int) -> None:
-    """The event of task r was not dealt with: it is handed on again later, or put aside."""
-    task, op = s.tasks[r], s.ops[s.tasks[r].pc]
-    rule = s.redeliveries[op.branch]
-    if outcome in (FAILED, TIMED_OUT, LATE):
-        task.errors += 1
-        pause = rule.pause * task.errors
+def redeliver(s: View, c: Cells, row: int, outcome: Outcome) -> None:
+    """After a failed delivery, schedule the next one or continue at the dead-letter handler."""
+    task = s.tasks[row]
+    op = s.ops[task.pc]
+    policy = s.redelivery_policies[op.operand]
+    if outcome in (Outcome.FAILED, Outcome.TIMEOUT, Outcome.LATE):
+        task.delivery_errors += 1
+        backoff = policy.error_backoff * task.delivery_errors
     else:
-        pause = min(rule.busy_most, rule.busy_pause << min(task.tries - task.errors - 1, 20))
-    if task.errors > rule.retries or c.now + pause - task.sent > rule.age:
-        task.pc, task.turn = op.otherwise, 0
-        return carry_on(s, c, r, GOING)
-    task.since = c.now
-    return wake(s, c, r, c.now + pause, PAUSING)
+        backoff = min(policy.max_throttle_backoff, policy.throttle_backoff << min(task.attempts - task.delivery_errors - 1, 20))
+    if task.delivery_errors > policy.max_retries or c.now + backoff - task.sent > policy.max_age:
+        task.pc, task.repetition = op.otherwise, 0
+        make_ready(s, c, row, Stage.RUNNABLE)
+    else:
+        task.since = c.now
+        set_timer(s, c, row, c.now + backoff, Stage.SLEEPING)

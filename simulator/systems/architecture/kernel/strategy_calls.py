@@ -1,68 +1,74 @@
-"""What the strategy of a link gets of the State: the way from the kernel's `s.pick(...)` to its arguments. Compiled by Numba.
+"""Adapters from the kernel's `s.pick(...)`, `s.observe(...)` and `s.served(...)` to the functions of a link's strategy.
 
-A strategy knows the instances of one part, from 0 on: so it chooses as it does for a load balancer that stands alone.
+A strategy sees only the instances of the link's target, numbered from 0, so it behaves as it does in the load balancer system.
+parts/balancing/strategies documents the arguments.
 """
 
 from collections.abc import Callable
-from typing import Any
+from types import FunctionType
 
-from simulator.parts.balancing.outcomes import CRASHED as THEIR_CRASHED
-from simulator.parts.balancing.outcomes import OK as THEIR_OK
-from simulator.parts.balancing.outcomes import REFUSED as THEIR_REFUSED
-from simulator.parts.machine_code.inner import make_known
-from simulator.systems.architecture.kernel.layout import CRASHED, OK
+from simulator.parts.balancing import outcomes
+from simulator.parts.machine_code.inner import make_known, python_function
+from simulator.parts.machine_code.tables import Floats, Ints
+from simulator.systems.architecture.kernel.enums import Outcome
+from simulator.systems.architecture.kernel.layout import State
 
-
-def theirs(outcome: int) -> int:
-    """An outcome as strategies know it: a call that was answered with an error is none that a server has lost."""
-    if outcome == OK:
-        return THEIR_OK
-    return THEIR_CRASHED if outcome == CRASHED else THEIR_REFUSED
+Pick = Callable[[int, int, int, Ints, int, Ints, Floats, Floats, Ints, Floats, Floats, Floats, int], int]
+Observe = Callable[[int, int, int, int, Ints, Floats, Floats, Floats, Floats], None]
+Served = Callable[[int, int, int, int, int, Floats, Floats, Floats, int], None]
 
 
-make_known(theirs, forceinline=True)
+def strategy_outcome(outcome: int) -> int:
+    """An Outcome in the codes that strategies know. Every failure but a crash counts as a refusal."""
+    if outcome == Outcome.OK:
+        return outcomes.OK
+    return outcomes.CRASHED if outcome == Outcome.CRASHED else outcomes.REFUSED
 
 
-def pick(function: Callable[..., Any]) -> Callable[..., Any]:
-    """A strategy's `pick` as the kernel calls it."""
-
-    def call(s, draws, link, source, count):  # type: ignore[no-untyped-def]
-        way = s.links[link]
-        first = s.parts[way.target].first
-        return first + function(
-            draws, s.cells[0].now, source, s.eligible[way.target], count, s.in_flight[link][first:], s.weight[first:],
-            s.truth[way.layer][first:], s.table[link][:way.tabled], s.memory[link][first:], s.shared[link], s.params[link], way.pick_key)
-
-    return call
+make_known(strategy_outcome, forceinline=True)
 
 
-def observe(function: Callable[..., Any]) -> Callable[..., Any]:
-    """A strategy's `observe` as the kernel calls it."""
+def adapt_pick(pick: Pick) -> Callable[[State, int, int, int, int], int]:
+    """Wrap a strategy's `pick` for the kernel."""
 
-    def call(s, node, link, latency_ns, outcome):  # type: ignore[no-untyped-def]
-        way = s.links[link]
-        first = s.parts[way.target].first
-        function(node - first, s.cells[0].now, latency_ns, theirs(outcome), s.in_flight[link][first:], s.truth[way.layer][first:],
-                 s.memory[link][first:], s.shared[link], s.params[link])
+    def call(s: State, draw: int, link_id: int, source: int, count: int) -> int:
+        link = s.links[link_id]
+        first = s.components[link.target].first_node
+        return first + pick(
+            draw, s.cells[0].now, source, s.eligible[link.target], count, s.in_flight[link_id][first:], s.weight[first:],
+            s.truth[link.truth_layer][first:], s.table[link_id][:link.table_size], s.memory[link_id][first:], s.shared[link_id],
+            s.params[link_id], link.pick_key)
 
     return call
 
 
-def served(function: Callable[..., Any]) -> Callable[..., Any]:
-    """A strategy's `served` as the kernel calls it."""
+def adapt_observe(observe: Observe) -> Callable[[State, int, int, int, int], None]:
+    """Wrap a strategy's `observe` for the kernel."""
 
-    def call(s, node, link, sojourn_ns, load, outcome):  # type: ignore[no-untyped-def]
-        way = s.links[link]
-        first = s.parts[way.target].first
-        function(node - first, s.cells[0].now, sojourn_ns, load, theirs(outcome), s.truth[way.layer][first:],
-                 s.memory[link:link + 1, first:], s.params[link], way.pick_key)
+    def call(s: State, node_id: int, link_id: int, latency_ns: int, outcome: int) -> None:
+        link = s.links[link_id]
+        first = s.components[link.target].first_node
+        observe(node_id - first, s.cells[0].now, latency_ns, strategy_outcome(outcome), s.in_flight[link_id][first:],
+                s.truth[link.truth_layer][first:], s.memory[link_id][first:], s.shared[link_id], s.params[link_id])
 
     return call
 
 
-MAKERS = {"pick": pick, "observe": observe, "served": served}
+def adapt_served(served: Served) -> Callable[[State, int, int, int, int, int], None]:
+    """Wrap a strategy's `served` for the kernel."""
+
+    def call(s: State, node_id: int, link_id: int, sojourn_ns: int, load: int, outcome: int) -> None:
+        link = s.links[link_id]
+        first = s.components[link.target].first_node
+        served(node_id - first, s.cells[0].now, sojourn_ns, load, strategy_outcome(outcome), s.truth[link.truth_layer][first:],
+               s.memory[link_id:link_id + 1, first:], s.params[link_id], link.pick_key)
+
+    return call
 
 
-def called(function: Callable[..., Any], name: str) -> Any:
-    """What `s.pick(...)`, `s.observe(...)` or `s.served(...)` calls."""
-    return MAKERS[name](function)
+ADAPTERS: dict[str, Callable[[FunctionType], object]] = {"pick": adapt_pick, "observe": adapt_observe, "served": adapt_served}
+
+
+def adapt(function: Callable[..., object], name: str) -> FunctionType:
+    """Wrap the strategy's function of that name for the kernel."""
+    return python_function(ADAPTERS[name](python_function(function)))

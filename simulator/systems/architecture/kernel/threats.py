@@ -1,145 +1,140 @@
-"""What attackers reach, and how it is found out: by chance, by votes, by the age of a token. Compiled by Numba."""
-
-from typing import Any
+"""The operations of attacks and defences: random attacks on a link, quorum reads against Byzantine replicas, and stolen tokens."""
 
 from simulator.engine.chance import uniform
 from simulator.parts.load import laws
 from simulator.parts.machine_code.inner import plain
 from simulator.systems.architecture.kernel.connections import address_of
-from simulator.systems.architecture.kernel.draws import draw_of
-from simulator.systems.architecture.kernel.events import carry_on, tell
+from simulator.systems.architecture.kernel.draws import call_draw
+from simulator.systems.architecture.kernel.enums import Invariant, Opcode, Outcome, Stage, ThreatKind
+from simulator.systems.architecture.kernel.events import make_ready, report_violation
 from simulator.systems.architecture.kernel.instances import fail
-from simulator.systems.architecture.kernel.layout import (
-    BALLOT,
-    FAILED,
-    FALSE_WORD,
-    GOING,
-    LIE,
-    LYING,
-    NOTE,
-    REFRESH,
-    STOLEN,
-    STRANGER,
-    TALLY,
-    TOKEN,
-    TOSS,
-)
+from simulator.systems.architecture.kernel.layout import ANONYMOUS, View
+from simulator.systems.architecture.kernel.records import Cells
 
-FALSE_VALUE = 1 << 62
-"""In place of the version that a liar has read."""
+FALSE_VERSION = 1 << 62
+"""The version that a Byzantine replica returns."""
 
 
 @plain
-def threaten(s: Any, c: Any, r: int, code: int) -> None:
-    """Task r is at an operation that is there because of a threat."""
-    task, op = s.tasks[r], s.ops[s.tasks[r].pc]
-    if code == TALLY:
-        return tally(s, c, r)
-    if code == NOTE:
-        note(s, c, r, op.branch, op.times)
-    elif code == LIE:
-        lie(s, c, r)
-    elif code == BALLOT:
-        vote(s, r)
-    leads = ((code == TOSS and uniform(op.key, draw_of(op.salt, task.draw, op.place, task.turn, 0)) < op.share)
-             or (code == TOKEN and passes(s, c, r)) or (code == REFRESH and not expires(s, c, r)))
-    task.pc = op.otherwise if leads else task.pc + 1
-    return carry_on(s, c, r, GOING)
-
-
-@plain
-def note(s: Any, c: Any, r: int, kind: int, believed: int) -> None:
-    """Something false has met task r, and is believed, or refused."""
-    threat = s.threats[kind]
-    if believed:
-        threat.believed += 1
-        tell(s, c, FALSE_WORD, r, kind)
-    else:
-        threat.refused += 1
-
-
-# Replicas
-
-
-@plain
-def lie(s: Any, c: Any, r: int) -> None:
-    """Where the instance of task r is a liar, it has read a false value. `times`: nobody compares it with others."""
-    task, part = s.tasks[r], s.parts[s.tasks[r].part]
-    if task.node < part.first + part.count - s.threats[LYING].liars:
+def execute_threat(s: View, c: Cells, row: int, code: Opcode) -> None:
+    """Execute one of the operations from RANDOM_BRANCH on."""
+    task = s.tasks[row]
+    op = s.ops[task.pc]
+    if code == Opcode.TALLY:
+        tally(s, c, row)
         return
-    if s.ops[task.pc].times:
-        note(s, c, r, LYING, 1)
-    else:
-        task.saw = FALSE_VALUE
+    jumps = False
+    if code == Opcode.RECORD_THREAT:
+        record_threat(s, c, row, op.operand, op.flag)
+    elif code == Opcode.CORRUPT_READ:
+        corrupt_read(s, c, row)
+    elif code == Opcode.VOTE:
+        vote(s, row)
+    elif code == Opcode.RANDOM_BRANCH:
+        jumps = uniform(op.key, call_draw(op.salt, task.draw, op.position, task.repetition, 0)) < op.probability
+    elif code == Opcode.USE_STOLEN_TOKEN:
+        jumps = use_stolen_token(s, c, row)
+    elif code == Opcode.CHECK_TOKEN:
+        jumps = not needs_token_refresh(s, c, row)
+    task.pc = op.otherwise if jumps else task.pc + 1
+    make_ready(s, c, row, Stage.RUNNABLE)
 
 
 @plain
-def vote(s: Any, r: int) -> None:
-    """Branch r has an answer for who has asked several."""
-    one = s.tasks[r]
-    task = s.tasks[one.parent]
-    if one.saw == FALSE_VALUE:
-        task.lies += 1
+def record_threat(s: View, c: Cells, row: int, kind: int, accepted: bool) -> None:
+    """Count an attack of a ThreatKind on a task. One that is accepted violates the integrity invariant."""
+    threat = s.threats[kind]
+    if accepted:
+        threat.accepted += 1
+        report_violation(s, c, Invariant.INTEGRITY, row, kind)
     else:
-        task.truths += 1
-        task.saw = max(one.saw, task.saw)
-    one.saw = -1
+        threat.rejected += 1
+
+
+# Byzantine replicas
 
 
 @plain
-def tally(s: Any, c: Any, r: int) -> None:
-    """Task r believes what enough answers say; where too few are equal, its read has failed."""
-    task, op = s.tasks[r], s.ops[s.tasks[r].pc]
-    enough, lies, truths = s.threats[LYING].equal, task.lies, task.truths
-    task.lies = task.truths = 0
-    if lies >= enough:
-        note(s, c, r, LYING, 1)
-    elif truths < enough:
+def corrupt_read(s: View, c: Cells, row: int) -> None:
+    """Falsify a read if its instance is Byzantine. Without a quorum read, the false value is accepted at once."""
+    task = s.tasks[row]
+    database = s.components[task.component]
+    if task.node < database.first_node + database.node_count - s.threats[ThreatKind.BYZANTINE_REPLICA].byzantine_replicas:
+        return
+    if s.ops[task.pc].flag:
+        record_threat(s, c, row, ThreatKind.BYZANTINE_REPLICA, True)
+    else:
+        task.version_read = FALSE_VERSION
+
+
+@plain
+def vote(s: View, row: int) -> None:
+    """Report the response of one replica to the task that makes the quorum read."""
+    branch = s.tasks[row]
+    reader = s.tasks[branch.parent]
+    if branch.version_read == FALSE_VERSION:
+        reader.false_votes += 1
+    else:
+        reader.true_votes += 1
+        reader.version_read = max(branch.version_read, reader.version_read)
+    branch.version_read = -1
+
+
+@plain
+def tally(s: View, c: Cells, row: int) -> None:
+    """Accept the value that has a quorum of matching responses. Without a quorum the read fails."""
+    task = s.tasks[row]
+    op, quorum = s.ops[task.pc], s.threats[ThreatKind.BYZANTINE_REPLICA].quorum
+    false_votes, true_votes = task.false_votes, task.true_votes
+    task.false_votes = task.true_votes = 0
+    if false_votes < quorum and true_votes < quorum:
         if op.otherwise < 0:
-            return fail(s, c, r, FAILED)
-        task.turn, task.pc = 0, op.otherwise
-        return carry_on(s, c, r, GOING)
-    elif lies:
-        note(s, c, r, LYING, 0)
-    task.turn += 1
-    if task.turn < op.times:
-        task.pc = op.branch
+            fail(s, c, row, Outcome.FAILED)
+        else:
+            task.pc, task.repetition = op.otherwise, 0
+            make_ready(s, c, row, Stage.RUNNABLE)
+        return
+    if false_votes:
+        record_threat(s, c, row, ThreatKind.BYZANTINE_REPLICA, false_votes >= quorum)
+    task.repetition += 1
+    if task.repetition < op.count:
+        task.pc = op.target
     else:
-        task.turn = 0
+        task.repetition = 0
         task.pc += 1
-    return carry_on(s, c, r, GOING)
+    make_ready(s, c, row, Stage.RUNNABLE)
 
 
-# Tokens
-
-
-@plain
-def token_of(s: Any, source: int, time: int) -> int:
-    """The how many-th token somebody has at a time; each gets new ones at times of their own."""
-    threat = s.threats[STOLEN]
-    return int((time + laws.whole(uniform(threat.key, source) * threat.life)) // threat.life)
+# Stolen tokens
 
 
 @plain
-def passes(s: Any, c: Any, r: int) -> bool:
-    """Whether a stolen token is taken for that of its owner. `times`: somebody looks whether it has expired or was revoked."""
-    task, threat = s.tasks[r], s.threats[STOLEN]
-    over = c.now >= threat.until or token_of(s, task.source, c.now) != token_of(s, task.source, threat.since)
-    if c.now < threat.since or (over and s.ops[task.pc].times):
-        threat.refused += 1
+def token_generation(s: View, user: int, time: int) -> int:
+    """The generation of a user's token at a time. Each user's tokens are renewed at a different phase."""
+    threat = s.threats[ThreatKind.STOLEN_TOKEN]
+    return (time + laws.whole(uniform(threat.key, user) * threat.token_lifetime)) // threat.token_lifetime
+
+
+@plain
+def use_stolen_token(s: View, c: Cells, row: int) -> bool:
+    """Present a stolen token, and return whether it is accepted. Accepting an expired or revoked one violates the integrity invariant."""
+    task, threat = s.tasks[row], s.threats[ThreatKind.STOLEN_TOKEN]
+    invalid = c.now >= threat.revoked_at or token_generation(s, task.source, c.now) != token_generation(s, task.source, threat.stolen_at)
+    if c.now < threat.stolen_at or (invalid and s.ops[task.pc].flag):
+        threat.rejected += 1
         return False
-    threat.believed += 1
-    if over:
-        tell(s, c, FALSE_WORD, r, STOLEN)
+    threat.accepted += 1
+    if invalid:
+        report_violation(s, c, Invariant.INTEGRITY, row, ThreatKind.STOLEN_TOKEN)
     return True
 
 
 @plain
-def expires(s: Any, c: Any, r: int) -> bool:
-    """Whether the token that somebody used last is no longer good."""
-    source, address = s.tasks[r].source, address_of(s, r)
-    if address == STRANGER:
+def needs_token_refresh(s: View, c: Cells, row: int) -> bool:
+    """Whether the token that the user presented last has expired. The user has the current one afterwards."""
+    user, address = s.tasks[row].source, address_of(s, row)
+    if address == ANONYMOUS:
         return False
-    now, before = token_of(s, source, c.now), s.tokens[address]
-    s.tokens[address] = now
-    return bool(now != (before if before >= 0 else token_of(s, source, 0)))
+    current, previous = token_generation(s, user, c.now), s.tokens[address]
+    s.tokens[address] = current
+    return bool(current != (previous if previous >= 0 else token_generation(s, user, 0)))

@@ -1,0 +1,188 @@
+"""Executes the operations of an endpoint's program: the dispatch on Opcode, and control flow (sleep, fork, join, spawn)."""
+
+from simulator.engine.chance import uniform
+from simulator.engine.clock import NEVER
+from simulator.parts.load import laws
+from simulator.parts.machine_code.inner import plain
+from simulator.systems.architecture.kernel.caches import cache_get, cache_invalidate, cache_put
+from simulator.systems.architecture.kernel.calls import start_call
+from simulator.systems.architecture.kernel.counters import count_error
+from simulator.systems.architecture.kernel.databases import flush, write
+from simulator.systems.architecture.kernel.draws import derive_draw
+from simulator.systems.architecture.kernel.enums import NodeState, Opcode, Outcome, Stage
+from simulator.systems.architecture.kernel.events import (
+    add_path,
+    allocate_task,
+    copy_task,
+    free_task,
+    init_call,
+    is_orphan,
+    make_ready,
+    next_sequence,
+    set_timer,
+)
+from simulator.systems.architecture.kernel.gateways import connect, execute_gateway_check
+from simulator.systems.architecture.kernel.instances import demand_draw, fail, request_core, respond, set_cancellable_timer
+from simulator.systems.architecture.kernel.layout import View
+from simulator.systems.architecture.kernel.rate_limits import apply_rate_limit
+from simulator.systems.architecture.kernel.records import Cells
+from simulator.systems.architecture.kernel.side_effects import apply_effect, audit, begin_saga, end_saga, undo_effect
+from simulator.systems.architecture.kernel.threats import execute_threat
+
+
+@plain
+def execute(s: View, c: Cells, row: int) -> None:
+    """Execute the task's current operation. Each handler advances `pc` and makes the task ready, or leaves it waiting."""
+    task = s.tasks[row]
+    c.event = task.event
+    if task.frame != row and is_orphan(s, row):
+        free_task(s, c, row)
+        return
+    if s.nodes[task.node].state == NodeState.PAUSED:
+        task.stage = Stage.SUSPENDED
+        return
+    op = s.ops[task.pc]
+    code = op.code
+    if code == Opcode.WORK:
+        request_core(s, c, row)
+    elif code == Opcode.CALL:
+        start_call(s, c, row)
+    elif code == Opcode.FORK:
+        fork(s, c, row)
+    elif code == Opcode.JOIN:
+        join(s, c, row)
+    elif code == Opcode.RETURN:
+        respond(s, c, row, Outcome.OK)
+    elif code == Opcode.FAIL and (op.probability >= 1.0 or uniform(op.key, task.draw) < op.probability):
+        count_error(s, row)
+        fail(s, c, row, Outcome.FAILED)
+    elif code == Opcode.CACHE_GET:
+        cache_get(s, c, row)
+    elif code == Opcode.RATE_LIMIT:
+        apply_rate_limit(s, c, row)
+    elif code == Opcode.AUDIT:
+        audit(s, c, row)
+    elif code == Opcode.BEGIN_SAGA:
+        begin_saga(s, c, row)
+    elif code == Opcode.JUMP:
+        task.pc = op.target
+        make_ready(s, c, row, Stage.RUNNABLE)
+    elif code == Opcode.SLEEP:
+        sleep(s, c, row)
+    elif code == Opcode.FLUSH:
+        flush(s, c, row)
+    elif code == Opcode.CONNECT:
+        connect(s, c, row)
+    elif Opcode.SHED_LOAD <= code <= Opcode.AUTHENTICATE:
+        execute_gateway_check(s, c, row, code)
+    elif code >= Opcode.RANDOM_BRANCH:
+        execute_threat(s, c, row, code)
+    else:
+        execute_immediate(s, c, row, code)
+        task.pc += 1
+        make_ready(s, c, row, Stage.RUNNABLE)
+
+
+@plain
+def execute_immediate(s: View, c: Cells, row: int, code: Opcode) -> None:
+    """Execute an operation that takes no time and does not affect control flow. A FAIL that was not drawn does nothing."""
+    task = s.tasks[row]
+    if code == Opcode.CACHE_PUT:
+        cache_put(s, c, s.nodes[task.node].cache, task.key, task.version_read)
+    elif code == Opcode.CACHE_INVALIDATE:
+        cache_invalidate(s, s.nodes[task.node].cache, task.key)
+    elif code == Opcode.READ:
+        task.version_read = s.versions[task.node, task.key]
+    elif code == Opcode.WRITE:
+        write(s, c, row)
+    elif code == Opcode.APPLY_EFFECT:
+        apply_effect(s, c, row)
+    elif code == Opcode.UNDO_EFFECT:
+        undo_effect(s, row)
+    elif code == Opcode.SPAWN:
+        spawn(s, c, row)
+    elif code == Opcode.END_SAGA:
+        end_saga(s, row)
+    elif code == Opcode.DEAD_LETTER:
+        task.dead_letter = True
+
+
+@plain
+def sleep(s: View, c: Cells, row: int) -> None:
+    """Let time pass without occupying a core."""
+    task = s.tasks[row]
+    op = s.ops[task.pc]
+    draw = demand_draw(s, row, op.distribution)
+    end = c.now + laws.whole(laws.demand(op.distribution, s.demands[task.pc], s.recorded, op.key, draw))
+    task.since = c.now
+    if op.flag:
+        set_timer(s, c, row, end, Stage.SLEEPING)
+    else:
+        set_cancellable_timer(s, c, row, end, Stage.SLEEPING)
+
+
+@plain
+def fork(s: View, c: Cells, row: int) -> None:
+    """Start parallel branches. The task stays blocked until all have joined."""
+    task = s.tasks[row]
+    op = s.ops[task.pc]
+    task.open_branches = op.count
+    task.false_votes = task.true_votes = 0
+    for index in range(op.count):
+        branch_row = allocate_task(s, c)
+        branch_id = s.tasks[branch_row].id
+        copy_task(s, row, branch_row)
+        branch = s.tasks[branch_row]  # after copy_task, which replaces the object in interpreted code
+        branch.id = branch_id
+        branch.parent, branch.parent_id = row, task.id
+        branch.pc = s.branches[op.operand + index]
+        branch.repetition = branch.attempts = branch.open_branches = 0
+        branch.holds_thread = branch.in_flight = branch.single_flight = False
+        branch.awaited_id = branch.timer = branch.environment = -1
+        if task.repetition > 0:
+            branch.draw = derive_draw(op.salt, task.draw, task.repetition)
+        make_ready(s, c, branch_row, Stage.RUNNABLE)
+
+
+@plain
+def join(s: View, c: Cells, row: int) -> None:
+    """End a branch. After the last one the parent continues, and takes over that branch's critical path."""
+    branch = s.tasks[row]
+    parent = s.tasks[branch.parent]
+    parent.open_branches -= 1
+    if branch.version_read >= 0:
+        parent.version_read = branch.version_read
+    if branch.version_written >= 0:
+        parent.version_written = branch.version_written
+    if parent.open_branches == 0:
+        add_path(s, branch.parent, row)
+        parent.pc += 1
+        parent.event = branch.event
+        make_ready(s, c, branch.parent, Stage.RUNNABLE)
+    free_task(s, c, row)
+
+
+@plain
+def spawn(s: View, c: Cells, row: int) -> None:
+    """Start a background task on the same instance, such as the delivery of a message. It is independent of the task that spawns it."""
+    child_row = allocate_task(s, c)
+    task, child = s.tasks[row], s.tasks[child_row]
+    op = s.ops[task.pc]
+    init_call(c, child, child_row)
+    child.request = task.request
+    child.request_type = -1
+    child.key = task.key
+    child.source = task.source
+    child.draw = derive_draw(op.salt, task.draw, task.repetition)  # a message that loops through a queue gets new draws
+    child.parent = child.parent_id = child.link = -1
+    child.attempt = 0
+    child.component = task.component
+    child.node = task.node
+    child.endpoint = op.endpoint
+    child.deadline = child.client_deadline = NEVER
+    child.call_message, child.call_cause = next_sequence(c), c.event
+    child.response_message = child.response_cause = -1
+    child.version_written = task.version_written
+    child.version_read = task.version_read
+    s.nodes[task.node].accepted += s.endpoints[op.endpoint].delivers_message
+    make_ready(s, c, child_row, Stage.ARRIVING)

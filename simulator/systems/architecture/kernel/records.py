@@ -1,0 +1,340 @@
+"""The records that every diagram uses. Times are in nanoseconds, and -1 means "none" or "not yet". The package explains `*_area`."""
+
+from simulator.engine.clock import NEVER
+from simulator.parts.machine_code.tables import Record, StreamKey
+from simulator.systems.architecture.kernel.enums import (
+    EventKind,
+    Invariant,
+    NodeState,
+    Opcode,
+    Outcome,
+    Recovery,
+    RetryMode,
+    Routing,
+    Stage,
+    ThreadUse,
+)
+
+
+class Cells(Record):
+    """The kernel's scalar variables: `c` in its functions."""
+
+    now: int = 0
+    event: int = -1  # sequence number of the current event, which is the cause of the messages sent now
+    sequence: int = 0  # the last sequence number given to an event or a message
+    events: int = 0  # events processed so far
+    heap_size: int = 0
+    first_ready: int = -1  # head of the ready list, which is linked through `Task.next`
+    last_ready: int = -1
+    next_id: int = 0  # `id` of the next task
+    free_row: int = 0  # head of the list of free task rows
+    free_rows: int = 0  # its length
+    used_rows: int = 0  # no row from this one on has ever been used
+    logs_calls: bool = False  # finished calls are written to `call_log`
+    logged_calls: int = 0  # rows of `call_log` that have not been collected
+    violations: int = 0  # rows of `violations` that have not been collected
+    warm_up_end: int = 0  # requests sent from then on are measured
+    in_system: int = 0  # requests without a response
+    in_system_area: int = 0
+    unaccounted: int = 0  # latency of successful requests that their critical paths do not explain; tests require 0
+    version: int = 0  # of the latest write to any database
+    users: int = 0  # of all clients together
+    cancels_late_work: bool = False  # running work is cancelled at its deadline
+    may_defer: bool = False  # some component holds calls back: redelivery, a delaying rate limit or single-flight
+    network_altered: bool = False  # `cut`, `loss` or `extra_delay` may have nonzero entries
+    degraded: bool = False  # a fault is in effect
+    last_action: int = 0  # time of the last action; unless `degraded`, the system has been healthy since then
+    sent: int = 0  # messages: calls and responses
+    delivered: int = 0
+    cut: int = 0  # messages sent over a failed link, counted when they are sent
+    lost: int = 0  # messages dropped by a lossy link, counted when they are sent
+    account_limit: int = 0  # busy environments allowed for all functions together; 0: no limit
+    unreserved_limit: int = 0  # the part of it that no function has reserved
+    unreserved_busy: int = 0  # busy environments of functions without a reservation
+    queued_calls: int = 0  # calls queued for an environment, in all pools
+    bug_fresh_timeouts: bool = False  # each hop sets a new deadline instead of propagating the client's
+    bug_unbounded_burst: bool = False  # unused scaling tokens accumulate beyond the burst
+    bug_overcommit: bool = False  # an environment accepts one call too many
+    bug_timeout_ignores_init: bool = False  # a function's timeout does not count a repeated cold start
+
+
+class Task(Record):
+    """A call at an instance, or one parallel branch of a call. A client's request is the root call of its tree.
+
+    Rows are not cleared when they are reused. A write on its way to a replica borrows a row too (databases.py).
+    """
+
+    # Identity
+    id: int = -1  # unique, also among earlier users of the row; -1: the row is free
+    request: int = 0  # number of the request: its index at its client * number of clients + the client
+    request_type: int = 0  # index of `request_types`; -1: a background task, for which no client waits
+    draw: int = 0  # index of its random draws (draws.py)
+    key: int = 0  # the data item that the request is about
+    source: int = 0  # the user who sent the request, numbered within the client
+    parent: int = 0  # row of the task that called or forked it; -1: it is a root
+    parent_id: int = 0
+    caller: int = 0  # node of the parent, whose row may have been reused
+    frame: int = 0  # row of the call that a branch belongs to; a call is its own frame
+    frame_id: int = 0
+    link: int = 0  # over which it was called; -1: it is a root
+    component: int = 0
+    node: int = 0  # -1: there was no instance to call
+    endpoint: int = 0
+    attempt: int = 0  # 0 for the first attempt of a call, 1 for the first retry
+    deadline: int = 0  # propagated from the caller
+    client_deadline: int = 0  # when the client stops waiting; differs from `deadline` only with `bug_fresh_timeouts`
+
+    # Execution
+    stage: Stage = Stage.FREE
+    outcome: Outcome = Outcome.OPEN
+    pc: int = 0  # index of its current operation in `ops`; -1: it has not begun
+    repetition: int = 0  # completed repetitions of that operation
+    next: int = 0  # the next row in whichever queue or list it is in
+    event: int = 0  # sequence number of the event that last advanced it
+    since: int = 0  # start of its current wait or work
+    due: int = 0  # end of that, or arrival of its message; while its instance is paused, the remaining work
+    timer: int = 0  # sequence number of its TASK_TIMER
+    demand: float = 0.0  # its current work, at normal speed
+    open_branches: int = 0  # branches that have not joined
+
+    # The call that it is making
+    attempts: int = 0  # made so far
+    awaited_id: int = 0  # the attempt whose response it waits for; -1: none
+    awaited_row: int = 0
+    delivery_errors: int = 0  # attempts to deliver a queue's event that ended in an error
+    last_failure: int = 0  # where and how its last attempt failed, as an index of `failure_origins`; -1: it did not
+    failure_origin: int = 0  # the same for the call that made it fail; -1: none did
+
+    # Resources that it holds
+    in_flight: bool = False  # it is counted in `State.in_flight`
+    holds_thread: bool = False
+    holds_stream: bool = False  # it counts against the streams of its connection
+    single_flight: bool = False  # it fetches a key for which other tasks may wait
+    load_on_arrival: int = 0  # calls at its instance when it arrived, itself included; 0: no strategy tracks them
+    environment: int = 0  # of its function; -1: none
+    timeout_at: int = 0  # when its function's timeout expires
+    timeout_timer: int = 0  # sequence number of its FUNCTION_TIMEOUT
+
+    # Data
+    version_written: int = 0  # by its last write; -1: none
+    version_read: int = 0  # by its last read; -1: none
+    false_votes: int = 0  # responses of Byzantine replicas in a quorum read
+    true_votes: int = 0
+    dead_letter: bool = False
+
+    # Trace
+    sent: int = 0  # when the caller sent the call
+    arrived: int = 0  # when it reached the instance, or Undelivered
+    began: int = 0  # when its program began
+    left: int = 0  # when the response was sent
+    done: int = 0  # when the response reached the caller, or Undelivered
+    call_message: int = 0  # sequence number of the message with the call
+    call_cause: int = 0  # the event that caused that message
+    response_message: int = 0
+    response_cause: int = 0
+
+
+class Op(Record):
+    """An operation of an endpoint's program. Opcode says which fields each operation uses."""
+
+    code: Opcode = Opcode.WORK
+    link: int = -1
+    endpoint: int = -1
+    distribution: int = 0  # its kind (parts/load/laws.py); the parameters are in `demands`
+    duration: int = 0
+    count: int = 1
+    probability: float = 1.0
+    operand: int = 0  # an index, whose meaning depends on `code`
+    flag: bool = False
+    target: int = 0  # the `pc` to jump to
+    otherwise: int = -1  # the `pc` of the alternative; for a CALL, where to continue if it fails (-1: the task fails)
+    bypass: int = -1  # where to continue if a CALL finds no running instance; -1: that is a failure like any other
+    retry: RetryMode = RetryMode.LINK_POLICY
+    position: int = 0  # index among the endpoint's calls and forks
+    key: StreamKey = 0  # of its own random draws
+    salt: StreamKey = 0  # separates the draws of the tasks that it starts from those of all other operations
+
+
+class Endpoint(Record):
+    """An entry point of a component."""
+
+    component: int = 0
+    first_op: int = 0
+    routing: Routing = Routing.BALANCED
+    thread_use: ThreadUse = ThreadUse.REQUIRED
+    recovery: Recovery = Recovery.NONE
+    delivers_message: bool = False  # it delivers a message that a queue accepted, which must end processed or as a dead letter
+
+
+class Component(Record):
+    """A component of the diagram. Its nodes are adjacent."""
+
+    first_node: int = 0
+    node_count: int = 0
+    eligible_count: int = 0  # instances that may be called: the used length of its row of `eligible`
+    leader: int = 0  # the node that takes writes; -1: none at present
+    connection_row: int = 0  # its row of `connections`, if it tracks them
+
+
+class Node(Record):
+    """An instance of a component. Its two queues are FIFO and linked through `Task.next`."""
+
+    component: int = 0
+    state: NodeState = NodeState.UP
+    slowdown: float = 1.0  # work takes this many times as long
+    cache: int = -1  # index of `caches`, if it is a cache
+    pool: int = -1  # index of `pools`, if it is a function
+    flush_end: int = 0  # when its last scheduled disk flush ends
+
+    cores: int = 1
+    free_cores: int = 0
+    core_queue: int = 0  # tasks queued for a core
+    core_queue_head: int = 0
+    core_queue_tail: int = 0
+    busy_area: int = 0  # of busy cores; those of a paused instance are not busy
+    core_queue_area: int = 0
+    first: int = 0  # its first row of `slots`; this field and the next are named by parts/balancing/slots.py
+    slots: int = 0  # one for each core if a strategy needs to know when they become free, else 0
+
+    threads: int = -1  # calls that it serves at once; -1: no limit
+    free_threads: int = 0
+    thread_queue: int = 0  # calls queued for a thread
+    thread_queue_head: int = 0
+    thread_queue_tail: int = 0
+    backlog: int = -1  # limit of `thread_queue`; -1: none
+    thread_area: int = 0  # of threads in use
+    thread_queue_area: int = 0
+
+    longest_queue: int = 0  # maximum of both queues together
+    responses: int = 0
+    failed: int = 0  # responses that were failures
+    refusals: int = 0  # calls that it rejected or throttled itself
+
+    # Calls of non-hostile clients only
+    honest_responses: int = 0
+    rejected: int = 0  # for lack of capacity
+    throttled: int = 0  # by a rate limit
+    throttled_by_scaling: int = 0  # of those: by the rate at which environments may start
+    throttled_by_streams: int = 0  # of those: by the stream limit of a connection
+    expired: int = 0  # abandoned at their deadline
+    errors: int = 0  # failed by their endpoint's error rate
+    residence: int = 0  # sum of the times from arrival to response
+
+    # Messages of a queue
+    accepted: int = 0
+    processed: int = 0
+    dead_letters: int = 0
+    lost: int = 0
+    measured_processed: int = 0  # of non-hostile clients after the warm-up; also counts the messages of an outbox relay
+    measured_failed: int = 0  # of the same, those that were not processed
+    longest_processing: int = 0  # the longest time from accepting a message to having processed it
+
+
+class Link(Record):
+    """How one component calls another: delay, timeout, retry policy and load balancing."""
+
+    source: int = 0
+    target: int = 0
+    delay_distribution: int = 0  # each way; its kind (parts/load/laws.py)
+    delay_a: float = 0.0  # its first parameter
+    delay_b: float = 0.0  # its second parameter
+    timeout: int = -1  # of an attempt; -1: none
+    max_attempts: int = 0
+    backoff: int = 0  # before the first retry
+    max_backoff: int = 0
+    backoff_multiplier: float = 0.0
+    grpc_jitter: bool = False  # jitter of 20 % instead of full jitter
+    retry_tokens: float = 0.0  # the current retry budget
+    max_retry_tokens: float = 0.0  # 0: there is no budget
+    token_ratio: float = 0.0  # tokens that a success returns
+    connection_lifetime: int = 0  # layer 4: how long a connection stays with its instance; 0: every call is balanced
+    calls_observe: bool = False  # its strategy has an `observe`, to learn from responses
+    calls_served: bool = False  # its strategy has a `served`, which runs at the instances
+    truth_layer: int = 0  # its layer of `truth`
+    table_size: int = 0  # the used length of its row of `table`
+    delay_key: StreamKey = 0
+    backoff_key: StreamKey = 0  # also for packet loss
+    pick_key: StreamKey = 0
+    attempts: int = 0  # made so far
+    retries: int = 0
+
+    # Attempts of non-hostile clients only (counters.py)
+    ended: int = 0  # finished for their caller
+    failures: int = 0  # returned an error
+    timeouts: int = 0  # were too slow
+    wait_time: int = 0  # that callers waited for attempts
+    network_time: int = 0  # of that: in transit
+    wasted_time: int = 0  # spent on failures, timeouts and backoff
+
+
+class Client(Record):
+    """A load generator. Arrivals are drawn on a nominal clock, which runs `load_factor` times as fast as the simulation's."""
+
+    arrival_distribution: int = 0  # its kind (parts/load/laws.py); the parameters are in `gaps`
+    nominal: int = 0  # nominal time of the last arrival drawn
+    nominal_carry: float = 0.0  # its rounding error
+    load_factor: float = 1.0
+    base_time: int = 0  # when `load_factor` last changed
+    base_nominal: int = 0  # the nominal time then
+    next_arrival: int = 0
+    timer: int = 0  # sequence number of its NEXT_REQUEST
+    has_curve: bool = False  # the rate follows its row of `curves`
+    curve_period: float = 0.0  # the curve repeats after this time
+    curve_requests: float = 0.0  # expected requests in one period
+    base_expected: float = 0.0  # expected requests up to `base_time`
+    closed_users: int = 0  # closed loop: each of these users waits for the response, thinks, and sends again
+    think_law: int = 0  # distribution of the think time; the three `think` fields are named by parts/load/workload.py
+    think: float = 0.0  # its mean
+    think_key: StreamKey = 0
+
+    first_request_type: int = 0  # its rows of `request_types`
+    request_type_count: int = 0
+    timeout: int = -1  # of a request; -1: none
+    keys: int = 0  # number of data items
+    skew: float = 0.0  # Zipf exponent of their popularity
+    users: int = 0  # 0: every request comes from a new user
+    first_address: int = 0  # of its first user
+    audit_endpoint: int = -1  # checks the atomicity of each request's side effects; -1: none
+    resets: bool = False  # it cancels each request at once
+    anonymous: bool = False  # it has no credentials
+    hostile: bool = False  # its requests do not count in verdicts
+    arrival_key: StreamKey = 0
+    request_type_key: StreamKey = 0
+    item_key: StreamKey = 0
+    user_key: StreamKey = 0
+    draw_key: StreamKey = 0
+
+    sent: int = 0  # requests; these four include the warm-up
+    outstanding: int = 0
+    succeeded: int = 0
+    failed: int = 0
+
+
+class RequestType(Record):
+    """A kind of request that a client sends."""
+
+    endpoint: int = 0  # of the client itself, whose program makes the call
+    client: int = 0
+    cumulative_share: float = 0.0  # of this type and the client's earlier ones
+    latency_min: int = NEVER
+    latency_max: int = 0
+
+
+class Event(Record):
+    """A node of a heap. The fields are named by parts/machine_code/priority_queues.py."""
+
+    time: int = 0
+    sequence: int = 0  # orders events of equal time
+    what: int = 0  # its subject: see EventKind
+    kind: EventKind = EventKind.NEXT_REQUEST
+
+
+class Violation(Record):
+    """A violation of an invariant."""
+
+    invariant: Invariant = Invariant.NO_LATE_WORK
+    time: int = 0
+    event: int = 0
+    node: int = 0
+    request: int = 0
+    subject: int = 0  # see Invariant
