@@ -86,7 +86,7 @@ def crash_zone(world: World, zone: int) -> None:
     """Crash all instances in a zone at the same moment."""
     for node in _in_zone(world, zone, "up", "paused"):
         world.crash(node)
-        world.telling.health(world, node)
+        world.report_health(node)
 
 
 def restart_zone(world: World, zone: int) -> None:

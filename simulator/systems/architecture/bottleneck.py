@@ -33,7 +33,7 @@ TIE = 0.02
 class Bottleneck:
     """component, queued_at, refused_at: numbers of components, or -1. saturated: it limits throughput now.
 
-    queued: requests or messages that wait at `queued_at`, the place with most; blocked: those at all places that wait because of it.
+    queued: requests or messages that wait at `queued_at`, the component with most; blocked: those at all components that wait because of it.
     refused_share: of the calls of `refused_at`. failing_share: of the calls to `failing_at`, those that time out or fail because it is
     slow or returns errors.
     """
@@ -62,7 +62,7 @@ class Cause(NamedTuple):
 class Symptom(NamedTuple):
     """A component at which requests queue or are refused; `excess`: about how many it has not served in the window."""
 
-    place: int
+    component_id: int
     cause: Cause
     excess: float
 
@@ -90,8 +90,8 @@ class Diagnosis:
 
         growing: components whose queue is known to keep growing; only_growing: name their cause.
         """
-        places = growing if only_growing else range(len(self._components))
-        symptoms = [symptom for place in places for symptom in self._symptoms(place, place in growing)]
+        component_ids = growing if only_growing else range(len(self._components))
+        symptoms = [symptom for component_id in component_ids for symptom in self._symptoms(component_id, component_id in growing)]
         if not only_growing:
             symptoms += self._timeouts()
         if not symptoms:
@@ -101,30 +101,31 @@ class Diagnosis:
         chosen = max(causes, key=lambda cause: self._gain(cause, excess[cause], causes)) if len(causes) > 1 else causes[0]
         return self._described([symptom for symptom in symptoms if symptom.cause.component == chosen])
 
-    def _symptoms(self, place: int, grows: bool) -> Iterator[Symptom]:
-        used, weight = self._components[place], STANDING if place in self._optional else 1.0
+    def _symptoms(self, component_id: int, grows: bool) -> Iterator[Symptom]:
+        used, weight = self._components[component_id], STANDING if component_id in self._optional else 1.0
         if used.kind == "clients":
             return
-        if fault := self._fault(place):
+        if fault := self._fault(component_id):
             unserved = max(0, used.calls - used.ended * (fault.resource != "down"))
-            yield Symptom(place, fault, used.waiting + used.paused + weight * unserved)
+            yield Symptom(component_id, fault, used.waiting + used.paused + weight * unserved)
             return
         if used.deferred and used.kind != "queue" and (grows or (used.kind == "gateway" and used.deferred >= FAILURES_AT_LEAST)):
-            yield Symptom(place, self._behind_held_calls(place), used.deferred + used.throttled)
+            yield Symptom(component_id, self._behind_held_calls(component_id), used.deferred + used.throttled)
             return
         cores, pool, in_pool = used.cores, used.pool, used.waiting > 0 and used.pool.growth + used.deferred > used.cores.growth
         if (cores.utilisation >= SATURATED and cores.queued >= 1) or (grows and not in_pool):
-            yield Symptom(place, Cause(cores.utilisation, place, "cores"), max(0, cores.growth) + STANDING * cores.queued + used.expired)
+            yield Symptom(component_id, Cause(cores.utilisation, component_id, "cores"),
+                          max(0, cores.growth) + STANDING * cores.queued + used.expired)
         is_full = max(pool.utilisation, used.account) >= SATURATED and pool.queued >= 1
         redelivers = used.kind == "queue" and used.deferred >= FAILURES_AT_LEAST
-        is_blocked = in_pool and self._behind_pool(place, frozenset()).resource in FAULTS
+        is_blocked = in_pool and self._behind_pool(component_id, frozenset()).resource in FAULTS
         if is_full or redelivers or is_blocked or _refuses(used, used.rejected) or (grows and in_pool and not _scales(used)):
             excess = max(0, pool.growth) + STANDING * pool.queued + weight * used.rejected + used.deferred + used.expired * is_full
-            yield Symptom(place, self._behind_pool(place, frozenset()), excess)
+            yield Symptom(component_id, self._behind_pool(component_id, frozenset()), excess)
         elif _scales(used):
-            yield Symptom(place, Cause(1.0, place, "scaling"), max(0, pool.growth) + STANDING * pool.queued)
+            yield Symptom(component_id, Cause(1.0, component_id, "scaling"), max(0, pool.growth) + STANDING * pool.queued)
         if _refuses(used, used.throttled):
-            yield Symptom(place, Cause(1.0, place, _throttle(used)), weight * used.throttled)
+            yield Symptom(component_id, Cause(1.0, component_id, _throttle(used)), weight * used.throttled)
 
     def _timeouts(self) -> list[Symptom]:
         """A symptom for each slow component. Timeouts that retries make up for, and those of optional calls, limit nothing."""
@@ -136,86 +137,86 @@ class Diagnosis:
                 lost[cause] = max(lost.get(cause, 0.0), count)
         return [Symptom(cause.component, cause, count) for cause, count in lost.items()]
 
-    def _wasting(self, place: int) -> Iterator[Cause]:
+    def _wasting(self, component_id: int) -> Iterator[Cause]:
         """Components whose timeouts or errors, with the back-off after them, take at least half of a pool."""
-        held = self._components[place].pool.used or sum(call.awaited for call in self._calls if call.source == place)
+        held = self._components[component_id].pool.used or sum(call.awaited for call in self._calls if call.source == component_id)
         for call, origin in self._origins.items():
             is_awaited = self._components[call.source].kind not in ASYNCHRONOUS
-            share = 1.0 if call.source == place else self._share(place, call.source) * is_awaited
+            share = 1.0 if call.source == component_id else self._share(component_id, call.source) * is_awaited
             if share and 2 * share * call.wasted >= held:
                 yield Cause(WASTING, origin.component, origin.resource)
 
-    def _fault(self, place: int) -> Cause | None:
-        used = self._components[place]
-        if place in self._down:
-            return Cause(3.0, place, "down")
+    def _fault(self, component_id: int) -> Cause | None:
+        used = self._components[component_id]
+        if component_id in self._down:
+            return Cause(3.0, component_id, "down")
         if used.paused or used.unreachable:
-            return Cause(3.0, place, "paused" if used.paused >= used.unreachable else "unreachable")
+            return Cause(3.0, component_id, "paused" if used.paused >= used.unreachable else "unreachable")
         return None
 
-    def _behind_pool(self, place: int, visited: frozenset[int]) -> Cause:
+    def _behind_pool(self, component_id: int, visited: frozenset[int]) -> Cause:
         """The cause of a full pool: its own size, its component's cores, or something that its calls wait for."""
-        if place in self._causes:
-            return self._causes[place]
-        used = self._components[place]
-        if used.account > used.pool.utilisation + TIE and (largest := self._largest_in_account()) not in visited | {place}:
-            return self._behind_pool(largest, visited | {place})
-        causes = [self._own_pool(place), *self._wasting(place)]
+        if component_id in self._causes:
+            return self._causes[component_id]
+        used = self._components[component_id]
+        if used.account > used.pool.utilisation + TIE and (largest := self._largest_in_account()) not in visited | {component_id}:
+            return self._behind_pool(largest, visited | {component_id})
+        causes = [self._own_pool(component_id), *self._wasting(component_id)]
         if used.cores.used + used.cores.queued >= MATERIAL * used.pool.used and used.kind != "function":
-            causes.append(Cause(used.cores.utilisation + TIE, place, "cores"))
+            causes.append(Cause(used.cores.utilisation + TIE, component_id, "cores"))
         for other in range(len(self._components)):
-            if other != place and other not in visited and (share := self._share(place, other)) > 0:
-                causes += self._offered_by(other, share, used.pool.used, visited | {place})
-        self._causes[place] = max(causes)
-        return self._causes[place]
+            if other != component_id and other not in visited and (share := self._share(component_id, other)) > 0:
+                causes += self._offered_by(other, share, used.pool.used, visited | {component_id})
+        self._causes[component_id] = max(causes)
+        return self._causes[component_id]
 
-    def _behind_held_calls(self, place: int) -> Cause:
+    def _behind_held_calls(self, component_id: int) -> Cause:
         """A gateway holds calls at its rate limit; a cache for a fetch, which may be slow because its target is saturated."""
-        if self._components[place].kind == "gateway":
-            return Cause(1.0, place, "rate_limit")
-        return max(Cause(SATURATED, place, "single_flight"), self._behind_pool(place, frozenset()))
+        if self._components[component_id].kind == "gateway":
+            return Cause(1.0, component_id, "rate_limit")
+        return max(Cause(SATURATED, component_id, "single_flight"), self._behind_pool(component_id, frozenset()))
 
     def _largest_in_account(self) -> int:
         sharing = [number for number, used in enumerate(self._components) if used.account]
         return max(sharing, key=lambda number: self._components[number].cores.used)
 
-    def _own_pool(self, place: int) -> Cause:
+    def _own_pool(self, component_id: int) -> Cause:
         """The size of a pool as a cause; for a function, that of its account where other functions take the rest of it."""
-        used, net = self._components[place], self._net_utilisation(place)
+        used, net = self._components[component_id], self._net_utilisation(component_id)
         if used.account > used.pool.utilisation + TIE:
-            return Cause(net + used.account - used.pool.utilisation, place, "account")
-        return Cause(net, place, used.pool_name)
+            return Cause(net + used.account - used.pool.utilisation, component_id, "account")
+        return Cause(net, component_id, used.pool_name)
 
-    def _offered_by(self, place: int, share: float, held: float, visited: frozenset[int]) -> Iterator[Cause]:
+    def _offered_by(self, component_id: int, share: float, held: float, visited: frozenset[int]) -> Iterator[Cause]:
         """The causes at a component that gets `share` of its calls from a pool of which `held` places are in use."""
-        used, least = self._components[place], MATERIAL * held
-        if fault := self._fault(place):
+        used, least = self._components[component_id], MATERIAL * held
+        if fault := self._fault(component_id):
             if fault.resource == "down" or share * (used.paused + used.unreachable) >= min(least, 1.0):
                 yield fault
             return
         if used.kind != "function" and share * (used.cores.used + used.cores.queued) >= least:
-            yield Cause(used.cores.utilisation + TIE, place, "cores")
+            yield Cause(used.cores.utilisation + TIE, component_id, "cores")
         if used.kind not in POOLS or used.kind == "queue":
             return
         if used.retries > MATERIAL * used.calls and share >= MATERIAL:  # the pool's calls back off from its refusals
             if used.rejected > MATERIAL * used.honest:
-                yield self._behind_pool(place, visited)._replace(rank=2.0)
+                yield self._behind_pool(component_id, visited)._replace(rank=2.0)
             elif used.throttled > MATERIAL * used.honest:
-                yield Cause(2.0, place, _throttle(used))
+                yield Cause(2.0, component_id, _throttle(used))
         if used.pool.used and share * (used.pool.used + used.pool.queued) >= least:
-            cause = Cause(1.0, place, "scaling") if _scales(used) else self._behind_pool(place, visited)
+            cause = Cause(1.0, component_id, "scaling") if _scales(used) else self._behind_pool(component_id, visited)
             yield cause._replace(rank=cause.rank + TIE * (cause.resource != "cores"))
 
-    def _net_utilisation(self, place: int) -> float:
+    def _net_utilisation(self, component_id: int) -> float:
         """How full the pool would be if its calls were never queued."""
-        used = self._components[place]
+        used = self._components[component_id]
         if not used.pool.used:
             return 0.0
         blocked = used.cores.queued * (used.kind != "queue")
         for number, other in enumerate(self._components):
             queued = other.cores.queued + other.pool.queued * (other.kind != "queue") + other.paused + other.unreachable
-            if queued and number != place:
-                blocked += self._share(place, number) * queued
+            if queued and number != component_id:
+                blocked += self._share(component_id, number) * queued
         return used.pool.utilisation * max(0.0, 1.0 - blocked / used.pool.used)
 
     def _share(self, source: int, target: int) -> float:
@@ -243,13 +244,13 @@ class Diagnosis:
                 gain = min(gain, excess - max(0.0, excess * visits - spare) / max(1.0, visits))
         return max(gain, STANDING * excess)
 
-    def _net_saturated(self, place: int) -> bool:
-        return max(self._components[place].cores.utilisation, self._net_utilisation(place)) >= SATURATED
+    def _net_saturated(self, component_id: int) -> bool:
+        return max(self._components[component_id].cores.utilisation, self._net_utilisation(component_id)) >= SATURATED
 
     def _follows(self, later: int, earlier: int) -> bool:
         """Whether most requests that `earlier` has served need `later` next."""
-        leads_to = [[(number, call) for number, call in enumerate(self._calls) if call.target == place or self._share(call.target, place)]
-                    for place in (earlier, later)]
+        leads_to = [[(number, call) for number, call in enumerate(self._calls) if call.target == end or self._share(call.target, end)]
+                    for end in (earlier, later)]
         return later != earlier and any(
             first.in_order and first.source == second.source and before < after
             and 2 * second.attempts >= self._components[first.source].ended
@@ -257,12 +258,12 @@ class Diagnosis:
 
     def _described(self, symptoms: Sequence[Symptom]) -> Bottleneck:
         cause, components = max(symptoms, key=lambda symptom: symptom.excess).cause, self._components
-        places = sorted({cause.component, *(symptom.place for symptom in symptoms)})
-        longest = max(places, key=lambda place: components[place].waiting)
-        refusing = max(places, key=lambda place: _refused_share(components[place]))
+        component_ids = sorted({cause.component, *(symptom.component_id for symptom in symptoms)})
+        longest = max(component_ids, key=lambda component_id: components[component_id].waiting)
+        refusing = max(component_ids, key=lambda component_id: _refused_share(components[component_id]))
         queued, refused = components[longest].waiting, _refused_share(components[refusing])
         found = Bottleneck(cause.component, cause.resource, self._utilisation(cause), True, longest if queued else -1, queued,
-                           sum(components[place].waiting for place in places), refusing if refused else -1, refused)
+                           sum(components[component_id].waiting for component_id in component_ids), refusing if refused else -1, refused)
         origin = self._origin_at(cause)
         return replace(found, failing_at=origin.seen_at, failing_share=origin.share) if origin else found
 
@@ -278,13 +279,13 @@ class Diagnosis:
 
     def _first_to_saturate(self) -> Bottleneck | None:
         best = Cause(0.0, -1, "")
-        for place, used in enumerate(self._components):
+        for component_id, used in enumerate(self._components):
             if used.kind not in ("clients", "function"):
-                best = max(best, Cause(used.cores.utilisation, place, "cores"))
-        for place, used in enumerate(self._components):
-            share = used.account if used.account and place == self._largest_in_account() else 0.0
+                best = max(best, Cause(used.cores.utilisation, component_id, "cores"))
+        for component_id, used in enumerate(self._components):
+            share = used.account if used.account and component_id == self._largest_in_account() else 0.0
             if used.kind in POOLS and max(share, used.pool.utilisation) > best.rank:
-                pool = self._own_pool(place)
+                pool = self._own_pool(component_id)
                 best = max(best, pool._replace(rank=pool.rank / (1.0 + TIE)))
         return Bottleneck(best.component, best.resource, self._utilisation(best), False) if best.rank > 0 else None
 

@@ -74,40 +74,42 @@ STORED = N_("Unstable: the load on {part} exceeds its capacity, so its queues gr
 """The summaries of earlier engines hold this."""
 
 
-def sentence(found: Bottleneck, parts: Sequence[Drawn], cut_off: str = "") -> tuple[str, dict[str, str]]:
+def sentence(bottleneck: Bottleneck, parts: Sequence[Drawn], cut_off: str = "") -> tuple[str, dict[str, str]]:
     """(template, values). cut_off: the clients for which alone the component is unreachable."""
-    names, kinds, named = [part.name for part in parts], [part.kind for part in parts], parts[found.component]
-    part = {"part": names[found.component]}
-    if not found.saturated:
-        is_replicated = found.resource == "cores" and named.kind == "store" and named.instances > 1
-        template = FULLY_USED if found.utilisation >= FULL else BUSIEST_INSTANCE if is_replicated else UNSATURATED[found.resource]
-        return template, part | {"share": _percent(found.utilisation)}
-    has_queue = found.queued > 1
-    queue = part | {"where": names[found.queued_at], "count": f"{found.queued:,}"}
-    wait_for_cores = found.queued_at == found.component and found.resource == "cores"
-    holds_messages = has_queue and kinds[found.queued_at] == "queue" and not wait_for_cores
-    if found.resource in FAILING:
-        failures = {"failing": names[found.failing_at], "share": _percent(found.failing_share)}
+    names, kinds, named = [part.name for part in parts], [part.kind for part in parts], parts[bottleneck.component]
+    part = {"part": names[bottleneck.component]}
+    if not bottleneck.saturated:
+        is_replicated = bottleneck.resource == "cores" and named.kind == "store" and named.instances > 1
+        template = FULLY_USED if bottleneck.utilisation >= FULL else BUSIEST_INSTANCE if is_replicated else UNSATURATED[bottleneck.resource]
+        return template, part | {"share": _percent(bottleneck.utilisation)}
+    has_queue = bottleneck.queued > 1
+    queue = part | {"where": names[bottleneck.queued_at], "count": f"{bottleneck.queued:,}"}
+    wait_for_cores = bottleneck.queued_at == bottleneck.component and bottleneck.resource == "cores"
+    holds_messages = has_queue and kinds[bottleneck.queued_at] == "queue" and not wait_for_cores
+    if bottleneck.resource in FAILING:
+        failures = {"failing": names[bottleneck.failing_at], "share": _percent(bottleneck.failing_share)}
         if has_queue:
-            return FAILING_WITH_QUEUE[found.resource][holds_messages], queue | failures
-        return FAILING[found.resource], part | failures
-    if cut_off and found.blocked > 1:
-        return CUT_OFF, part | {"where": cut_off, "count": f"{found.blocked:,}"}
-    if found.resource in FAULTS:
-        alone, requests, messages = FAULTY[found.resource]
-        if holds_messages and found.queued_at != found.component:
+            return FAILING_WITH_QUEUE[bottleneck.resource][holds_messages], queue | failures
+        return FAILING[bottleneck.resource], part | failures
+    if cut_off and bottleneck.blocked > 1:
+        return CUT_OFF, part | {"where": cut_off, "count": f"{bottleneck.blocked:,}"}
+    if bottleneck.resource in FAULTS:
+        alone, requests, messages = FAULTY[bottleneck.resource]
+        if holds_messages and bottleneck.queued_at != bottleneck.component:
             return messages, queue
-        return (requests, part | {"count": f"{found.blocked:,}"}) if found.blocked > 1 else (alone, part)
-    if found.refused_share >= 0.01 and not holds_messages:
-        refusals = part | {"where": names[found.refused_at], "share": _percent(found.refused_share)}
-        if found.resource == "account":
+        return (requests, part | {"count": f"{bottleneck.blocked:,}"}) if bottleneck.blocked > 1 else (alone, part)
+    if bottleneck.refused_share >= 0.01 and not holds_messages:
+        refusals = part | {"where": names[bottleneck.refused_at], "share": _percent(bottleneck.refused_share)}
+        if bottleneck.resource == "account":
             return ACCOUNT_FULL, refusals
-        return REFUSED_BY_RESOURCE.get(found.resource, REFUSED_THERE) if found.refused_at == found.component else REFUSED_UPSTREAM, refusals
+        if bottleneck.refused_at != bottleneck.component:
+            return REFUSED_UPSTREAM, refusals
+        return REFUSED_BY_RESOURCE.get(bottleneck.resource, REFUSED_THERE), refusals
     if not has_queue:
         return SATURATED, part
-    if found.queued_at == found.component:
-        return QUEUED_BY_RESOURCE.get(found.resource, QUEUED_THERE), part | {"count": queue["count"]}
-    return MESSAGES_QUEUED if holds_messages else QUEUED_FOR_THREADS if kinds[found.queued_at] == "service" else QUEUED_UPSTREAM, queue
+    if bottleneck.queued_at == bottleneck.component:
+        return QUEUED_BY_RESOURCE.get(bottleneck.resource, QUEUED_THERE), part | {"count": queue["count"]}
+    return MESSAGES_QUEUED if holds_messages else QUEUED_FOR_THREADS if kinds[bottleneck.queued_at] == "service" else QUEUED_UPSTREAM, queue
 
 
 def _percent(share: float) -> str:

@@ -43,15 +43,15 @@ def costs(config: Config, duration_ns: int, inputs: Mapping[str, object]) -> Ite
     graph = CallGraph(config, duration_ns / S)
     requests = _requests(config, graph, duration_ns, inputs)
     task_bytes = Task.dtype.itemsize + 8 * (len(config.parts) * TIME_USES + len(LogColumn)) + 2 * Event.dtype.itemsize
-    clients = {place: part for place, part in enumerate(config.parts) if part.kind == "clients"}
-    for place, part in clients.items():
+    clients = {index: part for index, part in enumerate(config.parts) if part.kind == "clients"}
+    for index, part in clients.items():
         if part.arrivals.law == "closed" and not _cycle_ns(config, graph, part) and _all_times_known(config):
-            yield never_advances(f"parts.{place}.arrivals.think_ms")
+            yield never_advances(f"parts.{index}.arrivals.think_ms")
     if clients:
-        tasks = {place: graph.profiles[part.name, ""].width * min(1.0, requests[part.name]) for place, part in clients.items()}
+        tasks = {index: graph.profiles[part.name, ""].width * min(1.0, requests[part.name]) for index, part in clients.items()}
         widest = max(tasks, key=tasks.__getitem__)
         yield Cost(f"parts.{widest}", tasks[widest] * task_bytes, advice=FEWER_PARALLEL_CALLS)
-        busiest = max(clients, key=lambda place: graph.profiles[clients[place].name, ""].calls * min(1.0, requests[clients[place].name]))
+        busiest = max(clients, key=lambda index: graph.profiles[clients[index].name, ""].calls * min(1.0, requests[clients[index].name]))
         one_each = Flow(graph, {name: min(1.0, count) for name, count in requests.items()}, duration_ns / S)
         yield Cost(f"parts.{busiest}", cpu_s=one_each.calls() * CALL_S, advice=FEWER_CALLS)
         yield from _per_key_and_user(config, graph, clients)
@@ -88,7 +88,7 @@ def _all_times_known(config: Config) -> bool:
 
 
 def _per_key_and_user(config: Config, graph: CallGraph, clients: Mapping[int, Clients]) -> Iterator[Cost]:
-    most_keys = max(clients, key=lambda place: clients[place].things)
+    most_keys = max(clients, key=lambda index: clients[index].things)
     caches = sum(part.instances for part in config.parts if part.kind == "cache")
     versions = any(part.kind == "store" for part in config.parts) * sum(map(instance_count, config.parts))
     functions = config.functions
@@ -96,7 +96,7 @@ def _per_key_and_user(config: Config, graph: CallGraph, clients: Mapping[int, Cl
     key_bytes = caches * CacheEntry.dtype.itemsize + 8 * versions
     key_bytes += len(functions) * history_bytes * any(part.each_thing for part in functions)
     yield Cost(f"parts.{most_keys}.things", clients[most_keys].things * key_bytes, advice=FEWER_KEYS)
-    most_users = max(clients, key=lambda place: clients[place].people)
+    most_users = max(clients, key=lambda index: clients[index].people)
     limits = sum(bool(part.rate_per_s) + bool(part.account_rate_per_s) for part in config.parts if part.kind == "gateway")
     cookies = any(named(part.strategy.name).cookies for part in config.parts if part.kind == "balancer")
     user_bytes = 8 * _links(graph) * cookies + 2 * limits * Bucket.dtype.itemsize
@@ -105,10 +105,10 @@ def _per_key_and_user(config: Config, graph: CallGraph, clients: Mapping[int, Cl
 
 def _tables(config: Config, graph: CallGraph) -> Iterator[Cost]:
     """Every link has a row as long as the longest lookup table."""
-    tables = {place: lookup_table(part.strategy, instance_count(graph.parts[part.target]))
-              for place, part in enumerate(config.parts) if part.kind == "balancer"}
+    tables = {index: lookup_table(part.strategy, instance_count(graph.parts[part.target]))
+              for index, part in enumerate(config.parts) if part.kind == "balancer"}
     if tables:
-        longest = max(tables, key=lambda place: tables[place][1])
+        longest = max(tables, key=lambda index: tables[index][1])
         option, entries, _build_s = tables[longest]
         yield Cost(f"parts.{longest}.strategy.{option}", 8 * entries * _links(graph), sum(table[2] for table in tables.values()))
 

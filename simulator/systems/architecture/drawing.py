@@ -299,7 +299,7 @@ class GatewayPart(Option, title=N_("Gateway")):
 
 Drawn = Annotated[Clients | ServicePart | BalancerPart | GatewayPart | CachePart | StorePart | QueuePart | FunctionPart,
                   Field(discriminator="kind")]
-"""Any component of a diagram."""
+"""A component of a diagram."""
 
 
 def instance_count(component: Drawn) -> int:

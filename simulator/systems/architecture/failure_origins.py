@@ -21,19 +21,21 @@ def failure_origins(run: Run, bottleneck: Bottleneck | None, served: bool) -> Fa
     """The origins, largest first. The largest gets a sentence if the load is not served and the bottleneck does not explain it."""
     table = run.state.failure_origins.reshape(-1, OUTCOME_SLOTS)
     counts = np.array([table[:, list(outcomes)].sum(axis=1) for outcomes, _sentence in REASONS.values()])
-    rows = sorted(((int(counts[reason, place]), place, [*REASONS][reason]) for reason, place in np.argwhere(counts).tolist()), reverse=True)
+    rows = sorted(((int(counts[reason, component_id]), component_id, [*REASONS][reason])
+                   for reason, component_id in np.argwhere(counts).tolist()), reverse=True)
     report: FailureReport = {
-        "failure_origins": [{"component": run.program.names[place], "reason": reason, "count": count} for count, place, reason in rows]}
+        "failure_origins": [{"component": run.program.names[component_id], "reason": reason, "count": count}
+                            for count, component_id, reason in rows]}
     if served or not rows or _is_explained(rows[0][1], rows[0][2], bottleneck):
         return report
-    count, place, reason = rows[0]
-    template, values = REASONS[reason][1], {"share": f"{100 * count // counts.sum()}", "part": run.program.names[place]}
+    count, component_id, reason = rows[0]
+    template, values = REASONS[reason][1], {"share": f"{100 * count // counts.sum()}", "part": run.program.names[component_id]}
     return {**report, "failures": template.format(**values), "failures_template": template, "failures_values": values}
 
 
-def _is_explained(place: int, reason: str, found: Bottleneck | None) -> bool:
+def _is_explained(component_id: int, reason: str, found: Bottleneck | None) -> bool:
     if found is None or not found.saturated:
         return False
     if reason in ("errors", "down"):
-        return (found.component, found.resource) == (place, reason)
-    return place in (found.component, found.queued_at, found.refused_at, found.failing_at)
+        return (found.component, found.resource) == (component_id, reason)
+    return component_id in (found.component, found.queued_at, found.refused_at, found.failing_at)

@@ -48,26 +48,28 @@ class Failures:
 
     def _slowest(self, call: Call, visited: frozenset[int]) -> Origin | None:
         """By Little's law, the mean number of calls in each state is proportional to the time spent in it."""
-        seen, place = call, call.target
+        seen, component_id = call, call.target
         while True:
-            used, onward = self._components[place], self._onward(place, visited)
+            used, onward = self._components[component_id], self._onward(component_id, visited)
             is_cache = used.kind == "cache"  # calls that it holds for a single-flight fetch wait for its target
             if (used.deferred and not is_cache) or used.paused or used.unreachable:
                 return None
-            incoming = [other for other in self._calls if other.target == place]
+            incoming = [other for other in self._calls if other.target == component_id]
             present = max(used.present, sum(other.awaited for other in incoming))
             queued = max(used.cores.queued + used.pool.queued, used.waiting) if used.kind not in ("queue", "cache") else used.cores.queued
             share = min(1.0, seen.timeouts / max(1, seen.ended))
             if 2 * sum(other.travelled for other in incoming) > max(present, queued):
-                return Origin(place, "network", seen.target, share)
+                return Origin(component_id, "network", seen.target, share)
             own = used.cores.used if is_cache else present - queued - sum(other.awaited for other in onward)
             longest = max(onward, key=lambda other: other.awaited, default=None)
             if longest is None or longest.awaited <= max(own, queued):
-                return Origin(place, "slow", seen.target, share) if own > queued else None
-            seen, place, visited = longest if 2 * longest.timeouts >= seen.timeouts else seen, longest.target, visited | {place}
+                return Origin(component_id, "slow", seen.target, share) if own > queued else None
+            if 2 * longest.timeouts >= seen.timeouts:
+                seen = longest
+            component_id, visited = longest.target, visited | {component_id}
 
-    def _onward(self, place: int, visited: frozenset[int]) -> list[Call]:
+    def _onward(self, component_id: int, visited: frozenset[int]) -> list[Call]:
         """The calls that the callers of a component wait for."""
-        if self._components[place].kind in ASYNCHRONOUS:
+        if self._components[component_id].kind in ASYNCHRONOUS:
             return []
-        return [call for call in self._calls if call.source == place and call.target not in visited | {place}]
+        return [call for call in self._calls if call.source == component_id and call.target not in visited | {component_id}]

@@ -39,17 +39,17 @@ class Recent:
         if self._samples % SAMPLES_PER_DIAGNOSIS == 0 or run.state.cells["last_action"][0] != self._last_action_ns:
             self._diagnose()
         self._samples += 1
-        found = self._bottleneck
-        queued = int(backlog.total[nodes_of(run.state, found.queued_at)].sum()) if found.queued_at >= 0 else 0
-        self._rows.append((found.component, RESOURCES.index(found.resource), found.utilisation, found.saturated, found.queued_at, queued,
-                           found.refused_at, found.refused_share))
+        bottleneck = self._bottleneck
+        queued = int(backlog.total[nodes_of(run.state, bottleneck.queued_at)].sum()) if bottleneck.queued_at >= 0 else 0
+        self._rows.append((bottleneck.component, RESOURCES.index(bottleneck.resource), bottleneck.utilisation, bottleneck.saturated,
+                           bottleneck.queued_at, queued, bottleneck.refused_at, bottleneck.refused_share))
         self._utilisations.append(self.utilisation)
 
     def take(self) -> dict[str, NDArray[np.number]]:
         """The columns of the samples since the last call; `utilisation` has a value for each sample and component."""
         rows, utilisations = np.array(self._rows, float).reshape(-1, len(COLUMNS)), np.array(self._utilisations, "f4").reshape(-1)
         self._rows, self._utilisations = [], []
-        return {name: rows[:, place].astype(kind) for place, (name, kind) in enumerate(COLUMNS.items())} | {"utilisation": utilisations}
+        return {name: rows[:, column].astype(kind) for column, (name, kind) in enumerate(COLUMNS.items())} | {"utilisation": utilisations}
 
     def _diagnose(self) -> None:
         now, earlier = snapshot(self._run.state, self.backlog), self._snapshots

@@ -9,7 +9,6 @@ from numpy.typing import NDArray
 from simulator.engine.clock import MS, NEVER
 from simulator.engine.rows import CUT, DELIVERED, IN_FLIGHT, LOST
 from simulator.engine.simulation import Plan
-from simulator.engine.telling import wiring
 from simulator.parts.machine_code.tables import Bools, Ints
 from simulator.systems.architecture.backlog import Backlog, current_backlog
 from simulator.systems.architecture.kernel.enums import OUTCOME_NAMES, NodeState, Outcome, Stage, Undelivered
@@ -141,7 +140,7 @@ class SegmentWriter:
             "nodes": [{"id": node.id, "role": node.role, "state": node.state, "slow_ms": 0.0, "skew_ms": 0.0, "drift_ppm": 0.0,
                        "fsync_ms": 0.0, "durable": {}, "fields": self._fields(node.index, node.role, counters[node.index])}
                       for node in run.cluster.ordered],
-            **wiring(run.cluster), "totals": message_totals(run.state), "open": []}
+            **run.cluster.network_faults(), "totals": message_totals(run.state), "open": []}
 
     def _fields(self, node_id: int, role: str, counters: Mapping[str, int]) -> dict[str, object]:
         """The visible fields of an instance."""

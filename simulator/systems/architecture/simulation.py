@@ -173,7 +173,7 @@ class Architecture:
         try:
             self._perform(action, "nemesis")
         except ActionRefused as refused:
-            self.cluster.telling.action(self.cluster, action.document() | {
+            self.cluster.report_action(action.document() | {
                 "refused": True, "said": str(refused), "values": refused.values, "by": "nemesis"})
 
     def detect(self, node: Instance, up: bool) -> None:

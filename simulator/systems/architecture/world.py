@@ -1,15 +1,20 @@
 """Presents the instances and links of a run as the cluster that engine.faults and engine.nemesis expect, and forwards faults to the kernel.
 
-Public names here are given by those modules.
+Most public names here, such as `judge` and `action_row`, are given by those modules.
 """
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
+from typing import TYPE_CHECKING, cast
 
-from simulator.engine.telling import Operation, Telling
+from simulator.engine.telling import Operation, Telling, wiring
 from simulator.systems.architecture.kernel.enums import Command
 from simulator.systems.architecture.kernel.layout import nodes_of
 from simulator.systems.architecture.run import Run
+
+if TYPE_CHECKING:
+    from simulator.engine.actor import Node
+    from simulator.engine.cluster import Cluster
 
 
 @dataclass(slots=True)
@@ -137,7 +142,7 @@ class World:
         self.run.drop_volatile_state(node, wiped)
         self.run.command(Command.RECOVER, node.index)
         self.run.detect(node, True)
-        self.telling.health(self, node)
+        self.report_health(node)
 
     def resume(self, node: Instance) -> None:
         """Resume a paused instance."""
@@ -148,6 +153,23 @@ class World:
         """Apply a change that a fault has made to `node.state`."""
         if node.state == "paused":
             self.run.command(Command.PAUSE, node.index)
+
+    @property
+    def _as_cluster(self) -> "Cluster[object]":
+        """The engine's trace writer is declared for clusters of actors, but reads only attributes that this class and Instance have."""
+        return cast("Cluster[object]", self)
+
+    def report_health(self, node: Instance) -> None:
+        """Write an instance's state to the trace."""
+        self.telling.health(self._as_cluster, cast("Node[object]", node))
+
+    def report_action(self, row: dict[str, object]) -> None:
+        """Write an action to the trace."""
+        self.telling.action(self._as_cluster, row)
+
+    def network_faults(self) -> Mapping[str, object]:
+        """The failed and the altered links, as JSON."""
+        return wiring(self._as_cluster)
 
     def is_degraded(self) -> bool:
         """Whether any instance or link has a fault."""

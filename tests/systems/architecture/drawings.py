@@ -1,4 +1,4 @@
-"""Small drawings, and runs of them."""
+"""Helpers that build small diagrams and run them."""
 
 import json
 from itertools import pairwise
@@ -13,14 +13,14 @@ ROUGH = {"rate_per_s": 1.0, "mean_duration_ms": 800, "until_share": 0.5,
 
 
 def built(config, seed=1, seconds=60, keep=True, warm_up_s=0):
-    """A run at 0."""
+    """A run at time 0."""
     options = ARCHITECTURE.config.model_validate_json(json.dumps(config))
     return ARCHITECTURE.build(options, seed, plan(seconds * S), {}, {"warm_up_ns": warm_up_s * S}, keep)
 
 
-def go(run, until, *deeds):
-    """Run until then; deeds: (at, kind, target, params) in s, in order of time."""
-    for at, kind, target, *params in deeds:
+def go(run, until, *actions):
+    """Advance to `until`. actions: (at, kind, target, params), in order. Times are in seconds."""
+    for at, kind, target, *params in actions:
         run.advance(round(at * S))
         run.apply(Action(round(at * S), kind, target, params[0] if params else {}))
     run.advance(round(until * S))
@@ -28,8 +28,8 @@ def go(run, until, *deeds):
 
 
 def answered(run, part):
-    """How many calls the instances of a part have answered, well or not."""
-    number = [one.name for one in run.config.parts].index(part)
+    """The number of responses, successful or not, of a component's instances."""
+    number = [component.name for component in run.config.parts].index(part)
     return int(run.state.nodes["responses"][run.state.nodes["component"] == number].sum())
 
 
@@ -45,11 +45,11 @@ def clients(rate_per_s, **more):
     return {"kind": "clients", "arrivals": {"law": "poisson", "rate_per_s": rate_per_s}, **more}
 
 
-def service(name, time=None, *asked, errors=0.0, **more):
-    """With one endpoint: some work, then a call of each part in `asked`."""
+def service(name, time=None, *callees, errors=0.0, **more):
+    """A service with one endpoint: some work, then a call to each of `callees`."""
     steps = [{"do": "work", "time": time}] if time else []
     return {"kind": "service", "name": name,
-            "endpoints": [{"steps": steps + [{"do": "call", "part": part} for part in asked], "errors": errors}], **more}
+            "endpoints": [{"steps": steps + [{"do": "call", "part": part} for part in callees], "errors": errors}], **more}
 
 
 def link(source, target, **more):
@@ -57,12 +57,12 @@ def link(source, target, **more):
 
 
 def chain(names, **more):
-    """Links from each to the next."""
+    """A link from each component to the next."""
     return [link(source, target, **more) for source, target in pairwise(names)]
 
 
 def shop(faulty="none", **more):
-    """A catalogue behind a cache; orders whose payment and shipment belong together; mails that may wait."""
+    """A cached catalogue, orders with a saga of payment and shipment, and a queue for mails."""
     delay, retried = {"law": "exponential", "minimum_ms": 0.3, "mean_ms": 0.3}, {"tries": 3, "timeout_ms": 300, "backoff_ms": 50}
 
     def work(mean_ms):
@@ -101,7 +101,7 @@ def shop(faulty="none", **more):
 
 
 def fortress():
-    """A gateway with every defence, a balancer of layer 4, a service with little memory, a store with a disk."""
+    """A gateway with every defence, a layer 4 balancer, a service with little memory, and a database with a disk."""
     gateway = {"kind": "gateway", "target": "balancer", "connections": 20, "sheds_from": 0.5, "streams": 3, "counts_cancelled": True,
                "rate_per_s": 20, "account_rate_per_s": 20, "burst": 5, "handshake_ms": 1, "authentication_ms": 1}
     app = service("app", at_rate(50), instances=3, memory_mb=4)

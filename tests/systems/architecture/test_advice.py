@@ -11,7 +11,7 @@ pytestmark = pytest.mark.xdist_group("architecture")
 RATE, SECONDS = 100, 100
 CAPACITIES = ("cores", "threads", "connections", "limit", "at_once")
 NOISE, MATERIAL = 0.03, 0.1
-"""Shares of the throughput: by which two runs may differ by chance, and a gain that is worth advising."""
+"""Shares of the throughput: by which two runs may differ at random, and a gain that is worth advising."""
 
 
 def component(dice, name, steps, capacity):

@@ -1,4 +1,4 @@
-"""What a beat of a built-in architecture says is true at the beat's own time, and what its comparison promises comes out."""
+"""Each beat of a built-in architecture is true at its own time, and each comparison shows the effect that its scenario describes."""
 
 import pytest
 
@@ -100,7 +100,7 @@ def lanes(key):
 
 
 def metric(summary, key):
-    return next(one["value"] for one in summary["metrics"] if one["key"] == key)
+    return next(row["value"] for row in summary["metrics"] if row["key"] == key)
 
 
 COMPARISONS = {

@@ -14,7 +14,7 @@ SECONDS = 10
 
 
 def serverless():
-    """Events for a function that is throttled and cut off, and a second queue whose worker fails."""
+    """Events for a function that is throttled and times out, and a second queue whose worker fails."""
     work = [{"do": "work", "time": at_rate(10)}, {"do": "call", "part": "mails"}]
     return {"parts": [clients(30, patience_ms=300), service("api", at_rate(100), "events", threads=2, backlog=3),
                       {"kind": "queue", "name": "events", "target": "function", "events": True, "error_pause_s": 0.5, "age_s": 3},
@@ -46,14 +46,14 @@ def recount_requests(summary, rows, sent):
     assert len({row["request"] for row in requests}) == len(requests) == sent
     outcomes, operations = Counter(row["outcome"] for row in requests), summary["operations"]
     assert (outcomes.pop("ok", 0), outcomes.pop("open", 0)) == (operations["ok"], operations["open"])
-    assert outcomes == summary["outcomes"] and outcomes.total() == operations["fail"] == sum(one["failed"] for one in summary["requests"])
+    assert outcomes == summary["outcomes"] and outcomes.total() == operations["fail"] == sum(row["failed"] for row in summary["requests"])
     latencies = sorted((row["done_ns"] - row["sent_ns"]) / 1e6 for row in requests if row["outcome"] == "ok")
     assert summary["throughput_per_s"] == len(latencies) / SECONDS
     assert (summary["latency_ms"]["mean"], summary["latency_ms"]["max"]) == pytest.approx((np.mean(latencies), latencies[-1]))
     for name, share in (("p50", 0.5), ("p99", 0.99)):
         rank = int(share * len(latencies))
         assert 0.99 * latencies[rank - 1] <= summary["latency_ms"][name] <= 1.01 * latencies[min(rank + 1, len(latencies) - 1)]
-    retries = next(one["value"] for one in summary["metrics"] if one["key"] == "retries")
+    retries = next(row["value"] for row in summary["metrics"] if row["key"] == "retries")
     assert retries == sum(row["attempt"] > 1 for row in rows)
 
 
@@ -101,7 +101,7 @@ def test_the_summary_adds_up_whatever_breaks(name, some):
 
 
 def test_queue_lengths_and_utilisation_of_every_sample_are_those_of_the_calls():
-    """A call waits for a thread of app from its arrival until it begins. db is busy while it has any call, for it has one core."""
+    """A call waits for a thread of app from its arrival until it begins. db is busy while it has any call, because it has one core."""
     store = {"kind": "store", "name": "db", "cores": 1, "read": at_rate(90)}
     run = go(built({"parts": [clients(100), service("app", None, "db", threads=3), store]}, seconds=SECONDS), SECONDS)
     run.recording.drain()

@@ -1,4 +1,4 @@
-"""An architecture keeps to theory: queues in a row, caches, retries and their budgets, storms."""
+"""Architectures agree with theory: tandem queues, caches, retries, retry budgets and retry storms."""
 
 import pytest
 
@@ -35,7 +35,7 @@ def test_queues_in_a_row_are_as_long_as_theory_says(rate_per_s, rates, hit_share
 
 
 def layers(count, tries, errors):
-    """Clients before so many services, each of which calls the next; the last one fails so often."""
+    """Clients in front of a chain of services, the last of which has the given error rate."""
     names = ["clients", *[f"layer_{number}" for number in range(count)]]
     parts = [service(name, None, *names[place + 2:place + 3], errors=errors if place == count - 1 else 0.0) for place,
              name in enumerate(names[1:])]
@@ -57,7 +57,7 @@ def test_a_budget_ends_retries_when_half_of_its_tokens_are_gone(tokens, retries)
 
 
 def after_a_stop(budget):
-    """The share of the load that is answered long after a service has stood still for 20 s."""
+    """The share of the requests that succeed long after a service was paused for 20 s."""
     config = {"parts": [clients(70), service("one", at_rate(100))],
               "links": [link("clients", "one", tries=3, timeout_ms=500, backoff_ms=100, budget=budget)]}
     run = go(built(config, seconds=300), 200, (60, "pause", "one-0"), (80, "resume", "one-0"))
@@ -87,7 +87,7 @@ def test_a_hot_key_reaches_the_origin_as_often_as_it_is_asked_for_meanwhile(shar
 
 
 def test_a_message_that_comes_round_again_meets_another_chance():
-    """Half of what the consumer takes leads to one more message: two a request, and no request goes round for ever."""
+    """Half of the consumed messages cause another one: two for each request, and no request loops forever."""
     consumer = {"kind": "service", "name": "consumer", "endpoints": [
         {"steps": [{"do": "work", "time": constant(1)}, {"do": "call", "part": "topic", "endpoint": "put", "share": 0.5}]}]}
     run = go(built({"parts": [clients(50), {"kind": "queue", "name": "topic", "target": "consumer"}, consumer],
@@ -102,7 +102,7 @@ def test_a_zone_fails_with_all_that_stands_in_it():
     assert [node.id for node in run.cluster.ordered if node.state == "down"] == ["app-1", "store-1"]
     go(run, 20, (15, "zone_returns", "", {"zone": 2}))
     assert all(node.state == "up" for node in run.cluster.ordered)
-    with pytest.raises(ActionRefused, match="nothing in zone"):
+    with pytest.raises(ActionRefused, match="does not apply to any instance in zone"):
         run.apply(Action(run.now_ns, "zone_returns", "", {"zone": 2}))
 
 
@@ -121,7 +121,7 @@ def test_clients_that_wait_for_answers_send_as_often_as_thinking_and_waiting_all
     run = go(built({"parts": [clients_, service("app", at_rate(250))], "links": []}, seconds=200), 200)
     found = run.summary()
     assert found["throughput_per_s"] == pytest.approx(20 / (0.1 + found["latency_ms"]["mean"] / 1000), rel=0.01)
-    with pytest.raises(ActionRefused, match="Closed-loop clients"):
+    with pytest.raises(ActionRefused, match="With closed-loop clients"):
         run.apply(Action(run.now_ns, "rate", "", {"factor": 2.0}))
 
 

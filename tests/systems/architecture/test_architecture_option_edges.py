@@ -67,7 +67,7 @@ def run(seconds, parts, *actions, links=(), **options):
 
 
 def order(saga):
-    """A payment that succeeds and a shipment that fails, which belong together."""
+    """A payment that succeeds and a shipment that fails, in one saga."""
     payment = {"kind": "service", "name": "payment",
                "endpoints": [{"name": "charge", "deed": "paid"}, {"name": "refund", "undoes": "paid"}]}
     steps = [{"do": "saga", "steps": [{"part": "payment", "undo": "refund"}, {"part": "shipping"}]}] if saga else [
@@ -152,7 +152,7 @@ def test_a_protection_changes_the_outcome_of_its_fault(case):
     assert {name: (found[0][name], found[1][name]) for name in expected} == expected
 
 
-# preset: (calls answered of a spike of 1,200 that take 2 s each, seconds until a call that hangs is cut off, idle seconds until it is cold)
+# preset: (calls answered of a spike of 1,200 that take 2 s each, seconds until a hanging call times out, idle seconds until it is cold)
 PRESET_OUTCOMES = {"aws_lambda": (1000, 3, 600), "google_functions": (500, 60, 900), "azure_functions": (1200, 300, 600),
                    "azure_functions_queue": (1200, 300, 600)}
 

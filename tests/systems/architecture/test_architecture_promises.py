@@ -1,4 +1,4 @@
-"""Whatever breaks, an architecture keeps its promises, and each bad twin is seen."""
+"""An architecture keeps its invariants under any faults, and each planted bug is detected."""
 
 import pytest
 
@@ -47,7 +47,7 @@ OF_FUNCTIONS = {"crowds_environments": ("room", CROWD), "lends_what_is_reserved"
 
 
 def two_functions(more):
-    """Calls come at once and as events; a second function takes all that it can get."""
+    """Calls arrive both synchronously and as events; a second function takes all the concurrency that it can get."""
     steps = [{"do": "work", "time": constant(300)}]
     return {"parts": [clients(20, asks=[{"part": "small"}, {"part": "queue"}]), clients(200, name="crowd", asks=[{"part": "large"}]),
                       {"kind": "queue", "target": "small", "events": True}, {"kind": "function", "name": "small", "steps": steps, **more},

@@ -1,4 +1,4 @@
-"""What a fault costs each kind of request of an architecture, beside the same time without it."""
+"""The effect of a fault on each request type of an architecture, compared with the same period without it."""
 
 import pytest
 
@@ -14,7 +14,7 @@ pytestmark = pytest.mark.xdist_group("architecture")
 
 
 def lookup(**more):
-    """Pages that are kept in a cache, and orders that never are."""
+    """Cached pages, and orders that are never cached."""
     def asked(name, part):
         return {"name": name, "steps": [{"do": "call", "part": part, "endpoint": "read"}]}
 

@@ -21,7 +21,7 @@ def assert_fails_with(probability, config, seconds=200):
 
 
 def calls(config, seconds):
-    """The calls that are over, as columns."""
+    """The finished calls, as columns."""
     run = go(built(config, seconds=seconds), seconds)
     run.recording.drain()
     return {name: np.array(column) for name, column in run.columns("calls", np.concatenate(run.recording._calls)).items()}
@@ -29,7 +29,7 @@ def calls(config, seconds):
 
 def layers(attempts, last, **each_link):
     names = ["clients", *[f"layer_{number}" for number in range(len(attempts) - 1)], last["name"]]
-    links = [one | {"tries": tries, "backoff_ms": 0} for one, tries in zip(chain(names), attempts, strict=True)]
+    links = [edge | {"tries": tries, "backoff_ms": 0} for edge, tries in zip(chain(names), attempts, strict=True)]
     links[-1] |= each_link
     return {"parts": [clients(200), *[service(name, None, after) for name, after in pairwise(names[1:])], last],
             "links": links}

@@ -72,7 +72,7 @@ def test_a_queue_loop_that_grows_runs_at_the_capacity_of_its_queue():
 
 
 @pytest.mark.proof
-@pytest.mark.parametrize("key", [key for key, one in builtin().items() if one.system == "architecture" and not one.recordings()])
+@pytest.mark.parametrize("key", [key for key, doc in builtin().items() if doc.system == "architecture" and not doc.recordings()])
 def test_built_in_diagrams_have_about_the_estimated_events(key):
     """Storms that follow a fault are not estimated, so the lower bound is wide."""
     playing = prepare(builtin()[key], keep=False)
@@ -92,12 +92,12 @@ def test_a_threat_may_take_no_time(threat):
 @pytest.mark.proof
 def test_a_compensation_that_fails_at_once_without_back_off_ends_in_a_sentence():
     config = chain(2, lambda following: [{"do": "saga", "steps": [{"part": following, "undo": "get"}]}], 1, {"backoff_ms": 0})
-    with pytest.raises(Mistake, match="Simulated time stopped at"):
+    with pytest.raises(Mistake, match="Simulated time stalled at"):
         list(prepare(document(config)).segments())
 
 
 @pytest.mark.proof
 def test_closed_loop_clients_of_a_crashed_service_end_in_a_sentence():
     config = {"parts": [clients(arrivals={"law": "closed", "clients": 2, "think_ms": 0}), service("app", WORK)]}
-    with pytest.raises(Mistake, match="Simulated time stopped at"):
+    with pytest.raises(Mistake, match="Simulated time stalled at"):
         list(prepare(document(config, actions=[{"at_ns": 10**9, "kind": "crash", "target": "app-0"}])).segments())

@@ -1,4 +1,4 @@
-"""A queue hands on events as AWS Lambda does it: again after errors and refusals, and in the end a dead letter."""
+"""A queue delivers events as AWS Lambda does: it retries after errors and throttling, and finally produces a dead letter."""
 
 from itertools import pairwise
 
@@ -10,7 +10,7 @@ pytestmark = pytest.mark.xdist_group("architecture")
 
 
 def events(rate_per_s, errors=0.0, arrivals="poisson", queue=None, **function):
-    """Clients before a queue of events, whose function asks a service that fails so often."""
+    """Clients in front of an event queue, whose function calls a service with the given error rate."""
     drawn = clients(rate_per_s)
     drawn["arrivals"]["law"] = arrivals
     return {"parts": [drawn, {"kind": "queue", "target": "function", "events": True, **(queue or {})},
@@ -24,7 +24,7 @@ def dead(run):
 
 
 def attempts(run):
-    """When the function was called, in whole s."""
+    """The times at which the function was called, in whole seconds."""
     messages = run.tables()["messages"]
     function = next(node.index for node in run.cluster.ordered if node.id == "function-0")
     return [round(at / 1e9) for at, kind, dst in zip(messages["sent_ns"], messages["kind"], messages["dst"], strict=True)
@@ -32,7 +32,7 @@ def attempts(run):
 
 
 def test_an_event_that_fails_is_tried_after_one_and_two_minutes_and_is_then_a_dead_letter():
-    run = go(built(events(1, 1.0, "deterministic"), seconds=400), 400, (1.5, "rate", "", {"factor": 0.0}))  # one has come
+    run = go(built(events(1, 1.0, "deterministic"), seconds=400), 400, (1.5, "rate", "", {"factor": 0.0}))  # after the first request
     assert attempts(run) == [1, 61, 181] and dead(run) == 1
     assert next(node["fields"]["dead_letters"] for node in run.keyframe()["nodes"] if node["id"] == "queue-0") == 1
 
@@ -43,13 +43,13 @@ def test_as_many_are_dead_letters_as_fail_three_times():
 
 
 def test_an_event_that_is_refused_is_tried_ever_later_and_for_six_hours():
-    """Another call came a little earlier, and keeps the only environment."""
+    """Another call arrived a little earlier, and occupies the only environment."""
     config = events(1, 0.0, "deterministic", limit=1, steps=[{"do": "pause", "time": constant(80_000_000)}])
     holder = clients(1, name="holder", asks=[{"part": "function"}])
     holder["arrivals"]["law"] = "deterministic"
     config["parts"].append(holder)
     config["links"].append(link("holder", "function"))
-    run = go(built(config, seconds=22_000), 22_000, (1.5, "rate", "", {"factor": 0.0}))  # one of each has come
+    run = go(built(config, seconds=22_000), 22_000, (1.5, "rate", "", {"factor": 0.0}))  # after one request of each client
     _held, *found = attempts(run)
     assert found[:10] == [1, 2, 4, 8, 16, 32, 64, 128, 256, 512]
     assert {after - before for before, after in pairwise(found[9:])} == {300}

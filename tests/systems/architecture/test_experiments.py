@@ -31,7 +31,7 @@ def tills(rate_per_s=100, seconds=60, below_ms=60, **more):
 
 
 def late(load, rate, cores, after):
-    """The share of the requests that take longer than `after`: they wait with Erlang's probability, and are worked on."""
+    """The share of the requests that take longer than `after`: they are queued with the Erlang C probability, and then served."""
     offered = load / rate
     waiting = offered**cores / factorial(cores) * cores / (cores - offered)
     waits = waiting / (sum(offered**k / factorial(k) for k in range(cores)) + waiting)
@@ -55,7 +55,7 @@ def test_the_largest_load_that_keeps_the_objective_is_that_of_theory():
     found = findings.answer(document, plan, cells)
     assert found["loads"][0]["largest_met"] == tried[1]
     assert not found["loads"][0]["met_open"]
-    assert str(findings.sentence(document, plan, found, cells)).startswith("The largest load that meets the objective is")
+    assert str(findings.sentence(document, plan, found, cells)).startswith("The highest load that meets the SLO is")
     for load, cell in zip(tried, cells, strict=True):
         within = cell["facts"]["within"]
         assert abs(within["mean"] - (1 - late(load, 100, 3, 0.06))) <= within["half"], "theory lies within the interval"
@@ -87,8 +87,8 @@ def test_every_cell_gets_the_same_requests():
     parts = [clients(200), {"kind": "balancer", "target": "app"}, service("app", at_rate(100), instances=3)]
     document = scenario(parts, chain(["clients", "balancer", "app"]), 20)
     plan, cells = grid(document, axes=[strategies, {"path": "parts.2.instances", "values": [3, 4]}], seeds=4, warm_up_s=2.0)
-    sent = [[one["sent"] for one in cell["records"]] for cell in cells]
-    assert all(one == sent[0] for one in sent)
+    sent = [[record["sent"] for record in cell["records"]] for cell in cells]
+    assert all(counts == sent[0] for counts in sent)
     assert len({*sent[0]}) == 4, "another traffic for each seed"
     found = findings.answer(document, plan, cells)
     lower = next(pair["mean_ms"]["lower"] for pair in found["points"][0]["pairs"] if (pair["a"], pair["b"]) == (0, 1))
@@ -129,5 +129,5 @@ def test_every_architecture_can_be_replicated_and_its_options_varied(key):
     document = parse({**whole.document(), "duration_s": 2, "warm_up_s": 0, "actions": [], "compare": None, "beats": None})
     found, tail = record(document, 1, 0, {})
     assert found["ok"] == tail.count or not found["stable"]
-    named = {one["path"]: str(one["title"]) for one in options(document)}
+    named = {option["path"]: str(option["title"]) for option in options(document)}
     assert named["parts.0.arrivals.rate_per_s"].startswith(document.config["parts"][0]["name"])

@@ -63,17 +63,17 @@ def test_the_sentence_names_the_cause(case):
 
 OPTIONAL = [{"do": "call", "part": "ads", "needed": False}, {"do": "call", "part": "ext"}]
 ORIGINS = {
-    "errors": (behind_app(external(1, errors=0.3), tries=2), (), "100 % of the failures are errors that ext returned."),
+    "errors": (behind_app(external(1, errors=0.3), tries=2), (), "100 % of the failures are errors returned by ext."),
     "crash that is over": (behind_app(external(1)), ((2, "crash", "ext-0"), (6, "restart", "ext-0")),
-                           "100 % of the failures arose while instances of ext were down."),
+                           "100 % of the failures occurred while instances of ext were down."),
     "pause that is over": (behind_app(external(1), IMPATIENT, threads=None), ((2, "pause", "ext-0"), (6, "resume", "ext-0")),
                            "100 % of the failures are timeouts while waiting for ext."),
     "beside an optional overload": (
         {"parts": [clients(100), {"kind": "service", "endpoints": [{"steps": OPTIONAL}]}, service("ads", at_rate(50)),
                    external(1, errors=0.5)], "links": [link("clients", "service")]},
-        (), "100 % of the failures are errors that ext returned."),
+        (), "100 % of the failures are errors returned by ext."),
     "dead letters": ({"parts": [clients(5), queue(tries=2), service("worker", None, "ext"), external(1, errors=1.0)]}, (),
-                     "100 % of the failures are errors that ext returned."),
+                     "100 % of the failures are errors returned by ext."),
     "explained by the bottleneck": (CASES["too few threads for the deadline"][0], (), None),
 }
 
@@ -101,7 +101,7 @@ def test_a_backlog_after_a_pause_is_not_taken_for_a_slow_component():
 def with_timeouts(config, dice):
     """Either a timeout on each link, shorter further down, or a deadline."""
     if dice.random() < 0.5:
-        return config | {"links": [one | {"timeout_ms": 2000 - 150 * int(one["target"][1:])} for one in config["links"]]}
+        return config | {"links": [edge | {"timeout_ms": 2000 - 150 * int(edge["target"][1:])} for edge in config["links"]]}
     return config | {"parts": [config["parts"][0] | {"patience_ms": 2000}, *config["parts"][1:]]}
 
 
@@ -114,7 +114,7 @@ def with_a_slow_component(seed):
     name = dice.choice(names)
     slow = {"kind": "service", "name": name, "endpoints": [{"steps": [waits(5000)]}]}
     parts = [clients(10), *(slow if part["name"] == name else part for part in config["parts"][1:])]
-    return with_timeouts({"parts": parts, "links": [one for one in config["links"] if one["source"] != name]}, dice), name
+    return with_timeouts({"parts": parts, "links": [edge for edge in config["links"] if edge["source"] != name]}, dice), name
 
 
 @pytest.mark.parametrize("some", seeds(4, 200))
@@ -128,5 +128,5 @@ def test_a_planted_slow_component_is_named_in_a_random_diagram(some):
 @pytest.mark.parametrize("some", seeds(4, 200))
 def test_timeouts_of_an_overload_are_not_taken_for_a_slow_component(some):
     found = {seed: summary(with_timeouts(diagram(seed), random.Random(-seed)), seconds=20) for seed in some}
-    assert any(one["outcomes"].get("timeout") for one in found.values())
-    assert [seed for seed, one in found.items() if one["bottleneck_details"]["resource"] in ("slow", "errors", "network")] == []
+    assert any(result["outcomes"].get("timeout") for result in found.values())
+    assert [seed for seed, run in found.items() if run["bottleneck_details"]["resource"] in ("slow", "errors", "network")] == []

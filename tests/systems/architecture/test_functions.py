@@ -17,14 +17,14 @@ def exponential(mean_ms):
     return [{"do": "work", "time": {"law": "exponential", "mean_ms": mean_ms}}]
 
 
-def told(run):
+def metrics(run):
     return {row["key"].partition("_")[2]: row["value"] for row in run.summary()["metrics"] if row["key"].startswith("function_")}
 
 
 @pytest.mark.proof
 def test_cold_starts_are_as_rare_as_simfaas_and_theory_say():
     run = go(built(function(0.9, steps=exponential(1991), start=constant(253)), seconds=1_000_000, keep=False), 1_000_000)
-    found = told(run)
+    found = metrics(run)
     assert found["cold"] == pytest.approx(0.00137, rel=0.1)
     assert found["busy"] == pytest.approx(1.790, rel=0.02)
     assert found["idle"] == pytest.approx(5.91, rel=0.03)
@@ -35,18 +35,18 @@ def test_cold_starts_are_as_rare_as_simfaas_and_theory_say():
     (1, 5, "youngest", 0.1436), (1, 5, "latest", 0.1518), (2, 3, "youngest", 0.1446), (2, 3, "latest", 0.1575)])
 def test_which_environment_is_taken_first_decides_how_many_calls_are_cold(rate_per_s, keep_alive_s, first, cold):
     config = function(rate_per_s, steps=exponential(1000), start=constant(0.0001), keep_alive_s=keep_alive_s, first=first)
-    assert told(go(built(config, seconds=200_000, keep=False), 200_000))["cold"] == pytest.approx(cold, rel=0.02)
+    assert metrics(go(built(config, seconds=200_000, keep=False), 200_000))["cold"] == pytest.approx(cold, rel=0.02)
 
 
 @pytest.mark.parametrize(("rate_per_s", "work_ms", "refused"), [(2000, 2000, 21_015), (1000, 1000, 0), (3000, 1000, 19_020)])
 def test_a_step_in_the_load_is_refused_until_enough_have_started(rate_per_s, work_ms, refused):
     config = function(rate_per_s, "deterministic", steps=[{"do": "work", "time": constant(work_ms)}], start=constant(0.0001), limit=10_000)
-    assert told(go(built(config, seconds=60, keep=False), 60))["refused"] == pytest.approx(refused, rel=0.01)
+    assert metrics(go(built(config, seconds=60, keep=False), 60))["refused"] == pytest.approx(refused, rel=0.01)
 
 
 def test_a_limit_that_is_too_low_refuses_for_ever():
     config = function(1500, "deterministic", steps=[{"do": "work", "time": constant(2000)}], start=constant(0.0001))
-    assert told(go(built(config, seconds=60, keep=False), 60))["refused"] == pytest.approx(60_000, rel=0.01)
+    assert metrics(go(built(config, seconds=60, keep=False), 60))["refused"] == pytest.approx(60_000, rel=0.01)
 
 
 @pytest.mark.parametrize(("use", "cheaper"), [(0.5, False), (0.7, True)])
@@ -65,8 +65,8 @@ def working(ms):
 
 def test_of_3000_calls_at_the_same_moment_1000_start_an_environment_and_2000_are_refused():
     config = function(1_000_000, "deterministic", steps=working(100), start=constant(100), limit=10_000)
-    run = go(built(config, seconds=1, keep=False), 1, (0.003_000_5, "rate", "", {"factor": 0.0}))  # 3000 have come
-    assert (run.state.pools["cold"][0], told(run)["refused"]) == (1000, 2000)
+    run = go(built(config, seconds=1, keep=False), 1, (0.003_000_5, "rate", "", {"factor": 0.0}))  # after 3000 requests
+    assert (run.state.pools["cold"][0], metrics(run)["refused"]) == (1000, 2000)
 
 
 def test_a_thousand_environments_meet_a_database_of_100_connections():
@@ -82,35 +82,35 @@ def test_who_comes_while_an_environment_starts_waits_for_it_and_is_counted_apart
     run = go(built(config, seconds=20, keep=False), 20)
     pool = run.state.pools[0]
     assert (pool.cold, pool.waited, pool.environments) == (1, 9, 1)
-    assert told(run)["waited"] == pytest.approx(9 / 200, rel=0.01)
+    assert metrics(run)["waited"] == pytest.approx(9 / 200, rel=0.01)
 
 
 @pytest.mark.parametrize(("concurrency", "environments"), [(1, 40), (10, 4), (40, 1)])
 def test_as_many_environments_are_at_work_as_the_calls_need(concurrency, environments):
     config = function(200, "deterministic", steps=working(200), start=constant(0.0001), concurrency=concurrency)
-    found = told(go(built(config, seconds=100, keep=False), 100))
+    found = metrics(go(built(config, seconds=100, keep=False), 100))
     assert found["busy"] == pytest.approx(environments, rel=0.02)
 
 
 def test_who_may_wait_is_served_as_environments_grow_and_refused_when_that_takes_too_long():
-    """Calls come two a second and stay; one environment a second is started. Call k comes at k / 2 and would be served at k - 1."""
+    """Two long calls arrive each second, and one environment starts each second. Call k arrives at k / 2 and would be served at k - 1."""
     config = function(2, "deterministic", steps=working(100_000), start=constant(0.0001), burst=1, growth_per_s=1, wait_s=3.2)
     run = go(built(config, seconds=20, keep=False), 20)
     pool = run.state.pools[0]
     assert pool.cold == pytest.approx(20, abs=1) and pool.queued_calls == pytest.approx(2 * 3.2, abs=1)
-    assert told(run)["refused"] == 40 - pool.cold - pool.queued_calls > 10
+    assert metrics(run)["refused"] == 40 - pool.cold - pool.queued_calls > 10
 
 
 def test_a_call_that_takes_too_long_is_cut_off_and_takes_its_environment_along():
     run = go(built(function(10, steps=exponential(1000), start=constant(0.0001), timeout_s=2), seconds=2000, keep=False), 2000)
-    found, calls = told(run), run.state.pools["cold"][0] + run.state.pools["warm"][0]
+    found, calls = metrics(run), run.state.pools["cold"][0] + run.state.pools["warm"][0]
     assert found["cut_off"] / calls == pytest.approx(0.1353, rel=0.05)  # e^-2
     assert found["busy"] == pytest.approx(10 * 0.8647, rel=0.03)
     assert run.state.pools["cold"][0] >= found["cut_off"] > 0
 
 
 def test_a_start_that_takes_too_long_counts_as_a_part_of_the_call():
-    """Given up after 2 s it begins anew, and 3 s are within a time-out of 5 s; 12 s are not. Where a start may take 15 s, they are."""
+    """A start aborted after 2 s is repeated: 3 s fit into a timeout of 5 s, and 12 s do not, unless a start may take 15 s."""
     def outcomes(start_ms, limit_s):
         config = function(1, "deterministic", steps=working(100), start=constant(start_ms), timeout_s=5, start_timeout_s=limit_s)
         summary = go(built(config, seconds=60, keep=False), 60).summary()
@@ -122,7 +122,7 @@ def test_a_start_that_takes_too_long_counts_as_a_part_of_the_call():
 def test_more_calls_a_second_than_allowed_are_refused_though_environments_are_idle():
     config = function(2000, "deterministic", steps=working(1), start=constant(0.0001))
     config["parts"][1]["rate_per_s"] = 1000
-    assert told(go(built(config, seconds=10, keep=False), 10))["refused"] == pytest.approx(9000, abs=2)
+    assert metrics(go(built(config, seconds=10, keep=False), 10))["refused"] == pytest.approx(9000, abs=2)
 
 
 @pytest.mark.parametrize(("reserved", "cured"), [(None, False), (40, True)])

@@ -1,4 +1,4 @@
-"""Gateways turn away as many as theory says, and as NGINX does."""
+"""Gateways reject as many requests as theory predicts, and as NGINX does."""
 
 import pytest
 
@@ -29,7 +29,7 @@ def test_a_flood_of_half_open_connections_shuts_out_as_many_as_erlang_says(table
 
 @pytest.mark.proof
 def test_seven_tries_get_most_through_a_flood():
-    """1 - 0.8375^7 takes independent tries. Places come free in waves, 63 s after they were taken, so pauses span a whole wave."""
+    """1 - 0.8375^7 assumes independent attempts. Slots are freed in waves, 63 s after they were taken, so backoffs span a whole wave."""
     config = attacked(0.5, 100, 63, connections=1024, work=constant(0.001))
     config["links"][0] |= {"tries": 7, "backoff_ms": 63_000, "backoff_most_ms": 63_000}
     assert 1 - refused_share(go(built(config, seconds=20_000, keep=False, warm_up_s=400), 20_000)) == pytest.approx(0.711, rel=0.02)
@@ -50,7 +50,7 @@ def test_who_asks_too_often_waits_or_is_refused_as_by_nginx(limit, served):
     config = {"parts": [crowd, {"kind": "gateway", "target": "site", "connections": None, "rate_per_s": 10, "work": constant(0.0001),
                                 **limit}, service("site")],
               "links": chain(["clients", "gateway", "site"])}
-    run = go(built(config, seconds=2), 2, (0.000_020_5, "rate", "", {"factor": 0.0}))  # twenty have come
+    run = go(built(config, seconds=2), 2, (0.000_020_5, "rate", "", {"factor": 0.0}))  # after twenty requests
     calls = run.tables()["messages"]
     answers = [round(at / 1e6) for at, kind, src in zip(calls["arrive_ns"], calls["kind"], calls["src"],
                                                         strict=True) if kind == 1 and src == 2]
@@ -97,7 +97,7 @@ def test_rapid_reset_gets_past_the_limit_of_streams_unless_cancelled_ones_count(
 
 
 def test_twice_the_load_is_shed_halfway_between_the_threshold_and_the_limit():
-    """Half is refused at 75 of 100 connections, so a request finds as many before it."""
+    """Half of the requests are shed at 75 of 100 connections, so that is how many a request finds in use."""
     run = guarded((200, {}), NOBODY, service("site", constant(10)), 200, connections=100, sheds_from=0.5)
     assert run.summary()["latency_ms"]["p50"] == pytest.approx(20 + 750, rel=0.03)
 

@@ -55,7 +55,7 @@ def test_a_leader_that_hands_over_loses_no_write():
 
 
 def test_a_leader_that_is_alone_stays():
-    with pytest.raises(ActionRefused, match="No store has another"):
+    with pytest.raises(ActionRefused, match="No database has a replica that can be promoted"):
         go(built(writing(1)), 2, (1, "hand_over", ""))
 
 

@@ -1,4 +1,4 @@
-"""A balancer in an architecture is the one that stands alone elsewhere; and at every part, what comes is answered or still there."""
+"""A balancer in an architecture behaves like the load balancer system, and every component conserves its calls."""
 
 import numpy as np
 import pytest
@@ -18,14 +18,14 @@ MICROSECOND = {"law": "deterministic", "mean_ms": 0.001}
 
 
 @pytest.mark.proof
-@pytest.mark.parametrize("strategy", [one if one in FEW else pytest.param(one, marks=pytest.mark.proof) for one in strategies()])
+@pytest.mark.parametrize("strategy", [name if name in FEW else pytest.param(name, marks=pytest.mark.proof) for name in strategies()])
 def test_one_balancer_gives_the_same_requests_as_the_load_balancer(strategy):
-    """The same instance gets them at the same time, and is done with them at the same time."""
+    """Each request reaches the same instance at the same time, and leaves it at the same time."""
     delay = {"law": "constant", "delay_ms": 0.001}
     alone = balancer({"arrivals": {"law": "poisson", "rate_per_s": RATE}, "service": WORK, "servers": [{"count": SERVERS}],
                       "strategy": {"name": strategy}, "sources": {"population": 100, "skew": 0.0}, "client_delay": delay}, 5 * S)
     alone.advance(5 * S)
-    served = sorted((one["server"], one["at_server"], one["depart"]) for one in requests(alone))
+    served = sorted((row["server"], row["at_server"], row["depart"]) for row in requests(alone))
     run = built({"parts": [clients(RATE, people=100),
                            {"kind": "balancer", "target": "app", "strategy": {"name": strategy}, "work": MICROSECOND, "cores": 1000},
                            service("app", WORK, instances=SERVERS)],
@@ -36,7 +36,7 @@ def test_one_balancer_gives_the_same_requests_as_the_load_balancer(strategy):
 
 
 def served_by(run, first):
-    """(instance, when a request came, when it left) of all that the instances from `first` on have answered, each in its order."""
+    """(instance, arrival, departure) of the requests that the instances from `first` on have served, in order for each instance."""
     messages, found = run.tables()["messages"], []
     for server in range(SERVERS):
         node = run.cluster.nodes[first].index + server
@@ -47,7 +47,7 @@ def served_by(run, first):
 
 
 def test_what_reaches_a_part_is_answered_there_or_still_there():
-    """Whatever breaks. What clients send comes from nowhere, and what a queue hands on is no call of somebody else."""
+    """Under any faults. Requests of clients and deliveries of queues have no incoming message, so these components are excluded."""
     run, came = built(shop(nemesis=ROUGH), 3, 30), 0
     others = [node.index for node in run.cluster.ordered if node.role not in ("customers", "mails")]
     for until in range(1, 31):
@@ -62,7 +62,7 @@ def test_what_reaches_a_part_is_answered_there_or_still_there():
 
 
 def test_what_is_under_way_is_what_was_sent_and_has_not_arrived():
-    """At 100/s, a call and its answer take 50 ms each: 10 messages are under way."""
+    """At 100/s, a call and its response take 50 ms each: 10 messages are in flight."""
     config = {"parts": [clients(100), service("app", MICROSECOND, cores=1000)],
               "links": [{"source": "clients", "target": "app", "timeout_ms": None, "delay": {"law": "constant", "delay_ms": 50}}]}
     run = go(built(config, seconds=20), 20)

@@ -1,4 +1,4 @@
-"""What is written is published, and the other way round, only by an outbox."""
+"""Only a transactional outbox guarantees that a row is written if and only if its message is published."""
 
 import pytest
 
@@ -27,7 +27,7 @@ def orders(way, faulty="none", remembers=True, **more):
         "faulty": faulty, **more}
 
 
-def told(run):
+def metrics(run):
     return {row["key"]: row["value"] for row in run.summary()["metrics"]}
 
 
@@ -35,7 +35,7 @@ def told(run):
     ("write_first", True, False), ("publish_first", False, True), ("outbox", False, False)])
 def test_a_crash_between_the_two_halves_loses_one_of_them_unless_there_is_an_outbox(way, rows, messages):
     run = go(built(orders(way), seconds=10), 10, (2, "crash", "orders-0"), (3, "restart", "orders-0"), (4, "rate", "", {"factor": 0}))
-    found = told(run)
+    found = metrics(run)
     assert (found["unpublished"] > 0, found["unwritten"] > 0) == (rows, messages)
     assert ("published" in run.cluster.telling.breaches) == (rows or messages)
 
@@ -44,12 +44,12 @@ def test_an_outbox_waits_for_a_queue_that_is_down():
     run = go(built(orders("outbox"), seconds=20), 20, (2, "crash", "events-0"), (4, "restart", "events-0"), (6, "rate", "", {"factor": 0}))
     assert run.summary()["operations"]["fail"] == 0
     assert answered(run, "shipping") >= run.summary()["operations"]["ok"] > 1000
-    assert told(run)["unpublished"] == 0
+    assert metrics(run)["unpublished"] == 0
 
 
 @pytest.mark.parametrize(("remembers", "broken"), [(True, []), (False, ["once"])])
 def test_a_relay_that_crashes_sends_twice_and_the_reader_must_know_it(remembers, broken):
-    """The store is down after the queue has taken a message and before that is marked."""
+    """The database crashes after the queue has accepted a message and before that is marked as sent."""
     run = go(built(orders("outbox", remembers=remembers), seconds=10), 10, (2, "crash", "ledger-0"), (2.5, "restart", "ledger-0"))
     assert list(run.cluster.telling.breaches) == broken
 

@@ -1,4 +1,4 @@
-"""Until there is machine code, an architecture runs in plain Python, and nobody can tell from the Trace."""
+"""Until the kernel is compiled, an architecture runs in plain Python, with the same trace."""
 
 import pytest
 
@@ -17,14 +17,14 @@ DRAWINGS = [key for key, document in builtin().items() if document.system == "ar
 
 @pytest.fixture(autouse=True)
 def machine_code(monkeypatch):
-    """Another process compiles, and has not come far: whether there is machine code."""
+    """Pretend that another process is compiling. The single element says whether the compiled kernel is available."""
     there = [False]
     monkeypatch.setattr(compilation, "can_be_had", lambda _units: there[0])
     return there
 
 
 def both_ways(machine_code, config, seconds):
-    """The summaries, each with its digest, without machine code and with it."""
+    """The summaries, each with its digest, of the interpreted and of the compiled kernel."""
     for machine_code[0] in (False, True):
         run = go(built(config | {"nemesis": ROUGH}, 2, seconds), seconds)
         assert run.interpreted != machine_code[0]

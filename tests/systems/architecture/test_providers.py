@@ -1,4 +1,4 @@
-"""Presets of functions: what a provider allows by default, each value with its source, and a run that keeps to it."""
+"""Presets of functions: what a provider allows by default, each value with its source, and runs that respect these limits."""
 
 import pytest
 
@@ -28,7 +28,7 @@ def test_the_form_of_a_function_offers_them():
 @pytest.mark.parametrize(("key", "refused", "environments"), [
     ("aws_lambda", 0, 500), ("google_functions", 1000, 100), ("azure_functions", 0, 7), ("azure_functions_queue", 0, 1)])
 def test_a_sudden_load_of_200_calls_a_second_meets_each_provider(key, refused, environments):
-    """Calls of 2 s for 20 s. Google's 100 environments serve 50 a second, and of 2000 who came in the first 10 s, 1000 are refused."""
+    """Calls of 2 s for 20 s. Google's 100 environments serve 50 a second, and of the 2000 calls in the first 10 s, 1000 are refused."""
     preset = next(preset for preset in PRESETS if preset.key == key)
     parts = [clients(200), {"kind": "function", "steps": [{"do": "work", "time": constant(2000)}], "start": constant(500), **preset.config}]
     parts[0]["arrivals"]["law"] = "deterministic"
@@ -85,11 +85,12 @@ def test_spare_environments_come_and_go_any_number_of_times():
     run = steady(4000, 0.9, aim_share=0.1, limit=10, keep_alive_s=30, start=constant(10))
     for at in range(200, 4000, 200):
         assert go(run, at).state.pools["environments"][0] >= 9
-        assert go(run, at + 100, (at, "rate", "", {"factor": 0.1}), (at + 100, "rate", "", {"factor": 1.0})).state.pools["environments"][0] <= 2
+        assert go(run, at + 100, (at, "rate", "", {"factor": 0.1}),
+                  (at + 100, "rate", "", {"factor": 1.0})).state.pools["environments"][0] <= 2
     assert run.state.pools["prewarmed"][0] > run.state.available.shape[1] >= run.state.pools["heap_size"][0]
     assert run.state.pools["cold"][0] == 1
 
 
 def test_a_target_utilisation_is_refused_beside_another_policy():
-    with pytest.raises(ValueError, match="needs a single function"):
+    with pytest.raises(ValueError, match="Target utilisation cannot be combined with"):
         FunctionPart(learns=True, aim_share=0.6)

@@ -1,4 +1,4 @@
-"""What attackers reach by messages, what stops them, and what that costs honest people."""
+"""Attacks on messages, the defences that stop them, and the cost of these for legitimate users."""
 
 import pytest
 
@@ -16,7 +16,7 @@ def paying(threat=None, remembers=True, **more):
             "links": chain(["customers", "orders", "payment"]), "threats": threat or {}}
 
 
-def told(run):
+def metrics(run):
     return {row["key"]: row["value"] for row in run.summary()["metrics"]}
 
 
@@ -29,7 +29,7 @@ def test_a_replayed_payment_is_paid_twice_unless_its_number_is_still_known(remem
     run = go(built(paying({"replayed": on(after_s=2)}, remembers, memory_s=memory_s), seconds=60), 60)
     replayed = answered(run, "payment") - run.summary()["operations"]["ok"]
     assert 500 < replayed < 700
-    assert told(run)["twice"] == (replayed if twice else 0)
+    assert metrics(run)["twice"] == (replayed if twice else 0)
     assert list(run.cluster.telling.breaches) == (["once"] if twice else [])
 
 
@@ -39,39 +39,45 @@ def test_a_code_finds_out_what_is_false_and_costs_work_for_each_message(kind, de
     found = {}
     for defends in (False, True):
         run = go(built(paying({kind: on(**{defence: defends, "check_ms": 2})}), seconds=60), 60)
-        found[defends] = told(run) | {"breaches": list(run.cluster.telling.breaches), "ms": run.summary()["latency_ms"]["p50"]}
+        found[defends] = metrics(run) | {"breaches": list(run.cluster.telling.breaches), "ms": run.summary()["latency_ms"]["p50"]}
     assert found[False][kind] == found[True]["refused"] > 500
     assert (found[True][kind], found[False]["refused"]) == (0, 0)
     assert (found[False]["breaches"], found[True]["breaches"]) == (["nothing_false"], [])
     assert found[True]["ms"] > found[False]["ms"] + 1.9
 
 
+def test_an_event_queue_may_deliver_to_a_database_with_quorum_reads():
+    parts = [clients(10), {"kind": "queue", "target": "store", "events": True}, {"kind": "store", "instances": 3}]
+    run = go(built({"parts": parts, "threats": {"lying": {"store": "store", "count": 1, "asked": 3, "equal": 2}}}, seconds=2), 2)
+    assert (run.summary()["queues"][0]["processed"], metrics(run)["lying"]) == (22, 0)
+
+
 @pytest.mark.proof
 @pytest.mark.parametrize(("liars", "asked", "equal", "false"), [
     (1, 1, 1, 0.2), (1, 3, 2, 0), (2, 3, 2, 0.4), (2, 5, 3, 0), (3, 5, 3, 1)])
 def test_f_plus_1_equal_answers_of_2f_plus_1_believe_no_f_liars(liars, asked, equal, false):
-    """A reader asks neighbours in a ring of five: both liars are among three of them in 2 cases of 5."""
+    """A read goes to three neighbours in a ring of five: both Byzantine replicas are among them in 2 cases of 5."""
     store = {"kind": "store", "instances": 5, "reads": "any", "read": constant(1), "cores": 100}
     config = {"parts": [clients(200), store], "links": [link("clients", "store")],
               "threats": {"lying": {"store": "store", "count": liars, "asked": asked, "equal": equal}}}
     run = go(built(config, seconds=50), 50)
     ok = run.summary()["operations"]["ok"]
     assert answered(run, "store") == pytest.approx(asked * ok, abs=asked)
-    assert told(run)["lying"] / ok == pytest.approx(false, abs=0.01)
+    assert metrics(run)["lying"] / ok == pytest.approx(false, abs=0.01)
 
 
 @pytest.mark.quick_rows("20-16.666666666666668")
 @pytest.mark.parametrize(("revoked_s", "exposed_s"), [(None, 30), (20, 20 - 20 * 20 / 120), (0, 0)])
 def test_a_stolen_token_is_good_until_its_owner_gets_the_next_one(revoked_s, exposed_s):
-    """A life of 60 s: half of it is left on average, unless the token is revoked before."""
+    """A lifetime of 60 s: half of it is left on average, unless the token is revoked before."""
     people = {"people": 500, "asks": [{"part": "site"}]}
     config = {"parts": [clients(50, name="customers", **people), clients(500, name="thieves", hostile=True, **people),
                         service("site", constant(0.1), cores=10)], "links": chain(["customers", "site"]),
               "threats": {"stolen": {"thieves": "thieves", "at_s": 10, "life_s": 60, "revoked_s": revoked_s}}}
     run = go(built(config, seconds=100), 100)
-    assert told(run)["stolen"] / 500 == pytest.approx(exposed_s, rel=0.04)
+    assert metrics(run)["stolen"] / 500 == pytest.approx(exposed_s, rel=0.04)
     assert run.cluster.telling.breaches == {}
-    assert told(run)["goodput"] == pytest.approx(50, rel=0.05)
+    assert metrics(run)["goodput"] == pytest.approx(50, rel=0.05)
 
 
 @pytest.mark.proof
@@ -83,7 +89,7 @@ def test_a_short_life_of_tokens_costs_honest_people_time():
         return go(built(config, seconds=100), 100).summary()["latency_ms"]["mean"]
 
     assert mean_ms(1000) == pytest.approx(1.0 + 10 * 0.001, abs=0.01)
-    assert mean_ms(1) == pytest.approx(1.0 + 10 * (1 - 0.3679), rel=0.03)  # whoever comes once a second, about
+    assert mean_ms(1) == pytest.approx(1.0 + 10 * (1 - 0.3679), rel=0.03)  # each user sends about one request a second
 
 
 DEFENDED = {
@@ -104,7 +110,7 @@ def test_defences_hold_whatever_breaks(tried):
 
 
 def behind_a_gateway(faulty):
-    """Ten people who keep to 2 requests a second, and one who does not; others never finish a connection."""
+    """Ten users within the limit of 2 requests a second and one above it; other clients never complete a connection."""
     asks = [{"part": "gateway"}]
     return {"parts": [clients(5, name="users", people=10, asks=asks), clients(20, name="pushy", people=1, asks=asks, hostile=True),
                       clients(20, name="stalling", stalls=True, hostile=True, asks=asks),

@@ -39,7 +39,7 @@ def waits(ms):
 APP, CALL_DB = service("app", at_rate(1000), "db", threads=10, cores=4), {"do": "call", "part": "db"}
 GATEWAY = {"kind": "gateway", "target": "app"}
 OVERLOADS = {
-    "store behind threads": (in_a_row(clients(100), APP, store(66)), "db", "cores", "app", "app, whose threads wait for it"),
+    "store behind threads": (in_a_row(clients(100), APP, store(66)), "db", "cores", "app", "app, whose threads are blocked on it"),
     "store behind two pools": (in_a_row(clients(100), service("web", None, "app", threads=50), APP, store(66)), "db", "cores", "web",
                                "web"),
     "only the leader reads": (in_a_row(clients(100), APP, store(66, instances=3)), "db", "cores", "app", "db is saturated"),
@@ -95,7 +95,7 @@ def test_an_overload_names_its_cause_and_its_queue(case):
     assert (found["stable"], found["served"], found["bottleneck"]) == (False, False, component)
     assert (details["resource"], details["queued_at"], details["saturated"]) == (resource, queued_at, True)
     assert component in found["stability"] and words in found["stability"] and f"{details['queued']:,}" in found["stability"]
-    unfinished = found["operations"]["open"] + sum(one["pending"] for one in found["queues"])
+    unfinished = found["operations"]["open"] + sum(row["pending"] for row in found["queues"])
     assert unfinished / 2 < details["queued"] <= unfinished
     assert next(part for part in found["parts"] if part["name"] == queued_at)["longest_queue"] >= details["queued"]
 
@@ -148,7 +148,7 @@ def test_requests_that_hang_are_a_growing_queue(action, resource, threads):
     found = summary(in_a_row(clients(50), APP | {"threads": threads}, store(1000)), (30, action, "db-0"))
     assert (found["stable"], found["served"], found["bottleneck"], found["bottleneck_details"]["resource"]) == (False, False, "db",
                                                                                                                 resource)
-    assert f"{found['operations']['open']:,} requests wait for it" in found["stability"]
+    assert f"{found['operations']['open']:,} requests are waiting for it" in found["stability"]
 
 
 def test_requests_that_have_only_just_begun_to_hang_are_a_growing_queue():
@@ -160,7 +160,7 @@ def test_requests_that_hang_at_an_instance_that_gets_no_more_are_not_a_growing_q
     balancer = {"kind": "balancer", "target": "app", "strategy": {"name": "least_connections"}}
     found = summary(in_a_row(clients(300), balancer, service("app", constant(100), instances=2, cores=64)), (50, "pause", "app-0"))
     assert (found["stable"], found["served"]) == (True, False) and found["parts"][2]["longest_queue"] > 30
-    assert found["bottleneck_sentence"].startswith("app-0 does not respond") and found["overdue"] == int(found["service_values"]["failed"])
+    assert found["bottleneck_sentence"].startswith("app-0 is not responding") and found["overdue"] == int(found["service_values"]["failed"])
 
 
 def test_calls_that_time_out_at_a_paused_instance_stay_in_its_queue():
@@ -176,7 +176,7 @@ def test_clients_that_are_cut_off_do_not_make_their_server_unreachable(target, s
     assert summary(config, (30, "isolate", target))["bottleneck_sentence"].startswith(start)
 
 
-@pytest.mark.parametrize(("instances", "words"), [(1, "of its cores"), (3, "of its busiest instance")])
+@pytest.mark.parametrize(("instances", "words"), [(1, "of its cores"), (3, "its busiest instance is at")])
 def test_only_a_replicated_store_has_a_busiest_instance(instances, words):
     assert words in summary(in_a_row(clients(50), store(1000, instances=instances)), seconds=5)["bottleneck_sentence"]
 
@@ -195,7 +195,7 @@ def test_requests_that_hang_count_after_an_earlier_pause_that_was_longer():
 def test_a_few_users_in_a_closed_loop_who_all_hang_are_an_outage():
     users = {"kind": "clients", "arrivals": {"law": "closed", "clients": 5, "think_ms": 5}}
     found = summary(in_a_row(users, store(1000)), (30, "pause", "db-0"))
-    assert found["operations"]["ok"] > 10_000 and found["service"].startswith("Not served: 5 of 5 users")
+    assert found["operations"]["ok"] > 10_000 and found["service"].startswith("Load not served: 5 of 5 users")
 
 
 @pytest.mark.parametrize("action", ["pause", "isolate"])
@@ -213,9 +213,9 @@ def test_a_component_that_is_down_is_named_and_a_cache_that_is_bypassed_is_not()
 
 WORKER, BROKEN = service("worker", at_rate(250)), service("worker", at_rate(250), errors=1.0)
 UNDONE = {
-    "only dead letters": (in_a_row(clients(50), queue(tries=3), BROKEN), (), "dead letters"),
+    "only dead letters": (in_a_row(clients(50), queue(tries=3), BROKEN), (), "dead-lettered"),
     "worker down for a while": (in_a_row(clients(50), queue(), WORKER), ((10, "crash", "worker-0"), (40, "restart", "worker-0")),
-                                "dead letters"),
+                                "dead-lettered"),
     "events that will be retried in a minute": (in_a_row(clients(50), queue(events=True), BROKEN), (), "overdue"),
     "worker hangs": (in_a_row(clients(50), queue(), WORKER), ((30, "pause", "worker-0"),), "backlog keeps growing"),
     "queue forgets": (in_a_row(clients(50), queue(), WORKER) | {"faulty": "forgets_events"},
@@ -252,7 +252,7 @@ def test_a_busy_queue_does_not_hide_one_that_loses_everything():
     parts = [clients(50), {"kind": "service", "endpoints": [{"steps": steps}]}, queue(name="logs", target="sink"), service("sink"),
              queue(tries=1), BROKEN]
     dead = (found := summary({"parts": parts}, seconds=20))["queues"][1]["dead_letters"]
-    assert found["service"].startswith(f"Not served: {dead} of {dead} messages in jobs")
+    assert found["service"].startswith(f"Load not served: {dead} of {dead} messages in jobs")
 
 
 def test_a_growing_backlog_comes_before_a_few_dead_letters():
@@ -263,7 +263,7 @@ def test_a_growing_backlog_comes_before_a_few_dead_letters():
 
 def test_a_worker_that_has_just_stopped_responding_holds_up_messages():
     found = summary(in_a_row(clients(50), queue(), WORKER), (58.5, "pause", "worker-0"))
-    assert found["bottleneck_sentence"] == f"worker does not respond; {found['queues'][0]['pending'] - 10} messages are queued in jobs."
+    assert found["bottleneck_sentence"] == f"worker is not responding; {found['queues'][0]['pending'] - 10} messages are queued in jobs."
 
 
 def test_a_served_load_says_what_became_of_its_messages():
@@ -286,7 +286,7 @@ def test_experiments_and_sizings_count_users_who_hang():
                       "actions": [{"at_ns": 15 * 10**9, "kind": "pause", "target": "db-0"}]})
     made, latencies = record(document, 1, 0, {})
     facts = cell.facts([made], latencies)
-    assert verdicts.served(facts, None).sentence.startswith("Not served: 5 of 5 users")
+    assert verdicts.served(facts, None).sentence.startswith("Load not served: 5 of 5 users")
     assert not verdicts.meets(facts, document.objective) and cell.unanswered_share(made) == 1
 
 

@@ -1,0 +1,40 @@
+"""An invalid diagram is rejected with an error message, whatever the order of its components."""
+
+import pytest
+
+from simulator.scenarios.document import parse
+from simulator.scenarios.mistake import Mistake
+
+CLIENTS, STORE = {"kind": "clients"}, {"kind": "store"}
+CALLER = {"kind": "service", "endpoints": [{"steps": [{"do": "call", "part": "cache"}]}]}
+
+
+@pytest.mark.parametrize(("parts", "sentence"), [
+    ([CLIENTS, CALLER, {"kind": "cache", "target": ""}], "load balancer, cache or queue does not exist"),
+    ([CLIENTS, {"kind": "cache", "target": "gone"}, CALLER], "load balancer, cache or queue does not exist"),
+    ([CLIENTS, CALLER, {"kind": "cache", "target": "balancer"}, {"kind": "balancer", "target": "cache"}],
+     "forward to each other in a loop"),
+    ([CLIENTS, CALLER, STORE], "targets a component that does not exist"), ([CLIENTS], "has only clients")])
+def test_a_drawing_that_does_not_fit_together_is_refused_with_a_sentence(parts, sentence):
+    with pytest.raises(Mistake, match=sentence) as wrong:
+        parse({"format": "distviz-scenario/1", "system": "architecture", "config": {"parts": parts}})
+    assert wrong.value.field == "config.parts"
+
+
+def calling(name, *targets):
+    return {"kind": "service", "name": name, "endpoints": [{"steps": [{"do": "call", "part": target} for target in targets]}]}
+
+
+def read(*parts):
+    return parse({"format": "distviz-scenario/1", "system": "architecture", "config": {"parts": [CLIENTS, *parts]}})
+
+
+def test_services_that_would_wait_for_each_other_are_refused():
+    with pytest.raises(Mistake, match="components call each other and would wait forever"):
+        read(calling("one", "two"), calling("two", "three"), calling("three", "one"))
+
+
+def test_a_drawing_with_more_ways_through_it_than_could_ever_be_followed_is_read():
+    """Two services in each layer, each of which calls both of the next: 2^48 paths."""
+    layers = [[f"left_{depth}", f"right_{depth}"] for depth in range(49)] + [[]]
+    assert read(*[calling(name, *layers[depth + 1]) for depth in range(49) for name in layers[depth]])
