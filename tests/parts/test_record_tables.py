@@ -4,13 +4,14 @@ from enum import IntEnum
 from types import ModuleType
 
 import pytest
+from numba import njit, types
 
 from simulator.parts.machine_code.compilation import _contents
 from simulator.parts.machine_code.interpretation import Program
-from simulator.parts.machine_code.tables import Record, StreamKey, concatenated, new_grid, new_table, table_of
+from simulator.parts.machine_code.tables import KernelEnum, Record, StreamKey, concatenated, new_grid, new_table, table_of
 
 
-class Phase(IntEnum):
+class Phase(KernelEnum):
     IDLE = 0
     BUSY = 7
 
@@ -57,6 +58,12 @@ def test_a_field_that_numpy_would_hide_is_refused():
 def test_interpreted_code_has_the_members_of_enumerations_as_literals():
     translated = Program({}, {}).twin(is_busy)
     assert (translated(7), translated(0), translated.__code__.co_names) == (True, False, ())
+
+
+@pytest.mark.proof
+def test_compiled_code_has_the_members_of_enumerations_as_integers():
+    busy = njit(lambda: Phase.BUSY)
+    assert (busy(), busy.nopython_signatures[0].return_type) == (7, types.int64)
 
 
 def test_the_values_of_an_enumeration_are_part_of_the_cache_key():

@@ -23,7 +23,7 @@ from numba.core.registry import cpu_target
 from numba.core.typing import Signature
 
 from simulator.engine import compiled
-from simulator.parts.machine_code import inner, marks, random_numbers  # noqa: F401  (random_numbers registers engine.chance with Numba)
+from simulator.parts.machine_code import enum_folding, inner, marks, random_numbers  # noqa: F401  (two register extensions with Numba)
 
 
 class Unit(NamedTuple):

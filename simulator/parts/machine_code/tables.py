@@ -1,13 +1,14 @@
-"""Records declared as classes, and NumPy arrays of them.
+"""Records declared as classes, NumPy arrays of them, and enumerations for their fields.
 
 A record class has one annotated field a line. It is both the source of the array's dtype and the static type of its elements, so mypy
 checks `s.tasks[row].deadline`. Elements are not instances of the class at run time: they are Numba records in compiled code, objects with
 slots in interpreted code (object_view.py), and `numpy.record` elsewhere. Only construction with `table_of` uses real instances.
 
-Every field has 64 bits. `int`, `bool` and IntEnum fields are stored as int64, and read back as integers: compare them with `==`, not `is`.
+Every field has 64 bits. `int`, `bool` and enumeration fields are stored as int64 and read back as integers: compare with `==`, not `is`.
 """
 
 from collections.abc import Iterable, Iterator
+from enum import IntEnum
 from operator import attrgetter
 from typing import Annotated, ClassVar, Protocol, TypeVar, cast, dataclass_transform, overload
 
@@ -19,6 +20,10 @@ Floats = NDArray[np.float64]
 Bools = NDArray[np.bool_]
 StreamKey = Annotated[int, "uint64"]
 """The key of a random stream (engine/chance.py). It is stored unsigned."""
+
+
+class KernelEnum(IntEnum):
+    """Base class of a kernel's enumerations. Compiled and interpreted code both replace `Enumeration.MEMBER` by its integer value."""
 
 
 @dataclass_transform(kw_only_default=True)

@@ -33,7 +33,7 @@ TIE = 0.02
 class Bottleneck:
     """component, queued_at, refused_at: numbers of components, or -1. saturated: it limits throughput now.
 
-    queued: requests or messages that wait at `queued_at`, the component with most; blocked: those at all components that wait because of it.
+    queued: requests or messages that wait at `queued_at`, the component with most; blocked: all that wait because of it.
     refused_share: of the calls of `refused_at`. failing_share: of the calls to `failing_at`, those that time out or fail because it is
     slow or returns errors.
     """

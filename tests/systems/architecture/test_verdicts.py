@@ -213,13 +213,14 @@ def test_a_component_that_is_down_is_named_and_a_cache_that_is_bypassed_is_not()
 
 WORKER, BROKEN = service("worker", at_rate(250)), service("worker", at_rate(250), errors=1.0)
 UNDONE = {
-    "only dead letters": (in_a_row(clients(50), queue(tries=3), BROKEN), (), "dead-lettered"),
+    "only dead letters": (in_a_row(clients(50), queue(tries=3), BROKEN), (), "were dead-lettered"),
     "worker down for a while": (in_a_row(clients(50), queue(), WORKER), ((10, "crash", "worker-0"), (40, "restart", "worker-0")),
-                                "dead-lettered"),
+                                "were dead-lettered"),
     "events that will be retried in a minute": (in_a_row(clients(50), queue(events=True), BROKEN), (), "overdue"),
     "worker hangs": (in_a_row(clients(50), queue(), WORKER), ((30, "pause", "worker-0"),), "backlog keeps growing"),
     "queue forgets": (in_a_row(clients(50), queue(), WORKER) | {"faulty": "forgets_events"},
-                      ((5, "pause", "worker-0"), (10, "crash", "jobs-0"), (10, "restart", "jobs-0"), (10, "resume", "worker-0")), "lost"),
+                      ((5, "pause", "worker-0"), (10, "crash", "jobs-0"), (10, "restart", "jobs-0"), (10, "resume", "worker-0")),
+                      "were dead-lettered or lost"),
 }
 
 

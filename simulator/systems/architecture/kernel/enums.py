@@ -3,10 +3,10 @@
 Outside the kernel, compare an array with `member.value`: NumPy is several times slower with the member itself.
 """
 
-from enum import IntEnum
+from simulator.parts.machine_code.tables import KernelEnum
 
 
-class Opcode(IntEnum):
+class Opcode(KernelEnum):
     """The operations of an endpoint's program, each with the fields of `Op` that it uses. The values are part of the random seeds."""
 
     WORK = 0  # occupy a core for a time drawn from `distribution`
@@ -45,7 +45,7 @@ class Opcode(IntEnum):
     CHECK_TOKEN = 32  # jump to `otherwise` unless the user's token needs a refresh
 
 
-class RetryMode(IntEnum):
+class RetryMode(KernelEnum):
     """How a CALL handles a failed attempt. All modes but LINK_POLICY ignore the deadline."""
 
     LINK_POLICY = 0  # attempts, backoff and retry budget of the link
@@ -54,7 +54,7 @@ class RetryMode(IntEnum):
     REDELIVER = 3  # by the queue's redelivery policy, number `operand`
 
 
-class ThreadUse(IntEnum):
+class ThreadUse(KernelEnum):
     """Whether a call of an endpoint holds one of its instance's threads."""
 
     NONE = 0
@@ -62,7 +62,7 @@ class ThreadUse(IntEnum):
     OPTIONAL = 2  # it runs without a thread instead of being rejected
 
 
-class Recovery(IntEnum):
+class Recovery(KernelEnum):
     """What happens to a call of an endpoint when its instance crashes."""
 
     NONE = 0  # it fails
@@ -70,7 +70,7 @@ class Recovery(IntEnum):
     COMPENSATE = 2  # it is durable: after the restart an interrupted CALL counts as failed, so a saga compensates
 
 
-class Routing(IntEnum):
+class Routing(KernelEnum):
     """Which instance serves a call of an endpoint."""
 
     BALANCED = 0  # the one that the link's strategy picks
@@ -78,7 +78,7 @@ class Routing(IntEnum):
     REPLICA = 2  # for quorum reads: the CALL's `operand` selects the replica
 
 
-class NodeState(IntEnum):
+class NodeState(KernelEnum):
     """The health of an instance."""
 
     UP = 0
@@ -86,7 +86,7 @@ class NodeState(IntEnum):
     PAUSED = 2
 
 
-class Stage(IntEnum):
+class Stage(KernelEnum):
     """The state of a task. The first four are those of tasks in the ready list, and say what the next step is."""
 
     RUNNABLE = 0  # execute the operation at `pc`
@@ -107,7 +107,7 @@ class Stage(IntEnum):
     QUEUED_FOR_ENVIRONMENT = 15
 
 
-class Outcome(IntEnum):
+class Outcome(KernelEnum):
     """The result of a call. Traces hold the values, and summaries hold the names in lower case. Everything after OK is a failure."""
 
     OPEN = 0  # not finished
@@ -128,14 +128,14 @@ OUTCOME_SLOTS = 16
 """The number of columns in arrays that are indexed by Outcome."""
 
 
-class Undelivered(IntEnum):
+class Undelivered(KernelEnum):
     """Stored in place of the arrival time of a message that does not arrive."""
 
     LINK_DOWN = -2
     DROPPED = -3
 
 
-class TimeUse(IntEnum):
+class TimeUse(KernelEnum):
     """What a request spent time on at a component: the columns of a critical path."""
 
     WAITING = 0
@@ -147,7 +147,7 @@ class TimeUse(IntEnum):
 TIME_USES = len(TimeUse)
 
 
-class EventKind(IntEnum):
+class EventKind(KernelEnum):
     """The events in the heap, each with the meaning of its `what`."""
 
     NEXT_REQUEST = 0  # client: it sends a request
@@ -163,7 +163,7 @@ class EventKind(IntEnum):
     SCALE_UP = 10  # pool: the autoscaler starts another environment
 
 
-class Invariant(IntEnum):
+class Invariant(KernelEnum):
     """The invariants that the kernel checks, each with the meaning of a violation's `subject`. ../invariants.py describes them."""
 
     NO_LATE_WORK = 0  # endpoint
@@ -182,7 +182,7 @@ class Invariant(IntEnum):
     PUBLISHED = 13  # the kernel reports it as ATOMICITY of a row and its message
 
 
-class ThreatKind(IntEnum):
+class ThreatKind(KernelEnum):
     """The attacks that are counted: indexes of `State.threats`."""
 
     FORGED_RESPONSE = 0
@@ -192,14 +192,14 @@ class ThreatKind(IntEnum):
     FORGED_COOKIE = 4
 
 
-class ReuseOrder(IntEnum):
+class ReuseOrder(KernelEnum):
     """Which idle environment of a function is used first."""
 
     MOST_RECENTLY_USED = 0
     YOUNGEST = 1
 
 
-class Command(IntEnum):
+class Command(KernelEnum):
     """What `loop.run` does before it processes events, with the meaning of its `target`."""
 
     NONE = 0
@@ -211,7 +211,7 @@ class Command(IntEnum):
     SET_LOAD = 6  # client: it sends `factor` times its initial rate
 
 
-class Status(IntEnum):
+class Status(KernelEnum):
     """Why `loop.run` returned. After any but FINISHED, the caller makes room and calls it again."""
 
     FINISHED = 0

@@ -1,10 +1,9 @@
 """The kernel's state: all its arrays, and the constants that determine their sizes."""
 
 from collections.abc import Callable
-from enum import IntEnum
 from typing import NamedTuple
 
-from simulator.parts.machine_code.tables import Floats, Grid, Ints, Table
+from simulator.parts.machine_code.tables import Floats, Grid, Ints, KernelEnum, Table
 from simulator.systems.architecture.kernel.feature_records import (
     Bucket,
     Cache,
@@ -46,7 +45,7 @@ TASKS_PER_STEP, EVENTS_PER_STEP = 20, 40
 instance of its database, and a free core or a crash may end every task."""
 
 
-class LogColumn(IntEnum):
+class LogColumn(KernelEnum):
     """The columns of the call log. Each holds the field of Task with the same name. The digest of a trace depends on their order."""
 
     CALL_MESSAGE = 0
