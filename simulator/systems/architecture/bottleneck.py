@@ -76,7 +76,8 @@ class Diagnosis:
     def __init__(self, components: Sequence[Usage], calls: Sequence[Call], down: Collection[int], failed: int,
                  optional: Collection[int] = ()) -> None:
         self._optional = optional
-        self._components, self._calls, self._down, self._failed = components, calls, down, failed
+        self._components, self._calls = components, calls
+        self._down, self._failed = down, failed
         failures = Failures(components, calls)
         self._origins = {call: origin for call in calls if (origin := failures.origin(call))}
         self._callers: list[list[Call]] = [[] for _ in components]
