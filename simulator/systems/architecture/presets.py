@@ -1,4 +1,4 @@
-"""Providers of functions, as presets: what each lets a function do by default, every value with its source."""
+"""Presets for serverless providers: their default limits and prices, each value with its source."""
 
 from simulator.engine.preset import Preset, nested
 from simulator.engine.words import N_
@@ -30,13 +30,13 @@ GOOGLE_VALUES: Values = (
     ("concurrency", None, f"{CLOUD_RUN}, concurrency: 1 for functions, up to 1,000"),
     ("keep_alive_s", 900.0, f"{CLOUD_RUN}, {SCALING}: idle for at most 15 minutes"),
     ("limit", 100, f"{CLOUD_RUN}, maximum instances: 100"),
-    ("burst", 100, f"{CLOUD_RUN}, {SCALING}: as many as are needed"),
-    ("growth_per_s", 100.0, f"{CLOUD_RUN}, {SCALING}: as many as are needed"),
-    ("wait_s", 10.0, f"{CLOUD_RUN}, {SCALING}: 10 s, or 3.5 times the time of a start if that is longer"),
+    ("burst", 100, f"{CLOUD_RUN}, {SCALING}: as many as needed"),
+    ("growth_per_s", 100.0, f"{CLOUD_RUN}, {SCALING}: as many as needed"),
+    ("wait_s", 10.0, f"{CLOUD_RUN}, {SCALING}: 10 s, or 3.5 times the startup time if that is longer"),
     ("rate_per_s", None, f"{CLOUD_RUN}, quotas: none on requests"),
     ("timeout_s", 60.0, f"{CLOUD_RUN}, functions: 60 s"),
     ("start_timeout_s", None, CHOSEN),
-    ("aim_share", 0.6, f"{CLOUD_RUN}, {SCALING}: 60 % over one minute, looked at every 5 s"),
+    ("aim_share", 0.6, f"{CLOUD_RUN}, {SCALING}: 60 % over one minute, evaluated every 5 s"),
     ("price_per_million", 0.4, GOOGLE_PRICES),
     ("price_gb_s", 0.0000185, f"{GOOGLE_PRICES}: 0.0000025 a GiB and 0.000024 a vCPU, assuming 2/3 vCPU for each GiB"),
     ("price_ready_gb_s", 0.0000041667, f"{GOOGLE_PRICES}: an idle minimum instance, 0.0000025 a GiB and a vCPU"),
@@ -48,9 +48,9 @@ AZURE_VALUES: Values = (
     ("limit", 200, f"{AZURE}, event-driven scaling: 200 instances"),
     ("burst", 1, f"{AZURE}, event-driven scaling: one instance a second for HTTP"),
     ("growth_per_s", 1.0, f"{AZURE}, event-driven scaling: one instance a second for HTTP"),
-    ("wait_s", 230.0, f"{AZURE}, time-out duration: an HTTP answer within 230 s"),
+    ("wait_s", 230.0, f"{AZURE}, timeout duration: an HTTP response within 230 s"),
     ("rate_per_s", None, CHOSEN),
-    ("timeout_s", 300.0, f"{AZURE}, time-out duration: 5 minutes"),
+    ("timeout_s", 300.0, f"{AZURE}, timeout duration: 5 minutes"),
     ("start_timeout_s", None, CHOSEN),
     ("aim_share", None, CHOSEN),
     ("price_per_million", 0.2, f"{AZURE_PRICES}, Consumption plan"),

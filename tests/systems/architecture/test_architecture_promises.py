@@ -1,4 +1,4 @@
-"""Whatever breaks, an architecture keeps its promises, and each bad twin is seen."""
+"""An architecture keeps its invariants under any faults, and each planted bug is detected."""
 
 import pytest
 
@@ -30,7 +30,7 @@ def test_a_saga_goes_on_once_whoever_leads_it_is_there_again(threads):
     for second in range(1, 14, 2):
         go(run, second + 1, (second, "crash", "orders-0"), (second + 0.1, "restart", "orders-0"))
     assert go(run, 20).cluster.telling.breaches == {}
-    assert [int(run.state.nodes["outside"][node.index]) for node in run.cluster.of("orders")] == [0, 0]
+    assert [int(run.state.nodes["thread_queue"][node.index]) for node in run.cluster.of("orders")] == [0, 0]
 
 
 @pytest.mark.parametrize(("twin", "broken"), [("none", []), ("saves_up_growth", ["starts_in_bounds"])])
@@ -47,7 +47,7 @@ OF_FUNCTIONS = {"crowds_environments": ("room", CROWD), "lends_what_is_reserved"
 
 
 def two_functions(more):
-    """Calls come at once and as events; a second function takes all that it can get."""
+    """Calls arrive both synchronously and as events; a second function takes all the concurrency that it can get."""
     steps = [{"do": "work", "time": constant(300)}]
     return {"parts": [clients(20, asks=[{"part": "small"}, {"part": "queue"}]), clients(200, name="crowd", asks=[{"part": "large"}]),
                       {"kind": "queue", "target": "small", "events": True}, {"kind": "function", "name": "small", "steps": steps, **more},
