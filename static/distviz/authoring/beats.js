@@ -1,4 +1,4 @@
-// The story of a scenario: up to five moments, the last of which may ask the viewer for something.
+// Editor for a scenario's story: up to five beats, the last of which may offer the viewer an action.
 
 import { html } from "../lib/html.js";
 import { icon } from "../lib/icons.js";
@@ -13,12 +13,12 @@ const MOST = 5;
 const SECOND = 1e9;
 const VIEWS = { actors: { history: t("Open the history"), spacetime: t("Open the space-time diagram"), results: t("Open the results"), hunt: t("Start a hunt") }, traffic: { results: t("Open the results") } };
 
-/** The beats of a document as the form holds them. */
+/** Converts a document's beats to their form representation. */
 export function openedBeats(beats = []) {
   return beats.map((beat) => ({ ...beat, title: both(beat.title), text: both(beat.text), ...(beat.turn && { turn: { ...beat.turn, label: both(beat.turn.label) } }) }));
 }
 
-/** The same as a document keeps them: in order of time, what is asked for at the end. */
+/** Converts form beats to their document representation: sorted by time, with the call to action on the last one. */
 export function closedBeats(beats) {
   const turn = beats.find((beat) => beat.turn)?.turn;
   const rows = [...beats].sort((a, b) => a.at_ns - b.at_ns).map(({ turn: _turn, ...beat }) => ({ ...beat, title: single(beat.title), text: single(beat.text) }));
@@ -26,7 +26,7 @@ export function closedBeats(beats) {
   return rows;
 }
 
-/** [{path, sentence}] for what is still empty, or at no time of the run. */
+/** Validation errors, [{path, sentence}], for empty texts and for times outside the run. */
 export function beatProblems({ beats, duration_s }) {
   return beats.flatMap((beat, index) => {
     const path = `beats.${index}`;
@@ -38,7 +38,7 @@ export function beatProblems({ beats, duration_s }) {
   });
 }
 
-/** A warning that names the moments whose text is still that of `base`, where the setup is not. */
+/** Warns about beats whose text is unchanged from `base` although the setup has changed. */
 export function StoryWarning({ form }) {
   const [now, base] = [form.document.value, form.base.value];
   const numbers = now.beats.flatMap(({ text }, index) => (base.beats.some((old) => same(old.text, text)) ? [index + 1] : []));
@@ -46,13 +46,13 @@ export function StoryWarning({ form }) {
   return html`<p class="note warning" role="status">${t("The story is kept, but these beats were written for a different setup and may no longer be accurate: {numbers}.", { numbers: numbers.join(t(", ")) })}</p>`;
 }
 
-/** `beats` and an empty one after them, which takes over the button: only the last one has it. */
+/** Appends an empty beat. It takes over the button, which only the last beat may have. */
 export function withNewBeat(beats, duration_s) {
   const turn = beats.find((beat) => beat.turn)?.turn;
   return [...beats.map(({ turn: _turn, ...beat }) => beat), { at_ns: later(beats, duration_s), title: both(""), text: both(""), ...(turn && { turn }) }];
 }
 
-/** `schedule`: {specs, targets} of setup/adapters.js. `lanes`: a comparison that can be offered. */
+/** `schedule`: {specs, targets}, see setup/adapters.js. `lanes`: the lanes of a comparison that the last beat may offer. */
 export function BeatsEditor({ form, system, schedule, lanes }) {
   const beats = form.get("beats");
   const put = (next) => form.set("beats", next);
@@ -81,7 +81,7 @@ function later(beats, duration_s) {
   return Math.round((last + (Number(duration_s) * SECOND - last) / 4) / 1e8) * 1e8;
 }
 
-/** What the viewer is asked to do at last. */
+/** Fields for the call to action of the last beat. */
 function Turn({ form, system, schedule, lanes, beat, path }) {
   const { turn } = beat;
   const views = VIEWS[system.kernel];

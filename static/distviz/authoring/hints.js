@@ -1,8 +1,8 @@
-// What to look for in a scenario: a line for each hint, in both languages.
+// Converts a scenario's `watch_for` hints to and from the form, which has one line per hint in each language.
 
 import { both } from "./texts.js";
 
-/** The hints of a document, a text or a list of them in one language or two, as the form holds them. */
+/** The form representation of hints, which may be a text or a list of texts, in one or two languages. */
 export function openedHints(hints) {
   const { en, "zh-hans": zh } = both(Array.isArray(hints) ? hints.join("\n") : hints);
   return { en: lines(en), "zh-hans": lines(zh) };
@@ -12,7 +12,7 @@ function lines(hints) {
   return Array.isArray(hints) ? hints.join("\n") : hints;
 }
 
-/** The same as a document keeps them. */
+/** The document representation of hints. */
 export function closedHints(text) {
   const [en, zh] = [points(text.en), points(text["zh-hans"])];
   return en.length && zh.length ? { en: kept(en), "zh-hans": kept(zh) } : kept(en.length ? en : zh);

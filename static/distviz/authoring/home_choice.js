@@ -1,4 +1,4 @@
-// What stands on the home page: six scenarios with a question each, and the order of all others.
+// Admin form for the home page: six featured scenarios with a question each, and the order of all others.
 
 import { html, render, useEffect } from "../lib/html.js";
 import { icon } from "../lib/icons.js";
@@ -27,45 +27,45 @@ function Movers({ list, index, title, move }) {
   </span>`;
 }
 
-/** The first sentence of a text, in each language, short enough for a card. */
+/** The first sentence of a text in each language, truncated to fit a card. */
 function first(text) {
   const cut = (whole) => (whole.match(/^.*?(?:[.!?](?=\s|$)|[。！？])/s)?.[0] ?? whole).slice(0, 200);
   return inBoth({ en: cut(both(text).en), "zh-hans": cut(both(text)["zh-hans"]) });
 }
 
-/** A card is read in both languages: a text that there is once stands in both. */
+/** A card needs both languages, so a missing translation falls back to the other language. */
 function inBoth(text) {
   const { en, "zh-hans": zh } = both(text);
   return { en: en || zh, "zh-hans": zh || en };
 }
 
-/** The choice as it is kept. */
+/** The stored representation of the form. */
 function kept({ featured, order }) {
-  return { featured: featured.map((one) => ({ ...one, question: inBoth(one.question), text: inBoth(one.text) })), order };
+  return { featured: featured.map((entry) => ({ ...entry, question: inBoth(entry.question), text: inBoth(entry.text) })), order };
 }
 
 function problems({ featured }) {
-  const empty = featured.flatMap((one, index) => ["question", "text"].filter((key) => isEmpty(one[key])).map((key) => `featured.${index}.${key}`));
+  const empty = featured.flatMap((entry, index) => ["question", "text"].filter((key) => isEmpty(entry[key])).map((key) => `featured.${index}.${key}`));
   return empty.map((path) => ({ path, sentence: t("This must not be empty.") }));
 }
 
 function Place({ form, data, index, choose }) {
   const places = form.get("featured");
-  const one = places[index];
+  const entry = places[index];
   const path = `featured.${index}`;
   const say = (title) => t("{title}, position {number}", { title, number: index + 1 });
   return html`<li class="home-place panel">
-    <svg viewBox="0 0 150 124" aria-hidden="true"><use href=${`${data.moments}#${one.picture}`} /></svg>
+    <svg viewBox="0 0 150 124" aria-hidden="true"><use href=${`${data.moments}#${entry.picture}`} /></svg>
     <div class="stack">
       <div class="row">
-        <select class="select" aria-label=${say(t("Scenario"))} value=${one.scenario} onChange=${(event) => choose(index, event.target.value)}>
-          ${data.groups.map((group) => html`<optgroup label=${group.title}>${group.lines.map((line) => html`<option value=${line.key} selected=${line.key === one.scenario}
-            disabled=${line.key !== one.scenario && places.some(({ scenario }) => scenario === line.key)}>${line.title}${line.public ? "" : ` (${t("not public")})`}</option>`)}</optgroup>`)}
+        <select class="select" aria-label=${say(t("Scenario"))} value=${entry.scenario} onChange=${(event) => choose(index, event.target.value)}>
+          ${data.groups.map((group) => html`<optgroup label=${group.title}>${group.lines.map((line) => html`<option value=${line.key} selected=${line.key === entry.scenario}
+            disabled=${line.key !== entry.scenario && places.some(({ scenario }) => scenario === line.key)}>${line.title}${line.public ? "" : ` (${t("not public")})`}</option>`)}</optgroup>`)}
         </select>
-        <select class="select" aria-label=${say(t("Thumbnail"))} value=${one.picture} onChange=${(event) => form.set(`${path}.picture`, event.target.value)}>
-          ${data.pictures.map((name) => html`<option value=${name} selected=${name === one.picture}>${PICTURES[name] ?? name}</option>`)}
+        <select class="select" aria-label=${say(t("Thumbnail"))} value=${entry.picture} onChange=${(event) => form.set(`${path}.picture`, event.target.value)}>
+          ${data.pictures.map((name) => html`<option value=${name} selected=${name === entry.picture}>${PICTURES[name] ?? name}</option>`)}
         </select>
-        <${Movers} list=${places} index=${index} title=${one.question.en} move=${(next) => form.set("featured", next)} />
+        <${Movers} list=${places} index=${index} title=${entry.question.en} move=${(next) => form.set("featured", next)} />
       </div>
       <${BothTexts} form=${form} path=${`${path}.question`} title=${say(t("Question"))} most=${200} />
       <${BothTexts} form=${form} path=${`${path}.text`} title=${say(t("Text"))} most=${200} />
@@ -73,7 +73,7 @@ function Place({ form, data, index, choose }) {
   </li>`;
 }
 
-/** The lines of a group in the order that was chosen; those that it does not name follow. */
+/** Sorts the lines of a group by `order`. Lines that it omits come last. */
 function inOrder(lines, order) {
   const place = ({ key }) => (order.includes(key) ? order.indexOf(key) : order.length);
   return [...lines].sort((a, b) => place(a) - place(b));

@@ -1,4 +1,4 @@
-// A scenario as staff write it: the set-up form of the site, with its texts and its story. What it holds is the text of the page's own form.
+// Admin editor for a scenario: the site's setup form plus texts and story. It writes the document into the textarea of the admin form.
 
 import { effect, html, render, useEffect } from "../lib/html.js";
 import { ask } from "../lib/rest.js";
@@ -16,13 +16,13 @@ import { BeatsEditor, StoryWarning, beatProblems, closedBeats, openedBeats } fro
 import { closedHints, openedHints } from "./hints.js";
 import { BothTexts, both, isEmpty, single } from "./texts.js";
 
-/** A document as the form holds it: texts in both languages. */
+/** The form representation of a document, with texts in both languages. */
 export function opened(document, system) {
   const { title = "", text = "", watch_for, beats, ...rest } = whole(document, system);
   return { ...rest, title: both(title), text: both(text), watch_for: openedHints(watch_for), beats: openedBeats(beats) };
 }
 
-/** The same as it is kept. */
+/** The stored representation of the form's document. */
 export function closed({ title, text, watch_for, beats, ...rest }) {
   return inOrder({ ...rest, title: single(title), text: single(text), watch_for: closedHints(watch_for), ...(beats.length && { beats: closedBeats(beats) }) });
 }
@@ -73,7 +73,7 @@ function Editor({ data, form, sheet }) {
   </fieldset>`;
 }
 
-/** What is typed as text is taken over, where it is a scenario of this system. */
+/** Loads edits of the JSON textarea into the form if they are a scenario of this system. */
 function followText(text, form, system) {
   text.addEventListener("change", () => {
     const typed = readable(text.value);
@@ -86,7 +86,7 @@ function readable(text) {
   try {
     return JSON.parse(text);
   } catch (error) {
-    if (error instanceof SyntaxError) return null; // said at the field
+    if (error instanceof SyntaxError) return null; // reported at the field
     throw error;
   }
 }

@@ -1,16 +1,16 @@
-// Texts in both languages, side by side.
+// Side-by-side inputs for a text in both languages.
 
 import { html } from "../lib/html.js";
 import { idOf } from "../controls/fields.js";
 
 const LANGUAGES = [["en", "English"], ["zh-hans", "中文"]];
 
-/** A text of a document as the form holds it: {en, "zh-hans"}, "" where one is missing. */
+/** The form representation of a text: {en, "zh-hans"}, with "" for a missing language. */
 export function both(text) {
   return typeof text === "string" || !text ? { en: text ?? "", "zh-hans": "" } : text;
 }
 
-/** The same as a document keeps it: one text where there is only one. */
+/** The document representation of a text: a plain string if only one language is filled in. */
 export function single(text) {
   return text.en && text["zh-hans"] ? text : text.en || text["zh-hans"];
 }
@@ -19,7 +19,7 @@ export function isEmpty(text) {
   return !`${text.en}${text["zh-hans"]}`.trim();
 }
 
-/** The text at `path`, an input for each language. `rows`: of a longer one. */
+/** One input per language for the text at `path`. With `rows`, the inputs are textareas. */
 export function BothTexts({ form, path, title, rows, most }) {
   const error = form.errorAt(path);
   const text = form.get(path);

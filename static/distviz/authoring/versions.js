@@ -1,4 +1,4 @@
-// What each version of a scenario changed.
+// Lists the changes in each version of a scenario.
 
 import { html, render } from "../lib/html.js";
 import { t } from "../lib/text.js";

@@ -1,4 +1,4 @@
-// An assignment: its link is copied, and times are those of the reader's own clock.
+// Assignment pages: copies the link and shows times in the browser's time zone.
 
 import { copy } from "../lib/clipboard.js";
 

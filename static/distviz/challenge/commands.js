@@ -1,8 +1,8 @@
-// What the palette of the stage offers for challenges.
+// Command palette entries for challenges.
 
 import { t } from "../lib/text.js";
 
-/** As the list in stage/commands.js has them: [key, keys, title, run]. */
+/** Commands in the format of stage/commands.js: [key, keys, title, run]. */
 export function challengeCommands(desk) {
   const [{ run }] = desk.lanes.peek();
   if (desk.readOnly || !desk.who?.may_create || desk.comparison.peek() || run.state !== "done") return [];

@@ -1,4 +1,4 @@
-// Gives a run to the teacher: one press; who has not signed in says a name first.
+// Submits a run to an assignment. Anonymous users enter a name first.
 
 import { html, useState } from "../lib/html.js";
 import { ask } from "../lib/rest.js";

@@ -1,4 +1,4 @@
-// The challenge that is played on the stage: its goals, how far the run meets them, hints, and the way to hand it in.
+// The challenge panel of the stage: goals and their status, hints, and the submission form.
 
 import { html, useState } from "../lib/html.js";
 import { icon } from "../lib/icons.js";
@@ -32,7 +32,7 @@ function Panel({ desk, challenge }) {
   </section>`;
 }
 
-/** Each goal, and once the run was judged what became of it; of the rules only what there is to say. */
+/** The goals, with their results once the run has been checked, followed by the findings about rules. */
 function Findings({ challenge, verdict }) {
   const goals = challenge.goals.map((wanted, index) => ({ wanted, ...verdict?.findings[index] }));
   const rules = verdict?.findings.slice(goals.length) ?? [];
@@ -60,12 +60,12 @@ function Hints({ hints }) {
   </div>`;
 }
 
-/** What can be done next. */
+/** The available next steps. */
 function Ways({ desk, challenge, verdict, answer }) {
   const { run } = desk.lanes.value[0];
   const again = `${challenge.url}${challenge.url.includes("?") ? "&" : "?"}run=${run.id}`;
   const home = challenge.assignment?.url ?? "/challenges/";
-  const own = challenge.own || run.id !== challenge.run; // what somebody has done here is theirs
+  const own = challenge.own || run.id !== challenge.run; // a branch made here belongs to the user
   return html`<div class="challenge-do">
     ${challenge.assignment && own && verdict && !verdict.untouched && html`<${HandIn} key=${run.id} desk=${desk} challenge=${challenge} verdict=${verdict} answer=${answer} />`}
     ${challenge.options.length > 0 && !verdict?.met && html`<a class="button small" href=${again}>${t("Change the options")}</a>`}

@@ -1,9 +1,9 @@
-// Asks the server's judges as soon as the run on the stage has been computed.
+// Requests the verdict from the server's checkers once the run on the stage is done.
 
 import { useEffect, useState } from "../lib/html.js";
 import { ask } from "../lib/rest.js";
 
-/** {verdict, refused}: what the judges say of the run on the stage with this `answer`; both empty until they have spoken. */
+/** {verdict, refused} for the run on the stage and `answer`. Both are undefined until the server responds. */
 export function useVerdict(desk, challenge, answer) {
   const { run } = desk.lanes.value[0];
   const [found, setFound] = useState({});

@@ -1,4 +1,4 @@
-// What a system measures in an experiment beside the usual: "till_utilisation" is how busy the part till was.
+// Formats system-specific metrics of an experiment. For example, "till_utilisation" is the utilisation of the component "till".
 
 import { fixed, number, percent, span } from "../lib/format.js";
 import { t } from "../lib/text.js";
@@ -18,7 +18,7 @@ export function extraTitle(name) {
   return kind ? kind.title(name.slice(0, -kind.end.length)) : name.replaceAll("_", " ");
 }
 
-/** An estimate with its half. */
+/** An estimate with the half-width of its confidence interval. */
 export function extraWords(name, { mean, half }) {
   const say = kindOf(name)?.say ?? ((value) => number(value, 4));
   return half === null || half === 0 ? say(mean) : `${say(mean)} ± ${say(half)}`;

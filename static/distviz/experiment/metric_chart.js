@@ -1,4 +1,4 @@
-// A metric of the system's own along one axis of the grid, a line for each of the values that are compared.
+// Line chart of a system-specific metric along one axis of the grid, with one line per compared value.
 
 import { html } from "../lib/html.js";
 import { t } from "../lib/text.js";
@@ -9,7 +9,7 @@ import { cellInterval } from "./measures.js";
 import { isScale, linesOf } from "./model.js";
 import { MeasurePick, PlacePick } from "./selectors.js";
 
-const A_LETTER = 6.5; // pixels; a Chinese character takes two
+const A_LETTER = 6.5; // pixels; a Chinese character is twice as wide
 
 export function MetricLines({ model, measure, setMeasure, chosen, choose, place, setPlace }) {
   const axis = model.axes[model.load];
@@ -36,7 +36,7 @@ function withUnit(title, unit) {
   return unit ? `${title} (${unit})` : title;
 }
 
-/** As much of a name as fits into `room` pixels. */
+/** Truncates a name to `room` pixels. */
 function clipped(name, room) {
   const fitting = Math.floor(room / (A_LETTER * (/\p{Script=Han}/u.test(name) ? 2 : 1)));
   return name.length <= fitting ? name : `${name.slice(0, Math.max(1, fitting - 1))}…`;

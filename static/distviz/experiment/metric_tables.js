@@ -1,4 +1,4 @@
-// The system's own metrics as numbers: at one place of the grid with their paired differences, and of one cell seed by seed.
+// Tables of system-specific metrics: one grid point with its paired differences, and one cell by seed.
 
 import { html } from "../lib/html.js";
 import { t } from "../lib/text.js";

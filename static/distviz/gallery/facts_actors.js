@@ -1,4 +1,4 @@
-// What a scenario of a protocol is, in a line: how many nodes, and whether something goes wrong by itself.
+// The facts on the card of an actor scenario: node count, planted bug and random faults.
 
 import { number } from "../lib/format.js";
 import { t } from "../lib/text.js";

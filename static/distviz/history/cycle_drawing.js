@@ -1,4 +1,4 @@
-// Transactions on a ring, with an arrow from each to one that must come after it.
+// A dependency cycle: transactions on a ring, with an arrow to each transaction that must come later.
 
 import { html } from "../lib/html.js";
 import { t } from "../lib/text.js";
@@ -6,11 +6,10 @@ import { t } from "../lib/text.js";
 const NODE = 24;
 const GAP = 5;
 const HEAD = 9;
-const BEND = 0.28; // of the distance, so that two arrows between the same two stay apart
+const BEND = 0.28; // fraction of the distance; separates the two arrows between a pair
 const PAIR = { width: 340, reach: 118, above: 82, below: 88, alone: 34 };
-/** Of two side by side: room for an arrow above them, and below where one leads back. */
 
-/** `transactions`: ids in order; `steps`: {source, target, kind, key}. */
+/** `transactions`: ids in order; `steps`: [{source, target, kind, key}]. */
 export function CycleDrawing({ transactions, steps }) {
   const places = placesOf(transactions, steps.length > 1);
   const { width, height } = places;
@@ -24,12 +23,13 @@ export function CycleDrawing({ transactions, steps }) {
   </svg>`;
 }
 
-/** What a transaction is called: the sentences of the judge say the same. */
+/** A transaction's name, as in the checker's messages. */
 export function nameOf(id) {
   return `T${id}`;
 }
 
-/** {width, height, of: Map of an id to its place}: two side by side, more on a ring that grows with them. */
+/** {width, height, of: Map from id to position}. Two transactions are side by side, with space for an arrow above and a return arrow
+ *  below; more form a ring. */
 function placesOf(ids, back) {
   const ring = ids.length > 2;
   const reach = ring ? Math.max(92, ids.length * 26) : PAIR.reach;
@@ -46,7 +46,7 @@ function placesOf(ids, back) {
 function Arrow({ step, from, to }) {
   const [dx, dy] = [to.x - from.x, to.y - from.y];
   const length = Math.hypot(dx, dy);
-  const [nx, ny] = [dy / length, -dx / length]; // to the left of the way, so outside of a ring that is walked clockwise
+  const [nx, ny] = [dy / length, -dx / length]; // left normal, which points out of a clockwise ring
   const bend = { x: (from.x + to.x) / 2 + nx * length * BEND, y: (from.y + to.y) / 2 + ny * length * BEND };
   const start = towards(from, bend, NODE + GAP);
   const tip = towards(to, bend, NODE + GAP);
@@ -65,7 +65,7 @@ function towards(from, to, distance) {
   return { x: from.x + ((to.x - from.x) * distance) / length, y: from.y + ((to.y - from.y) * distance) / length };
 }
 
-/** Why the target comes after the source, in a word or two. */
+/** A short label for a dependency. */
 function stepWords({ kind, key }) {
   return { ww: t("{key} overwritten", { key }), wr: t("{key} read", { key }), rw: t("{key} not seen", { key }), rt: t("started later") }[kind];
 }

@@ -1,4 +1,4 @@
-// What went wrong between transactions: the weakest isolation level that is broken, and each anomaly in words with its circle drawn.
+// Isolation results: the weakest violated level, and each anomaly with its explanation and dependency cycle.
 
 import { number } from "../lib/format.js";
 import { html } from "../lib/html.js";
@@ -9,10 +9,10 @@ import { SIGNS, TONES, isLevel, verdictWords } from "./verdict_table.js";
 
 const DRAWN_AT_MOST = 10;
 
-/** `history`: {verdicts, isolation, operations} of transactions; `marked`: as in verdict_table.js. */
+/** `history`: {verdicts, isolation, operations} of a transactional history; `marked`: see verdict_table.js. */
 export function Isolation({ history, marked }) {
   const levels = history.verdicts.filter(({ model }) => isLevel(model)).reverse();
-  const byId = new Map(history.operations.map((one) => [one.id, one]));
+  const byId = new Map(history.operations.map((operation) => [operation.id, operation]));
   return html`<section class="isolation" aria-label=${t("Transaction isolation")}>
     <h2>${headline(levels, history.isolation)}</h2>
     <ol class="isolation-levels" aria-label=${t("Isolation levels, weakest first")}>${levels.map(({ model, title, verdict }) => html`
@@ -21,7 +21,7 @@ export function Isolation({ history, marked }) {
   </section>`;
 }
 
-/** The weakest level that is broken; levels stand weakest first. */
+/** Names the weakest violated level. `levels` are sorted weakest first. */
 function headline(levels, anomalies) {
   const broken = levels.find(({ verdict }) => verdict === "no");
   const cause = broken && anomalies.find(({ name }) => name === broken.anomaly);
@@ -31,14 +31,14 @@ function headline(levels, anomalies) {
   return open ? t("No violation found, but some levels are undecided") : t("Every isolation level holds");
 }
 
-/** Anomalies of one name together, in the order in which the names appear. */
+/** Groups anomalies by name, in order of first appearance. */
 function grouped(anomalies) {
   const groups = new Map();
   for (const anomaly of anomalies) groups.set(anomaly.name, [...(groups.get(anomaly.name) ?? []), anomaly]);
   return [...groups.values()];
 }
 
-/** The first of a group is shown whole, the others as sentences. */
+/** Shows the first anomaly of a group in full and the others as one sentence each. */
 function Anomaly({ group, byId, marked }) {
   const [{ name, title, said, count, transactions, steps, smallest }, ...others] = group;
   const shown = marked.value?.key === name;

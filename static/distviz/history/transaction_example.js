@@ -1,4 +1,4 @@
-// Two doctors leave at the same time, each having seen that the other one stays: write skew, as Jepsen would write it down.
+// A write skew in Jepsen's format: two doctors go off call at the same time, each having read that the other is on call.
 
 import { t } from "../lib/text.js";
 

@@ -1,4 +1,4 @@
-// A page that begins something with a scenario: the search through all that can be chosen.
+// Scenario picker for pages that start from a scenario.
 
 import { keepFiltering } from "./catalogue.js";
 

@@ -1,4 +1,4 @@
-// The home page: the comparison that plays by itself, and the search. All else is written by the server.
+// The home page: the autoplaying comparison and the search. The server renders everything else.
 
 import { number } from "../lib/format.js";
 import { runInPlace } from "../lib/run_form.js";
@@ -8,12 +8,12 @@ import { read } from "../player/playback.js";
 import { show } from "../player/player.js";
 import { keepFiltering } from "./catalogue.js";
 
-const FIRST_GLANCE_NS = 8e9; // by then the difference is plain
+const FIRST_GLANCE_NS = 8e9; // the lanes differ clearly by then
 
 export function start(root) {
   runInPlace(root.querySelector("#run"));
   runInPlace(root.querySelector("#demonstration"), playOn);
-  // The stage is loaded from the moment at which somebody turns to a scenario: once it is to run, every millisecond is waited for.
+  // Preload the stage on hover or focus, so that the click does not wait for modules.
   for (const sign of ["pointerover", "focusin"]) {
     root.addEventListener(sign, ({ target }) => {
       const kernel = target.closest("button[form=run]")?.closest("[data-kernel]").dataset.kernel;
@@ -49,7 +49,7 @@ async function demonstrate(place, form) {
   place.addEventListener("pointerenter", () => expect("stage", { system: { kernel: "traffic" } }), { once: true });
 }
 
-/** A link to a moment stands still there; of a crash one wants to see what follows. */
+/** Starts playback: a link to a moment opens paused, but after a crash the user wants to see the consequences. */
 function playOn() {
   if (matchMedia("(prefers-reduced-motion: reduce)").matches) return;
   document.querySelector(`.transport button[aria-label="${CSS.escape(t("Play"))}"]`)?.click();

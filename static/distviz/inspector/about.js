@@ -1,8 +1,8 @@
-// Numbers at the cursor that may not be known to the very moment.
+// Marks numbers that are estimates at the cursor.
 
 import { t } from "../lib/text.js";
 
-/** `value`, a text; with "about" where it is not sure. */
+/** The text `value`, prefixed with "about" unless it is exact. */
 export function about(value, sure) {
   return sure ? value : t("about {value}", { value });
 }

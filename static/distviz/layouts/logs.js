@@ -1,17 +1,18 @@
-// The logs of all nodes at the foot of a picture: a row each, aligned by index, with the columns that matter where there are too many.
+// Layout of the nodes' logs at the bottom of a picture: one row each, aligned by index. Long logs are elided.
 
-const SHARE = 0.34; // of the picture's height
-const NODES_NEED = { wide: 270, tall: 316, rows: 250 }; // px of height; on a phone more than RING_AT_MOST stand in rows
+const SHARE = 0.34; // fraction of the picture's height
+const NODES_NEED = { wide: 270, tall: 316, rows: 250 }; // px of height; on a phone, more than RING_AT_MOST nodes form rows
 const RING_AT_MOST = 6;
 const ROW = { wide: [17, 46], tall: [15, 24] };
-const HEAD = 0.75; // of a row: the indices
-const FOOT = 18; // px: what the signs mean
+const HEAD = 0.75; // height of the index header, in rows
+const FOOT = 18; // px for the legend
 const FITTING_AT_LEAST = 10;
 const GAP_CELLS = 2;
 const STEP = 4;
 
-/** Where `count` logs stand on a picture of width x height: {x, y, width, height, row: its height, head: that of the indices, foot: that of
- *  what explains them, label: how wide the names are, cell: how wide an entry is, fitting: how many entries}; null where the nodes would have no room left. */
+/** The area for `count` logs in a picture of width x height, or null if it would leave no space for the nodes.
+ *  {x, y, width, height, row, head, foot: heights of a row, the index header and the legend, label, cell: widths of a name and an
+ *  entry, fitting: entries per row}. */
 export function logArea(count, width, height) {
   const size = width < 560 ? "tall" : "wide";
   const margin = size === "tall" ? 8 : 16;
@@ -28,9 +29,9 @@ export function logArea(count, width, height) {
   return { x: margin, y: height - needed, width: inner, height: needed, row, head, foot, label, cell, fitting: Math.floor((inner - label) / cell) };
 }
 
-/** The columns that show entries `first` to `last` where `fitting` have room: [{index}, or {from, until} of those that are left out and take
- *  the room of two]. The newest are there, and those in `parting` = [from, until], where logs differ (or null). New entries fill
- *  the columns at the right end; then all move on by some at once. */
+/** Columns for the entries `first` to `last` when `fitting` of them fit. A column is {index}, or {from, until} for an elided range,
+ *  which is two cells wide. The newest entries are always shown, and so are those in `parting`: [from, until] where the logs diverge,
+ *  or null. New entries fill the columns on the right; then all columns shift by several at once. */
 export function columnsOf({ first, last, parting }, fitting) {
   const before = first > 1 ? GAP_CELLS : 0;
   if (last - first + 1 + before <= fitting) return [...gap(1, first - 1), ...row(first, first + fitting - before - 1)];
@@ -44,7 +45,7 @@ export function columnsOf({ first, last, parting }, fitting) {
   return [...gap(1, from - 1), ...row(from, from + around - 1), ...gap(from + around, rest - 1), ...row(rest, end)];
 }
 
-/** What would not take more room than its gap is shown. */
+/** Elides a range unless it is no wider than the gap that would replace it. */
 function gap(from, until) {
   return until - from < GAP_CELLS ? row(from, until) : [{ from, until }];
 }
@@ -53,7 +54,7 @@ function row(from, until) {
   return Array.from({ length: Math.max(0, until - from + 1) }, (_, nth) => ({ index: from + nth }));
 }
 
-/** Each column with its place: {...column, x, width}. */
+/** Adds `x` and `width` to each column. */
 export function placed(columns, { x, label, cell }) {
   let from = x + label;
   return columns.map((column) => {

@@ -1,4 +1,4 @@
-// What a teacher shows to the class: the link, large enough for the last row, and as a code for phones.
+// The dialog that a teacher projects: the lesson's link in large type and as a QR code.
 
 import { Copy } from "../controls/copy_button.js";
 import { html, useLayoutEffect, useMemo, useRef } from "../lib/html.js";
@@ -7,7 +7,7 @@ import { t } from "../lib/text.js";
 import { correction, generate } from "../../vendor/lean-qr.js";
 import { followed, linkOf, spelled } from "./code.js";
 
-const QUIET = 4; // modules of white that a reader needs around the code
+const QUIET = 4; // quiet zone around the QR code, in modules
 
 export function LessonDialog({ desk }) {
   const state = desk.lesson.state.value;
@@ -38,7 +38,7 @@ function Open({ desk, state: { lesson, followers } }) {
   </dialog>`;
 }
 
-/** The link as a QR code: dark on white in every theme, or readers fail. */
+/** The link as a QR code. It is black on white in every theme, because scanners fail otherwise. */
 function Picture({ text }) {
   const { size, path } = useMemo(() => {
     const code = generate(text, { minCorrectionLevel: correction.M });

@@ -1,4 +1,4 @@
-// A follower's end of a lesson: the stage goes where the teacher's is, until its viewer breaks away.
+// The follower's side of a lesson: the stage mirrors the teacher's until the viewer takes control.
 
 import { AUTO, MAX } from "../trace/clock.js";
 import { t } from "../lib/text.js";
@@ -9,17 +9,17 @@ import { now, pathOf } from "./shown.js";
 
 const AGAIN_MS = 3000;
 const TRIES = 5;
-const SPREAD_MS = 600; // a class does not ask for a new page all at once
-const NOTICED_MS = 1500; // a shorter loss is not worth a word
+const SPREAD_MS = 600; // jitter, so that a class does not request the new page all at once
+const NOTICED_MS = 1500; // shorter disconnections are not reported
 
 export class Follower {
-  /** `lesson`: see lesson.js; `alone`: the viewer has broken away already. */
+  /** `lesson`: see lesson.js; `alone`: the viewer has already taken control. */
   constructor(lesson, code, alone) {
     Object.assign(this, { lesson, code, desk: lesson.desk });
     this.clock = new TeachersClock(this.desk.duration_ns);
     this.passage = new Passage(lesson.desk, lesson.acting, lesson.feeder);
     this.told = null;
-    /** What was last put on this stage: the viewer may look elsewhere until the teacher does, too. */
+    /** The state last applied to this stage. The viewer's own tab and selection stay until the teacher changes them. */
     this.put = {};
     this.tries = TRIES;
     this.lost_ms = null;
@@ -40,19 +40,19 @@ export class Follower {
     this.#free();
   }
 
-  /** Say that one follows: at first, and whenever the connection is back. */
+  /** Subscribes to the lesson, initially and after each reconnection. */
   again() {
     this.lesson.feeder.send({ do: "follow", lesson: this.code, tag: "lesson" });
   }
 
-  /** The connection is lost. */
+  /** Handles a lost connection. */
   lost() {
     this.lost_ms ??= this.lesson.feeder.socket.heard_ms || Date.now();
-    this.passage.cancel(); // what was asked for is not answered any more
+    this.passage.cancel(); // pending requests get no response
     if (this.lesson.state.peek().state !== "over") this.#say({ state: "lost" });
   }
 
-  /** {state, age_ms, shown} of the teacher. */
+  /** Handles an update from the teacher. */
   hear({ state, age_ms, shown }) {
     this.tries = TRIES;
     if (shown) {
@@ -68,7 +68,8 @@ export class Follower {
     if (!this.alone) this.#look();
   }
 
-  /** The server refused. Redis may be away; and after a restart it hears of the lesson a moment later. */
+  /** Handles an error response. Retries while Redis is unavailable, and after a restart, when the server learns of the lesson a moment
+   *  later. */
   refused({ error, field }) {
     if (field === "" || (field === "lesson" && this.told && this.tries > 0)) {
       this.tries -= 1;
@@ -80,7 +81,7 @@ export class Follower {
     this.lesson.finish();
   }
 
-  /** The viewer has taken the stage in their own hands. */
+  /** Stops following because the viewer has taken control. */
   breakAway() {
     if (this.alone || !this.told) return;
     this.#free();
@@ -93,7 +94,7 @@ export class Follower {
     if (this.told) this.#look(true);
   }
 
-  /** Show what the teacher shows, where that has changed. */
+  /** Applies whatever has changed in the teacher's view. */
   #look(stepped = false) {
     const { desk, told, put } = this;
     this.#go(stepped);
@@ -106,13 +107,13 @@ export class Follower {
     this.put = told;
   }
 
-  /** To the run that the teacher shows: in place where it is of the same family, else by the address of the lesson. */
+  /** Switches to the teacher's run: in place if it is related to the current one, otherwise by loading the lesson's URL. */
   async #go(stepped) {
     if (this.turning || (await this.passage.to(this.told, () => this.clock.at(now()), stepped))) return;
     this.turning ??= setTimeout(() => location.replace(`/follow/${this.code}/`), Math.random() * SPREAD_MS);
   }
 
-  /** Once per animation frame: go as the teacher's clock does. */
+  /** Follows the teacher's clock; called once per animation frame. */
   #frame() {
     this.asked = requestAnimationFrame(() => this.#frame());
     if (this.alone || !this.told || this.lesson.state.peek().state === "over") return;
@@ -130,7 +131,7 @@ export class Follower {
     desk.clock.playing = told.playing && t_ns < desk.duration_ns;
   }
 
-  /** Leave the clock to the viewer. */
+  /** Returns control of the clock to the viewer. */
   #free() {
     clearTimeout(this.turning);
     this.turning = null;
@@ -147,7 +148,7 @@ export class Follower {
   }
 }
 
-/** The lesson that this window follows: {lesson, alone}; null where there is none. `asked`: the code in the address. */
+/** The lesson that this window follows, {lesson, alone}, or null. `urlCode`: the lesson code in the URL. */
 export function followedBefore(asked) {
   const kept = recalled();
   if (asked) return { lesson: asked, alone: false };

@@ -1,4 +1,4 @@
-// The teacher's end of a lesson: says what the stage shows when that changes, and now and then that it still does.
+// The teacher's side of a lesson: publishes the stage's state when it changes, and periodically as a heartbeat.
 
 import { askSure } from "../lib/rest.js";
 import { t } from "../lib/text.js";
@@ -9,19 +9,19 @@ import { looks, now, pathOf, shownBy } from "./shown.js";
 
 const LOOK_MS = 120;
 const AGAIN_MS = 3000;
-const ANSWER_MS = 5000; // what is not answered by then is said again
+const ANSWER_MS = 5000; // an unacknowledged update is resent after this time
 const LATE_S = 0.06;
-const OVER = ["lesson", "key"]; // what is wrong where a lesson cannot go on
-const KEPT_MS = 600000; // as long as the server keeps a lesson of which it hears nothing
+const OVER = ["lesson", "key"]; // error fields that end the lesson
+const KEPT_MS = 600000; // the server's TTL for a lesson without updates
 
 export class Leader {
-  /** `lesson`: see lesson.js; `kept`: what this window remembers of leading, null for a new lesson. */
+  /** `lesson`: see lesson.js; `saved`: the lesson state in this window's session storage, or null for a new lesson. */
   constructor(lesson, kept) {
     Object.assign(this, { lesson, desk: lesson.desk, window: `${Math.random()}`, take: kept !== null, heard_ms: kept?.heard_ms ?? now() });
     this.code = kept?.lesson ?? "";
     this.key = kept?.key ?? "";
     this.number = 0;
-    /** Runs that this lesson made readable by link. */
+    /** API URLs of the runs that this lesson made unlisted. */
     this.opened = kept?.opened ?? [];
     this.said = null;
     this.asked_ms = -Infinity;
@@ -38,14 +38,14 @@ export class Leader {
     document.removeEventListener("visibilitychange", this.look);
   }
 
-  /** Say it at once: the connection is back, or this window leads again. */
+  /** Publishes the state without delay, after a reconnection or when this window takes the lead again. */
   again({ take = false } = {}) {
     this.take ||= take;
     this.answered = true;
     this.asked_ms = -Infinity;
   }
 
-  /** The connection is lost. */
+  /** Handles a lost connection. */
   lost() {
     this.lesson.state.value = { ...this.lesson.state.peek(), trouble: t("Connection lost. Your class continues without you, and you will lead again as soon as you reconnect.") };
   }
@@ -55,7 +55,7 @@ export class Leader {
     return this.lesson.feeder.send({ do: "end", lesson: this.code, key: this.key, tag: "lesson" });
   }
 
-  /** The server has heard. */
+  /** Handles the server's acknowledgement. */
   led({ lesson, key, followers }) {
     const fresh = !this.code;
     Object.assign(this, { code: lesson, key, take: false, answered: true, heard_ms: now() });
@@ -66,7 +66,7 @@ export class Leader {
     if (fresh) this.desk.dialog.value = "lesson";
   }
 
-  /** The server refused: what it said, and whether this window may go on. */
+  /** Handles an error response, which may end the lesson in this window. */
   refused({ error, field }) {
     this.answered = true;
     const elsewhere = field === "window";
@@ -81,13 +81,14 @@ export class Leader {
     const { state, feeder } = this.lesson;
     if (state.peek().elsewhere && !this.take) return;
     const time_ms = now();
-    if (!this.answered && !document.hidden && time_ms - this.asked_ms < ANSWER_MS) return; // a page that closes says at once that it stands still
+    // a closing page reports at once that it is paused
+    if (!this.answered && !document.hidden && time_ms - this.asked_ms < ANSWER_MS) return;
     if (time_ms - this.heard_ms > KEPT_MS) return this.refused({ error: t("The lesson ended because you were away for too long."), field: "lesson" });
     const shown = this.#readable();
     if (!shown) return;
     const news = !this.said || looks(shown) !== looks(this.said) || this.#astray(shown);
     if (!news && time_ms - this.asked_ms < AGAIN_MS) return;
-    const number = news ? Math.max(this.number + 1, Math.round(time_ms)) : this.number; // it grows through a reload, too
+    const number = news ? Math.max(this.number + 1, Math.round(time_ms)) : this.number; // monotonic across reloads
     const sent = feeder.send({ do: "lead", lesson: this.code, key: this.key, window: this.window, take: this.take, number, shown, tag: "lead" });
     if (!sent) return;
     Object.assign(this, { number, said: shown, asked_ms: time_ms, answered: false });
@@ -95,13 +96,13 @@ export class Leader {
     this.mirror.hear(shown, 0, shown.said_ms);
   }
 
-  /** Whether followers, who go by what was said last, are not where this stage is. */
+  /** Whether followers, who extrapolate from the last update, have drifted from this stage. */
   #astray(shown) {
     const expected_ns = this.mirror.at(shown.said_ms);
     return shown.playing ? Math.abs(this.mirror.between(expected_ns, shown.t_ns)) > LATE_S : expected_ns !== shown.t_ns;
   }
 
-  /** What the stage shows; where nobody else may see that yet, what it showed before, standing still; null where that was nothing. */
+  /** The state to publish. While the run is private, that is the previous state, paused, or null if there is none. */
   #readable() {
     const shown = shownBy(this.desk);
     if (!isPrivate(this.desk)) return shown;
@@ -113,7 +114,7 @@ export class Leader {
     return this.said && { ...this.said, t_ns: this.mirror.at(shown.said_ms), said_ms: shown.said_ms, playing: false };
   }
 
-  /** The run stays private: a new lesson does not begin, and one that goes on shows what it showed before. */
+  /** The run stays private: a new lesson is cancelled, and a running one keeps its previous state. */
   #declined() {
     if (!this.code) return this.lesson.finish();
     this.lesson.state.value = { ...this.lesson.state.peek(), trouble: this.trouble };
@@ -123,7 +124,7 @@ export class Leader {
     return isPrivate(this.desk) ? t("Your class cannot see this run because it is still private.") : "";
   }
 
-  /** Make what is on the stage readable by link, after the usual question; whether it is. */
+  /** Makes the run or comparison unlisted, after the usual confirmation. Resolves to whether it is readable by link. */
   async open() {
     if (!isPrivate(this.desk)) return true;
     const url = apiOf(this.desk);
@@ -132,7 +133,7 @@ export class Leader {
     return open;
   }
 
-  /** A branch is as readable as what it comes from. */
+  /** A branch inherits its parent's visibility, so it joins `opened` too. */
   #inherit() {
     const [{ run }] = this.desk.lanes.peek();
     const comparison = this.desk.comparison.peek();
@@ -141,7 +142,7 @@ export class Leader {
     if (run.mine && this.opened.includes(before) && !this.opened.includes(url)) this.opened.push(url);
   }
 
-  /** Nobody but their owner sees any more what this lesson made readable. */
+  /** Makes everything private again that this lesson made unlisted. */
   async close() {
     try {
       for (const url of this.opened) await askSure("PATCH", url, { visibility: "private" });
@@ -158,7 +159,7 @@ export class Leader {
   }
 }
 
-/** What this window remembers of leading; null where it does not. */
+/** The saved state of the lesson that this window leads, or null. */
 export function ledBefore() {
   const kept = recalled();
   return kept?.role === "leads" ? kept : null;

@@ -1,4 +1,4 @@
-// The lesson of this window, if there is one: it leads, or it follows.
+// The lesson that this window leads or follows, if any.
 
 import { signal } from "../lib/html.js";
 import { t } from "../lib/text.js";
@@ -13,24 +13,24 @@ export class Lesson {
     /** null; {role: "leads", lesson: code, "" at first, followers, trouble, elsewhere?: another window leads};
      *  or {role: "follows", lesson, alone, state: "joining" | "led" | "away" | "silent" | "lost" | "over"}. */
     this.state = signal(null);
-    /** What the teacher has selected on this stage. */
+    /** The selection that the teacher has made on this stage. */
     this.pointed = null;
     desk.touched = () => this.end?.breakAway?.();
     feeder.connection.subscribe(({ state }) => state !== "live" && this.end?.lost());
     this.pulse = new Pulse(feeder, { beats: () => this.end !== null, lost: () => this.end?.lost(), back: () => this.end?.again() });
   }
 
-  /** Go on with the lesson that this window leads or follows; `asked`: the code in the address. */
+  /** Resumes the lesson that this window leads or follows. `urlCode`: the lesson code in the URL. */
   resume(asked) {
     const led = ledBefore();
     const code = asked?.replace(/[^0-9A-Z]/gi, "");
     const followed = followedBefore(code);
     if (led && (!code || code === led.lesson)) this.#lead(led);
     else if (followed) this.end = new Follower(this, followed.lesson, followed.alone);
-    if (asked) history.replaceState({}, "", this.desk.address()); // whoever copies it means this moment
+    if (asked) history.replaceState({}, "", this.desk.address()); // a copied URL should link to this moment
   }
 
-  /** "Follow me": begin to lead; again, show the link. */
+  /** "Follow me": starts a lesson, or shows the link of the running one. */
   lead() {
     const { desk } = this;
     if (this.state.peek()?.role === "leads") return void (desk.dialog.value = "lesson");
@@ -44,13 +44,13 @@ export class Lesson {
     this.end = new Leader(this, kept);
   }
 
-  /** Lead from this window again, after another one has. */
+  /** Takes the lead back from another window. */
   take() {
     this.state.value = { ...this.state.peek(), elsewhere: false };
     this.end.again({ take: true });
   }
 
-  /** The teacher ends it for all. */
+  /** Ends the lesson for everyone. */
   dismiss() {
     const leader = this.end;
     if (!leader.end()) return this.desk.toast(t("This needs a live connection to the server: try again in a moment."), { bad: true });
@@ -59,7 +59,7 @@ export class Lesson {
     this.desk.toast(also ? t("The lesson has ended. The runs you showed are still accessible through their links.") : t("The lesson has ended."), { also });
   }
 
-  /** This window has no lesson any more. */
+  /** Leaves the lesson in this window. */
   finish() {
     this.end?.stop();
     this.end = null;
@@ -67,30 +67,30 @@ export class Lesson {
     remember(null);
   }
 
-  /** The socket is open. */
+  /** Called when the socket opens. */
   open() {
     this.end?.again();
   }
 
-  /** A message about lessons. */
+  /** Handles a lesson message. */
   hear(message) {
     if (message.is === "led") this.end?.led?.(message);
     else if (message.is === "lesson") this.end?.hear?.(message);
   }
 
-  /** Whether a refusal was about the lesson. */
+  /** Handles an error message and returns whether it concerned the lesson. */
   refused(message) {
     const ours = message.tag === "lead" || message.tag === "lesson";
     if (ours) this.end?.refused(message);
     return ours;
   }
 
-  /** News of a run. */
+  /** Handles a run update. */
   run(run) {
     this.end?.passage?.run(run);
   }
 
-  /** A Segment came in. */
+  /** Called when a segment arrives. */
   stored() {
     this.end?.passage?.stored();
   }

@@ -1,4 +1,4 @@
-// What this window remembers of its lesson through a reload, and on the way from one run to another.
+// Keeps this window's lesson in session storage, across reloads and navigation between runs.
 
 const NAME = "distviz-lesson";
 
@@ -7,17 +7,17 @@ export function recalled() {
   try {
     return JSON.parse(sessionStorage.getItem(NAME));
   } catch (error) {
-    if (error instanceof DOMException || error instanceof SyntaxError) return null; // storage is switched off
+    if (error instanceof DOMException || error instanceof SyntaxError) return null; // storage is disabled
     throw error;
   }
 }
 
-/** Remember `lesson`, or with null that there is none. */
+/** Saves `lesson`; null clears it. */
 export function remember(lesson) {
   try {
     if (lesson) sessionStorage.setItem(NAME, JSON.stringify(lesson));
     else sessionStorage.removeItem(NAME);
   } catch (error) {
-    if (!(error instanceof DOMException)) throw error; // then a reload ends it for this window
+    if (!(error instanceof DOMException)) throw error; // without storage, a reload ends the lesson in this window
   }
 }

@@ -1,17 +1,18 @@
-// From one run to another of the same family, as the teacher goes: without a jump, and without loading the past that they share again.
+// Follows the teacher to a related run (parent, branch or sibling) without a jump and without reloading the segments that they share.
 
 import { lanesOf } from "../stage/stage_state.js";
 import { NEWEST } from "../trace/decode.js";
 import { pathOf } from "./shown.js";
 
-const NO_SEGMENT = 100000; // "I hold them all": the server tells of the run, and sends none of it yet
+const NO_SEGMENT = 100000; // claims all segments, so that the server sends only the run's metadata
 
 export class Passage {
   constructor(desk, acting, feeder) {
     Object.assign(this, { desk, acting, feeder, coming: null });
   }
 
-  /** Go to the runs in `shown`, once they hold the moment `at()`. False where they are of another family. `stepped`: one can go back from there. */
+  /** Switches to the runs in `shown` once they cover the time `at()`. Resolves to false if they are unrelated. `stepped`: add a history
+   *  entry. */
   async to(shown, at, stepped) {
     const path = pathOf(shown);
     if (this.coming?.path === path) return this.coming.found;
@@ -29,7 +30,7 @@ export class Passage {
     return coming.found;
   }
 
-  /** A RUN was told of. */
+  /** Handles a RUN message. */
   run(run) {
     const { coming, desk } = this;
     if (!coming || coming.lanes || !coming.shown.runs.includes(run.id)) return;
@@ -37,15 +38,15 @@ export class Passage {
     if (coming.runs.size < coming.shown.runs.length) return;
     const before = desk.lanes.peek();
     const runs = coming.shown.runs.map((id) => coming.runs.get(id));
-    const related = runs.length === before.length && runs.every((one, index) => shared(one, before[index]) !== null);
+    const related = runs.length === before.length && runs.every((target, index) => shared(target, before[index]) !== null);
     if (!related) return this.cancel(false);
-    coming.lanes = lanesOf(runs, desk.system, (one, index) => before[index].store.fork(shared(one, before[index])));
+    coming.lanes = lanesOf(runs, desk.system, (target, index) => before[index].store.fork(shared(target, before[index])));
     for (const lane of coming.lanes) this.feeder.watch(lane.run.id, lane.store);
     coming.answer(true);
     this.stored();
   }
 
-  /** A Segment came in. */
+  /** Called when a segment arrives. */
   stored() {
     const { coming, desk } = this;
     if (!coming?.lanes?.every(({ store }) => store.has(store.shownAt(coming.at())))) return;
@@ -56,7 +57,7 @@ export class Passage {
     this.acting.show({ lanes: coming.lanes, comparison }, coming.stepped);
   }
 
-  /** Wait for them no longer; `answer`: what `to` then gives. */
+  /** Cancels the pending switch; `to` then resolves to `result`. */
   cancel(answer = true) {
     const { coming } = this;
     this.coming = null;
@@ -69,7 +70,7 @@ export class Passage {
   }
 }
 
-/** How many Segments from the first on `run` has in common with the one in `lane`: its parent, its branch or its sibling; null for a stranger. */
+/** The number of leading segments that `run` shares with the lane's run (its parent, branch or sibling), or null if they are unrelated. */
 function shared(run, { run: other, store }) {
   const branched = [run.parent === other.id && run, other.parent === run.id && other, ...(run.parent && run.parent === other.parent ? [run, other] : [])].filter(Boolean);
   if (branched.length === 0) return null;

@@ -1,10 +1,10 @@
-// Notices within seconds that a connection is dead which nobody has closed, as phones leave them behind.
+// Detects half-open connections, which phones often leave behind, within seconds.
 
 const BEAT_MS = 4000;
 const DEAD_MS = 10000;
 
 export class Pulse {
-  /** `heart`: {beats(): whether it matters now, lost(), back()}. */
+  /** `callbacks`: {beats(): whether heartbeats are needed now, lost(), back()}. */
   constructor(feeder, heart) {
     Object.assign(this, { feeder, heart, asked_ms: 0, silent_ms: null });
     setInterval(() => heart.beats() && this.#beat(Date.now()), BEAT_MS);

@@ -1,4 +1,4 @@
-// What a stage says of itself to those who follow it: simulator/runs/lessons/shown.py checks it.
+// The stage state that a teacher publishes to followers. simulator/runs/lessons/shown.py validates it.
 
 import { pageOf } from "../sharing/link.js";
 import { AUTO, MAX } from "../trace/clock.js";
@@ -6,12 +6,12 @@ import { AUTO, MAX } from "../trace/clock.js";
 const NODES_AT_MOST = 100;
 const STRETCHES_AT_MOST = 64;
 
-/** A clock that goes on through a reload, and never back. */
+/** A monotonic clock that continues across reloads. */
 export function now() {
   return performance.timeOrigin + performance.now();
 }
 
-/** What the stage shows. In a window that nobody sees it stands still. */
+/** The current state of the stage. A hidden window counts as paused. */
 export function shownBy(desk) {
   const { clock } = desk;
   return {
@@ -28,12 +28,12 @@ export function shownBy(desk) {
   };
 }
 
-/** All of it but the clock: what differs here is news. */
+/** A key of the state without its clock. A change in it triggers an update. */
 export function looks({ runs, comparison, playing, speed, tab, selection, why }) {
   return JSON.stringify([runs, comparison, playing, speed, tab, selection, why]);
 }
 
-/** The address of the stage that shows this. */
+/** The path of the stage that shows this state. */
 export function pathOf({ runs, comparison }) {
   return pageOf(runs[0], comparison);
 }

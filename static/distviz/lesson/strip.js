@@ -1,4 +1,4 @@
-// One line over the stage while a lesson goes on: whom one follows, or who follows; and the way back, or out.
+// The bar above the stage during a lesson: connection state or follower count, and buttons to rejoin or leave.
 
 import { html } from "../lib/html.js";
 import { icon } from "../lib/icons.js";
@@ -9,7 +9,7 @@ export function LessonStrip({ desk }) {
   const state = desk.lesson.state.value;
   const shown = state !== null && (state.role === "follows" || state.lesson !== "");
   const [tone, words] = !shown ? ["", ""] : state.role === "leads" ? [state.trouble ? "troubled" : "live", state.trouble] : standing(state);
-  // A screen reader announces only what changes in a place that was there before.
+  // A screen reader announces changes only in a live region that already exists.
   return html`<p class="visually-hidden" role="status">${words}</p>
     ${shown && html`<div class=${`lesson-strip ${tone}`} role="group" aria-label=${state.role === "leads" ? t("Your lesson") : t("The lesson you are following")}>
       <span class="lesson-sign" aria-hidden="true"></span>

@@ -1,8 +1,8 @@
-// A signal that changes with every frame, at a pace at which a panel can be built anew.
+// Throttles a signal that changes on every frame to a rate at which a panel can re-render.
 
 import { signal, useEffect, useMemo } from "./html.js";
 
-/** A signal that follows `source`, but changes at most once in `every_ms` (the last value always arrives). */
+/** A signal that follows `source` but changes at most once per `every_ms`. The last value always arrives. */
 export function useCalm(source, every_ms) {
   const calm = useMemo(() => signal(source.peek()), [source]);
   useEffect(() => {

@@ -1,8 +1,8 @@
-// Puts a text on the clipboard.
+// Copies text to the clipboard.
 
 import { t } from "./text.js";
 
-/** Whether it is there now: a browser allows it only close to a click, and with https or on its own machine. */
+/** Resolves to whether the text was copied. Browsers allow it only shortly after a click, and only on HTTPS or localhost. */
 export async function copied(text) {
   try {
     await navigator.clipboard.writeText(text);
@@ -13,7 +13,7 @@ export async function copied(text) {
   }
 }
 
-/** Copy it; the sentence that says how that went. */
+/** Copies the text and resolves to a status message. */
 export async function copy(text) {
   return (await copied(text)) ? t("Copied.") : t("The browser blocked clipboard access. Copy this manually: {text}", { text });
 }

@@ -1,4 +1,4 @@
-// Menus of the header: <details class="tools-menu">. They close as menus do: with Escape, and when one turns to something else.
+// Closes the header's menus, <details class="tools-menu">, on Escape and on a click or focus outside them.
 
 const OPEN = "details.tools-menu[open]";
 
@@ -6,7 +6,7 @@ function closeOthers(target) {
   for (const menu of document.querySelectorAll(OPEN)) if (!menu.contains(target)) menu.open = false;
 }
 
-/** Once for all pages: the header may be replaced. */
+/** Call once. The listeners are on the document because the header may be replaced. */
 export function keepMenus() {
   document.addEventListener("pointerdown", ({ target }) => closeOthers(target));
   document.addEventListener("focusin", ({ target }) => closeOthers(target));

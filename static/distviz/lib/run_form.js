@@ -1,9 +1,9 @@
-// A form that starts something: the page that comes of it is shown in place of the one that is open.
+// Submits a form that starts a run and shows the resulting page without a full navigation.
 
 import { openEarly } from "./socket.js";
 import { show } from "./visit.js";
 
-/** Once: a second click would start a second run. `then()` is called when the page is there. */
+/** Ignores repeated submits, which would start a second run. `then()` is called once the new page is shown. */
 export function runInPlace(form, then = () => {}) {
   form.addEventListener("submit", (event) => submitted(event, then));
 }
@@ -17,7 +17,7 @@ async function submitted(event, then) {
   openEarly("/ws/");
   if (submitter?.hasAttribute("formaction")) form.action = submitter.formAction;
   const answer = await fetch(form.action, { method: "POST", body: new FormData(form), headers: { "Distviz-In-Place": "yes" } }).catch(() => null); // offline
-  if (!answer?.ok) return form.submit(); // the browser shows what is wrong
+  if (!answer?.ok) return form.submit(); // let the browser show the error
   await show(answer);
   then();
 }

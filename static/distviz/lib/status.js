@@ -1,4 +1,4 @@
-// Findings about a run at one moment, and the sentence that puts the worst of them first.
+// Findings about a run at one moment, and the status line that lists them worst first.
 
 import { listed, number } from "./format.js";
 import { t } from "./text.js";
@@ -9,10 +9,10 @@ const TONES = ["ok", "unknown", "failed", "failed", "failed"];
 const NAMED_AT_MOST = 3;
 const FACTS_AT_MOST = 3;
 
-/** A finding. `fact` is a clause. `more`: {label: replaces the name of the level, next: {title, run(desk)} that explains it}. */
+/** A finding. `fact` is a clause. `more`: {label: replaces the name of the level, next: {title, run(desk)}, a step that explains it}. */
 export const finding = (level, fact, more = {}) => ({ level, fact, ...more });
 
-/** A fault that explains other findings. `remedy`: {title, action} that undoes it. */
+/** A fault that explains other findings. `remedy`: the {title, action} that undoes it. */
 export const cause = (fact, remedy = null) => finding(DEGRADED, fact, { isCause: true, remedy });
 
 /** The ids of up to three nodes, otherwise their number. */
@@ -20,30 +20,30 @@ export function named(nodes) {
   return nodes.length > NAMED_AT_MOST ? t("{count} nodes", { count: number(nodes.length) }) : listed(nodes.map(({ id }) => id));
 }
 
-/** {level, tone, label, facts, words, next, remedy} of findings, among which falsy entries are skipped. Of equally bad ones the
- *  first leads. One cause is always named, and good news only if nothing has failed. */
+/** Combines findings into {level, tone, label, facts, words, next, remedy}. Falsy entries are skipped, and the first of equally severe
+ *  ones leads. One cause is always named; healthy findings appear only if nothing has failed. */
 export function statusOf(findings) {
   const sorted = findings.filter(Boolean).sort((a, b) => b.level - a.level);
   const [{ level, label: own, next }] = sorted;
   const causes = sorted.filter(({ isCause }) => isCause);
-  const symptoms = sorted.filter((one) => !one.isCause && one.level > HEALTHY).slice(0, FACTS_AT_MOST - 1);
-  const good = level > DEGRADED ? [] : sorted.filter((one) => one.level === HEALTHY && !(level && one.ifHealthy));
+  const symptoms = sorted.filter((item) => !item.isCause && item.level > HEALTHY).slice(0, FACTS_AT_MOST - 1);
+  const good = level > DEGRADED ? [] : sorted.filter((item) => item.level === HEALTHY && !(level && item.ifHealthy));
   const facts = [...symptoms, ...causes, ...good].slice(0, FACTS_AT_MOST).sort((a, b) => b.level - a.level).map(({ fact }) => fact).join(t("; "));
   const label = own ?? [t("Healthy"), t("Degraded"), t("Partial outage"), t("Outage"), t("Invariant violated")][level];
-  return { level, tone: TONES[level], label, facts, words: t("{label}: {facts}.", { label, facts }), next, remedy: sorted.find((one) => one.remedy)?.remedy };
+  return { level, tone: TONES[level], label, facts, words: t("{label}: {facts}.", { label, facts }), next, remedy: sorted.find((item) => item.remedy)?.remedy };
 }
 
-/** Sentences in a row; empty ones are skipped. */
+/** Joins sentences, skipping empty ones. */
 export function sentences(...all) {
   return all.filter(Boolean).reduce((sentence, next) => (sentence ? t("{sentence} {next}", { sentence, next }) : next), "");
 }
 
-/** The titles of lanes, each in quotation marks: a title is a name, not part of the sentence. */
+/** Lists lane titles in quotation marks, because a title is a name and not part of the sentence. */
 export function quoted(lanes) {
   return listed(lanes.map(({ title }) => t("“{title}”", { title })));
 }
 
-/** "What: 432 in “A”, 756 in “B”."; `valueOf(lane, place)` gives the text of a value. */
+/** "Label: 432 in “A”, 756 in “B”." `valueOf(lane, index)` returns the text of a value. */
 export function byLane(what, lanes, valueOf) {
   const counts = lanes.map((lane, place) => t("{value} in {lanes}", { value: valueOf(lane, place), lanes: quoted([lane]) }));
   return t("{what}: {counts}.", { what, counts: counts.join(t(", ")) });

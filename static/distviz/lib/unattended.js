@@ -1,4 +1,4 @@
-// What is said while nobody is there to compute something.
+// The message shown while no worker is available.
 
 import { t } from "./text.js";
 

@@ -1,8 +1,9 @@
-// How wide a picture may be: as its place is, also after that has changed.
+// Tracks the width of an element.
 
 import { useEffect, useRef, useState } from "./html.js";
 
-/** [ref for the place, its width in pixels]; `least`: it is never taken to be narrower; `first`: before it has been measured. */
+/** [ref for the element, its width in pixels]. `minimum`: the smallest width reported; `initial`: the width before the first
+ *  measurement. */
 export function useWidth(least, first) {
   const place = useRef(null);
   const [width, setWidth] = useState(first);

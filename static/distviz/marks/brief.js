@@ -1,11 +1,11 @@
-// A value in as many words as there is room for: whole, or what is most telling of each of its parts, or some of the parts and how many more there are.
+// Abbreviates a value to the available space: in full, as a summary of each part, or as some parts and the count of the rest.
 
 import { number } from "../lib/format.js";
 import { isBallot } from "../trace/hue.js";
 import { partOf } from "./times.js";
 import { fieldWords, shortId, valueText } from "./value.js";
 
-/** The longest text for the value of field `name` of which `fits(text)` says that there is room; the shortest where there is none. */
+/** The longest text for the value of the field `name` that `fits(text)` accepts, or the shortest if it accepts none. */
 export function briefText(value, name, fits) {
   const whole = valueText(value, name);
   if (fits(whole) || value === null || typeof value !== "object" || isBallot(value)) return whole;
@@ -23,10 +23,10 @@ function some(parts, shown) {
 }
 
 function partsOf(value, name) {
-  if (Array.isArray(value)) return value.map((one) => (isRecord(one) ? telling(one) || valueText(one, name) : valueText(one, name)));
+  if (Array.isArray(value)) return value.map((item) => (isRecord(item) ? telling(item) || valueText(item, name) : valueText(item, name)));
   if (typeof value.f === "string") return [operation(value)];
-  return Object.entries(value).filter(([, one]) => one !== null).map(([key, one]) => {
-    const said = isRecord(one) ? telling(one) : one === true ? "" : valueText(one, partOf(name, key));
+  return Object.entries(value).filter(([, item]) => item !== null).map(([key, item]) => {
+    const said = isRecord(item) ? telling(item) : item === true ? "" : valueText(item, partOf(name, key));
     return `${fieldWords(shortId(key))} ${said}`.trim();
   });
 }
@@ -35,14 +35,14 @@ function isRecord(value) {
   return value !== null && typeof value === "object" && !Array.isArray(value);
 }
 
-/** What a client wants, as "write x 3". */
+/** A client operation, such as "write x 3". */
 function operation({ f, key, value }) {
-  return [fieldWords(f), key, value].filter((one) => one !== null && one !== undefined).map((one) => valueText(one)).join(" ");
+  return [fieldWords(f), key, value].filter((part) => part !== null && part !== undefined).map((part) => valueText(part)).join(" ");
 }
 
-/** The word that a record is about: its first text, such as the state of a transaction. */
+/** Summarises a record by its first string, such as the state of a transaction. */
 function telling(record) {
   if (typeof record.f === "string") return operation(record);
-  const word = Object.values(record).find((one) => typeof one === "string" && one !== "");
+  const word = Object.values(record).find((value) => typeof value === "string" && value !== "");
   return word === undefined ? "" : fieldWords(shortId(word));
 }

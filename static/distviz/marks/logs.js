@@ -1,5 +1,5 @@
-// Logs side by side, a row each: an entry is a cell in the hue of its term or ballot, full where it is committed, with a broken edge
-// until the disk has it. What a snapshot stands for is hatched, and a column in which entries differ has a mark.
+// Draws logs side by side, one row each. An entry is a cell in the hue of its term or ballot: filled when committed, and dashed until it
+// is on disk. A snapshot's range is hatched, and a column in which entries differ is marked.
 
 import { fitText, roundRect, textWidth } from "../lib/canvas.js";
 import { number } from "../lib/format.js";
@@ -12,10 +12,10 @@ import { hueColour } from "./hue.js";
 import { shortId, valueText } from "./value.js";
 import { plainWord } from "./field_labels.js";
 
-const TWO_LINES = 32; // px of a row that has room for a term and what is written
+const TWO_LINES = 32; // minimum row height in px for both the term and the command
 
-/** Draw `logs` (see trace/logs.js) into `area`, `columns` as `placed` has them (layouts/logs.js); hues: see marks/fields.js; marked: ids of
- *  nodes that are pointed out; painted: a Map that is empty at first, and remembers what is there already: letters are slow to draw. */
+/** Draws `logs` (trace/logs.js) into `area`. `columns`: from `positioned` in layouts/logs.js; `hues`: see marks/fields.js; `marked`:
+ *  ids of highlighted nodes; `painted`: an initially empty Map that caches what is on the canvas, because drawing text is slow. */
 export function drawLogs(context, area, logs, columns, { hues, marked, painted }, theme) {
   const view = { area, columns: columns.map((column) => ({ ...column, differs: column.index !== undefined && differAt(logs, column.index) })), hues, theme, painted };
   if (isNew(painted, "columns", [logs.length, ...columns.map(({ x }) => x)])) {
@@ -33,7 +33,7 @@ export function drawLogs(context, area, logs, columns, { hues, marked, painted }
   context.textAlign = "left";
 }
 
-/** Whether something else than `parts` was painted under this name; from now on it is these. */
+/** Records `parts` under `name` and returns whether they differ from what was painted there before. */
 function isNew(painted, name, parts) {
   const before = painted.get(name);
   if (before?.length === parts.length && before.every((part, place) => part === parts[place])) return false;
@@ -57,7 +57,7 @@ function drawLog(context, log, nth, marked, view) {
     drawName(context, y, node, { gone, leads, marked }, view);
   }
   context.globalAlpha = gone ? 0.6 : 1;
-  context.lineCap = "butt"; // a cross leaves round ones
+  context.lineCap = "butt"; // cross() leaves round caps
   const over = columns.filter(({ index = Infinity, from = index }) => from <= compacted);
   if (isNew(painted, `snapshot ${nth}`, [compacted, over.length, over.at(-1)?.until, gone])) {
     wiped(context, area.x + area.label - 2, y, area.width - area.label + 4, area.row);
@@ -66,10 +66,10 @@ function drawLog(context, log, nth, marked, view) {
   }
   columns.forEach(({ x, width, index, from, until, differs }, place) => {
     const box = [x, y, width, area.row];
-    if ((until ?? index) <= compacted) return; // the snapshot stands there
+    if ((until ?? index) <= compacted) return; // covered by the snapshot
     if (index === undefined) {
       const goesOn = last >= from && compacted < until;
-      const middle = x + width * (compacted >= from ? 0.75 : 0.5); // of the rest the snapshot has taken its part
+      const middle = x + width * (compacted >= from ? 0.75 : 0.5); // the snapshot covers the first half
       if (isNew(painted, `${nth} ${place}`, [goesOn])) dots(context, wiped(context, middle - 10, y, 20, area.row), goesOn, view.theme);
     } else {
       const found = entryAt(log, index);
@@ -81,7 +81,7 @@ function drawLog(context, log, nth, marked, view) {
   context.globalAlpha = 1;
 }
 
-/** The ground of a column in which entries differ. */
+/** The background of a column in which entries differ. */
 function drawDiffering(context, { x, y, width, height }, theme) {
   context.fillStyle = theme.failedSoft;
   context.fillRect(x, y, width - 1, height);
@@ -91,7 +91,7 @@ function isGone({ state }) {
   return state === "down" || state === "removed";
 }
 
-/** The index over a column, marked where entries differ; or how many entries are left out. */
+/** A column header: the index, marked if entries differ, or the number of elided entries. */
 function drawHead(context, { index, from, until, differs }, box, { theme }) {
   const { x, y, width, height } = box;
   if (differs) drawDiffering(context, box, theme);
@@ -103,7 +103,7 @@ function drawHead(context, { index, from, until, differs }, box, { theme }) {
   context.fillText(textWidth(context, words[0]) <= width - 2 ? words[0] : words[1], x + width / 2, y + height / 2);
 }
 
-/** Whose log it is; the name of who leads stands on its colour. */
+/** The node's name; a leader's name has its hue as background. */
 function drawName(context, y, node, { gone, leads, marked }, { area, theme }) {
   const { x, row, label } = area;
   const size = Math.max(11, Math.min(17, row * 0.45));
@@ -128,7 +128,7 @@ function drawName(context, y, node, { gone, leads, marked }, { area, theme }) {
   context.fillText(textWidth(context, node.id) <= room ? node.id : fitText(context, shortId(node.id), room), from, y + row / 2 + 0.5);
 }
 
-/** One hatched bar over all columns that a snapshot stands for; over half of a gap in which it ends. */
+/** One hatched bar over all columns that a snapshot covers, and over half of a gap in which it ends. */
 function drawSnapshot(context, y, compacted, over, { area, theme }) {
   const end = over.at(-1);
   const until = end.x + (compacted < end.until ? end.width / 2 : end.width);
@@ -142,7 +142,7 @@ function drawSnapshot(context, y, compacted, over, { area, theme }) {
   context.lineWidth = 1;
   context.stroke();
   context.font = `600 ${Math.max(11, Math.min(14, area.row * 0.4))}px ${theme.font}`;
-  const words = [t("snapshot up to {index}", { index: compacted }), t("snapshot"), `≤ ${compacted}`].find((one) => textWidth(context, one) <= box.width - 10);
+  const words = [t("snapshot up to {index}", { index: compacted }), t("snapshot"), `≤ ${compacted}`].find((text) => textWidth(context, text) <= box.width - 10);
   if (!words) return;
   const wide = textWidth(context, words) + 8;
   context.fillStyle = theme.sunken;
@@ -152,7 +152,7 @@ function drawSnapshot(context, y, compacted, over, { area, theme }) {
   context.fillText(words, box.x + box.width / 2, y + area.row / 2 + 0.5);
 }
 
-/** A log goes on where entries are left out. */
+/** An ellipsis where entries are elided. */
 function dots(context, { x, y, width, height }, goesOn, theme) {
   context.fillStyle = theme.ink3;
   for (const away of goesOn ? [-7, 0, 7] : []) {
@@ -162,7 +162,7 @@ function dots(context, { x, y, width, height }, goesOn, theme) {
   }
 }
 
-/** What a log has at an index: an entry or nothing. */
+/** The cell of a log at one index, which may be empty. */
 function drawPlace(context, place, found, { full, stored, differs }, { hues, theme }) {
   if (differs) drawDiffering(context, place, theme);
   if (!found) return;
@@ -189,23 +189,23 @@ function drawPlace(context, place, found, { full, stored, differs }, { hues, the
   if (two) write(context, box, 0.78, 500, box.height * 0.3, what, theme);
 }
 
-/** The first of `texts` that fits, from long to short; the last of them as small as it must be. */
+/** Writes the first of `texts` (longest first) that fits, or else the last one in a smaller font. */
 function write(context, { x, y, width, height }, at, weight, size, texts, theme) {
   const font = (px) => `${weight} ${Math.max(11, px)}px ${theme.font}`;
   const room = width - 5;
   context.font = font(size);
-  const fitting = texts.find((one) => textWidth(context, one) <= room);
+  const fitting = texts.find((text) => textWidth(context, text) <= room);
   if (fitting === undefined) context.font = font((size * room) / textWidth(context, texts.at(-1)));
   context.fillText(fitting ?? fitText(context, texts.at(-1), room), x + width / 2, y + height * at + 0.5);
 }
 
-/** The number of an entry's term or ballot; "" where it has none. */
+/** The number of an entry's term or ballot, or "" if it has none. */
 function termText(entry, { names }) {
   const value = entry[names.find((name) => name in entry)];
   return value === undefined || value === null ? "" : String(value.number ?? value);
 }
 
-/** What a command does, from long to short: "x 3", "x"; of one without a key its name. */
+/** Labels for a command, longest first: "x 3", "x". A command without a key is labelled with its name. */
 function commandText({ f, key, value }) {
   if (typeof key !== "string") return [plainWord(f ?? "")];
   return typeof value === "string" ? [`${key} ${value}`, key] : [`${key}?`, key];
@@ -221,7 +221,7 @@ function drawMeaning(context, { x, y, width, height, foot, label }, { names: [na
   context.fillText(fitText(context, words, width - label), x + label, y + height - 8);
 }
 
-/** An entry in a line, for the pointer: what it is, and how far it has come. */
+/** The tooltip of an entry: its content and commit status. */
 export function entryWords(log, index) {
   const found = index > log.compacted ? entryAt(log, index) : null;
   const name = { node: log.node.id, index };
@@ -230,7 +230,7 @@ export function entryWords(log, index) {
   return `${t("{node}, entry {index}", name)}: ${valueText(found.entry)} (${state})`;
 }
 
-/** A log in a sentence, for who does not see it. */
+/** A one-sentence description of a log for screen readers. */
 export function logWords({ node, compacted, last, list, committed }) {
   const decided = Math.min(committed, Array.isArray(list) ? last : Math.max(compacted, ...Object.keys(list).map(Number)));
   const words = t("{node}: last entry {last}, committed up to {committed}", { node: node.id, last, committed: decided });

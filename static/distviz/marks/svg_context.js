@@ -1,6 +1,6 @@
-// What a canvas paints, written as SVG: a context that takes the same calls as CanvasRenderingContext2D, as far as marks and pictures use them.
+// An SVG backend for the subset of CanvasRenderingContext2D that marks and pictures use.
 //
-// Whatever is drawn on it is drawn once: clearing a part of it erases nothing, for nothing is there yet; clearing all of it begins anew.
+// Everything is drawn once: clearing a part of the canvas is a no-op, because nothing is there yet, and clearing all of it starts over.
 
 import { escaped } from "./pen.js";
 
@@ -10,7 +10,7 @@ const KEPT = ["fillStyle", "strokeStyle", "globalAlpha", "lineWidth", "lineCap",
 const FONT = /^(?:(italic) )?(\w+) ([\d.]+)px (.+)$/;
 
 export class SvgContext {
-  /** `measure`: the context of a canvas, which knows how wide texts are and how colours are written. `name`: begins the ids of its clips. */
+  /** `measure`: a canvas context, used to measure text and normalise colours. `name`: the prefix of clip path ids. */
   constructor(measure, name) {
     Object.assign(this, { measure, name, clips: 0, colours: new Map(), rises: new Map(), stack: [], parts: [] });
     Object.assign(this, {
@@ -20,12 +20,12 @@ export class SvgContext {
     this.beginPath();
   }
 
-  /** All that was drawn, as elements. */
+  /** The SVG elements drawn so far. */
   done() {
     return [...this.parts, ...Array(this.groups).fill("</g>")].join("\n");
   }
 
-  // The state
+  // State
 
   save() {
     this.stack.push(Object.fromEntries(KEPT.map((name) => [name, this[name]])));
@@ -38,7 +38,7 @@ export class SvgContext {
     Object.assign(this, before);
   }
 
-  /** A canvas is scaled to the pixels of its screen, a file is not. */
+  /** Ignores the device pixel ratio, which a file does not have. */
   setTransform() {
     this.matrix = IDENTITY;
   }
@@ -68,7 +68,7 @@ export class SvgContext {
 
   beginPath() {
     this.steps = [];
-    /** The path as a shape of its own, where it is nothing else: it can be edited as such. */
+    /** The path as a basic SVG shape, if it is exactly one, so that it can be edited as such. */
     this.shape = null;
   }
 
@@ -128,7 +128,7 @@ export class SvgContext {
     return this.#add(`${begin}${way} ${angle > Math.PI ? 1 : 0} ${back ? 0 : 1} ${at(until)}`);
   }
 
-  // What leaves a mark
+  // Drawing
 
   fill() {
     if (!this.steps.length) return;
@@ -137,7 +137,7 @@ export class SvgContext {
     this.#put(this.filled.style);
   }
 
-  /** A path that was filled just before becomes one element with its edge. */
+  /** A stroke that directly follows a fill of the same path is merged into that element. */
   stroke() {
     if (!this.steps.length) return;
     const { steps, count, place, alpha, style } = this.filled ?? {};
@@ -171,7 +171,7 @@ export class SvgContext {
     this.#write(text, x, y, `fill="${colour}"${faded("fill-opacity", alpha)}`);
   }
 
-  /** The halo behind a text: it is not read aloud a second time. */
+  /** The halo behind a text, hidden from screen readers so that it is not read twice. */
   strokeText(text, x, y) {
     this.#write(text, x, y, `fill="none" ${this.#edge()} aria-hidden="true"`);
   }
@@ -194,7 +194,7 @@ export class SvgContext {
       + `${ANCHORS[this.textAlign] === "start" ? "" : ` text-anchor="${ANCHORS[this.textAlign]}"`} ${style}${this.#moved()}>${escaped(text)}</text>`);
   }
 
-  /** How far the line on which letters stand is below the one that `textBaseline` names: files know that line everywhere. */
+  /** The offset from `textBaseline` down to the alphabetic baseline, which every SVG renderer supports. */
   #rise() {
     const key = `${this.textBaseline}/${this.font}`;
     if (!this.rises.has(key)) {
@@ -217,7 +217,7 @@ export class SvgContext {
       + `${this.dash.length ? ` stroke-dasharray="${this.dash.map(px).join(" ")}"` : ""}`;
   }
 
-  /** A colour as every program reads it, and how much of it is seen. */
+  /** A colour in a portable notation, and its opacity. */
   #colour(written) {
     if (!this.colours.has(written)) {
       this.measure.fillStyle = "#000000";

@@ -1,11 +1,11 @@
-// The picture of an actor system whose nodes keep logs: cards as ever, and the logs side by side below them.
+// The picture of an actor system with logs: the usual cards, with the logs side by side below them.
 
 import { columnsOf, logArea, placed } from "../layouts/logs.js";
 import { drawLogs, entryWords } from "../marks/logs.js";
 import { extentOf, logsOf } from "../trace/logs.js";
 import { Picture as Cards } from "./cards.js";
 
-/** Where the system declares no `logs`, or there is no room for them, it is the picture of cards alone. */
+/** Shows only the cards if the system declares no `logs` or there is no space for them. */
 export class Picture extends Cards {
   draw(view) {
     const shown = super.draw(view);
@@ -13,7 +13,7 @@ export class Picture extends Cards {
     return shown;
   }
 
-  /** The cards need not show what stands below them. */
+  /** Omits the logs from the cards when they are shown below. */
   cardsOf(nodes) {
     const { logs = {}, cards = {} } = this.system;
     this.area = logArea(nodes.filter(({ role }) => logs[role]).length, this.width, this.height);
@@ -44,16 +44,16 @@ export class Picture extends Cards {
     return (this.system.status ?? []).map((name) => fields[name]).join();
   }
 
-  /** What is at a point: as `Cards.hit`, or of a log {node, index: of its entry, if there is a column}. */
+  /** Hit test: as `Cards.hit`, or within a log {node, index: of the entry, if the point is in a column}. */
   hit(x, y, shown, reach = 8) {
     if (!this.area || !shown || y < this.area.y) return super.hit(x, y, shown, reach);
     const log = this.logs?.[Math.floor((y - this.area.y - this.area.head) / this.area.row)];
-    const column = this.columns?.find((one) => x >= one.x && x < one.x + one.width);
+    const column = this.columns?.find((column) => x >= column.x && x < column.x + column.width);
     return log ? { node: log.node.id, index: column?.index } : null;
   }
 
   tip({ node, index }) {
-    const log = index === undefined ? undefined : this.logs?.find((one) => one.node.id === node);
+    const log = index === undefined ? undefined : this.logs?.find((log) => log.node.id === node);
     return log ? entryWords(log, index) : null;
   }
 }

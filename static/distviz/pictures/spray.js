@@ -1,25 +1,25 @@
-// Very many small dots of one colour, written straight into pixels: without a GPU 2,000 take 3 ms so, and 8 ms as arcs.
+// Rasterises many small dots of one colour directly into pixels. Without a GPU, 2,000 dots take 3 ms this way and 8 ms as arcs.
 
-/** Copying so many pixels takes no longer than what is saved on one dot. */
+/** Copying this many pixels costs no more than what is saved on one dot. */
 const PIXELS_A_DOT = 1200;
 
-/** Whether `count` dots are faster as a spray; never in an SVG file. */
+/** Whether rasterising `count` dots is faster than drawing arcs. Never true for an SVG context. */
 export function worthSpraying(context, count) {
   return Boolean(context.putImageData) && context.canvas.width * context.canvas.height < count * PIXELS_A_DOT;
 }
 
 export class Spray {
-  /** Begin an empty picture as large as the canvas of `context`. */
+  /** Starts an empty image of the size of the context's canvas. */
   begin(context, colour) {
     const { width, height } = context.canvas;
     if (this.image?.width !== width || this.image.height !== height) this.image = new ImageData(width, height);
     if (this.colour !== colour) Object.assign(this, { colour, clear: clearPixel(colour) });
     this.ratio = context.getTransform().a;
     new Uint32Array(this.image.data.buffer).fill(this.clear);
-    this.pixels = { data: this.image.data, width, height }; // asking the image for them is slow
+    this.pixels = { data: this.image.data, width, height }; // ImageData's getters are slow
   }
 
-  /** A dot of radius `size` with a smooth edge, over those before it; in CSS pixels. */
+  /** Blends an anti-aliased dot of radius `size` over the earlier ones; in CSS pixels. */
   dot(x, y, size, alpha) {
     const { ratio, pixels: { data, width, height } } = this;
     const across = x * ratio - 0.5;
@@ -34,7 +34,7 @@ export class Spray {
     }
   }
 
-  /** Put the dots in the place of all that is on the canvas. */
+  /** Replaces the content of the canvas with the dots. */
   end(context) {
     context.putImageData(this.image, 0, 0);
   }

@@ -1,11 +1,11 @@
-// Lets time pass in a playback: a second a second, from the end to the beginning again, and only while somebody can see it.
+// Advances a playback in real time, in a loop, while it is visible.
 
 import { effect } from "../lib/html.js";
 
-const REST_MS = 3000; // at the end
+const REST_MS = 3000; // pause at the end
 const LONGEST_FRAME_MS = 100;
 
-/** Move the signal `at` on while `playing` is true and `root` is in sight. */
+/** Advances the signal `at` while `playing` is true and `root` is in the viewport. */
 export function keepGoing(root, { lanes, until_ns }, { at, playing }) {
   let [seen, last, rested_ms, asked] = [false, 0, 0, 0];
   const ask = () => {

@@ -1,4 +1,4 @@
-// A playback: Runs in one file, which needs no server. Twin of simulator/runs/runs/playback.py.
+// Reads a playback: several runs in one file, which needs no server. simulator/runs/runs/playback.py writes it.
 
 import { decode } from "../../vendor/msgpack.js";
 import { TraceStore } from "../trace/store.js";

@@ -1,4 +1,4 @@
-// Plays a playback by itself, over and over, its lanes side by side under one clock. It asks no server for anything.
+// Plays a playback in a loop, with its lanes side by side under one clock. It makes no server requests.
 
 import { onThemeChange, readTheme, sizeCanvas } from "../lib/canvas.js";
 import { number, span } from "../lib/format.js";
@@ -10,11 +10,10 @@ import { keepGoing } from "./loop.js";
 import { draw, places } from "./queues.js";
 
 const HEIGHT = 300;
-const STILL = 0.9; // the moment that is shown where nothing is to move by itself
+const STILL = 0.9; // fraction of the run that is shown with reduced motion
 
-/** Show `playback` (see playback.js) in `root`. `about`: a sentence below it; `from_ns`: where it begins the
- *  first time; `onServer(id, at_ns)`: somebody has chosen a server.
- *  Returns its signals {at: the moment in ns, playing}; both can be set. */
+/** Shows `playback` (see playback.js) in `root`. `about`: a caption; `from_ns`: where the first pass starts; `onServer(id, at_ns)`:
+ *  called when a server is clicked. Returns the writable signals {at: time in ns, playing}. */
 export function show(root, playback, { about = "", from_ns = 0, onServer } = {}) {
   const calm = matchMedia("(prefers-reduced-motion: reduce)").matches;
   const [at, playing, theme] = [signal(from_ns), signal(!calm), signal(readTheme())];
@@ -25,7 +24,7 @@ export function show(root, playback, { about = "", from_ns = 0, onServer } = {})
     playing.value = false;
     onServer(id, at.peek());
   });
-  addEventListener("pageshow", () => (chosen.value = "")); // back from where it led to
+  addEventListener("pageshow", () => (chosen.value = "")); // reset after navigating back
   render(html`<${Player} ...${{ playback, at, playing, theme, about, chosen, choose }} />`, root);
   onThemeChange(() => (theme.value = readTheme()));
   keepGoing(root, playback, { at, playing });
@@ -53,7 +52,7 @@ function Lane({ lane, at, theme, chosen, choose, first }) {
   const [place, width] = useWidth(160, 440);
   const canvas = useRef(null);
   const told = useRef(null);
-  const height = place.current?.clientHeight || HEIGHT; // the style says how high
+  const height = place.current?.clientHeight || HEIGHT; // the stylesheet sets the height
   const servers = lane.trace.segment(0).keyframe.servers;
   useEffect(() => {
     const context = sizeCanvas(canvas.current, width, height);
@@ -71,14 +70,14 @@ function Lane({ lane, at, theme, chosen, choose, first }) {
   </section>`;
 }
 
-/** What can be clicked of a server. Its twins in other lanes do the same, so the keyboard meets it once. */
+/** The click target of a server. It does the same in every lane, so only the first is in the tab order. */
 function Target({ spot, id, chosen, choose, first }) {
   const style = { left: `${spot.x}px`, top: `${spot.y}px`, width: `${spot.width}px`, height: `${spot.height}px` };
   return html`<button type="button" class=${chosen.value === id ? "player-target chosen" : "player-target"} style=${style} tabIndex=${first ? 0 : -1} aria-label=${t("Crash {name}", { name: id })} title=${t("Crash {name}", { name: id })}
     onClick=${() => choose(id)}></button>`;
 }
 
-/** How the lane fares: a percentile where its queues do not grow, who waits where they do. */
+/** Shows the lane's p99 latency if it is stable, otherwise its queue length. */
 function tell(place, { stable, latency_ms: latency }, queued) {
   const text = stable ? t("p99 {time}", { time: span(latency.p99 * 1e6) }) : t("{count} queued and rising", { count: number(queued) });
   if (place.textContent === text) return;
@@ -86,7 +85,7 @@ function tell(place, { stable, latency_ms: latency }, queued) {
   place.className = stable ? "ok" : "failed";
 }
 
-/** `text` in the page's language, where it is told in several. */
+/** A possibly multilingual `text` in the page's language. */
 function inLanguage(text) {
   return typeof text === "string" ? text : text[document.documentElement.lang.toLowerCase()] ?? text.en;
 }

@@ -1,6 +1,6 @@
-// A small picture of a load balancer: requests on their way, and behind each server those that wait, a dot each.
+// A small picture of a load balancer: requests in flight, and each server's queue as one dot per request.
 //
-// Ways take long enough to be seen, whatever the network took: a dot reaches its server, and leaves it, when the request did.
+// Travel time is stretched to be visible, whatever the network delay was. A dot reaches and leaves its server when the request did.
 
 import { roundRect } from "../lib/canvas.js";
 import { t } from "../lib/text.js";
@@ -8,12 +8,13 @@ import { dot, prepare, stroke } from "../marks/dots.js";
 import { frame } from "../trace/frame.js";
 
 const WAY_NS = 5e8;
-const TO_BALANCER = 0.35; // of a way
-const ROWS = 5; // of a heap
-const MANY = 10; // so many wait so long that it is trouble
+const TO_BALANCER = 0.35; // fraction of the path
+const ROWS = 5; // rows of dots in a queue
+const MANY = 10; // a longer queue is drawn in the failure colour
 const TOLD = 25;
 
-/** Where everything stands in `width` x `height`: {balancer: {x, y}, servers: [{x, y, width, height}], heap: where the waiting begin, dot}. */
+/** The layout for `width` x `height`: {balancer: {x, y}, servers: [{x, y, width, height}], heap: x where the queues begin, dot: dot
+ *  pitch}. */
 export function places(count, width, height) {
   const gap = (height - 12) / count;
   const size = { width: Math.min(58, width * 0.15), height: Math.min(gap - 6, 22) };
@@ -24,7 +25,7 @@ export function places(count, width, height) {
   };
 }
 
-/** The picture of `trace` at `at_ns` on a canvas of `width` x `height`. Returns the frame that it shows, or null where nothing is held. */
+/** Draws `trace` at `at_ns` on a canvas of `width` x `height`. Returns the frame, or null if that time is not loaded. */
 export function draw(context, { trace, at_ns, width, height, theme }) {
   const now = frame(trace, at_ns);
   context.clearRect(0, 0, width, height);
@@ -61,7 +62,7 @@ function curve(from, spot) {
   return [from, { x: half, y: from.y }, { x: half, y: end.y }, end];
 }
 
-/** Where on its way from the left edge to a server something is; `share` from 0 to 1. */
+/** The position at `share` (0 to 1) of the path from the left edge to a server. */
 function onWay(share, from, spot) {
   if (share < TO_BALANCER) return { x: (from.x * share) / TO_BALANCER, y: from.y };
   const [a, b, c, d] = curve(from, spot);
@@ -87,7 +88,7 @@ function travellers(context, { trace, at_ns, spots, theme }) {
 
 const known = new WeakMap(); // requests -> visits
 
-/** When requests came to a server ("out") and left it ("home") within Segment `number`. */
+/** The times at which requests reached ("out") and left ("home") a server within segment `number`. */
 function visits(trace, number) {
   const requests = trace.requests(number);
   if (!requests) return [];
@@ -99,7 +100,7 @@ function found({ from_ns, until_ns }, { sent_ns: sent, at_server: arrived, depar
   const ones = [];
   const note = (sign, time, row) => time > from_ns && time <= until_ns && ones.push({ sign, time, server: server[row] });
   for (let row = 0; row < sent.length; row += 1) {
-    note("out", sent[row] + arrived[row], row); // NaN where it never came
+    note("out", sent[row] + arrived[row], row); // NaN if it never arrived
     note("home", sent[row] + depart[row], row);
   }
   return ones;
@@ -132,15 +133,15 @@ function drawServer(context, { server, slow, spot, theme }) {
   context.fillText(down ? `× ${name}` : slow ? t("slow") : name, spot.x + spot.width / 2, spot.y + spot.height / 2 + 0.5);
 }
 
-/** Those that wait, a dot each, in columns; what has no room is told as a number. */
+/** A queue as columns of dots. A long queue also gets its length as a number. */
 function heap(context, { waiting, spot, spots: { heap: left, dot: pitch }, width, theme }) {
   const columns = Math.floor((width - left - 8) / pitch);
   const shown = Math.min(waiting, columns * ROWS);
   const trouble = waiting > MANY;
   const colours = { ...theme, unknown: trouble ? theme.failed : theme.unknown };
   const middle = spot.y + spot.height / 2;
-  for (let one = 0; one < shown; one += 1) {
-    const [column, row] = [Math.floor(one / ROWS), one % ROWS];
+  for (let index = 0; index < shown; index += 1) {
+    const [column, row] = [Math.floor(index / ROWS), index % ROWS];
     const high = Math.min(ROWS, shown);
     dot(context, left + (column + 0.5) * pitch, middle + (row - (high - 1) / 2) * pitch, "out", pitch * 0.42, colours);
   }

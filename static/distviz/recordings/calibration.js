@@ -1,4 +1,4 @@
-// The response times in a log beside those of its replay: two curves that should lie on each other.
+// Plots the latency distribution of a log against that of its replay. The two curves should coincide.
 
 import { percent, span } from "../lib/format.js";
 import { html } from "../lib/html.js";
@@ -13,7 +13,7 @@ const CURVES = [
   { key: "replay", title: () => t("Replay"), colour: "--lane-2", dash: "7 4" },
 ];
 
-/** `calibration`: {sentence, trusted, shares, log, replay}, the last two with their mean, percentiles, and times at `shares`. */
+/** `calibration`: {sentence, trusted, shares, log, replay}. The last two hold a mean, percentiles and the latencies at `shares`. */
 export function Calibration({ calibration }) {
   const [box, width] = useWidth(200, 560);
   const scale = scaleOf(calibration, width);

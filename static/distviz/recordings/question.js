@@ -1,4 +1,4 @@
-// What a file leaves open, asked before it can be looked at: the answer is part of a mapping.
+// Asks the user to resolve an ambiguity in a file before it can be previewed. The answer becomes part of the column mapping.
 
 import { html, useState } from "../lib/html.js";
 import { t } from "../lib/text.js";
@@ -9,7 +9,7 @@ const CHOICES = {
   "mapping.duration_factor": () => Object.entries(UNITS).map(([unit, title]) => [SECONDS[unit], title]),
 };
 
-/** `wrong`: {field, message} of a file that could not be read; `answer(mapping)` reads it again. */
+/** `wrong`: the {field, message} of the parse error; `answer(mapping)` parses the file again. */
 export function Question({ wrong, answer }) {
   const choices = CHOICES[wrong.field]?.();
   const field = wrong.field.replace("mapping.", "");
@@ -20,7 +20,7 @@ export function Question({ wrong, answer }) {
   </section>`;
 }
 
-/** Lines that nobody knows can be read by the format string that wrote them. */
+/** Asks for the format string of a log whose format is not recognised. */
 function PatternOfOnesOwn({ answer }) {
   const [pattern, setPattern] = useState("");
   const submit = (event) => {

@@ -1,11 +1,11 @@
-// How a log was read and where its work is known from: beside every result that was made with it.
+// Shows how a log was parsed and where its service times come from, beside every result based on it.
 
 import { html } from "../lib/html.js";
 import { t } from "../lib/text.js";
 import { number, percent, span } from "../lib/format.js";
 import { Calibration } from "./calibration.js";
 
-/** `reading`: see importers/logs/provenance.py; null where nothing is known. `warned`: warnings and refused rows stand elsewhere. */
+/** `reading`: see importers/logs/provenance.py; null if unknown. `warned`: warnings and rejected rows are shown elsewhere. */
 export function Reading({ reading, warned = false }) {
   if (!reading) return null;
   const warnings = warned ? [] : reading.warnings.filter((sentence) => sentence !== reading.work);

@@ -1,11 +1,11 @@
-// That a result replays a log, in one line that opens.
+// A collapsible note that a result replays a log.
 
 import { html } from "../lib/html.js";
 import { t } from "../lib/text.js";
 import { number } from "../lib/format.js";
 import { Reading } from "./reading.js";
 
-/** `reading`: see importers/logs/provenance.py; null where no log is replayed. */
+/** `reading`: see importers/logs/provenance.py; null if no log is replayed. */
 export function ReadingNote({ reading }) {
   if (!reading) return null;
   const doubtful = reading.calibration && !reading.calibration.trusted;

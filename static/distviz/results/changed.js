@@ -1,4 +1,4 @@
-// What the Action of a Branch changed: numbers from its moment on, without it and with it.
+// The effect of a branch's action: metrics from the action's time on, without and with it.
 
 import { moment, percent, span } from "../lib/format.js";
 import { html } from "../lib/html.js";
@@ -6,7 +6,7 @@ import { t } from "../lib/text.js";
 import { isGoing } from "../stage/run_progress.js";
 import { MeasureTable } from "./measure_table.js";
 
-/** lanes: [{run, title}]; `most`: measures to show, the most telling first. Nothing where there is no Branch, or it was not measured. */
+/** `lanes`: [{run, title}]; `most`: how many metrics to show, most significant first. Renders nothing without a measured branch. */
 export function Changed({ lanes, most = Infinity }) {
   const branches = lanes.filter(({ run }) => Number.isInteger(run.branch_at_ns) && (run.change || isGoing(run)));
   if (!branches.length) return null;
@@ -21,7 +21,7 @@ function Lane({ run, title, most }) {
   const time = moment(change.from_ns, run.duration_ns);
   const rows = change.measures.filter(({ before, after }) => before !== after);
   if (!rows.length) return html`${head}<p>${t("From {time} onwards, all metrics are the same with and without the action.", { time })}</p>`;
-  const shown = rows.length > most + 1 ? rows.slice(0, most) : rows; // one more takes no more room than to say so
+  const shown = rows.length > most + 1 ? rows.slice(0, most) : rows; // one more row takes no more space than the note about it
   return html`${head}<${MeasureTable} rows=${shown} head=${t("from {time} onwards", { time })} before=${t("without action")} after=${t("with action")}
       caption=${t("Impact of the action")} />
     ${rows.length > shown.length && html`<p class="quiet-text">${t("{count} more under Results.", { count: rows.length - shown.length })}</p>`}
@@ -29,7 +29,7 @@ function Lane({ run, title, most }) {
     ${change.disturbed && html`<p>${recovery(change)}</p>`}`;
 }
 
-/** What it cost each kind of request; nothing where all are alike. */
+/** The effect on each request type. Renders nothing if there is only one. */
 function Requests({ requests }) {
   if (!requests.length) return null;
   const caption = t("Impact by request type");
@@ -41,7 +41,7 @@ function Requests({ requests }) {
   </table></div>`;
 }
 
-/** How soon 99 % were answered, and how many were not. */
+/** The p99 latency and the failure rate. */
 function ended({ ok, fail, latency_ms: latency }) {
   const soon = ok > 0 ? span(latency.p99 * 1e6) : "–";
   return fail > 0 ? html`${soon}<small>${t("{share} failed", { share: percent(fail / (ok + fail), 1) })}</small>` : soon;

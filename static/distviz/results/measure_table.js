@@ -1,11 +1,11 @@
-// Numbers of two runs that share all but one thing, side by side. A row is a MEASURE as REST gives it:
-// {key, title, unit, better: 1 more, -1 less, 0 neither, before, after}.
+// Compares the metrics of two runs that differ in one respect. A row is a MEASURE of the REST API: {key, title, unit, better: 1 for
+// higher, -1 for lower, 0 for neither, before, after}.
 
 import { number, percent, span, three } from "../lib/format.js";
 import { html } from "../lib/html.js";
 import { t } from "../lib/text.js";
 
-/** A measure's value with its unit; "–" where there is none. */
+/** Formats a value with its unit; "–" for null. */
 export function written(value, unit) {
   if (value === null) return "–";
   if (unit === "yes") return value ? t("yes") : t("no");
@@ -16,13 +16,13 @@ export function written(value, unit) {
   return unit ? `${said} ${unit}` : said;
 }
 
-/** A latency that is missing because a queue kept growing is called so. */
+/** Formats a cell. A latency that is missing because a queue kept growing is shown as unstable. */
 function shown(rows, row, side) {
-  const unstable = row[side] === null && row.unit === "ms" && rows.some((one) => one.key === "stable" && one[side] === false);
+  const unstable = row[side] === null && row.unit === "ms" && rows.some((other) => other.key === "stable" && other[side] === false);
   return unstable ? t("unstable") : written(row[side], row.unit);
 }
 
-/** `before`, `after`: what the two columns are called; `caption`: what the table is about, for a screen reader; `head`: over the measures. */
+/** `before`, `after`: column titles; `caption`: the table's accessible name; `head`: the title of the first column. */
 export function MeasureTable({ rows, before, after, caption, head = t("metric") }) {
   return html`<div class="table-wrap" tabindex="0" role="region" aria-label=${caption}><table class="table measure-table">
     <caption class="visually-hidden">${caption}</caption>

@@ -1,4 +1,4 @@
-// The objective of a run and its error budget: how much of what may go wrong did, at the end and on the way there.
+// The SLO of a run and the consumption of its error budget over time.
 
 import { moment, percent, roundStep, timeStep, timeTick } from "../lib/format.js";
 import { html, useState } from "../lib/html.js";

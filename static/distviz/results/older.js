@@ -1,13 +1,13 @@
-// Which engine computed a run, and what another one had made of it, in plain words and side by side.
+// Reports which engine version computed a run, and compares its results with those of an earlier version.
 
 import { html, useState } from "../lib/html.js";
 import { ask } from "../lib/rest.js";
 import { t } from "../lib/text.js";
 import { MeasureTable } from "./measure_table.js";
 
-/** What is old, what is new, and whether they agree, as {short, words, tone}; null for a run that only today's engine knows. */
+/** {short, words, tone} about the engine versions and whether they agree; null if only the current engine has computed the run. */
 export function enginesOf({ older, outdated, engine_version: version }) {
-  if (outdated && version.includes("+")) { // what follows stands for code in a folder of somebody's own
+  if (outdated && version.includes("+")) { // the suffix is a hash of a custom system's code
     return { tone: "plain", short: t("older code"),
       words: t("This system's code has changed since the run was computed. Playback shows the original result; branches use the current code.") };
   }
@@ -29,7 +29,7 @@ export function enginesOf({ older, outdated, engine_version: version }) {
       words: `${both} ${t("The traces differ. The new results supersede the old ones.")}` };
 }
 
-/** The same as a part of the results; nothing where there is nothing to tell. */
+/** The engine section of the results, if there is anything to report. */
 export function Engines({ run }) {
   const told = enginesOf(run);
   if (!told) return null;
@@ -43,7 +43,7 @@ export function Engines({ run }) {
   </section>`;
 }
 
-/** The way from a stored run to today's numbers. */
+/** Recomputes a stored run with the current engine. */
 function Anew({ run }) {
   const [refused, setRefused] = useState("");
   const anew = () => ask("POST", `/api/runs/${run.id}/anew/`).then((made) => location.assign(made.url), (error) => setRefused(error.message));

@@ -1,4 +1,4 @@
-// What the judges say of a load: whether it was served, and whether the objective was met.
+// The checkers' verdict on a load: whether it was served and whether the SLO was met.
 
 import { number, percent } from "../lib/format.js";
 import { html } from "../lib/html.js";
@@ -6,17 +6,17 @@ import { t, tn } from "../lib/text.js";
 
 const FAILURES_AT_MOST = 0.001;
 
-/** Whether a load was served. Summaries of older versions do not say it, but hold what it depends on. */
+/** Whether a load was served. Summaries of older versions lack `served`, so it is derived for them. */
 export function isServed({ served, stable, ok, failed, sent }) {
   return served ?? (stable && ok !== 0 && failed <= FAILURES_AT_MOST * sent);
 }
 
-/** A share of a budget; how much it is overdrawn needs no decimals. */
+/** Formats the consumed share of an error budget, without decimals once it is exceeded. */
 export function used(share) {
   return percent(share, share < 1 ? 1 : 0);
 }
 
-/** Correctness first: whether enough was answered, then why not. */
+/** Reports whether enough requests succeeded, and if not, why. */
 export function Service({ summary }) {
   const served = isServed(summary);
   const why = !summary.stable && summary.service ? summary.stability : "";
@@ -24,7 +24,7 @@ export function Service({ summary }) {
   return html`<div class=${`note ${served ? "success" : "warning"}`}><p>${summary.service ?? olderWords(summary, served)}</p>${more.map((words) => html`<p key=${words}>${words}</p>`)}</div>`;
 }
 
-/** What became of the requests that were in flight at the end of the timeline; empty without any, or without a graceful stop. */
+/** The outcome of the requests in flight at the end of the timeline; "" if there were none or there was no graceful stop. */
 function gracefulStop(stop) {
   if (!stop?.in_flight) return "";
   const values = { count: number(stop.in_flight), limit: number(stop.limit_s), unfinished: number(stop.unfinished) };

@@ -1,4 +1,4 @@
-// The options and Actions of a protocol, for a set-up form. See adapters.js.
+// Setup form adapter for actor systems: options and actions. See adapters.js.
 
 import { t } from "../lib/text.js";
 import { choiceText } from "../stage/actions.js";
@@ -7,10 +7,10 @@ import { groupsText } from "../stage/partition_groups.js";
 const LINKS_OFFERED = 600;
 const WORLD = ["network", "disk", "clocks", "nemesis", "stagger_ms"];
 
-/** How much is asked of a protocol is no option that could be summed up. */
+/** An actor system has no offered load to summarise. */
 export const Load = () => null;
 
-/** The options of the protocol itself, then those of the world around it, which all systems of actors share. */
+/** The system's own options, then the environment options that all actor systems share. */
 export function sections({ properties }) {
   const keys = Object.keys(properties);
   return [
@@ -19,7 +19,7 @@ export function sections({ properties }) {
   ];
 }
 
-/** See adapters.js. Messages have no numbers before the run: nothing can be scheduled for them. */
+/** See adapters.js. Actions on messages cannot be scheduled, because messages have no ids before the run. */
 export function schedule(system, config, nodes) {
   const ids = castOf(system, config, nodes);
   const links = () => ids.flatMap((a) => ids.filter((b) => b !== a).map((b) => `${a}->${b}`)).slice(0, LINKS_OFFERED);
@@ -31,12 +31,12 @@ export function schedule(system, config, nodes) {
   });
   return {
     specs: system.actions.filter(({ role, kind }) => role !== "message" && !system.refuses?.[kind]).map((spec) => ({ ...spec, params: spec.params.map(filled) })),
-    targets: ({ role }) => (role === "link" ? links() : role === "node" ? ids : ids.filter((id) => role.split("|").some((one) => id.startsWith(`${one}-`)))),
+    targets: ({ role }) => (role === "link" ? links() : role === "node" ? ids : ids.filter((id) => role.split("|").some((name) => id.startsWith(`${name}-`)))),
   };
 }
 
-/** The nodes as `config` will have them, [{id, role}]: the instances of drawn parts, or those of the scenario, as many of a role as an option
- *  named after it says. */
+/** The nodes that `config` will create, [{id, role}]: the instances of a diagram's components, or else the scenario's nodes, with the
+ *  count of each role taken from the option named after it. */
 export function cast(config, nodes = []) {
   if (Array.isArray(config.parts)) return config.parts.flatMap(instances);
   return [...new Set(nodes.map(({ role }) => role))].flatMap((role) => {
@@ -47,11 +47,11 @@ export function cast(config, nodes = []) {
 }
 
 function instances({ name, instances: wanted = 1 }) {
-  const count = Number.isInteger(wanted) ? Math.min(1000, Math.max(0, wanted)) : 0; // while it is typed
+  const count = Number.isInteger(wanted) ? Math.min(1000, Math.max(0, wanted)) : 0; // may be invalid while it is being typed
   return Array.from({ length: count }, (_, n) => ({ id: `${name}-${n}`, role: name }));
 }
 
-/** Their ids, in the order of the system's roles, where it has some. */
+/** The node ids, ordered by the system's roles if it declares any. */
 function castOf(system, config, nodes) {
   const all = cast(config, nodes);
   if (Object.keys(system.roles).length === 0) return all.map(({ id }) => id);

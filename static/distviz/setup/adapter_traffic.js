@@ -1,11 +1,12 @@
-// The options and Actions of a load balancer, for a set-up form. See adapters.js.
+// Setup form adapter for the traffic kernel: options and actions. See adapters.js.
 
 import { unwrap } from "../lib/schema.js";
 import { t } from "../lib/text.js";
 
 export { Load } from "./offered_load.js";
 
-/** What every set-up has, with the classes that the scenario tells apart; then what most leave as it is: groups of options that are no choice, and lists that may be empty. */
+/** The basic options, including request classes if the scenario has any; then the rarely changed ones: groups that are not unions, and
+ *  optional lists. */
 export function sections(schema, config) {
   const keys = Object.keys(schema.properties);
   const more = keys.filter((key) => isExtra(unwrap(schema.properties[key], schema).node) && !(key === "classes" && config.classes?.length));
@@ -17,21 +18,19 @@ function isExtra(node) {
   return Boolean(node.properties || (node.type === "array" && !node.minItems));
 }
 
-/** Balancers can be named where an Action is for them too. */
+/** Balancers are offered as targets of the actions that apply to them. */
 export function schedule({ actions }, config) {
   return { specs: actions, targets: (spec) => (spec.role.includes("balancer") ? [...serverIds(config), ...balancerIds(config)] : serverIds(config)) };
 }
 
-/** The picture of a load balancer is drawn from its options. */
+/** A load balancer's thumbnail is drawn from its options. */
 export const cast = () => null;
 
-/** The ids that the balancers get. */
 function balancerIds({ balancers }) {
   const count = balancers?.count ?? 1;
   return Number.isInteger(count) && count > 0 ? Array.from({ length: Math.min(count, 64) }, (_, index) => `balancer-${index}`) : [];
 }
 
-/** The ids that the groups of servers get. */
 function serverIds(config) {
   const count = (config.servers ?? []).reduce((sum, group) => sum + (Number.isInteger(group.count) ? group.count : 0), 0);
   return Array.from({ length: Math.min(Math.max(0, count), 1000) }, (_, index) => `server-${index}`);

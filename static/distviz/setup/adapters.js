@@ -1,8 +1,9 @@
-// What a set-up form must know of a kernel:
-//   sections(schema, config)   [{title, keys, about, used}] of its options, the first without a title; used: open where a scenario uses them
-//   schedule(system, config, nodes)   {specs: Actions that can be scheduled, targets(spec): ids}
-//   cast(config, nodes)   the nodes as they will be, for the picture: [{id, role}]; null where the options tell
-//   Load               what is asked of the system, before it runs: {config, recordings}
+// The setup form's interface to a kernel:
+//   sections(schema, config): [{title, keys, about, used}], groups of options. The first has no title. used: open it if the scenario sets
+//   one of them
+//   schedule(system, config, nodes): {specs: actions that can be scheduled, targets(spec): ids}
+//   cast(config, nodes): the nodes for the thumbnail, [{id, role}]; null if it is drawn from the options
+//   Load: a component, {config, recordings}, that shows the offered load before the run
 
 import { byKernel } from "../lib/kernel.js";
 import * as actors from "./adapter_actors.js";

@@ -1,4 +1,4 @@
-// What the clients are promised, as a form asks for it: "99 % within 300 ms, at most 0.1 % failed".
+// Form fields for a service level objective (SLO): percentile, latency target and failure limit.
 
 import { html } from "../lib/html.js";
 import { percent } from "../lib/format.js";
@@ -12,13 +12,13 @@ const FIRST = { percentile: 0.99, below_ms: 300, failure_share: 0.001 };
 
 const BELOW = { type: "number", title: t("Latency threshold"), unit: "ms", exclusiveMinimum: 0, maximum: 86400000, default: FIRST.below_ms, description: t("The latency threshold: the longest response time that clients accept.") };
 
-/** A choice of shares in per cent; one that is not in the list is added to it. */
+/** The schema of a percentage choice. A current value that is not in the list is added to it. */
 function shares(usual, own, more) {
   const all = [...new Set([...usual, own].filter((share) => typeof share === "number"))].sort((a, b) => a - b);
   return { type: "number", unit: "", enum: all, labels: Object.fromEntries(all.map((share) => [share, percent(share, 4)])), ...more };
 }
 
-/** The fields of a promise, by name; the same in every form. */
+/** The schemas of an SLO's fields by name, shared by all forms. */
 export function promiseNodes({ percentile, failure_share }) {
   return {
     percentile: shares(SHARES, percentile, { title: t("Percentile"), default: FIRST.percentile, description: t("The percentage of all requests that must meet the latency threshold; 99 % means p99. Failed requests count as misses.") }),
@@ -27,12 +27,12 @@ export function promiseNodes({ percentile, failure_share }) {
   };
 }
 
-/** [{path, sentence}] for the promise at `path`. */
+/** Validation errors, [{path, sentence}], of the SLO at `path`. */
 export function promiseProblems(promise, path) {
   return promise ? problems(BELOW, {}, promise.below_ms, `${path}.below_ms`) : [];
 }
 
-/** The objective of a document, with a switch: not every scenario has one. */
+/** The SLO fields of a document, with a checkbox because the SLO is optional. */
 export function ObjectiveFields({ form }) {
   const objective = form.get("objective");
   const turn = () => {

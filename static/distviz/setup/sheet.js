@@ -1,4 +1,4 @@
-// All that can be set in a scenario: time and chance, what its clients are promised, the options of its system, its Actions.
+// All fields of a scenario: duration and seed, SLO, system options and scheduled actions.
 
 import { html } from "../lib/html.js";
 import { t } from "../lib/text.js";
@@ -12,7 +12,7 @@ import { formOf } from "./adapters.js";
 import { ObjectiveFields } from "./objective.js";
 import { PresetChoice } from "./preset_choice.js";
 
-/** `form`: see form_state.js. `scenario`: the CARD (see pages.py) that it began with. */
+/** `form`: see form_state.js. `scenario`: the CARD (see pages.py) that the form started from. */
 export function Sheet({ form, system, scenario }) {
   return html`<section class="group" aria-label=${t("Time and randomness")}><div class="fields">
       ${Object.entries(FRAME).map(([key, node]) => html`<${Field} key=${key} form=${form} node=${node} path=${key} value=${form.get(key)} />`)}
@@ -23,12 +23,12 @@ export function Sheet({ form, system, scenario }) {
     <${ActionsEditor} form=${form} ...${formOf(system).schedule(system, form.get("config"), scenario.nodes)} />`;
 }
 
-/** Presets of the whole set-up; others are those of a part. */
+/** Presets for the whole setup, as opposed to those for one component. */
 function wholeSets({ presets = [] }) {
   return presets.filter(({ option }) => !option);
 }
 
-/** Some of the options; those with a title are folded away until they are wanted, or hold something wrong or changed. */
+/** A group of options. A group with a title is collapsed unless it holds an error or a change. */
 function Section({ form, system, title, keys, about = "", used = false }) {
   const options = html`<${Options} form=${form} node=${system.schema} path="config" only=${keys} />`;
   if (!title) return options;
@@ -37,8 +37,8 @@ function Section({ form, system, title, keys, about = "", used = false }) {
   return html`<details class="setup-section" open=${wanted || undefined}><summary>${title}${about && html` <span class="quiet-text small">${about}</span>`}</summary><div class="setup-sheet-part">${options}</div></details>`;
 }
 
-/** The value of an option that a scenario does not speak of. */
+/** The default value of an option. */
 function usual(schema, key) {
   const value = complete(schema.properties[key], schema, undefined);
-  return schema.properties[key].only_set && !value ? undefined : value; // documents leave such an option out
+  return schema.properties[key].only_set && !value ? undefined : value; // documents omit such an option
 }

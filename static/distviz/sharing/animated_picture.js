@@ -1,5 +1,5 @@
-// A stretch of the run as an animated GIF, made in the browser. Of all moving pictures it is the one that slides, chats and course pages play
-// without a player: PowerPoint and Safari do not play WebM everywhere. What is drawn has few colours and changes little, so it stays small.
+// Renders a time range as an animated GIF in the browser. GIF is the only format that slides, chats and course pages all play; PowerPoint
+// and Safari do not play WebM everywhere. The pictures have few colours and change little, so the file stays small.
 
 import { readTheme } from "../lib/canvas.js";
 import { t } from "../lib/text.js";
@@ -17,14 +17,14 @@ const SAMPLES = 5;
 const BREATH_MS = 40;
 const PATIENCE_MS = 15000;
 
-/** What a film of a stretch will be like: {seconds, frames, hundredths: of a second that each is shown}. speed: simulated seconds in one of the film's. */
+/** {seconds, frames, hundredths: frame duration in 1/100 s} of the animation of a time range. `speed`: simulated seconds per second. */
 export function filmOf({ from_ns, until_ns, speed }) {
   const seconds = (until_ns - from_ns) / 1e9 / speed;
   const frames = Math.max(2, Math.min(FRAMES_AT_MOST, Math.round(seconds * FRAMES_A_S)));
   return { seconds, frames, hundredths: Math.max(2, Math.round((100 * seconds) / frames)) };
 }
 
-/** The stretch as a Blob (image/gif). progress(share) is called meanwhile, from 0 to 1; `signal` stops it. Errors are sentences for people. */
+/** Resolves to a Blob (image/gif). `progress(share)` is called with 0 to 1, and `signal` aborts. Error messages are meant for the user. */
 export async function animate(desk, { from_ns, until_ns, speed = 1, width = 800, progress = () => {}, signal = null }) {
   const { seconds, frames, hundredths } = filmOf({ from_ns, until_ns, speed });
   if (!(seconds > 0)) throw new RangeError(t("The end time must be after the start time."));
@@ -32,7 +32,7 @@ export async function animate(desk, { from_ns, until_ns, speed = 1, width = 800,
   const film = new Film(desk, Math.min(width, WIDTHS.at(-1)), speed * 1e9);
   const timeOf = (frame) => from_ns + ((until_ns - from_ns) * frame) / (frames - 1);
   const samples = [];
-  for (let one = 0; one < SAMPLES; one += 1) samples.push(await film.picture(timeOf(Math.round(((frames - 1) * one) / (SAMPLES - 1))), signal));
+  for (let sample = 0; sample < SAMPLES; sample += 1) samples.push(await film.picture(timeOf(Math.round(((frames - 1) * sample) / (SAMPLES - 1))), signal));
   const palette = new Palette(coloursOf(film.sheet.theme), samples, UNCHANGED);
   const gif = new Gif(film.sheet.width, film.sheet.height, palette.colours);
   let breath = performance.now();
@@ -48,7 +48,7 @@ export async function animate(desk, { from_ns, until_ns, speed = 1, width = 800,
   return gif.done();
 }
 
-/** The colours that must not be lost because they are seldom: those that say how things are. */
+/** The theme's colours, which carry meaning and must be in the palette even if they are rare. */
 function coloursOf({ hues, ...theme }) {
   return [...hues, ...Object.values(theme)];
 }
@@ -60,7 +60,7 @@ class Film {
     this.paper = canvas.getContext("2d", { willReadFrequently: true });
   }
 
-  /** The moment t as ImageData, as soon as the browser has it. */
+  /** Resolves to the frame at `t_ns` as ImageData once its segments are loaded. */
   async picture(t_ns, signal) {
     signal?.throwIfAborted();
     for (const lane of this.desk.lanes.peek()) await this.#held(lane, t_ns, signal);
@@ -71,10 +71,10 @@ class Film {
     return paper.getImageData(0, 0, sheet.width, sheet.height);
   }
 
-  /** Wait for what a lane shows at t: it may have been dropped, or never received. */
+  /** Waits for the lane's segment at `t_ns`, which may have been evicted or not received yet. */
   async #held({ run, store }, t_ns, signal) {
     const until = performance.now() + PATIENCE_MS;
-    store.requests(store.shownAt(t_ns)); // what is near this moment is kept
+    store.requests(store.shownAt(t_ns)); // keeps nearby segments from being evicted
     while (!(await store.requestsLater(store.shownAt(t_ns)))) {
       if (store.numberAt(t_ns) >= run.segments || performance.now() > until) throw new RangeError(t("Some of this range has not been loaded yet."));
       this.desk.feed?.need(run.id, store.numberAt(t_ns));

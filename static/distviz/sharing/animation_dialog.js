@@ -1,4 +1,4 @@
-// Asks for a stretch, a speed and a size, and makes the animation while one can see how far it is.
+// The dialog that asks for a time range, speed and size, and shows progress while the GIF is rendered.
 
 import { saveBlob } from "../controls/file_transfer.js";
 import { Busy, useTask } from "../controls/progress_button.js";
@@ -17,12 +17,12 @@ export function AnimationDialog({ desk }) {
   return desk.dialog.value === "animation" ? html`<${Open} desk=${desk} />` : null;
 }
 
-/** From the cursor on as much as can be seen in a few seconds, as fast as it plays. */
+/** The defaults: a few seconds from the cursor, at the current playback speed. */
 function usual(desk) {
   const pace = desk.clock.pace_ns / S;
-  const speed = SPEEDS.findLast((one) => one <= pace * 1.01) ?? SPEEDS[0];
+  const speed = SPEEDS.findLast((choice) => choice <= pace * 1.01) ?? SPEEDS[0];
   const held_ns = desk.heldUntil();
-  const from_ns = 1e6 * Math.max(0, Math.floor(Math.min(desk.cursor.peek(), held_ns - S * speed) / 1e6)); // whole milliseconds can be read
+  const from_ns = 1e6 * Math.max(0, Math.floor(Math.min(desk.cursor.peek(), held_ns - S * speed) / 1e6)); // whole milliseconds are readable
   return { from: urlSeconds(from_ns), until: urlSeconds(Math.min(held_ns, from_ns + USUAL_S * speed * S)), speed, width: 800 };
 }
 
@@ -56,9 +56,9 @@ function Open({ desk }) {
         <${Seconds} label=${t("From (s)")} value=${asked.from} desk=${desk} change=${set("from")} />
         <${Seconds} label=${t("To (s)")} value=${asked.until} desk=${desk} change=${set("until")} />
         <label>${t("Speed")}<select class="select" value=${String(asked.speed)} onChange=${set("speed", Number)}>
-          ${SPEEDS.map((one) => html`<option key=${one} value=${String(one)}>${speedText(one)}</option>`)}</select></label>
+          ${SPEEDS.map((choice) => html`<option key=${choice} value=${String(choice)}>${speedText(choice)}</option>`)}</select></label>
         <label>${t("Width")}<select class="select" value=${String(asked.width)} onChange=${set("width", Number)}>
-          ${WIDTHS.map((one) => html`<option key=${one} value=${String(one)}>${t("{number} px", { number: one })}</option>`)}</select></label>
+          ${WIDTHS.map((choice) => html`<option key=${choice} value=${String(choice)}>${t("{number} px", { number: choice })}</option>`)}</select></label>
       </div>
       <${Length} wanted=${wanted} desk=${desk} />
       ${refused && html`<p class="field-error" role="alert">${refused}</p>`}

@@ -1,26 +1,26 @@
-// Writes an animated GIF: of each picture only what differs from the one before, so that a film of nodes and messages stays small.
+// An animated GIF encoder. Each frame holds only the pixels that changed, which keeps the file small.
 //
-// GIF89a, with one table of colours for all pictures. The last of its 256 entries means: as it was.
+// GIF89a with one global colour table. The last of its 256 entries is transparent.
 
 const CLEAR = 256;
 const END = 257;
 const CODES = 4096;
 
-/** The entry of a picture that leaves a pixel as it was. */
+/** The transparent colour index, which leaves a pixel unchanged. */
 export const UNCHANGED = 255;
 
 export class Gif {
-  /** `colours`: 255 at most, as numbers 0xrrggbb. */
+  /** `colours`: at most 255 numbers 0xrrggbb. */
   constructor(width, height, colours) {
     Object.assign(this, { width, height, chunks: [], size: 0, before: null });
     const table = new Uint8Array(256 * 3);
     colours.forEach((colour, place) => table.set([colour >> 16, (colour >> 8) & 255, colour & 255], place * 3));
     this.#put([...text("GIF89a"), ...short(width), ...short(height), 0xf7, 0, 0]);
     this.#put(table);
-    this.#put([0x21, 0xff, 11, ...text("NETSCAPE2.0"), 3, 1, 0, 0, 0]); // again and again
+    this.#put([0x21, 0xff, 11, ...text("NETSCAPE2.0"), 3, 1, 0, 0, 0]); // loop forever
   }
 
-  /** One more picture, `pixels` as places in the table of colours, shown for `hundredths` of a second. */
+  /** Appends a frame. `pixels`: indices into the colour table; `hundredths`: its duration in 1/100 s. */
   add(pixels, hundredths) {
     const part = this.before ? changed(pixels, this.before, this.width, this.height) : { x: 0, y: 0, width: this.width, height: this.height, pixels };
     this.before = pixels.slice();
@@ -46,7 +46,7 @@ export class Gif {
   }
 }
 
-/** The smallest part of a picture that holds all that changed, with what did not change in it left as it was. */
+/** The bounding box of the changed pixels. Unchanged pixels in it are transparent. */
 function changed(pixels, before, width, height) {
   let [left, right, top, bottom] = [width, -1, height, -1];
   for (let y = 0, at = 0; y < height; y += 1) {
@@ -69,15 +69,15 @@ function changed(pixels, before, width, height) {
 
 const known = new Int16Array(CODES * 256);
 
-/** `pixels` in the variable-length codes of Lempel, Ziv and Welch. */
+/** Compresses `pixels` with variable-length LZW codes. */
 function packed(pixels) {
-  const out = new Uint8Array(Math.ceil(pixels.length * 1.6) + 16); // at the very worst a code of 12 bits for each
+  const out = new Uint8Array(Math.ceil(pixels.length * 1.6) + 16); // worst case: one 12-bit code per pixel
   let [length, held, bits, size, count] = [0, 0, 0, 9, END + 1];
   const write = (code) => {
     held |= code << bits;
     for (bits += size; bits >= 8; bits -= 8, held >>>= 8) out[length++] = held & 255;
   };
-  known.fill(0); // no code that is learnt is 0
+  known.fill(0); // 0 means absent: no dictionary code is 0
   write(CLEAR);
   let prefix = pixels[0];
   for (let at = 1; at < pixels.length; at += 1) {

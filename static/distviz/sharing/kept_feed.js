@@ -1,4 +1,4 @@
-// Fills the stage out of a file: no server, no network. What it offers the stage is what stage/segment_loader.js does.
+// Feeds the stage from a saved HTML file, without a server. It has the interface of stage/segment_loader.js.
 
 import { signal } from "../lib/html.js";
 import { t } from "../lib/text.js";
@@ -8,7 +8,8 @@ import { decode } from "../../vendor/msgpack.js";
 const LENGTH = 4;
 
 export class KeptFeed {
-  /** `file`: {page_data, traces: [one function per lane that gives its bytes], explanations, verdicts: one per lane}; see unpacking.js. */
+  /** `file`: {page_data, traces, explanations, verdicts}, the last three per lane; a trace is a function that returns its bytes. See
+   *  bootstrap.js. */
   constructor({ page_data, traces, explanations, verdicts }, heard) {
     this.heard = heard;
     this.connection = signal({ state: "live", failures: 0 });
@@ -37,7 +38,7 @@ export class KeptFeed {
     return false;
   }
 
-  /** Segment `number` was let go to save memory: here it is again. */
+  /** Restores segment `number` if it was evicted to save memory. */
   need(run, number) {
     const { store, segments } = this.kept.get(run);
     if (!store?.lost(number)) return;
@@ -62,7 +63,7 @@ export class KeptFeed {
   }
 }
 
-/** The Segments in a block: each after its length (simulator/runs/runs/bundle.py). */
+/** Splits a block into its length-prefixed segments (simulator/runs/runs/bundle.py). */
 function parts(bytes) {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
   const found = [];

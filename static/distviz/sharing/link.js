@@ -1,32 +1,32 @@
-// Makes what is on the stage readable by link, copies the address of the moment, and takes it back.
+// Changes the visibility of the run or comparison on the stage, and copies the link to the current moment.
 
 import { copied } from "../lib/clipboard.js";
 import { askSure } from "../lib/rest.js";
 import { t } from "../lib/text.js";
 
-/** Who may see what is on the stage: "private", "unlisted" or "public". */
+/** "private", "unlisted" or "public". */
 export function visibilityOf(desk) {
   const [{ run }] = desk.lanes.value;
   return desk.comparison.value?.visibility ?? run.visibility;
 }
 
-/** Whether the person may say who sees it. */
+/** Whether the user may change the visibility. */
 export function isOwn(desk) {
   return Boolean((desk.comparison.value ?? desk.lanes.value[0].run).mine);
 }
 
-/** Where REST has what is on the stage. */
+/** The REST URL of the run or comparison on the stage. */
 export function apiOf(desk) {
   const comparison = desk.comparison.peek();
   return comparison ? `/api/comparisons/${comparison.id}/` : `/api/runs/${desk.lanes.peek()[0].run.id}/`;
 }
 
-/** The page of a comparison, or where that is null of a run; both by their ids. */
+/** The path of the comparison's page, or of the run's if `comparison` is null. Both arguments are ids. */
 export function pageOf(run, comparison) {
   return comparison ? `/compare/${comparison}/` : `/runs/${run}/`;
 }
 
-/** Say who may see it; whether that was done. A refusal is told in a toast. */
+/** Changes the visibility and resolves to whether that succeeded. An error is shown in a toast. */
 export async function show(desk, visibility) {
   try {
     if (!(await askSure("PATCH", apiOf(desk), { visibility }))) return false;
@@ -39,16 +39,16 @@ export async function show(desk, visibility) {
   return true;
 }
 
-/** Note on the stage who may see it by now. */
+/** Updates the visibility in the stage's state. */
 export function seenBy(desk, visibility) {
   for (const { run } of desk.lanes.peek()) desk.news({ ...run, visibility });
   if (desk.comparison.peek()) desk.comparison.value = { ...desk.comparison.peek(), visibility };
 }
 
-/** One step: the address of this moment is on the clipboard, and whoever gets it can open it. Where nobody else could reach the server: the file. */
+/** Copies the link to this moment and makes it readable by link. On a loopback server, opens the dialog for saving a file instead. */
 export async function share(desk) {
   if (desk.loopback) return void (desk.dialog.value = "share");
-  const done = copy(desk); // before anything is waited for: a browser allows it only close to the click
+  const done = copy(desk); // before any await: browsers allow copying only shortly after the click
   const shown = visibilityOf(desk) === "private" && isOwn(desk) && (await show(desk, "unlisted"));
   if (!(await done)) return;
   if (!shown) return sayCopied(desk);
@@ -56,17 +56,17 @@ export async function share(desk) {
   desk.toast(t("Anyone with the link can now view this run. A link to this moment has been copied."), { also });
 }
 
-/** Only its owner sees it again. */
+/** Makes the run or comparison private again. */
 export async function hide(desk) {
   if (await show(desk, "private")) desk.toast(t("Only you can see this run now."));
 }
 
-/** Put the link to this moment on the clipboard, and say who can open it. */
+/** Copies the link to this moment and reports who can open it. */
 export async function copyLink(desk) {
   if (await copy(desk)) sayCopied(desk);
 }
 
-/** Whether the link is on the clipboard; where it cannot be, it is shown. */
+/** Resolves to whether the link was copied. If not, it is shown in a toast. */
 async function copy(desk) {
   const link = String(desk.address());
   const done = await copied(link);
@@ -74,7 +74,7 @@ async function copy(desk) {
   return done;
 }
 
-/** Says that the link is copied; where nobody else could open it, offers to change that. */
+/** Confirms the copy, and offers to make a private run unlisted. */
 function sayCopied(desk) {
   if (visibilityOf(desk) !== "private" || !isOwn(desk)) return desk.toast(t("A link to this moment has been copied."));
   const also = { title: t("Share with anyone who has the link"), run: () => unlist(desk) };

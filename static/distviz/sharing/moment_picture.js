@@ -1,4 +1,4 @@
-// The moment on the stage as one SVG that needs nothing else: for a slide, a page, or a drawing program.
+// Exports the current moment as a self-contained SVG for slides, web pages and vector editors.
 
 import { readTheme } from "../lib/canvas.js";
 import { moment } from "../lib/format.js";
@@ -9,7 +9,7 @@ import { Sheet, titleOf } from "./sheet.js";
 
 const WIDTH = 1280;
 
-/** The text of an SVG of what the stage shows now: the pictures of all lanes, or the space-time diagram where that is open. */
+/** The SVG source of the current view: the pictures of all lanes, or the space-time diagram if that is open. */
 export function momentSvg(desk) {
   return desk.kernel.svg?.(desk) ?? pictures(desk);
 }

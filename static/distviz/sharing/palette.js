@@ -1,10 +1,10 @@
-// The few colours of a film: those of the theme, and those that its pictures use most. Every other becomes the nearest of them.
+// Colour quantisation for GIFs: the theme's colours plus the most frequent ones. All others map to the nearest of these.
 
-const BITS = 6; // of red, green and blue each, by which colours are told apart
+const BITS = 6; // bits per channel by which colours are distinguished
 const SHADES = 1 << (3 * BITS);
 
 export class Palette {
-  /** `wanted`: colours as "#rrggbb" that must be there. `samples`: pictures as ImageData, from which the others are taken. */
+  /** `wanted`: required colours as "#rrggbb". `samples`: frames as ImageData, from which the other colours are taken. */
   constructor(wanted, samples, most) {
     const colours = new Set(wanted.filter((colour) => /^#[0-9a-f]{6}$/i.test(colour)).map((colour) => parseInt(colour.slice(1), 16)));
     for (const [colour] of byUse(samples)) {
@@ -15,7 +15,7 @@ export class Palette {
     this.places = new Int16Array(SHADES).fill(-1);
   }
 
-  /** The picture `image` (ImageData) as places among the colours. */
+  /** Converts an ImageData to palette indices. */
   placesOf({ data }) {
     const found = new Uint8Array(data.length / 4);
     for (let at = 0, from = 0; at < found.length; at += 1, from += 4) {
@@ -28,15 +28,16 @@ export class Palette {
 
   #nearest(red, green, blue) {
     let [best, place] = [Infinity, 0];
-    this.colours.forEach((colour, one) => {
-      const away = 2 * ((colour >> 16) - red) ** 2 + 4 * (((colour >> 8) & 255) - green) ** 2 + 3 * ((colour & 255) - blue) ** 2; // as eyes weigh them
-      if (away < best) [best, place] = [away, one];
+    this.colours.forEach((colour, candidate) => {
+      // perceptual weights
+      const away = 2 * ((colour >> 16) - red) ** 2 + 4 * (((colour >> 8) & 255) - green) ** 2 + 3 * ((colour & 255) - blue) ** 2;
+      if (away < best) [best, place] = [away, candidate];
     });
     return place;
   }
 }
 
-/** [colour, how often], the most frequent first: of all that are told apart the one that stands for its shade. */
+/** [[colour, count]], most frequent first. Each shade is represented by its first colour. */
 function byUse(samples) {
   const counts = new Uint32Array(SHADES);
   const first = new Int32Array(SHADES).fill(-1);

@@ -1,4 +1,4 @@
-// Saves what the stage shows: a moment at once, a stretch after a dialog.
+// Saves the stage as a picture: the current moment at once, or an animation after a dialog.
 
 import { saveText } from "../controls/file_transfer.js";
 import { html, render } from "../lib/html.js";
@@ -6,7 +6,7 @@ import { AnimationDialog } from "./animation_dialog.js";
 import { fileName } from "./file_name.js";
 import { momentSvg } from "./moment_picture.js";
 
-/** `wanted`: "moment" or "animation". The dialog stands in `root`. */
+/** `wanted`: "moment" or "animation". The dialog is rendered into `root`. */
 export function start(root, { desk, wanted }) {
   if (wanted === "moment") return saveText(fileName(desk, desk.cursor.peek(), "svg"), momentSvg(desk), "image/svg+xml");
   desk.dialog.value = "animation";

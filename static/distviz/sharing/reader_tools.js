@@ -1,4 +1,4 @@
-// What a stage that only shows has in its head: the way to the real one, and in a file the language and the colours.
+// The toolbar of a read-only stage: a link to the interactive one, and in a saved file the language and theme switches.
 
 import { html, useEffect, useState } from "../lib/html.js";
 import { icon } from "../lib/icons.js";
@@ -14,7 +14,7 @@ export function ReaderTools({ desk }) {
     ${languages && html`<${Languages} all=${languages} current=${language} /><${Colours} />`}`;
 }
 
-/** The way to the stage on which things can be done: in a tab of its own, at the moment shown. Nothing where nobody knows one. */
+/** Opens the interactive stage at the current moment in a new tab. Renders nothing if its URL is unknown. */
 export function Original({ desk, look, words }) {
   const address = desk.reader.original;
   if (!address) return null;
@@ -31,13 +31,13 @@ function Languages({ all, current }) {
   const choose = (code) => {
     const said = new URLSearchParams(location.hash.slice(1));
     said.set("lang", code);
-    location.hash = said; // the page listens, and loads itself anew
+    location.hash = said; // the page reloads on hashchange
   };
   return html`<div class="switch" role="group" aria-label=${t("Language")}>${all.map((code) => html`<button type="button" key=${code} lang=${code} aria-label=${NAMES[code][1]}
     aria-current=${code === current ? "true" : null} onClick=${() => choose(code)}>${NAMES[code][0]}</button>`)}</div>`;
 }
 
-/** lib/theme.js listens for a change of what is called "theme". */
+/** lib/theme.js listens for changes of inputs named "theme". */
 function Colours() {
   const [dark, setDark] = useState(isDark);
   useEffect(() => onThemeChange(() => setDark(isDark())), []);

@@ -1,4 +1,4 @@
-// The Share button of the stage, and beside it everything in which a run can travel: a link, a frame, a file.
+// The stage's Share button and its dialog: link, embed code and files.
 
 import { html, useLayoutEffect, useRef, useState } from "../lib/html.js";
 import { icon } from "../lib/icons.js";
@@ -11,8 +11,8 @@ import { open } from "../lib/visit.js";
 import { savePage } from "../controls/file_transfer.js";
 import { apiOf, hide, isOwn, share, show, visibilityOf } from "./link.js";
 
-/** What can be saved, in this order: {key, title, about, save(desk), early: whether also while the run is computed}. save() resolves to a sentence that says
- *  why nothing came of it, or to "". */
+/** The file formats in display order: {key, title, about, save(desk), early: available while the run is being computed}. save()
+ *  resolves to an error message or "". */
 const FILES = [
   { key: "html", title: () => t("Save as a single HTML file"), about: () => t("Plays offline in any browser, without a server."), save: (desk) => savePage(`${apiOf(desk)}file.html`), early: false },
   { key: "svg", title: () => t("Save this moment as an image (SVG)"), about: () => t("Vector graphics for papers and slides."), save: (desk) => picture(desk, "moment"), early: true },
@@ -65,7 +65,7 @@ function FramePart({ desk }) {
     <p class="small quiet-text">${visibilityOf(desk) === "private" ? t("The embed stays empty while the run is private.") : t("The embed shows the run read-only.")}</p></section>`;
 }
 
-/** The HTML that frames this moment elsewhere, at the speed that was chosen. */
+/** The iframe code that embeds this moment at the selected speed. */
 function frameCode(desk) {
   const { pathname, origin } = desk.address();
   const speed = desk.speed.peek();

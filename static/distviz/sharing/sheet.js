@@ -1,4 +1,4 @@
-// A moment of the stage on a sheet: its title and time, how things stand, and the picture of each lane. The same for a file and for a film.
+// Renders one moment as a slide: title, time, status line and the picture of each lane. Used for both SVG and GIF export.
 
 import { fitText, roundRect } from "../lib/canvas.js";
 import { moment } from "../lib/format.js";
@@ -9,15 +9,15 @@ const GAP = 12;
 const HEAD = 54;
 const LANE_HEAD = 28;
 const DOTS_AT_MOST = 2800;
-const LINGER_S = 0.45; // as on the stage: how long what has arrived can still be seen
+const LINGER_S = 0.45; // how long an arrived message stays visible, as on the stage
 
-/** How high a sheet of that width is: as a slide. */
+/** The height for a 16:9 slide. */
 export function heightOf(width) {
   return 2 * Math.round((width * 9) / 32);
 }
 
 export class Sheet {
-  /** `theme`: see lib/canvas.js. `layer()`: something new like a canvas. */
+  /** `theme`: see lib/canvas.js. `layer()` creates a canvas-like object. */
   constructor(desk, width, theme, layer) {
     Object.assign(this, { desk, width, height: heightOf(width), theme });
     this.places = placesOf(desk.lanes.peek().length, this.width, this.height);
@@ -30,7 +30,8 @@ export class Sheet {
     });
   }
 
-  /** Draw the moment t on `context`. `pace_ns`: simulated ns in a second of the viewer's. `lay(canvases, place)` puts the layers of a lane there. */
+  /** Draws the moment `t_ns` on `context`. `pace_ns`: simulated ns per second of playback. `lay(canvases, box)` composites a lane's
+   *  layers. */
   draw(context, t_ns, pace_ns, lay) {
     const { desk, theme, width, height } = this;
     const lanes = desk.lanes.peek();
@@ -84,12 +85,12 @@ export class Sheet {
   }
 }
 
-/** What is on the stage, as its page is called. */
+/** The title of the run or comparison on the stage. */
 export function titleOf(desk) {
   return desk.comparison?.peek()?.title || desk.lanes.peek()[0].run.title;
 }
 
-/** Where the pictures of so many lanes stand: side by side, four in two rows. */
+/** The boxes of `count` lanes: side by side, or four in two rows. */
 function placesOf(count, width, height) {
   const columns = count > 3 ? 2 : count;
   const rows = Math.ceil(count / columns);

@@ -1,6 +1,7 @@
-// The first script of a run that was saved as one HTML file (simulator/web/sharing/html_file.py); a plain script, for there is no address to load modules from.
-// The page holds blocks of data, each compressed and in base64. The first is JSON: {made_in, modules: {name: text}, languages: {code: what is said in it}}.
-// The others are the traces, one for each lane. Here the modules get addresses, and the browser a map that leads from their names to these.
+// The bootstrap script of a saved HTML file (simulator/web/sharing/html_file.py). It is a classic script, because modules have no URLs
+// yet. The page holds compressed, base64-encoded blocks. The first is JSON: {made_in, modules: {name: source}, languages: {code: data and
+// texts}}. The others are the traces, one per lane. This script creates blob URLs for the modules and an import map that resolves their
+// names.
 (function () {
     "use strict";
     const sign = document.currentScript.nonce;
@@ -11,19 +12,19 @@
         return new Uint8Array(await new Response(stream).arrayBuffer());
     }
 
-    /** The language asked for in the address, else the first that the reader speaks, else that of whoever made the file. */
+    /** The language in the URL, else the first available browser language, else the language in which the file was saved. */
     function chosen({ languages, made_in }) {
         const asked = new URLSearchParams(location.hash.slice(1)).get("lang");
         const spoken = navigator.languages.map((code) => (/^zh/i.test(code) ? "zh-hans" : code.slice(0, 2).toLowerCase()));
         return [asked, ...spoken, made_in].find((code) => Object.hasOwn(languages, code));
     }
 
-    /** What lib/text.js asks: the catalogue of one language, whose plurals are lists. */
+    /** Installs the catalogue of one language for lib/text.js. Its plural entries are lists. */
     function speak(texts) {
         const found = (text) => (Object.hasOwn(texts, text) ? [].concat(texts[text]) : null);
         globalThis.django = {
             gettext: (text) => found(text)?.[0] ?? text,
-            ngettext: (one, many, count) => found(one)?.[count === 1 ? 0 : found(one).length - 1] ?? (count === 1 ? one : many),
+            ngettext: (singular, many, count) => found(singular)?.[count === 1 ? 0 : found(singular).length - 1] ?? (count === 1 ? singular : many),
         };
     }
 

@@ -1,17 +1,17 @@
-// The one number that matters most in a run, as a curve behind the time line and as its value at the cursor.
+// The key metric of a run, drawn behind the timeline and shown as a value at the cursor.
 
 import { html } from "../lib/html.js";
 import { t } from "../lib/text.js";
 import { courseOf } from "../trace/events.js";
 
-const ROOM = 0.92; // of the height, for the largest value
+const ROOM = 0.92; // fraction of the height that the maximum reaches
 
-/** What a chart's first line shows, as stage/adapters.js has `keyMeasure`. */
+/** The first series of a chart as a `keyMeasure` (see stage/adapters.js). */
 export function keyOf({ title, choices: [{ key }], say, read = (frame) => frame[key] }) {
   return { name: key, title: title(), say, read };
 }
 
-/** Its name and its value at the cursor, of each lane. */
+/** The metric's name and its value at the cursor in each lane. */
 export function KeyValue({ desk }) {
   const lanes = desk.lanes.value;
   desk.readout.value;
@@ -23,7 +23,7 @@ export function KeyValue({ desk }) {
       ${lanes.length > 1 && html`<i class=${`lane-swatch lane-${lane + 1}`} aria-hidden="true"></i>`}${value}</b>`)}</p>`;
 }
 
-/** Draw it for each lane between `top` and `foot`; x: the place of a moment. All lanes, and all parts of the run, have one scale. */
+/** Draws the metric of each lane between `top` and `foot`. `x(t_ns)` maps time to pixels. One scale serves all lanes and the whole run. */
 export function drawKey(context, lanes, x, [top, foot], theme, { kernel, system, span }) {
   const { name } = kernel.keyMeasure(lanes[0].store, system);
   const courses = lanes.map(({ store }) => courseOf(store, name));
@@ -37,7 +37,7 @@ export function drawKey(context, lanes, x, [top, foot], theme, { kernel, system,
   });
 }
 
-/** [[from x, until x, y], ...] of the samples that are seen, each until the next; what is not known has none. */
+/** [[from x, until x, y], ...] for the visible samples, each extending to the next. Unknown values are skipped. */
 function stepsOf({ t_ns: times, values }, { from_ns, until_ns }, x, y) {
   const steps = [];
   for (let place = 0; place < times.length; place += 1) {

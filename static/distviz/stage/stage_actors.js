@@ -1,10 +1,10 @@
-// The stage of a protocol.
+// The stage of an actor system.
 
 import { actors } from "./adapter_actors.js";
 import { withOwn } from "./adapters.js";
 import { start as begin } from "./stage.js";
 
-/** `own`: the module of the system's own file, if there is one. */
+/** `own`: the system's module, if it has one. */
 export function start(root, data, own) {
   begin(root, data, withOwn(actors, own));
 }

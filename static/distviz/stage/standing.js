@@ -1,17 +1,18 @@
-// What the status line has in common for both kernels: clients that are not served, several lanes, and the worst moment of a run.
+// Status line logic shared by both kernels: service failures, several lanes, and the worst moment of a run.
 
 import { moment, number, span } from "../lib/format.js";
 import { DEGRADED, FAILED, HEALTHY, OUTAGE, VIOLATION, finding, quoted, sentences } from "../lib/status.js";
 import { t } from "../lib/text.js";
 import { latched, switched } from "../trace/progress.js";
 
-const SEVERAL = 5; // fewer failures in a row can be chance
-const MOMENTS = 100; // at which a run is searched for its worst
+const SEVERAL = 5; // fewer consecutive failures can be random
+const MOMENTS = 100; // times at which a run is sampled for its worst state
 
 const searched = new WeakMap();
 
-/** The finding that clients are not served, if any, from `progressAt`. `faulty`: whether a fault is known. The `workload` has the
- *  clauses never(), stalled(values) and failed(values), and pending(values) if it knows no single requests. It may say which share of failures is `tolerated`, and from how `few` on they count. */
+/** The finding, if any, that clients are not being served. `progress`: from `progressAt`; `faulty`: whether a fault is known. The
+ *  workload provides the clauses never(), stalled(values), failed(values) and, if it has no individual requests, pending(values). It
+ *  may set the `tolerated` failure rate and `few`, the smallest number of failures that counts. */
 export function serviceFindings(store, t_ns, progress, faulty, { tolerated = 0.01, few = 3, ...phrases }) {
   const { stall, ok, failed, streak, between, window_ns, patience_ns } = progress;
   if (stall && (faulty || stall.count >= SEVERAL || stall.length_ns >= 3 * patience_ns)) {
@@ -29,35 +30,35 @@ export function serviceFindings(store, t_ns, progress, faulty, { tolerated = 0.0
   return [finding(most ? (ok ? FAILED : OUTAGE) : DEGRADED, phrases.failed(recentValues(progress)))];
 }
 
-/** By Little's law, more pending requests than complete within the patience means that requests hang or take far too long. */
+/** By Little's law, if more requests are pending than complete within the latency limit, requests hang or take far too long. */
 function piledUp(store, t_ns, { pending, pendingAt, between, window_ns, patience_ns }, phrases) {
   const excess = (at_ns) => pendingAt(at_ns) / Math.max(4 * SEVERAL, (between(at_ns - window_ns, at_ns).ok * patience_ns) / window_ns);
   const piled = pending > 1 && latched(store, t_ns, (at_ns) => switched(excess(at_ns) >= 1.5, excess(at_ns) < 0.75));
   return piled ? [finding(DEGRADED, phrases.pending({ count: number(pending) }), { isSlowness: true })] : [];
 }
 
-/** Failures that are too few to worry about are still named. */
+/** Mentions failures that are too few to degrade the status. */
 export function fewFailures(progress, { failed }) {
   return progress.failed > 0 && finding(HEALTHY, failed(recentValues(progress)), { ifHealthy: true });
 }
 
 const recentValues = ({ ok, failed, window_ns }) => ({ count: number(failed), all: number(ok + failed), time: span(window_ns) });
 
-/** Of a `workload`, the clauses about requests. */
+/** The clauses of a `workload` of requests. */
 export const REQUESTS = {
   never: () => t("no request has succeeded yet"),
   stalled: (values) => t("no request has succeeded for {time}", values),
   failed: (values) => t("{count} of {all} requests failed in the last {time}", values),
 };
 
-/** The status line of the lanes on the stage. It depends on the past, so there is no verdict while earlier segments are still on their way. */
+/** The status line of the lanes on the stage. It depends on the past, so there is no verdict while earlier segments are still loading. */
 export function statusAt(lanes, t_ns, desk) {
   const status = lanes.length === 1 ? desk.kernel.standing(lanes[0], t_ns, desk) : compared(lanes, t_ns, desk);
   const loading = lanes.some(({ store }) => store.contiguous < store.shownAt(t_ns));
   return status && loading ? { tone: "", words: t("Loading the run up to this moment…"), loading } : status;
 }
 
-/** Several lanes at a moment: the worst with its facts, then the state of the others, then the figures in which they differ. */
+/** The status of several lanes: the worst with its facts, then the state of the others, then the figures in which they differ. */
 export function compared(lanes, t_ns, desk) {
   const states = lanes.map((lane) => desk.kernel.standing(lane, t_ns, desk));
   if (states.includes(null)) return null;
@@ -72,7 +73,7 @@ export function compared(lanes, t_ns, desk) {
   return { tone: worst.tone, words: first, more: sentences(...rest, figures) };
 }
 
-/** The status in the longest of the worst stretches of a run, invariants aside, with `time` and `recovered`; null without a trace. */
+/** The status during the longest of a run's worst periods, ignoring invariants, with `time` and `recovered`; null without a trace. */
 export function worstOf({ run, store }, { kernel, system }) {
   if (searched.get(store)?.done !== Boolean(run.summary)) searched.set(store, { done: Boolean(run.summary), known: new Map() });
   const { known } = searched.get(store);
@@ -82,7 +83,7 @@ export function worstOf({ run, store }, { kernel, system }) {
   const times = [...Array.from({ length: MOMENTS }, (_, step) => ((step + 1) * duration_ns) / MOMENTS), ...faults].sort((a, b) => a - b);
   const stretches = [];
   for (const at_ns of times.filter((time) => time <= duration_ns)) {
-    if (store.numberAt(at_ns) > store.contiguous) break; // what is found is kept, so all that came before must be held
+    if (store.numberAt(at_ns) > store.contiguous) break; // results are cached, so all earlier segments must be loaded
     if (!known.has(at_ns)) known.set(at_ns, kernel.standing({ run, store: quiet }, at_ns, { kernel, system, duration_ns: Infinity }));
     const status = known.get(at_ns);
     const state = { ...(status.level === VIOLATION ? status.besides : status), at_ns };
@@ -95,7 +96,8 @@ export function worstOf({ run, store }, { kernel, system }) {
   return state ? { ...state, time: moment(state.at_ns, duration_ns), recovered: stretches.at(-1)[0].level === HEALTHY } : null;
 }
 
-/** {tone, words} that sum up several lanes; null until all are done. A violation leads, else the worst failure, else the ranking. */
+/** The conclusion about several lanes, {tone, words}; null until all are done. It leads with a violation, else the worst failure, else
+ *  the ranking. */
 export function concluded(lanes, { kernel, system }) {
   const verdict = kernel.verdict(lanes.map(({ title, run }) => ({ title, summary: run.summary })), system);
   if (!verdict) return null;
@@ -106,7 +108,7 @@ export function concluded(lanes, { kernel, system }) {
   return { tone: unserved ? "failed" : worst.tone ?? "ok", words: sentences(lead, verdict) };
 }
 
-/** A result of `worstOf` as the opening of Results; "" for a run that was healthy throughout. */
+/** Formats a result of `worstOf` as the opening of the results; "" for a run that was healthy throughout. */
 export function worstWords(worst) {
   return worst?.level ? sentences(t("{label} at {time}: {facts}.", worst), worst.recovered && t("The system recovered.")) : "";
 }

@@ -1,4 +1,4 @@
-// The status line of a system of actors: invariants, the progress of clients and faults, with what the system itself finds.
+// The status line of an actor system: invariants, client progress, faults and system-specific findings.
 
 import { moment, number, span } from "../lib/format.js";
 import { DEGRADED, FAILED, HEALTHY, VIOLATION, byLane, cause, finding, named, statusOf } from "../lib/status.js";
@@ -9,7 +9,7 @@ import { operationRows, progressAt } from "../trace/progress.js";
 import { illsOf, usualHealth } from "../trace/usual.js";
 import { fewFailures, serviceFindings } from "./standing.js";
 
-/** What clients do, unless a system says otherwise; see adapters.js. */
+/** The default workload; see adapters.js. */
 export const workload = {
   rows: (segment) => operationRows(segment),
   counts: () => true,
@@ -20,7 +20,7 @@ export const workload = {
   total: () => t("Successful operations so far"),
 };
 
-/** See adapters.js. Under a violated invariant, `besides` is the status without it. */
+/** See adapters.js. If an invariant is violated, `besides` is the status without that violation. */
 export function standing(lane, t_ns, { system, kernel }) {
   const { run, store } = lane;
   const frame = clusterFrame(store, t_ns);
@@ -34,14 +34,15 @@ export function standing(lane, t_ns, { system, kernel }) {
   const found = [...kernel.findings({ frame, run, store, system, progress, service, late, faults }), flagged(run, t_ns, store.duration_ns)].filter(Boolean);
   const served = !found.length && progress.ok > 0 && own.served(progress.ok, { count: number(progress.ok), time: span(progress.window_ns) });
   const besides = statusOf([...found, fewFailures(progress, own) || (served && finding(HEALTHY, served)), finding(HEALTHY, t("no invariant violated"), { ifHealthy: true })]);
-  const [first] = (run.summary?.breaches ?? frame.breaches).filter(({ at_ns }) => at_ns <= t_ns).sort((a, b) => a.at_ns - b.at_ns); // later ones follow from it
-  if (!first) return { ...besides, leader: found.find((one) => one.leader)?.leader };
+  // later violations are consequences
+  const [first] = (run.summary?.breaches ?? frame.breaches).filter(({ at_ns }) => at_ns <= t_ns).sort((a, b) => a.at_ns - b.at_ns);
+  if (!first) return { ...besides, leader: found.find((item) => item.leader)?.leader };
   const sentence = system.properties.find(({ key }) => key === first.property)?.sentence ?? first.property;
   const next = { title: t("Why?"), run: (desk) => desk.explain(first) };
   return { ...statusOf([finding(VIOLATION, t("“{title}”", { title: sentence.replace(/[.。]$/, "") }), { next })]), besides, more: besides.level > DEGRADED ? besides.words : "" };
 }
 
-/** The findings of a system that has none of its own: its service, its faults, and its leader if it has exactly one. */
+/** The default findings: service, faults, and the leader if there is exactly one. */
 export function findings({ frame, system, service, faults }) {
   const names = system.status?.length ? system.status : ["standing", "phase"];
   const leaders = frame.nodes.filter(({ state, fields }) => state === "up" && names.some((name) => /^lead/.test(fields[name])));
@@ -49,14 +50,14 @@ export function findings({ frame, system, service, faults }) {
   return [...service, ...faults, leader && finding(HEALTHY, t("{leader} is the leader", { leader }), { leader })];
 }
 
-/** Operations that take far longer than usual. Without a known fault they get three times as long. */
+/** Operations that take far longer than usual. Without a known fault, the limit is three times as long. */
 function hanging({ t_ns, open }, { patience_ns, stall }, faulty, { counts }) {
-  const late = open.filter((one) => counts(one) && t_ns - one.invoked_ns >= (faulty || stall ? 1 : 3) * patience_ns);
+  const late = open.filter((operation) => counts(operation) && t_ns - operation.invoked_ns >= (faulty || stall ? 1 : 3) * patience_ns);
   const values = { count: number(late.length), time: span(t_ns - late[0]?.invoked_ns) };
   return late.length ? [finding(DEGRADED, tn("{count} operation has been pending for {time}", "{count} operations have been pending for up to {time}", late.length, values))] : [];
 }
 
-/** The last anomaly that a client has seen: a lost write if there is one. A design may allow stale reads. */
+/** The last anomaly that a client has observed. Lost and duplicated writes take precedence, because a design may allow stale reads. */
 function flagged({ summary }, t_ns, duration_ns) {
   const seen = summary?.flags?.filter(({ at_ns }) => at_ns <= t_ns) ?? [];
   const last = seen.findLast(({ kind }) => kind !== "stale") ?? seen.at(-1);
@@ -70,7 +71,7 @@ function flagged({ summary }, t_ns, duration_ns) {
   return finding(level, fact, { label, next: { title: t("Show"), run: (desk) => openFlag(desk, last) } });
 }
 
-/** Causes, each with its `kind`. */
+/** The active faults as causes, each with its `kind`. */
 function faultsOf({ nodes, cut, links }, usual) {
   const ills = nodes.map((node) => illsOf(node, usual.get(node.id)));
   const ill = (kind, words, remedy) => {

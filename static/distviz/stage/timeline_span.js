@@ -1,21 +1,21 @@
-// The part of the run that the time line shows: all of it, or less where one has come closer.
+// Zooming and panning of the timeline. Its visible range is a span, {from_ns, until_ns}.
 
 import { html, useEffect, useRef } from "../lib/html.js";
 import { icon } from "../lib/icons.js";
 import { t } from "../lib/text.js";
 
-const CLOSEST = 100; // so many times nearer than the whole: some twenty samples
+const CLOSEST = 100; // maximum zoom factor: about twenty samples
 const STEP = 2;
 const WHEEL = 0.0022;
 const LINE_PX = 16;
-const APART_PX = 12; // fingers are never nearer
-const AHEAD = 0.1; // of the part shown: where the cursor stands in the next one
+const APART_PX = 12; // minimum distance between two fingers
+const AHEAD = 0.1; // position of the cursor in the next span, as a fraction
 
 export function wholeOf(duration_ns) {
   return { from_ns: 0, until_ns: duration_ns };
 }
 
-/** The place of a moment in a part: 0 at its beginning, 1 at its end. */
+/** The position of a time in a span: 0 at its start, 1 at its end. */
 export function shareOf({ from_ns, until_ns }, t_ns) {
   return (t_ns - from_ns) / (until_ns - from_ns);
 }
@@ -24,18 +24,18 @@ export function momentAt({ from_ns, until_ns }, share) {
   return from_ns + share * (until_ns - from_ns);
 }
 
-/** The part that is `factor` times closer, in which t_ns stands where it stood. */
+/** The span zoomed in by `factor` around `t_ns`. */
 export function closer(span, factor, t_ns, duration_ns) {
   const length = Math.max(duration_ns / CLOSEST, Math.min(duration_ns, (span.until_ns - span.from_ns) / factor));
   return placed(t_ns - shareOf(span, t_ns) * length, length, duration_ns);
 }
 
-/** The part of the same length that begins by `share` of it later. */
+/** The span shifted later by `share` of its length. */
 export function further({ from_ns, until_ns }, share, duration_ns) {
   return placed(from_ns + share * (until_ns - from_ns), until_ns - from_ns, duration_ns);
 }
 
-/** This part where t_ns stands in it, else the one of the same length into which the cursor has come. */
+/** The span itself if it contains `t_ns`, otherwise a span of the same length that does. */
 export function following(span, t_ns, duration_ns) {
   const share = shareOf(span, t_ns);
   if (share >= 0 && share <= 1) return span;
@@ -48,7 +48,7 @@ function placed(from_ns, length, duration_ns) {
   return { from_ns: from, until_ns: from + length };
 }
 
-/** Come closer by `factor` to the cursor, or to t_ns; below 1: step back. While it plays, the cursor stays in view. */
+/** Zooms in by `factor` (out if below 1) around the cursor or `t_ns`. During playback the cursor stays in view. */
 export function zoom(desk, factor, t_ns = undefined) {
   const now = desk.cursor.peek();
   const span = following(desk.span.peek(), t_ns ?? now, desk.duration_ns);
@@ -64,7 +64,7 @@ function isWhole({ span, duration_ns }) {
   return span.value.until_ns - span.value.from_ns >= duration_ns;
 }
 
-/** As the list in commands.js has them: [key, keys, title, run]. */
+/** Commands in the format of commands.js: [key, keys, title, run]. */
 export function zoomCommands(desk) {
   return [
     ["zoom-in", ["M"], t("Zoom in on the timeline"), () => zoom(desk, STEP)],
@@ -73,11 +73,11 @@ export function zoomCommands(desk) {
   ];
 }
 
-/** The usual keys for a time line that has the focus. */
+/** Handles the usual zoom keys while the timeline has the focus. */
 export function zoomKeys(desk, event) {
   const deed = { "+": () => zoom(desk, STEP), "=": () => zoom(desk, STEP), "-": () => zoom(desk, 1 / STEP) }[event.key];
   if (!deed || event.ctrlKey || event.metaKey || event.altKey) return;
-  event.preventDefault(); // some systems have Actions on these keys
+  event.preventDefault(); // some systems bind actions to these keys
   deed();
 }
 
@@ -93,7 +93,7 @@ export function ZoomButtons({ desk }) {
   </div>`;
 }
 
-/** Which part of the run is shown, as a bar under it. */
+/** A bar under the timeline that shows which part of the run is visible. */
 export function SpanBar({ desk }) {
   if (isWhole(desk)) return null;
   const { from_ns, until_ns } = desk.span.value;
@@ -101,7 +101,7 @@ export function SpanBar({ desk }) {
   return html`<div class="timeline-part" aria-hidden="true"><span style=${{ left, width: `${(100 * (until_ns - from_ns)) / desk.duration_ns}%` }}></span></div>`;
 }
 
-/** The cursor stays in view; the wheel over `area` comes closer to what it is over, and moves on with Shift or sideways. */
+/** Keeps the cursor in view. The wheel over `area` zooms at the pointer, and pans with Shift or horizontal scrolling. */
 export function useSpan(desk, area) {
   useEffect(() => desk.cursor.subscribe((t_ns) => {
     desk.span.value = following(desk.span.peek(), t_ns, desk.duration_ns);
@@ -121,7 +121,8 @@ export function useSpan(desk, area) {
   }, []);
 }
 
-/** Two fingers: down(event), move(event) and up(event) say whether the event is theirs; all are, until both are gone. */
+/** Pinch to zoom. down(event), move(event) and up(event) return whether they consumed the event, which they do until both fingers are
+ *  lifted. */
 export function usePinch(desk, area) {
   const fingers = useRef(new Map()).current;
   const pinching = useRef(false);

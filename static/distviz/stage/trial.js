@@ -1,22 +1,22 @@
-// The other choice on the same traffic: a Comparison of what is on the stage with something else, opened at this moment.
+// Compares the run on the stage with an alternative configuration on the same traffic, opened at the current moment.
 
 import { urlSeconds } from "../lib/format.js";
 import { ask } from "../lib/rest.js";
 import { t } from "../lib/text.js";
 
-/** What can be tried beside the one Run on the stage: [{title, config: what differs}], the best first; [] in a Comparison.
- *  `desk.trial`: {scenario, document, lanes, suggested} as the page gives it (simulator/web/runs/comparison_lanes.py). */
+/** The alternatives to the run on the stage, best first: [{title, config: the differing options}]; [] in a comparison.
+ *  `desk.trial`: {scenario, document, lanes, suggested} from the page data (simulator/web/runs/comparison_lanes.py). */
 export function trials(desk) {
   if (!desk.trial || desk.lanes.value.length > 1 || !desk.who.may_create) return [];
   const { lanes, suggested } = desk.trial;
   const { config } = desk.lanes.value[0].run;
   const cured = config.faulty && config.faulty !== "none" ? [{ title: t("Without the bug"), config: { faulty: "none" } }] : [];
-  if (!suggested && desk.system.kernel === "actors") return cured; // its first option need not be what matters
+  if (!suggested && desk.system.kernel === "actors") return cured; // its first option may be irrelevant
   const others = lanes.filter((lane) => !within(lane.config, config));
-  return [...cured, ...(suggested ? others.reverse() : others)]; // a scenario ends with what does best
+  return [...cured, ...(suggested ? others.reverse() : others)]; // a scenario lists its best lane last
 }
 
-/** Start it, and go there. */
+/** Starts the comparison and navigates to it. */
 export async function tryOut(desk, other) {
   const { config } = desk.lanes.peek()[0].run;
   const own = desk.trial.lanes.find((lane) => within(lane.config, config)) ?? { title: t("Original setup"), config: {} };
@@ -28,7 +28,7 @@ export async function tryOut(desk, other) {
   }
 }
 
-/** A new Comparison of what is on the stage: the same seed and Actions, with `lanes`. */
+/** Creates a comparison of `lanes` with the seed and actions of the run on the stage. */
 export function compared(desk, lanes) {
   const [{ run }] = desk.lanes.peek();
   const { scenario, document } = desk.trial;
@@ -37,7 +37,7 @@ export function compared(desk, lanes) {
   return ask("POST", "/api/comparisons/", { ...given, lanes });
 }
 
-/** Whether `config` says all that `part` says. */
+/** Whether `part` is a deep subset of `config`. */
 function within(part, config) {
   if (part === null || typeof part !== "object") return part === config;
   return config !== null && typeof config === "object" && Object.entries(part).every(([name, value]) => within(value, config[name]));

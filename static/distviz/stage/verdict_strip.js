@@ -1,4 +1,4 @@
-// Over every view: how things stand at the moment shown, and one next step.
+// The status line above every view: the state at the cursor and one suggested next step.
 
 import { computed, html, useMemo } from "../lib/html.js";
 import { sentences } from "../lib/status.js";
@@ -22,13 +22,13 @@ export function VerdictStrip({ desk, acting }) {
   </div>`;
 }
 
-/** Of several lanes, at the very end, what the whole came to. */
+/** At the very end of a comparison, its conclusion replaces the momentary status. */
 function standingAt(desk, lanes, t_ns) {
   const status = statusAt(lanes, t_ns, desk);
   return (lanes.length > 1 && !status?.loading && t_ns >= desk.duration_ns && concluded(lanes, desk)) || status;
 }
 
-/** What explains it, else the other choice, else what undoes the fault, else something to break. */
+/** In order of preference: an explanation, an alternative to compare, a remedy for the fault, a fault to inject. */
 function nextStep(desk, acting, { next, remedy, leader, level }) {
   if (next) return next;
   const results = desk.tab.value === "results" ? null : { title: t("View results"), run: () => (desk.tab.value = "results") };
@@ -43,6 +43,6 @@ function nextStep(desk, acting, { next, remedy, leader, level }) {
 }
 
 function trialWords({ title, config }) {
-  const choice = title.replace(/^.*?[:：]\s*/, ""); // "Available: Dynamo" is tried as "Dynamo"
+  const choice = title.replace(/^.*?[:：]\s*/, ""); // "Available: Dynamo" becomes "Dynamo"
   return config.faulty === "none" ? t("Compare without the bug") : t("Compare with: {choice}", { choice });
 }

@@ -1,4 +1,4 @@
-// The beats as named marks over the scrubber, each at its time as far as there is room.
+// Labelled markers for the beats above the timeline, each as close to its time as space allows.
 
 import { moment } from "../lib/format.js";
 import { html } from "../lib/html.js";
@@ -6,7 +6,7 @@ import { t } from "../lib/text.js";
 import { useWidth } from "../lib/width.js";
 import { shareOf } from "../stage/timeline_span.js";
 
-const LEAST_PX = 24; // a number alone
+const LEAST_PX = 24; // width of a marker without its title
 const LETTER_PX = { wide: 12, other: 6.8 };
 const GAP_PX = 3;
 
@@ -26,12 +26,12 @@ function Marks({ desk }) {
     <b>${number}</b>${lengthOf(title) < (places[nth + 1] ?? width) - places[nth] - LEAST_PX - GAP_PX && html`<span>${title}</span>`}</button>`)}</div>`;
 }
 
-/** About how long a title is, in px. */
+/** The approximate width of a title in px. */
 function lengthOf(title) {
   return [...title].reduce((sum, letter) => sum + (letter > "\u2e80" ? LETTER_PX.wide : LETTER_PX.other), 0);
 }
 
-/** The places in px, moved apart so that every number can be read and none leaves the row. */
+/** Spreads positions (px) so that the markers neither overlap nor leave the row. */
 export function spread(wanted, width) {
   const places = [];
   for (const left of wanted) places.push(Math.max(left, places.length ? places.at(-1) + LEAST_PX : 0));

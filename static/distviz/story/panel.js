@@ -1,4 +1,4 @@
-// "What is going on": the beats beside the picture, the present one with its text, and the buttons that lead through them.
+// The story panel beside the picture: the beats, the text of the current one, and navigation buttons.
 
 import { html, useState } from "../lib/html.js";
 import { t } from "../lib/text.js";
@@ -33,7 +33,7 @@ function Steps({ desk, acting, story, beats, place, own }) {
   </div>`;
 }
 
-/** The button of the last beat. Once its Action is done, the way back. */
+/** The button of the last beat. Once its action has been applied, it becomes Undo. */
 function Turn({ desk, acting, beat }) {
   const [busy, setBusy] = useState(false);
   const press = async () => {

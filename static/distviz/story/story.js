@@ -1,8 +1,8 @@
-// The story of a run: its beats, the one that holds at the cursor, and playing on to the next one.
+// The story of a run: its beats, the current beat at the cursor, and playback up to the next one.
 
 import { computed, effect, signal } from "../lib/html.js";
 
-/** A beat as it is told in a run with this journal; one whose Action was done (`taken`) stands where that was. */
+/** A beat in a run with this journal. If its action has been applied (`taken`), the beat moves to the action's time. */
 function entry(beat, number, journal) {
   const wish = beat.turn?.action;
   const asked_ns = wish?.at_ns ?? beat.at_ns;
@@ -11,24 +11,24 @@ function entry(beat, number, journal) {
 }
 
 export class Story {
-  /** `beats`: [{at_ns, title, text, turn: {label, action | compare | view} | null}], in order of time (scenarios/content.py). */
+  /** `beats`: [{at_ns, title, text, turn: {label, action | compare | view} | null}], sorted by time (scenarios/content.py). */
   constructor(desk, beats) {
     this.desk = desk;
     this.beats = beats;
-    /** Where playing stops: the place of a beat, or null. */
+    /** The index of the beat at which playback stops, or null. */
     this.until = signal(null);
-    /** The beats that still hold, each with its `number`: whoever acts begins a story of their own, but for what the last beat asked for. */
+    /** The beats that still apply, each with its `number`. A user's action ends the story, unless the last beat asked for it. */
     this.told = computed(() => {
       const { journal } = desk.lanes.value[0].run;
       const changed_ns = Math.min(Infinity, ...journal.map(({ at_ns }) => at_ns));
       return this.beats.map((beat, index) => entry(beat, index + 1, journal)).filter(({ at_ns }) => at_ns <= changed_ns);
     });
-    /** The place of the beat that holds at the cursor; -1 before the first one. */
+    /** The index of the current beat; -1 before the first one. */
     this.place = computed(() => this.told.value.findLastIndex(({ at_ns }) => at_ns <= desk.readout.value));
     effect(() => this.#stop(desk.cursor.value, desk.playing.value));
   }
 
-  /** Play to the next beat and stop there; asked again on the way, or by somebody who wants little motion, go there at once. */
+  /** Plays up to the next beat and stops. Seeks there at once if called again on the way, or with reduced motion. */
   next() {
     const place = this.place.peek() + 1;
     const beat = this.told.peek()[place];
@@ -42,7 +42,7 @@ export class Story {
     this.show(Math.max(0, this.place.peek() - 1));
   }
 
-  /** Stand at a beat. */
+  /** Pauses at a beat. */
   show(place) {
     const beat = this.told.peek()[place];
     if (!beat) return;
@@ -55,6 +55,6 @@ export class Story {
     const place = this.until.peek();
     if (place === null) return;
     if (cursor_ns >= this.told.peek()[place]?.at_ns) queueMicrotask(() => this.until.peek() === place && this.show(place));
-    else if (!playing && !this.desk.clock.playing) this.until.value = null; // somebody has paused: the way to the beat is over
+    else if (!playing && !this.desk.clock.playing) this.until.value = null; // the user paused before the beat
   }
 }

@@ -1,14 +1,14 @@
-// What the last beat asks for, done: an Action, a comparison, or a look at another view.
+// Performs the last beat's call to action: an action, a comparison or a switch to another view.
 
 import { compared } from "../stage/trial.js";
 
-/** Whether the button can do anything here. */
+/** Whether the call to action is available on this stage. */
 export function possible(desk, { view }) {
   if (desk.readOnly) return Boolean(view) && view !== "hunt";
   return view !== "hunt" || Boolean(desk.scenario?.hunt_url);
 }
 
-/** Do what `beat` asks for. An Action is done at its own time, and its consequence is played. */
+/** Performs the call to action of `beat`. An action is applied at its own time, and playback continues from there. */
 export async function take(desk, acting, beat) {
   const { action, compare, view } = beat.turn;
   if (compare) return location.assign((await compared(desk, compare)).url);

@@ -1,6 +1,6 @@
-// What changed about a field, where the Trace tells only that: of a list or an object. Twin of simulator/engine/field_diff.py.
+// Applies the diffs that a trace stores for list and object fields. simulator/engine/field_diff.py creates them.
 
-/** Give every change and every write of an actor system its whole values, as if the Trace had told them. Values share their parts. */
+/** Expands the diffs in an actor system's field changes and disk writes to whole values, in place. The values share structure. */
 export function writeOut(keyframe, { changes = [], disk = [], joined = [] }) {
   const nodes = [...(keyframe.nodes ?? []), ...joined.map(({ node }) => node)];
   const now = new Map(nodes.map(({ id, fields, durable }) => [id, { fields: { ...fields }, durable: { ...durable } }]));
@@ -16,7 +16,7 @@ export function writeOut(keyframe, { changes = [], disk = [], joined = [] }) {
   }
 }
 
-/** The value after an edit of `value`, which stays as it is. Of a list: [place, how many go, what comes], one after the other. */
+/** Applies a diff without modifying `value`. A list's diff is a sequence of splices [index, delete count, inserted items]. */
 export function edited(value, edit) {
   if (Array.isArray(edit)) return edit.reduce((list, [place, count, came]) => [...list.slice(0, place), ...came, ...list.slice(place + count)], value);
   const kept = Object.entries(value).filter(([key]) => !edit.gone.includes(key));

@@ -1,4 +1,4 @@
-// The moments of a Run that matter: what was done to the system, broken promises, elections, and the first of each kind of thing.
+// The notable moments of a run: actions, invariant violations, elections, and the first event of each kind.
 
 import { engineColumn } from "./events.js";
 
@@ -7,7 +7,7 @@ const STATUS = ["standing", "phase", "status", "mode", "state"];
 const LEADS = /^lead/;
 const found = new WeakMap();
 
-/** [{at_ns, weight}] in order of time: of `trace` as far as it is held, and of what is known of `run` beforehand. */
+/** [{at_ns, weight}] sorted by time, from the loaded part of `trace` and from what `run` declares in advance. */
 export function highlights(trace, { actions = [], journal = [], summary = null } = {}) {
   const seen = new Set();
   const rows = trace.segments().flatMap(ofSegment).concat((summary?.flags ?? []).map(({ at_ns, kind }) => ({ at_ns, weight: FLAG, first: `flag ${kind}` })));
@@ -15,7 +15,7 @@ export function highlights(trace, { actions = [], journal = [], summary = null }
   return [...firsts, ...[...actions, ...journal].map(({ at_ns }) => ({ at_ns, weight: ACTION }))].sort((a, b) => a.at_ns - b.at_ns);
 }
 
-/** What a Segment tells never changes, so it is looked through once. `first`: counts only where nothing of that name was before. */
+/** Cached, because a segment never changes. A row with `first` counts only at the first occurrence of that key. */
 function ofSegment(segment) {
   if (!found.has(segment)) found.set(segment, segment.keyframe.nodes ? ofNodes(segment) : ofServers(segment));
   return found.get(segment);
@@ -44,7 +44,7 @@ function ofServers({ tables, from_ns }) {
   ];
 }
 
-/** The beginning of the first sample in which something was counted under `name`. */
+/** The start of the first sample with a non-zero count in the column `name`. */
 function begun(samples, name, from_ns) {
   const row = (samples && engineColumn(samples, name)?.findIndex((count) => count > 0)) ?? -1;
   return row < 0 ? [] : [{ at_ns: row ? samples.t_ns[row - 1] : from_ns, weight: FIRST, first: name }];

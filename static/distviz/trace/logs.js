@@ -1,13 +1,13 @@
-// The logs of nodes whose entries have the same index everywhere: what stands at each index, and where they differ.
+// Reads replicated logs from a frame: the entry at each index, and where the logs diverge.
 
 const USUALLY = ["commit_index", "committed", "commit"];
 const GONE = ["down", "removed"];
 
-const signs = new WeakMap(); // entry -> what it says, as a text
+const signs = new WeakMap(); // entry -> its JSON
 
-/** The logs of those of `nodes` that keep one: [{node, list, votes: what they are read from, compacted: up to which index there are no
- *  entries any more, last: the index of the last one, committed: up to which, stored: the same two of what the disk holds}].
- *  Of a node that is down only the disk is left. `system`: {logs, committed} as it declares them (see engine/system.py). */
+/** The logs of the `nodes` that have one: [{node, list, votes: the source fields, compacted: the last compacted index, last: the last
+ *  index, committed: the commit index, stored: {list, votes, compacted} on disk}]. A node that is down has only its disk. `system`: its
+ *  declared {logs, committed} (see engine/system.py). */
 export function logsOf(nodes, { logs = {}, committed }) {
   return nodes.filter(({ role }) => logs[role]).map((node) => {
     const names = logs[node.role];
@@ -20,7 +20,7 @@ export function logsOf(nodes, { logs = {}, committed }) {
   });
 }
 
-/** What a dotted path leads to; undefined where it leads nowhere. */
+/** The value at a dotted path, or undefined. */
 function valueAt(record, path) {
   return path ? path.split(".").reduce((value, name) => value?.[name], record) : undefined;
 }
@@ -30,14 +30,14 @@ function lastOf(list, compacted) {
   return Math.max(compacted, ...Object.keys(list).map(Number));
 }
 
-/** {entry, command: what it asks for, voted: whether it is accepted and not decided yet} at an index of a log; null where there is none. */
+/** {entry, command, voted: accepted but not yet decided} at an index of a log; null if there is no entry. */
 export function entryAt({ list, votes, compacted }, index) {
   const entry = Array.isArray(list) ? list[index - (list[0]?.index ?? compacted + 1)] : list[index];
   const found = entry ?? votes[index];
   return found ? { entry: found, command: found.command ?? found, voted: !entry } : null;
 }
 
-/** What a log says at an index, as a text that is the same where it is the same; "" where it says nothing. Votes are told by what they are for. */
+/** A comparison key for the entry at an index; "" if there is none. An accepted entry is keyed by its command. */
 function signAt(log, index) {
   const found = entryAt(log, index);
   if (!found) return "";
@@ -46,7 +46,7 @@ function signAt(log, index) {
   return signs.get(meant);
 }
 
-/** Whether the disk holds what the log says at an index. */
+/** Whether the entry at an index is on disk. */
 export function isStored(log, index) {
   return signAt(log.stored, index) === signAt(log, index);
 }
@@ -62,8 +62,8 @@ export function differAt(logs, index) {
   return false;
 }
 
-/** {first, last: the indices between which there are entries, parting: [from, until] of those at which entries differ, or else of the one
- *  at which a log ends before the others; null where all are the same}. */
+/** {first, last: the range of indices with entries, parting: [from, until] where entries differ, or else the index at which the
+ *  shortest log ends; null if all logs are equal}. */
 export function extentOf(logs) {
   const last = Math.max(0, ...logs.map((log) => log.last));
   const first = 1 + Math.min(last, ...logs.map(({ compacted }) => compacted));

@@ -1,4 +1,4 @@
-// How fast a Run is played so that it is seen in a minute: slowly around what matters, quickly in between.
+// Automatic playback speed that shows a run in about a minute: slow around notable moments and fast in between.
 
 import { ACTION, ELECTION, FIRST } from "./highlights.js";
 
@@ -8,10 +8,10 @@ const AFTER_S = 2;
 const SLOW_AT_MOST_S = 38;
 const QUICK_AT_LEAST_S = 22;
 const FIRST_WITHIN_S = 8;
-const QUICKEST = 12; // times as fast as the slow stretches, on average
+const QUICKEST = 12; // maximum ratio of the average pace to the slow pace
 
-/** Stretches [{from_ns, until_ns, pace}] that cover the whole Run without a gap; pace: simulated seconds in one of the viewer's.
- *  moments: see highlights.js; natural: the pace at which the eye can follow, or null. */
+/** Intervals [{from_ns, until_ns, pace}] that cover the whole run; pace: simulated seconds per second of playback. `moments`: see
+ *  highlights.js; `natural`: the pace at which messages can be followed, or null. */
 export function pacing(duration_ns, moments, natural = null) {
   const average = duration_ns / 1e9 / WATCHED_S;
   const slow = Math.min(average, Math.max(natural ?? average / 4, average / QUICKEST));
@@ -32,12 +32,12 @@ export function pacing(duration_ns, moments, natural = null) {
   return stretches;
 }
 
-/** How many seconds it takes to watch `stretches` until `t_ns`. */
+/** The playback time in seconds of `stretches` up to `t_ns`. */
 export function watched(stretches, t_ns = Infinity) {
   return stretches.reduce((sum, { from_ns, until_ns, pace }) => sum + Math.max(0, Math.min(until_ns, t_ns) - from_ns) / 1e9 / pace, 0);
 }
 
-/** When the first thing happens for which one would open the Run: an Action or a flag; else an election; else anything. */
+/** The time of the run's main event: the first action or flag, else the first election, else the first notable moment. */
 export function mainOf(moments) {
   for (const least of [ACTION, ELECTION, FIRST]) {
     const first = moments.find(({ weight }) => weight >= least);
@@ -46,7 +46,7 @@ export function mainOf(moments) {
   return 0;
 }
 
-/** The stretches that are played slowly, [[from_ns, until_ns], ...] in order: around the heaviest moments, as many as there is time for. */
+/** The slow intervals, [[from_ns, until_ns], ...] in order: around the most important moments, as many as time allows. */
 function slowWindows(duration_ns, moments, main, slow) {
   const second = slow * 1e9;
   const around = ({ at_ns }) => [Math.max(0, at_ns - BEFORE_S * second), Math.min(duration_ns, at_ns + AFTER_S * second)];
@@ -60,7 +60,7 @@ function slowWindows(duration_ns, moments, main, slow) {
   return windows;
 }
 
-/** `windows` in order, those that touch made one. */
+/** Sorts `windows` and merges those that overlap or touch. */
 function joined(windows) {
   const made = [];
   for (const [from_ns, until_ns] of windows.sort(([a], [b]) => a - b)) {
@@ -75,7 +75,7 @@ function lengthOf(windows, until_ns = Infinity) {
   return windows.reduce((sum, [from, until]) => sum + Math.max(0, Math.min(until, until_ns) - from), 0);
 }
 
-/** The paces between the windows, before the main moment and after it. */
+/** The paces between the slow intervals, before and after the main event. */
 function quickPaces(duration_ns, windows, main, slow) {
   const second = slow * 1e9;
   const slow_s = lengthOf(windows) / second;

@@ -4,19 +4,19 @@ import { lastSample } from "./gauges.js";
 import { upper } from "./sorted.js";
 
 const WINDOWS_S = [1, 2, 5, 10, 30, 60, 120, 300, 600, 1800, 3600, 21600, 86400];
-const BASELINE_FROM = 25; // successes
+const BASELINE_FROM = 25; // successes that define the baseline latency
 const SLOW = 5; // times the usual latency
 
 const rowsOfSegment = new WeakMap();
 const timelines = new WeakMap();
 
-/** How far back "recently" reaches: a round time of at most a twentieth of the run, and at least a second. */
+/** The window that "recently" refers to: a round duration of at most a twentieth of the run and at least a second. */
 export function windowOf({ duration_ns }) {
   return 1e9 * (WINDOWS_S.findLast((seconds) => 20e9 * seconds <= duration_ns) ?? 1);
 }
 
-/** Hysteresis. `test(at_ns)` says true (on), false (off) or null (as before); the result is its last answer at the multiples of a
- *  quarter window up to t. A value that hovers around one threshold therefore does not switch back and forth. */
+/** Hysteresis. `test(at_ns)` returns true (on), false (off) or null (unchanged). The result is its last non-null value at the multiples
+ *  of a quarter window up to `t_ns`, so a value that hovers around one threshold does not flap. */
 export function latched(store, t_ns, test) {
   const step = windowOf(store) / 4;
   for (let at = Math.floor(t_ns / step) * step; at > 0; at -= step) {
@@ -26,7 +26,7 @@ export function latched(store, t_ns, test) {
   return false;
 }
 
-/** An answer for `latched`. */
+/** A result for the `test` of `latched`. */
 export const switched = (on, off) => (on ? true : off ? false : null);
 
 /** A column of the samples at an earlier time, for trends; NaN where unknown. */
@@ -46,11 +46,13 @@ export function operationRows({ from_ns, keyframe, tables }, counts = () => true
   return [[from_ns, 0, 0, open], ...events.map(([at_ns, ok, failed, change, latency]) => [at_ns, ok, failed, (open += change), latency])];
 }
 
-/** `rows(segment, run)` gives [[time, succeeded, failed, pending afterwards, latency]] in order of time; `wait_ns`: how long
- *  an operation waits by design. The result at t:
- *  succeeded: so far; ok, failed: within `window_ns`; pending, pendingAt(time); streak: successes since the last failure, failuresInARow: the reverse;
- *  between(from, until): {ok, failed}; patience_ns: how long a response may take; stall: null, or {since_ns: the last success (null: none), length_ns, count: requests
- *  that failed or hang since} while clients have tried in vain for longer than that. */
+/** Client progress at `t_ns`. `rows(segment, run)` returns [[time, succeeded, failed, pending afterwards, latency]] sorted by time;
+ *  `wait_ns`: how long an operation waits by design. The result has:
+ *    succeeded: the total so far; ok, failed: counts within `window_ns`; between(from, until): {ok, failed}
+ *    pending, pendingAt(time); streak: successes since the last failure; failuresInARow: the reverse
+ *    patience_ns: the latency limit, beyond which an operation counts as hanging
+ *    stall: null, or if no attempt has succeeded for longer than that, {since_ns: the last success or null, length_ns, count: requests
+ *    that have failed or hung since} */
 export function progressAt({ run, store }, { rows, wait_ns = 0 }, t_ns) {
   const line = timelineOf(store, rows, run);
   const { times, ok, failed, open } = line;
@@ -77,7 +79,7 @@ export function progressAt({ run, store }, { rows, wait_ns = 0 }, t_ns) {
   };
 }
 
-/** The rows of all segments that are held, with running sums. */
+/** The rows of all loaded segments, with running sums. */
 function timelineOf(store, rows, run) {
   if (timelines.get(store)?.size === store.entries.size) return timelines.get(store);
   const line = { size: store.entries.size, times: [-Infinity], ok: [0], failed: [0], open: [0], first: [] };

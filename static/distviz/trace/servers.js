@@ -1,7 +1,7 @@
-// The servers of a load balancer at time t: their state, speed and slots.
+// The servers of a load balancer at a given time: their state, speed and slots.
 
-/** The servers as they stand at t: the keyframe with the changes up to t. The list is kept until
- *  the next change, so that an unchanged picture is the same object. */
+/** The servers at `t_ns`: the keyframe with the changes up to then. The list is cached until the next change, so an unchanged state is
+ *  the same object. */
 export function serversAt(segment, t_ns) {
   const { changes } = segment.tables;
   let upto = 0;
@@ -19,8 +19,8 @@ function fold(segment, changes) {
   return servers;
 }
 
-/** A server that was added inside the window: what the Action asked for. */
+/** A server that was added within the window, with the parameters of its action. */
 function newcomer(segment, index, at_ns) {
-  const action = segment.tables.actions.find((one) => one.kind === "add_server" && one.at_ns === at_ns);
+  const action = segment.tables.actions.find((row) => row.kind === "add_server" && row.at_ns === at_ns);
   return { id: `server-${index}`, state: "up", slow: 1, speed: 1, slots: 1, queue_limit: null, known_down: false, ...action?.params };
 }

@@ -1,4 +1,4 @@
-// How many requests were sent, answered and failed up to t, and how many are at each server: to the very moment where every request of the window is at hand.
+// Counts sent, successful and failed requests and each server's occupancy. The counts are exact if all requests of the window are loaded.
 
 import { upTo } from "./flight.js";
 
@@ -6,8 +6,9 @@ const OK = 1;
 const FAILURES = ["timeout", "crashed", "refused", "rejected", "no_server", "overflow", "limited", "shed", "cancelled", "dropped", "lost"];
 const NAMES = ["sent", "ok", "failed"];
 
-/** {totals: {sent, ok, failed}, exact} from the Run's start to t. `requests`: those of the Segment, or null; `current`, `share`: the
- *  sample whose interval holds t, and how far it is. Where requests are missing, counts grow evenly within it. */
+/** {totals: {sent, ok, failed}, exact} from the start of the run to `t_ns`. `requests`: those of the segment, or null; `current`,
+ *  `share`: the sample whose interval contains `t_ns`, and the position within it. Without all requests, counts are interpolated
+ *  linearly. */
 export function tallied(segment, requests, t_ns, { current, share }) {
   const times = requests && timesOf(segment, requests);
   const begin = segment.keyframe.totals;
@@ -17,7 +18,7 @@ export function tallied(segment, requests, t_ns, { current, share }) {
   return { totals, exact: Boolean(times) || share === 0 || share === 1 };
 }
 
-/** When requests of this window were sent, answered and failed, each in order; null where only some were kept. */
+/** The sorted times at which this window's requests were sent, succeeded and failed; null if they were sampled. */
 function timesOf(segment, requests) {
   if (segment.tallied?.requests !== requests) segment.tallied = { requests, times: collected(segment, requests) };
   return segment.tallied.times;
@@ -40,8 +41,8 @@ function grown(column, current, share) {
   return Math.round(sum);
 }
 
-/** {queue, busy}: how many requests wait and are in service at each of `servers` at t. null unless the rows of the window
- *  reproduce all of its samples. */
+/** {queue, busy}: the queued and in-service requests at each of `servers` at `t_ns`. null unless the window's rows reproduce all of its
+ *  samples. */
 export function occupancy(segment, requests, t_ns, servers) {
   if (!requests?.depart || segment.meta?.requests?.stride > 1) return null;
   if (segment.visits?.requests !== requests) segment.visits = { requests, list: verifiedVisits(segment) };

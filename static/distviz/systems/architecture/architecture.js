@@ -1,4 +1,4 @@
-// The picture of an architecture: its parts in their layers, each with its instances; and which part requests wait for.
+// The stage of an architecture: components in layers, each with its instances, and the bottleneck.
 
 import { fitText, roundRect } from "../../lib/canvas.js";
 import { moment, number, percent } from "../../lib/format.js";
@@ -20,7 +20,7 @@ const MUCH = 0.3;
 const FEW = 0.01;
 const TINY_PX = 8;
 
-// Only some requests are recorded, and fields only at the start of a window: the levels of the last sample stand in for both.
+// Requests are sampled and fields are recorded only at the start of a window, so the levels of the last sample substitute for both.
 refinements.set("architecture", ({ t_ns, nodes }, trace) => {
   const sampled = withLevels(nodes, trace, t_ns);
   const time = () => moment(trace.shownAt(t_ns) * trace.window_ns, trace.duration_ns);
@@ -35,19 +35,19 @@ export class Picture extends Cards {
   place(nodes) {
     this.plan = arrangeParts(nodes, this.width, this.height);
     const [context] = this.contexts;
-    this.stamps = context.drawImage ? new Stamps(context.getTransform().a) : null; // an SVG file gets shapes
+    this.stamps = context.drawImage ? new Stamps(context.getTransform().a) : null; // SVG export needs shapes
     return this.plan.boxes.map(onPixels);
   }
 
   know({ t_ns, timers }, { store }) {
     this.couriers.alone = timers.length === 0;
     const saturated = saturatedAt(store, t_ns);
-    const [first] = saturated === undefined ? blameAt(store, t_ns, LATELY_NS) : []; // older runs know only where the time went
+    const [first] = saturated === undefined ? blameAt(store, t_ns, LATELY_NS) : []; // older runs record only the latency breakdown
     this.slowest = saturated ?? (first?.share > MUCH ? first.part : null);
   }
 
   particulars({ fields: { busy, waiting, threads, taken } }) {
-    return { busy, waiting, taken: threads ? taken : 0 }; // shown only where there is a limit
+    return { busy, waiting, taken: threads ? taken : 0 }; // shown only if there is a limit
   }
 
   reachOf() {
@@ -107,7 +107,7 @@ export class Picture extends Cards {
   }
 }
 
-/** On whole pixels edges are sharp, and instances that look alike share one stamp. Tiny boxes have no half pixel to spare. */
+/** Snaps a box to whole pixels, for sharp edges and so that identical instances share a sprite. Tiny boxes cannot spare half a pixel. */
 function onPixels(box) {
   if (Math.min(box.width, box.height) < TINY_PX) return box;
   return { ...box, x: Math.round(box.x), y: Math.round(box.y), width: Math.floor(box.width), height: Math.floor(box.height) };
@@ -117,11 +117,11 @@ function partNames(nodes) {
   return [...new Set(nodes.map(({ role }) => role))];
 }
 
-/** What requests have waited for lately; see stage/adapters.js. */
+/** The recent failure rate, the bottleneck and the largest share of latency; see stage/adapters.js. */
 export function headline({ nodes, t_ns }, store) {
   const names = partNames(nodes);
   const [first] = blameAt(store, t_ns, LATELY_NS);
-  const { ok, failed } = progressAt({ store, run: { config: store.config } }, workload, t_ns); // as the status line counts them
+  const { ok, failed } = progressAt({ store, run: { config: store.config } }, workload, t_ns); // the same counts as in the status line
   const saturated = names[saturatedAt(store, t_ns)];
   const lines = [
     failed / (ok + failed) > FEW && { key: "failing", title: t("failed requests"), value: percent(failed / (ok + failed)), tone: "bad" },

@@ -1,9 +1,9 @@
-// The calls that were made for one request of an architecture: which made which, and which of them it waited for.
+// The call tree of one request to an architecture, and its critical path.
 
 import { described } from "../../trace/messages.js";
 
-/** [{id, from, at, endpoint, attempt, sent_ns, came_ns, left_ns, done_ns, outcome, depth, critical}], each behind the call that made it.
- *  A time that is not known yet is null. critical: an answer would have come earlier if this call had been quicker. */
+/** [{id, from, at, endpoint, attempt, sent_ns, came_ns, left_ns, done_ns, outcome, depth, critical}] in depth-first order. A time that
+ *  is not known yet is null. critical: the response would have come earlier if this call had been faster. */
 export function callsOf(trace, request, from_ns, until_ns) {
   const children = new Map([[null, []]]);
   const calls = paired(messagesOf(trace, request, from_ns, until_ns));
@@ -16,7 +16,7 @@ export function callsOf(trace, request, from_ns, until_ns) {
   return inOrder(children, null, 0);
 }
 
-/** Its messages by their numbers; one that was under way at the end of a Segment stands in the next one, too. */
+/** The request's messages, deduplicated by id: a message in flight at the end of a segment is also in the next one. */
 function messagesOf(trace, request, from_ns, until_ns) {
   const found = new Map();
   for (const segment of trace.segments()) {
@@ -28,7 +28,7 @@ function messagesOf(trace, request, from_ns, until_ns) {
   return [...found.values()].filter(({ body }) => body.request === request).sort((a, b) => a.sent_ns - b.sent_ns || a.id - b.id);
 }
 
-/** Each call with the answer that belongs to it. */
+/** Matches each call with its response. */
 function paired(messages) {
   const calls = [];
   for (const { id, kind, src, dst, sent_ns, arrive_ns, fate, body } of messages) {
@@ -40,7 +40,8 @@ function paired(messages) {
   return calls;
 }
 
-/** Backwards from the end of a call: the one that was answered last before it is what it waited for, then the one before that was made. */
+/** Marks the critical path backwards from the end of a call: the child that returned last, then the last to return before that child
+ *  was sent, and so on. */
 function markCritical(children, maker, until_ns) {
   let end_ns = maker ? maker.left_ns ?? until_ns : until_ns;
   for (const call of children.get(maker).toSorted((a, b) => (b.done_ns ?? Infinity) - (a.done_ns ?? Infinity))) {
@@ -55,12 +56,12 @@ function inOrder(children, maker, depth) {
   return children.get(maker).flatMap((call) => [{ ...call, critical: call.critical === true, depth }, ...inOrder(children, call, depth + 1)]);
 }
 
-/** What the time between two moments went on: {part, ns} of the part that had most of it to itself, and of its calls; null without calls. */
+/** {part, ns} of the component with the most self time on the critical path; null without calls. */
 export function slowestOf(calls, until_ns) {
   const spent = new Map();
   calls.forEach((call, place) => {
     if (!call.critical) return;
-    const own = (call.done_ns ?? until_ns) - call.sent_ns - beneath(calls, place).reduce((sum, one) => sum + (one.done_ns ?? until_ns) - one.sent_ns, 0);
+    const own = (call.done_ns ?? until_ns) - call.sent_ns - beneath(calls, place).reduce((sum, child) => sum + (child.done_ns ?? until_ns) - child.sent_ns, 0);
     const part = call.at?.replace(/-\d+$/, "") ?? "";
     spent.set(part, (spent.get(part) ?? 0) + own);
   });
@@ -68,7 +69,7 @@ export function slowestOf(calls, until_ns) {
   return most ? { part: most[0], ns: most[1] } : null;
 }
 
-/** The critical calls that the one at `place` has made itself. */
+/** The direct critical children of the call at `index`. */
 function beneath(calls, place) {
   const found = [];
   for (let next = place + 1; next < calls.length && calls[next].depth > calls[place].depth; next += 1) {

@@ -1,13 +1,13 @@
-// What became of the requests of an architecture's clients, attackers aside.
+// Request outcomes of an architecture's clients, excluding attackers.
 
 import { t, tn } from "../../lib/text.js";
 
 const hostileOf = ({ config }) => new Set(config.parts.filter(({ hostile }) => hostile).map(({ name }) => name));
 
-/** Whether the samples of a segment count the requests of attackers too, as those of older engines do. */
+/** Whether a segment's samples include the requests of attackers, as those of older engines do. */
 const isMixed = (segment, hostile) => hostile.size > 0 && !segment.tables.samples.honest_ok;
 
-/** Rows for trace/progress.js. Where the samples include attackers, the sampled operations of the other clients stand in for them. */
+/** Rows for trace/progress.js. If the samples include attackers, the sampled operations of the other clients are used instead. */
 function rows(segment, run) {
   const { keyframe: { nodes }, tables: { samples, levels, operations } } = segment;
   const hostile = hostileOf(run);
@@ -37,7 +37,7 @@ const SAMPLED = {
   served: () => "",
 };
 
-/** The `workload` of stage/adapters.js. Single requests are only sampled, so none of them is called late. */
+/** The `workload` of stage/adapters.js. Individual requests are only sampled, so none is reported as hanging. */
 export const workload = {
   rows,
   counts: () => false,

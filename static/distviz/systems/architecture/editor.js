@@ -1,4 +1,4 @@
-// An architecture to draw: a shelf of kinds, the sheet, and beside it the numbers of what is chosen.
+// The diagram editor: a palette of component kinds, the canvas, and a panel with the options of the selection.
 
 import { html, useEffect, useRef, useState } from "../../lib/html.js";
 import { t } from "../../lib/text.js";
@@ -15,7 +15,7 @@ import { wrongParts } from "./editor/errors.js";
 
 const BEGINNING = [{ kind: "clients" }];
 
-/** `path`: of the parts; what the links between them are like stands beside it. `Options`: the form of simple options. */
+/** `path`: the form path of the components; the links are its sibling. `Options`: the form for simple options. */
 function Drawing({ form, node, path, Options }) {
   const place = useRef(null);
   const { paths, drawing, history, chosen, asking, told, does } = useDeeds({ form, node, path, place });
@@ -34,7 +34,7 @@ function Drawing({ form, node, path, Options }) {
   </div>`;
 }
 
-/** The drawing as it stands, what is chosen in it, and all that can be done to it. `place`: ref of its element. */
+/** The diagram, the selection and the editing commands. `rootRef`: a ref of the editor's element. */
 function useDeeds({ form, node, path, place }) {
   const [chosen, choose] = useState(null);
   const [asking, ask] = useState(null);
@@ -77,9 +77,9 @@ function useDeeds({ form, node, path, place }) {
     },
     ask(name) {
       does.choose({ part: name });
-      if (asking === name) return; // pressed once more: no other one
+      if (asking === name) return; // a second press cancels
       ask(name);
-      sheet().focus(); // the next Tab goes to a part
+      sheet().focus(); // the next Tab goes to a component
     },
     restart: () => does.take(anew(drawing, BEGINNING), null),
     back: () => does.choose(history.undo(chosen)),
@@ -88,13 +88,13 @@ function useDeeds({ form, node, path, place }) {
   return { paths, drawing, history, chosen, asking, told, does };
 }
 
-/** [[path, value]] of each field in `value`; a list is one. So Undo leaves alone what was typed since into other fields of a threat. */
+/** [[path, value]] for each leaf of `value`; a list is a leaf. Undo therefore keeps later edits to other fields of a threat. */
 function fieldsOf(path, value) {
   if (!value || typeof value !== "object" || Array.isArray(value)) return [[path, value]];
   return Object.entries(value).flatMap(([key, inner]) => fieldsOf(`${path}.${key}`, inner));
 }
 
-/** Ctrl+Z takes back, also while a number is typed; Escape stops looking for whom to ask. */
+/** Ctrl+Z undoes, also inside an input. Escape cancels choosing the target of a connection. */
 function key(event, asking, does) {
   if (event.defaultPrevented) return;
   const letter = (event.ctrlKey || event.metaKey) && event.key.toLowerCase();
@@ -111,17 +111,17 @@ function Head({ path, node, history, does }) {
     <button type="button" class="button quiet small" onClick=${does.restart}>${t("New diagram")}</button></div>`;
 }
 
-/** What is wrong where no field is open that says it. */
+/** Validation errors that no visible field shows. */
 function Wrong({ form, node, paths, chosen, choose }) {
   const general = [paths.parts, paths.links].map((path) => form.errorAt(path).replace(`${path}: `, "")).filter(Boolean);
   const deep = ({ path }) => path.slice(paths.parts.length + 1).includes(".");
-  const single = wrongParts(form, paths.parts, node).filter((one) => one.name !== chosen?.part || !deep(one)).map((one) => ({ ...one, id: deep(one) ? idOf(one.path) : undefined }));
+  const single = wrongParts(form, paths.parts, node).filter((error) => error.name !== chosen?.part || !deep(error)).map((error) => ({ ...error, id: deep(error) ? idOf(error.path) : undefined }));
   return html`${general.map((sentence) => html`<p class="field-error" role="alert" key=${sentence}>${sentence}</p>`)}
     ${single.map(({ path, sentence, name, title, id }) => html`<p class="field-error" role="alert" key=${path}>
       <button type="button" class="link-button" id=${id} onClick=${() => choose({ part: name })}>${name}</button>${id && `${t(", ")}${title}`}: ${sentence}</p>`)}`;
 }
 
-/** A button for each kind; what it is stands below while one points at it. */
+/** A button for each component kind, with its description below on hover or focus. */
 function Shelf({ kinds, add, full }) {
   const [pointed, point] = useState(null);
   const carry = (event, name) => event.dataTransfer.setData(CARRIED, name);
@@ -132,7 +132,7 @@ function Shelf({ kinds, add, full }) {
     <p class="field-help" aria-hidden="true">${pointed?.node.description ?? t("Click a component, or drag it onto the canvas.")}</p></div>`;
 }
 
-/** One sentence on what can be done now. */
+/** A one-sentence hint about the next step. */
 function Says({ drawing, asking, told }) {
   const next = toDo(drawing);
   const said = told && next ? t("{sentence} {next}", { sentence: told, next }) : told || next;

@@ -1,4 +1,4 @@
-// An instance of a part: how busy its cores are, and who waits for them.
+// Draws an instance of a component: its busy cores and its queue.
 
 import { fitText, roundRect } from "../../lib/canvas.js";
 import { number } from "../../lib/format.js";
@@ -8,7 +8,7 @@ import { LONG, queueHeap, slotBoxes } from "../../marks/queue.js";
 
 const CORES_DRAWN = 16;
 
-/** Draw `view` = {node, busy, waiting, taken: threads, selected, hovered} in its box. */
+/** Draws `view`, {node, busy, waiting, taken: threads in use, selected, hovered}, into `box`. */
 export function drawInstance(context, box, view, theme) {
   const { node, selected, hovered } = view;
   const { x, y, width, height } = box;
@@ -25,7 +25,7 @@ export function drawInstance(context, box, view, theme) {
   return node.fields.kind === "clients" ? drawClients(context, box, view, theme) : drawWork(context, box, view, theme);
 }
 
-/** All that the drawing of `view` depends on, as a text; null where it shows a count or a queue, which seldom come again. */
+/** The sprite cache key of `view`; null if it shows a count or a queue, which seldom repeat. */
 export function lookOf({ node: { state, fields }, busy, waiting, selected, hovered }) {
   if (fields.kind === "clients" || fields.kind === "function" || fields.threads || waiting > 0 || fields.cores > CORES_DRAWN) return null;
   return `${state} ${fields.slower > 1} ${fields.cores} ${busy} ${selected} ${hovered}`;

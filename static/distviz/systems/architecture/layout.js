@@ -1,12 +1,12 @@
-// The parts of an architecture: three layers one below the other, and in each the parts from left to right as they ask each other.
+// Layout of an architecture: three stacked layers, with the components of each from left to right in call order.
 
 const LAYERS = { clients: 0, service: 0, function: 0, gateway: 1, balancer: 1, cache: 1, queue: 1, store: 2 };
 const [EDGE, APART, HEAD] = [14, 18, 20];
 const WIDEST = 230;
 const TILE = { widest: 104, tallest: 64, apart: 5 };
 
-/** {frames: [{name, kind, layer, places: of its nodes, x, y, width, height, head}], bands: [{layer, y, height}], boxes: of `nodes`, in order}.
- *  A node's role is the name of its part; its fields say of what kind that is, and whom it asks. */
+/** {frames: [{name, kind, layer, places: node indices, x, y, width, height, head}], bands: [{layer, y, height}], boxes: one per node}.
+ *  A node's role is the name of its component, and its fields give the kind and the callees. */
 export function arrangeParts(nodes, width, height) {
   const parts = partsOf(nodes);
   const tall = width < 560 || width < height * 0.8;
@@ -22,7 +22,7 @@ function partsOf(nodes) {
     if (!parts.has(role)) parts.set(role, { name: role, kind: fields.kind, asks: fields.asks ?? [], layer: LAYERS[fields.kind] ?? 0, places: [], depth: 0 });
     parts.get(role).places.push(place);
   });
-  // Whoever is asked stands behind all who ask; as often as there are parts is enough, for nobody asks in a circle but through a queue.
+  // A callee comes after all its callers. One pass per component suffices, because cycles exist only through queues.
   for (let round = 0; round < parts.size; round += 1) {
     for (const part of parts.values()) for (const name of part.asks) if (parts.has(name)) parts.get(name).depth = Math.min(parts.size, Math.max(parts.get(name).depth, part.depth + 1));
   }
@@ -36,7 +36,7 @@ function grouped(parts, key) {
   return groups;
 }
 
-/** Columns by depth, bands by layer; parts of the same column and layer stand below each other. */
+/** Columns by depth and bands by layer. Components in the same cell are stacked. */
 function layered(parts, width, height) {
   const columns = Math.max(...parts.map(({ depth }) => depth)) + 1;
   const cells = grouped(parts, ({ layer, depth }) => `${layer}/${depth}`);
@@ -61,7 +61,7 @@ function layered(parts, width, height) {
   return frames;
 }
 
-/** On a narrow picture: lines by depth, the parts of each side by side. */
+/** The narrow layout: one row per depth. */
 function downwards(parts, width, height) {
   const lines = [...grouped(parts, ({ depth }) => depth)].sort(([a], [b]) => a - b).map(([, line]) => line);
   const apart = 8;
@@ -80,7 +80,7 @@ function bandsOf(frames) {
   });
 }
 
-/** The instances of a part, as large as they fit into its frame. */
+/** Tiles a component's frame with its instances, as large as possible. */
 function fill({ x, y, width, height, head, places }, boxes) {
   const area = { x: x + 6, y: y + head, width: width - 12, height: height - head - 6 };
   const { apart } = TILE;

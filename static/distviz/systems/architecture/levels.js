@@ -1,12 +1,12 @@
-// How the instances of an architecture stand at a moment, and what the time of requests went on lately: from the samples of a Segment.
+// Reads an architecture's samples: the current levels of its instances and the recent latency breakdown.
 
 import { lastSample } from "../../trace/gauges.js";
 
-export const SPENT = 4; // columns of each part: waited, worked, travelled, in vain
+export const SPENT = 4; // columns per component: queueing, service, network, wasted work
 
-const latest = new WeakMap(); // a node -> the same with its latest levels: one that stays the same object is not drawn again
+const latest = new WeakMap(); // node -> its copy with the latest levels; an identical object is not redrawn
 
-/** `nodes` with the levels of the last sample up to t, the same sample as the gauges have. */
+/** `nodes` with the levels of the last sample up to `t_ns`, which is the sample that the gauges use. */
 export function withLevels(nodes, trace, t_ns) {
   const { samples, levels, row } = lastSample(trace, t_ns) ?? {};
   if (!levels?.busy.length) return nodes;
@@ -29,14 +29,16 @@ function sampleRow(samples, t_ns) {
   return row;
 }
 
-/** The place of the component that limits throughput at the last sample up to t; null if none does, undefined if the run does not tell. */
+/** The index of the bottleneck component at the last sample up to `t_ns`; null if there is none, undefined if the run does not record
+ *  it. */
 export function saturatedAt(trace, t_ns) {
   const { levels, row } = lastSample(trace, t_ns) ?? {};
   if (!levels?.saturated) return undefined;
   return levels.saturated[row] ? levels.bottleneck[row] : null;
 }
 
-/** The share of the time of requests that went on each part within `span_ns` before t: [{part: its place, share, most: SPENT column}], the largest first. */
+/** Each component's share of request latency in the `span_ns` before `t_ns`, largest first: [{part: its index, share, most: its largest
+ *  column}]. */
 export function blameAt(trace, t_ns, span_ns) {
   const [now, before] = [t_ns, Math.max(0, t_ns - span_ns)].map((at) => blameUpTo(trace, at));
   if (!now) return [];
@@ -58,7 +60,7 @@ export function blameAt(trace, t_ns, span_ns) {
 function blameUpTo(trace, t_ns) {
   const number = trace.shownAt(t_ns);
   const row = sampleRow(trace.segment(number)?.tables.samples, t_ns);
-  const { samples, levels } = trace.segment(row < 0 ? number - 1 : number)?.tables ?? {}; // at its very beginning a Segment has no sample yet
+  const { samples, levels } = trace.segment(row < 0 ? number - 1 : number)?.tables ?? {}; // a segment has no sample at its very start
   if (!levels?.blame_ms.length) return null;
   const each = levels.blame_ms.length / samples.t_ns.length;
   const at = row < 0 ? samples.t_ns.length - 1 : row;

@@ -1,4 +1,4 @@
-// The component of an architecture that limits throughput at a moment, and where requests queue for it.
+// Finds an architecture's bottleneck at a given time, and the queue in front of it.
 
 import { number } from "../../lib/format.js";
 import { DEGRADED, FAILED, cause, finding } from "../../lib/status.js";
@@ -12,13 +12,13 @@ const RESOURCES = ["cores", "threads", "connections", "concurrency", "deliveries
 const FAILING = ["slow", "errors", "network"];
 const LONG = 20; // queued requests, and at least three for each core
 const BUSY = 0.9;
-/** Linux gives up a half-open connection after so many seconds. A gateway with this timeout models the SYN backlog. */
+/** Linux drops a half-open connection after this many seconds. A gateway with this timeout models the SYN backlog. */
 const SYN_TIMEOUT_S = 63;
 
-/** A component's name as the picture writes it. */
+/** A component's display name. */
 export const shown = (name) => name.replaceAll("_", " ");
 
-/** [{name, kind, asks, places: of its instances, cores}] in the order of the diagram. */
+/** [{name, kind, asks, places: instance indices, cores}] in diagram order. */
 export function componentsOf(nodes) {
   const found = new Map();
   nodes.forEach(({ role, fields: { kind, asks, cores } }, place) => {
@@ -29,20 +29,20 @@ export function componentsOf(nodes) {
   return [...found.values()];
 }
 
-/** The sum of columns of `levels` over the instances of a component, in a sample. */
+/** The sum of the columns `names` of `levels` over a component's instances, in one sample. */
 function levelOf({ samples, levels, row }, { places }, ...names) {
   const width = levels.busy.length / samples.t_ns.length;
   return places.reduce((sum, place) => names.reduce((all, name) => all + levels[name][row * width + place], sum), 0);
 }
 
-/** {at: the component with the longest queue, count, depth: 1 where that begins to be long}. */
+/** {at: the component with the longest queue, count, depth: its length relative to the threshold for a long queue}. */
 function longestQueue(sample, components) {
   const queues = components.filter(({ kind }) => kind !== "clients").map((at) => ({ at, count: sample ? levelOf(sample, at, "waiting", "outside") : 0 }));
-  return queues.map((one) => ({ ...one, depth: one.count / Math.max(LONG, 3 * one.at.cores) })).sort((a, b) => b.depth - a.depth)[0];
+  return queues.map((queue) => ({ ...queue, depth: queue.count / Math.max(LONG, 3 * queue.at.cores) })).sort((a, b) => b.depth - a.depth)[0];
 }
 
-/** {component, resource, refused: share, queuedAt: where requests wait for it} that is saturated, or null. Older engines did not record it: there it is the last
- *  component behind the queue whose cores were busy in all recent samples. */
+/** The saturated {component, resource, refused: rejection rate, queuedAt: where requests queue for it}, or null. Older engines did not
+ *  record it; for them it is the last component downstream of the queue whose cores were busy in all recent samples. */
 function saturatedAt(store, t_ns, components, queue) {
   const { levels, row } = lastSample(store, t_ns) ?? {};
   if (levels?.saturated) {
@@ -51,8 +51,8 @@ function saturatedAt(store, t_ns, components, queue) {
   }
   const recent = Array.from({ length: 10 }, (_, back) => lastSample(store, t_ns - (back * windowOf(store)) / 20)).filter(Boolean);
   const behind = new Set([queue.at]);
-  for (const { asks } of behind) for (const one of components) if (asks.includes(one.name)) behind.add(one);
-  const component = [...behind].findLast((one) => one.cores > 0 && recent.length > 0 && recent.reduce((sum, sample) => sum + levelOf(sample, one, "busy"), 0) >= BUSY * one.cores * recent.length);
+  for (const { asks } of behind) for (const component of components) if (asks.includes(component.name)) behind.add(component);
+  const component = [...behind].findLast((candidate) => candidate.cores > 0 && recent.length > 0 && recent.reduce((sum, sample) => sum + levelOf(sample, candidate, "busy"), 0) >= BUSY * candidate.cores * recent.length);
   return component ? { component, resource: "cores", refused: 0, queuedAt: queue.at } : null;
 }
 
@@ -67,11 +67,11 @@ export function pressure({ frame: { t_ns, nodes }, run, store }, failing) {
   const long = queue.count > 0 && (queue.depth >= 3 || latched(store, t_ns, (at_ns) => switched(Math.min(depth(at_ns), depth(at_ns - window_ns / 2)) >= 1 || depth(at_ns) >= 3, depth(at_ns) < 0.4)));
   const full = failing && fullGateway(nodes, run);
   const named = FAILING.includes(saturated?.resource) && (failing || long);
-  const refusing = failing && saturated?.refused > 0 && !(long && saturated.resource === "cores"); // the backlog names that
+  const refusing = failing && saturated?.refused > 0 && !(long && saturated.resource === "cores"); // reported as a backlog instead
   return [full || ((named || refusing) && limit(saturated)), long && backlog(store, t_ns, queue, saturated, depth)];
 }
 
-/** An overload from when the queue grows until it drains. */
+/** A long queue. It counts as an overload from when it grows until it drains. */
 function backlog(store, t_ns, { at, count }, saturated, depth) {
   const growing = latched(store, t_ns, (at_ns) => {
     const [now, before, earlier, earliest] = [0, 1, 2, 3].map((windows) => sampled(store, "waiting", at_ns - windows * windowOf(store)) || 0);

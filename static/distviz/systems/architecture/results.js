@@ -1,4 +1,4 @@
-// What became of the load of an architecture: whether it was served, each kind of request, and each part of the drawing.
+// Results of an architecture: whether the load was served, and tables by request type and by component.
 
 import { number, percent, three } from "../../lib/format.js";
 import { html } from "../../lib/html.js";
@@ -14,7 +14,7 @@ export function Outcome({ lane }) {
     <${ActorOutcome} lane=${lane} failureReasons=${failureReasons(run.summary)}><${PartTables} summary=${run.summary} /><//>`;
 }
 
-/** Nothing where a run serves no load. */
+/** Renders nothing for a run without load. */
 function ServedLoad({ run, summary }) {
   if (!summary.service) return null;
   const { bottleneck_sentence: bottleneck, stable, stability } = summary;
@@ -60,7 +60,7 @@ function measured(part, { operations, queues }) {
   return { ...part, ...times, ...(part.kind === "function" && !queues && { utilisation: null }) };
 }
 
-/** Request by request and part by part; nothing where the system has no parts. */
+/** The tables by request type, component and queue. */
 function PartTables({ summary }) {
   const { parts, requests } = summary;
   if (!parts || !requests) return null;

@@ -1,15 +1,15 @@
-// Small drawings that come again and again: each is painted once and copied from then on, pixel for pixel.
+// A cache of small, frequently repeated images. Each is painted once and then copied pixel for pixel.
 
 const KEPT_AT_MOST = 600;
 
 export class Stamps {
-  /** For one theme, on a canvas with `ratio` pixels to a CSS pixel. */
+  /** A cache for one theme and the device pixel ratio `ratio`. */
   constructor(ratio) {
     this.ratio = ratio;
     this.kept = new Map();
   }
 
-  /** Put on `context` what paint(context) paints within a pixel of `box`. `look`: a text with all that this depends on beside the box. */
+  /** Draws what `paint(context)` paints within one pixel of `box`. `look`: a key for everything besides the box that this depends on. */
   draw(context, box, look, paint) {
     const { ratio, kept } = this;
     const [x, y] = [(box.x - 1) * ratio, (box.y - 1) * ratio];

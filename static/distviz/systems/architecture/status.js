@@ -1,4 +1,4 @@
-// The status line of an architecture: requests that fail or hang, dead letters, and the component that is to blame.
+// The status line of an architecture: failing or hanging requests, dead letters, and the component that causes them.
 
 import { number } from "../../lib/format.js";
 import { DEGRADED, FAILED, HEALTHY, cause, finding, named } from "../../lib/status.js";
@@ -13,17 +13,17 @@ const NEGLIGIBLE = 0.001;
 export function findings(context) {
   const failing = context.service.some(({ isSlowness }) => !isSlowness);
   const limits = pressure(context, failing).filter(Boolean);
-  const service = failing || !limits.length ? context.service : []; // a queue says more than the number of pending requests
+  const service = failing || !limits.length ? context.service : []; // a queue is more informative than the number of pending requests
   const causes = [...limits, ...context.faults];
   const dead = deadLetters(context);
   const unexplained = !causes.length && (failing || dead?.level === FAILED);
   return [...service, dead, ...causes, unexplained && origin(context), slowed(context)];
 }
 
-/** The nodes as they were at the start of the window that holds a time: counters are recorded only there. */
+/** The nodes at the start of the window that contains `t_ns`; counters are recorded only there. */
 const countersAt = (store, t_ns) => store.segment(store.shownAt(Math.max(0, t_ns)))?.keyframe.nodes ?? [];
 
-/** Red while they pile up, orange from then on. Runs of older engines have no gauge for them. */
+/** Dead letters are a failure while they accumulate and a degradation afterwards. Runs of older engines have no gauge for them. */
 function deadLetters({ frame: { t_ns, nodes, gauges }, store, progress }) {
   const exact = gauges.dead_letters >= 0;
   const countAt = (at_ns) => (exact ? sampled(store, "dead_letters", at_ns) || 0 : countersAt(store, at_ns).reduce((sum, { fields }) => sum + (fields.dead_letters ?? 0), 0));
@@ -45,11 +45,11 @@ function slowed({ frame: { t_ns, nodes }, store }) {
   return slow.length > 0 && cause(tn("{nodes} is slow", "{nodes} are slow", slow.length, { nodes: named(slow) }));
 }
 
-/** Without a fault or a queue: the last component along the calls whose failures have risen, or else the clients' timeout. */
+/** The cause if there is no fault or queue: the most downstream component whose failures have risen, or else the client timeout. */
 function origin({ frame: { t_ns, nodes, number: segment }, store }) {
   const [now, before] = [t_ns, t_ns - Math.max(windowOf(store), store.window_ns)].map((at_ns) => countersAt(store, at_ns));
   const rose = ({ places }, name) => places.some((place) => now[place]?.fields[name] > before[place]?.fields[name]);
-  const failing = componentsOf(nodes).filter((one) => rose(one, "failed"));
+  const failing = componentsOf(nodes).filter((component) => rose(component, "failed"));
   const last = failing.find(({ asks }) => !failing.some(({ name }) => asks.includes(name)));
   if (last) return cause(rose(last, "refused") ? t("{component} is throttling calls", { component: shown(last.name) }) : t("calls fail at {component}", { component: shown(last.name) }));
   const failed = [segment - 1, segment].flatMap((at) => store.segment(at)?.tables.operations ?? []).filter(({ outcome, completed_ns }) => outcome === "fail" && completed_ns <= t_ns);

@@ -1,4 +1,4 @@
-// The calls that a request was made of, one below the other on its time: what it waited for stands out.
+// A waterfall chart of a request's calls, with the critical path highlighted.
 
 import { span } from "../../lib/format.js";
 import { html, useMemo } from "../../lib/html.js";
@@ -7,7 +7,7 @@ import { callsOf, slowestOf } from "./calls.js";
 
 const AT_MOST = 100;
 
-/** Nothing where a system's requests are not made of calls. */
+/** Renders nothing if no calls were recorded for the request. */
 export function Waterfall({ desk, store, request, from_ns, until_ns, version }) {
   const calls = useMemo(() => callsOf(store, request, from_ns, until_ns), [store, request, from_ns, until_ns, version]);
   if (!calls.length) return null;

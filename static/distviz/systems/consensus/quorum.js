@@ -1,16 +1,16 @@
-// Who can reach whom, and the finding that no quorum is left.
+// Reachability between nodes, and the finding that the quorum is lost.
 
 import { number } from "../../lib/format.js";
 import { OUTAGE, finding } from "../../lib/status.js";
 import { t } from "../../lib/text.js";
 
-/** Those of `nodes` that are running and can exchange messages with `node` in both directions. */
+/** The `nodes` that are running and can exchange messages with `node` in both directions. */
 export function reachable(node, nodes, cut) {
   const lost = new Set(cut.flatMap(([src, dst]) => (src === node.id ? [dst] : dst === node.id ? [src] : [])));
   return nodes.filter(({ id, state }) => state === "up" && !lost.has(id));
 }
 
-/** An outage if none of `askers` reaches `needed` of `voters`; otherwise null. */
+/** An outage if none of `candidates` reaches `needed` of the `voters`; otherwise null. */
 export function noQuorum(askers, voters, needed, cut) {
   const most = Math.max(0, ...askers.map((node) => reachable(node, voters, cut).length));
   const values = { count: number(most), all: number(voters.length), needed: number(needed) };

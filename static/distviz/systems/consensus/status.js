@@ -5,7 +5,7 @@ import { DEGRADED, HEALTHY, OUTAGE, finding } from "../../lib/status.js";
 import { t } from "../../lib/text.js";
 import { noQuorum, reachable } from "./quorum.js";
 
-/** So many terms or ballots may pass before the first leader is elected. */
+/** The number of terms or ballots that may pass before the first leader is elected. */
 const FIRST_ROUNDS = 3;
 
 /** `findings` for stage/adapters.js. `protocol`: {leads(fields), round(fields): its term or ballot number, voters(servers, leader): the

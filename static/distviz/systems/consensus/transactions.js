@@ -1,4 +1,4 @@
-// How the status line speaks of transactions.
+// Status line phrases for transactional workloads.
 
 import { t, tn } from "../../lib/text.js";
 

@@ -1,17 +1,17 @@
-// The age of data: how long ago the newest reading that the region has of a device was made, in four grades.
+// Data age: the time since the region's newest reading of a device was taken, in four grades.
 
 const SECOND = 1e9;
 const ROUND_S = [1, 2, 3, 5, 8, 10, 15, 20, 30, 45, 60, 90, 120, 180, 240, 300, 420, 600, 900, 1200, 1800, 2700, 3600, 5400, 7200, 10800, 21600, 43200, 86400];
-/** A reading takes some time to travel, and is fresh all the same. */
+/** A reading still counts as fresh while it is in transit. */
 const LENIENCE = 1.25;
 const [STEP_LEAST, STEP_MOST] = [2, 10];
 
-/** The grades are 0 (fresh) to 3; AWAITED is that of a device whose first reading is not due yet. */
+/** The grades are 0 (fresh) to 3. AWAITED is for a device whose first reading is not due yet. */
 export const GRADES = 4;
 export const AWAITED = 4;
 
-/** Up to which age, in ns, data is of the grades 0, 1 and 2 in a Run. Fresh is what its devices can keep up when
- *  nothing fails; the other steps are spread over its length. */
+/** The maximum ages in ns of the grades 0, 1 and 2 in a run. Fresh is what the devices achieve without faults; the other bounds are
+ *  spread over the run's duration. */
 export function boundsOf({ config, duration_ns }) {
   const usual_s = config.readings.every_s + (config.sites.summary_s ?? 0);
   const fresh_s = roundUp(LENIENCE * usual_s);
@@ -29,8 +29,8 @@ export function gradeOf(age_ns, bounds) {
   return grade < 0 ? bounds.length : grade;
 }
 
-/** How many of the `devices` of a node are of each grade at t. `heard`: when their newest readings were made, 0 for none.
- *  Of a batch that is a sample at even steps, oldest first: each device counts as the nearest one in it. */
+/** Counts a node's `devices` by grade at `t_ns`. `heard`: the times of their newest readings, 0 for none. For a batch this is an evenly
+ *  spaced sample, oldest first, and each device counts as its nearest sample. */
 export function gradesOf(heard, devices, t_ns, bounds) {
   const counts = Array(GRADES + 1).fill(0);
   let counted = 0;
@@ -43,8 +43,8 @@ export function gradesOf(heard, devices, t_ns, bounds) {
   return counts;
 }
 
-/** Of several device nodes together, at t: {grades: how many devices of each, late: how many are not fresh, oldest_ns,
- *  middle: the grade of the median device}. `heard`: the region's field. */
+/** The ages of several device nodes at `t_ns`: {grades: device counts, late: devices that are not fresh, oldest_ns, middle: the median
+ *  grade}. `heard`: the region's field. */
 export function agesOf(devices, heard, t_ns, bounds) {
   const grades = Array(GRADES + 1).fill(0);
   let oldest_ns = 0;
@@ -59,12 +59,12 @@ export function agesOf(devices, heard, t_ns, bounds) {
   return { grades, late, oldest_ns, middle };
 }
 
-/** When the readings that the region has of a device node were made. */
+/** The times of the region's newest readings of a device node. */
 export function heardOf(heard, { id }) {
   return heard[id]?.length ? heard[id] : [0];
 }
 
-/** How many devices a node stands for. */
+/** The number of devices that a node represents. */
 export function sizeOf({ fields }) {
   return fields.devices || 1;
 }

@@ -1,4 +1,4 @@
-// Devices: one as a sign in the shape and colour of the age of its data, a batch as a field of such dots.
+// Draws devices: a single one as a symbol whose shape and colour show its data age, a batch as a grid of such dots.
 
 import { AWAITED } from "./ages.js";
 import { cross } from "../../marks/badge.js";
@@ -9,13 +9,14 @@ const PATTERNED_FROM = 12;
 const NUMBERED_FROM = 22;
 const CAPTIONED_FROM = 66;
 const CAPTION = 16;
-/** How much of its cell a dot takes, by grade: the older, the heavier, also where shapes are too small to be told apart. */
+/** Dot size relative to its cell, by grade. Older is heavier, which also shows where shapes are too small to tell apart. */
 const WEIGHTS = [0.34, 0.44, 0.47, 0.39, 0.16];
 
-/** From so many px between its dots on, a field has shapes; below it, it is areas of colour. */
+/** The smallest pitch in px at which dots have shapes; below it they merge into areas of colour. */
 const SHAPES_FROM = 3;
 
-/** How `count` dots fill a rectangle: {columns, rows, pitch}. Where they are shapes, the pitch is a whole number of the screen's pixels, of which `ratio` make one px. */
+/** The grid, {columns, rows, pitch}, in which `count` dots fill a rectangle. For shapes, the pitch is a whole number of device pixels;
+ *  `ratio`: the device pixel ratio. */
 export function dotsIn(width, height, count, ratio = 1) {
   let pitch = 0;
   for (let rows = 1; rows <= count && height / rows > pitch; rows += 1) pitch = Math.max(pitch, Math.min(height / rows, width / Math.ceil(count / rows)));
@@ -24,7 +25,8 @@ export function dotsIn(width, height, count, ratio = 1) {
   return { columns, rows: Math.ceil(count / columns), pitch };
 }
 
-/** A sign is {grade, hollow: not connected, update: "" | "installing" | "updated" | "broken"}. Draw it in a cell of `pitch` around x, y. */
+/** Draws a symbol, {grade, hollow: disconnected, update: "" | "installing" | "updated" | "broken"}, in a cell of size `pitch` centred
+ *  on x, y. */
 export function drawSign(context, x, y, pitch, { grade, hollow = false, update = "" }, theme) {
   if (update) drawUpdate(context, x, y, pitch, update, theme);
   if (update && update !== "updated") return undefined;
@@ -53,7 +55,7 @@ function shape(context, x, y, size, grade) {
   return context.closePath();
 }
 
-/** A tile under a device that runs new firmware; a full one with an arrow while it installs, a dark one with a cross where it is broken. */
+/** A tile behind a device: pale with new firmware, solid with an arrow while installing, dark with a cross if it is broken. */
 function drawUpdate(context, x, y, pitch, update, theme) {
   const half = pitch < 8 ? pitch / 2 : pitch * 0.46;
   context.beginPath();
@@ -73,8 +75,8 @@ function drawUpdate(context, x, y, pitch, update, theme) {
   context.stroke();
 }
 
-/** The devices of a node as runs of the same sign, [{count, grade, hollow, update}], oldest first. A batch knows only how many
- *  of its devices are broken or not connected: these are taken to be the ones with the oldest data. `updated` includes the broken. */
+/** Run-length encodes a node's devices by symbol, oldest first: [{count, grade, hollow, update}]. A batch knows only how many devices
+ *  are broken or disconnected; these are assumed to have the oldest data. `updated` includes the broken ones. */
 export function runsOf(grades, { connected, broken, installing, updated }) {
   const all = grades.reduce((sum, count) => sum + count, 0);
   const spans = (counts) => {
@@ -95,14 +97,14 @@ export function runsOf(grades, { connected, broken, installing, updated }) {
   return runs;
 }
 
-/** Draws fields of dots. A dot is painted once and repeated as a pattern: ten thousand are a few hundred rectangles. */
+/** Draws grids of dots. A dot is painted once and repeated as a pattern, so ten thousand dots are a few hundred rectangles. */
 export class Dots {
-  /** For one theme, on a canvas with `ratio` pixels to a px. */
+  /** For one theme and the device pixel ratio `ratio`. */
   constructor(theme, ratio) {
     Object.assign(this, { theme, ratio, patterns: new Map() });
   }
 
-  /** Draw `runs` into `box`, which has room for `size` devices within `inset` px of its edge. */
+  /** Draws `runs` into `box`, which holds `size` devices inside a margin of `inset` px. */
   draw(context, box, inset, size, runs) {
     const { ratio } = this;
     const { columns, rows, pitch } = dotsIn(box.width - 2 * inset, box.height - 2 * inset, size, ratio);
@@ -150,7 +152,7 @@ export class Dots {
   }
 }
 
-/** Where the sign of a single device stands in its seat: {x, y, pitch, captioned: whether there is room for a line under it}. */
+/** The position of a single device's symbol in its slot: {x, y, pitch, captioned: whether a caption fits below}. */
 export function spotOf({ x, y, width, height }) {
   const captioned = width >= CAPTIONED_FROM && height >= CAPTIONED_FROM;
   const down = height - (captioned ? CAPTION + 4 : 0);
@@ -158,7 +160,7 @@ export function spotOf({ x, y, width, height }) {
   return { x: x + width / 2, y: y + down / 2, pitch: side < 16 ? side : side * 0.92, captioned };
 }
 
-/** A single device, with its number where that can be read. */
+/** A single device, with its number if that is legible. */
 export function drawDevice(pen, box, node, sign) {
   const { context, theme } = pen;
   const { x, y, pitch } = spotOf(box);
@@ -169,7 +171,7 @@ export function drawDevice(pen, box, node, sign) {
   pen.text(x, y + (sign.grade === 2 ? pitch * 0.14 : 0.5), digits, look);
 }
 
-/** Where a task ran, by how far up it went: a bar on the device, one chevron to the edge, two to the cloud. */
+/** The tier on which a task ran: a bar for the device, one chevron for the edge, two for the cloud. */
 export function drawPlace(pen, x, y, size, place) {
   const { theme } = pen;
   pen.ring(x, y, size, theme.surface, 1, theme.hues[7]);
@@ -181,7 +183,7 @@ export function drawPlace(pen, x, y, size, place) {
   return undefined;
 }
 
-/** What is drawn over the devices of a node: where its last task ran, what is wrong with it, whether it is chosen. All of it stays within `box`. */
+/** The overlay of a device node, confined to `box`: the tier of its last task, its faults and the selection. */
 export function drawOver(pen, box, { node, ills, severed, selected, hovered }) {
   const { context, theme } = pen;
   const { x, y, width, height } = box;

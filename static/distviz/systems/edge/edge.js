@@ -1,4 +1,4 @@
-// The stage of an edge system. Few of its runs have operations of clients: what it speaks of is the age of data.
+// The stage of an edge system. Few of its runs have client operations, so it reports data age instead.
 
 import { number } from "../../lib/format.js";
 import { byLane, sentences } from "../../lib/status.js";
@@ -14,14 +14,14 @@ import { TASKS, cutWords, figures, findings } from "./status.js";
 
 export { Picture } from "./picture.js";
 
-/** The metrics by which lanes are compared, the most telling first, and whether more (1) or less (-1) is better. */
+/** The metrics that compare lanes, most significant first, and whether higher (1) or lower (-1) is better. */
 const BETTER = { ever_broken: -1, alarms_dropped: -1, changes_lost: -1, false_wills: -1, twice: -1, connected: 1, dropped: -1, age_s: -1, arrived_share: 1, task_ms: -1, uplink_b_s: -1 };
 const COMPARED_AT_MOST = 2;
 const ALIKE = 0.05;
 
 const writeAge = (seconds) => ageText(seconds * 1e9);
 
-// The oldest age is the one that the map shows: the region's, as it last reported it.
+// The oldest age must match the map, which shows what the region last reported.
 refinements.set("edge", ({ t_ns, nodes, gauges }) => ({
   gauges() {
     const { devices, heard } = fleetOf(nodes);
@@ -30,7 +30,7 @@ refinements.set("edge", ({ t_ns, nodes, gauges }) => ({
   },
 }));
 
-/** How old the data is, and what became of the rest; see stage/adapters.js. */
+/** Mean data age, connected devices and dropped readings; see stage/adapters.js. */
 export function headline({ nodes, gauges }) {
   const { all } = fleetOf(nodes);
   const { connected, dropped } = gauges;
@@ -41,7 +41,7 @@ export function headline({ nodes, gauges }) {
   ];
 }
 
-/** What else of the stage is the system's own; see stage/adapters.js. */
+/** See stage/adapters.js. */
 export function adapt(kernel) {
   return {
     findings,
@@ -61,7 +61,7 @@ export function adapt(kernel) {
   };
 }
 
-/** The rows of a Comparison's table: after the broken promises those telling metrics in which the lanes differ. */
+/** Orders the rows of a comparison: violated invariants, then the significant metrics in which the lanes differ, then the rest. */
 function ranked(measures, summaries) {
   const [broken, ...others] = measures.map((measure) => ({ ...measure, better: BETTER[measure.key] ?? measure.better }));
   const tells = (measure) => measure.key in BETTER && new Set(summaries.map((summary) => summary && measure.say(measure.read(summary)))).size > 1;
@@ -82,7 +82,7 @@ function signs() {
   ];
 }
 
-/** What is `usual` to say of a Comparison, and the most telling metrics in which its lanes differ. */
+/** The `usual` conclusion of a comparison, followed by the most significant metrics in which its lanes differ. */
 function verdict(usual, lanes, measures) {
   if (!usual) return "";
   const rows = Object.keys(BETTER).map((key) => lanes.map(({ summary }) => summary.metrics.find((metric) => metric.key === key))).filter((row) => {

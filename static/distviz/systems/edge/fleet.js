@@ -1,4 +1,4 @@
-// The nodes of an edge system by tier, what their devices come to together, and what has just happened to them.
+// The nodes of an edge system by tier, totals over their devices, and their recent events.
 
 import { sizeOf } from "./ages.js";
 import { nodeIdOf } from "../../trace/messages.js";
@@ -6,12 +6,12 @@ import { nodeIdOf } from "../../trace/messages.js";
 export const PLACES = ["device", "edge", "cloud"];
 const RUNNING = ["up", "paused"];
 
-const cutSets = new WeakMap(); // the cuts of a frame -> the same as texts
-const fleets = new WeakMap(); // the nodes of a frame -> their fleet
-const histories = new WeakMap(); // Segment -> what `historyOf` found in it
+const cutSets = new WeakMap(); // a frame's failed links -> a Set of their keys
+const fleets = new WeakMap(); // a frame's nodes -> their fleet
+const histories = new WeakMap(); // segment -> the result of `historyOf`
 
-/** {cloud, region, sites, devices, at: Map of a site's id to the devices that are there, heard: the region's field,
- *  all, connected, installing, updated, broken: counts of devices, dropped: of messages}. */
+/** {cloud, region, sites, devices, at: Map from site id to its devices, heard: the region's field, all, connected, installing, updated,
+ *  broken: device counts, dropped: message count}. */
 export function fleetOf(nodes) {
   if (!fleets.has(nodes)) fleets.set(nodes, gather(nodes));
   return fleets.get(nodes);
@@ -38,7 +38,7 @@ export function total(nodes, name) {
   return sum(nodes, ({ fields }) => fields[name] ?? 0);
 }
 
-/** How many devices of a node run the firmware of the latest rollout. */
+/** The number of a node's devices that run the firmware of the latest rollout. */
 export function updatedOf({ fields: { updated = 0, firmware } }, { fields: { rollout } }) {
   return rollout && firmware !== rollout.version ? 0 : updated;
 }
@@ -47,31 +47,31 @@ export function connectedOf({ state, fields }) {
   return RUNNING.includes(state) ? fields.connected : 0;
 }
 
-/** Whether a site's spool is full. It tells its share in whole percents, rounded down, and its last bytes are too few for a message. */
+/** Whether a site's spool is full. Its level is rounded down to whole percents, and the last bytes are too few for a message. */
 export function isFull({ spool }) {
   return spool >= 0.99;
 }
 
-/** How the link from `node` to the tier above it is: "up"; "cut"; "unnoticed": cut, while the node still believes in
- *  its connection; "down": whole, without a connection. */
+/** The state of the link from `node` to the tier above: "up"; "cut"; "unnoticed": failed, but the node has not detected it; "down": the
+ *  link is healthy, but there is no connection. */
 export function uplinkOf(node, above, cut) {
   const believed = RUNNING.includes(node.state) && node.fields.uplink === "up";
   if (isCut(cut, node.id, above.id)) return believed ? "unnoticed" : "cut";
   return believed ? "up" : "down";
 }
 
-/** Whether the link between two nodes is cut in either direction. */
+/** Whether the link between two nodes has failed in either direction. */
 export function isCut(cut, a, b) {
   if (!cutSets.has(cut)) cutSets.set(cut, new Set(cut.map((pair) => pair.join(" "))));
   return cutSets.get(cut).has(`${a} ${b}`) || cutSets.get(cut).has(`${b} ${a}`);
 }
 
-/** What a node holds of the shared value: no value, one, or several that are in conflict. */
+/** A node's versions of the shared value: none, one, or several conflicting ones. */
 export function valuesOf({ fields }) {
   return (fields.versions ?? []).map(({ value }) => value);
 }
 
-/** The moves of devices, [{at_ns, node, from, to}], and the ids of those who dropped messages, in the `span_ns` up to t. */
+/** The device moves, [{at_ns, node, from, to}], and the ids of the nodes that dropped messages, in the `span_ns` up to `t_ns`. */
 export function recently(trace, t_ns, span_ns) {
   const found = { moves: [], dropping: new Set() };
   const within = ({ at_ns }) => at_ns <= t_ns && at_ns > t_ns - span_ns;
@@ -85,7 +85,7 @@ export function recently(trace, t_ns, span_ns) {
   return found;
 }
 
-/** The most device nodes that are at one site at once, in what is held of a Run. */
+/** The peak number of device nodes at one site in the loaded part of a run. */
 export function mostAtOneSite(trace) {
   return trace.segments().reduce((most, segment) => Math.max(most, historyOf(segment).most), 1);
 }

@@ -1,11 +1,11 @@
-// What the picture of an edge system says of its nodes and links.
+// Labels for the nodes and links of an edge system.
 
 import { brief, number, percent, span, three } from "../../lib/format.js";
 import { t, tn } from "../../lib/text.js";
 import { connectedOf, isFull, valuesOf } from "./fleet.js";
 import { sizeOf } from "./ages.js";
 
-/** An age, no finer than the eye can follow while it grows: "0.4 s", "12 s", "3 min", "2.5 h". */
+/** Formats an age coarsely enough to be read while it grows: "0.4 s", "12 s", "3 min", "2.5 h". */
 export function ageText(ns) {
   const seconds = ns / 1e9;
   if (seconds < 120) return `${number(seconds, seconds < 3 ? 1 : 0)} s`;
@@ -44,7 +44,8 @@ export function spoolText(fields) {
   return isFull(fields) ? t("spool full") : t("spool {share}", { share: percent(fields.spool) });
 }
 
-/** What is to be said of a site, the region or the cloud, the most pressing first: [{text, short: in a few letters or "", tone: "bad" | "warn" | "value" | "task" | ""}]. */
+/** Notes on a site, the region or the cloud, most urgent first: [{text, short: an abbreviation or "", tone: "bad" | "warn" | "value" |
+ *  "task" | ""}]. */
 export function notesOf(node) {
   const { dropped, again, queued, computing, wills, offline, alarms, clients, readings } = node.fields;
   const values = valuesOf(node).map((value) => three(value));
@@ -65,11 +66,11 @@ export function notesOf(node) {
   ].filter(Boolean);
 }
 
-/** The same of a device or a batch, as texts; `oldest_ns`: the age of its oldest data, null where the region has none yet. */
+/** Notes on a device or batch, as strings. `oldest_ns`: the age of its oldest data, or null if the region has none yet. */
 export function deviceNotes(node, oldest_ns) {
   const { queued, dropped, installing, updated, broken, firmware, place } = node.fields;
   const [size, connected] = [sizeOf(node), connectedOf(node)];
-  const some = (count, one, many) => count > 0 && (size === 1 ? one : many({ count: number(count) }));
+  const some = (count, singular, many) => count > 0 && (size === 1 ? singular : many({ count: number(count) }));
   const age = oldest_ns !== null && { age: ageText(oldest_ns) };
   return [
     size > 1 && devicesText(size),

@@ -1,20 +1,20 @@
-// The map of an edge system: the cloud above the region, the sites in one row under it, and under each site the field of its devices.
+// Layout of an edge system: the cloud above the region, the sites in one row below it, and each site's devices in a field below the site.
 
 import { dotsIn } from "./devices.js";
 
 const MARGIN = 10;
 const GUTTER = 78;
-const [FOOT, FOOTED_FROM] = [23, 200]; // where the lane says that not all messages are drawn
+const [FOOT, FOOTED_FROM] = [23, 200]; // space for the lane's note that messages are sampled
 const KEY_LINE = 18;
 const SITE_WIDEST = 250;
 const SEAT_WIDEST = 104;
 const FIELD_WIDEST = 760;
 const LINE_BESIDE_FROM = 230;
-const STEPS = 24; // of a way: see ways.js
+const STEPS = 24; // segments of a path; see layouts/ways.js
 
-/** Where everything stands for `sites` sites, each with `seats` for nodes of up to `size` devices:
- *  {roomy: whether there are panels and names of tiers, key: the box of the legend, panel: that of the other panel or null, bands: [{y, height}] of the tiers,
- *   cloud, region, sites: [box], fields: [box], column: the width of a site with all that is its own, grid: how seats stand in a field, scale: of letters}. */
+/** The layout for `sites` sites, each with `seats` slots for nodes of up to `size` devices:
+ *  {roomy: whether panels and tier names fit, key: the legend's box, panel: the second panel's box or null, bands: [{y, height}] per
+ *  tier, cloud, region, sites: [box], fields: [box], column: the width per site, grid: the slots of a field, scale: the text scale}. */
 export function arrangeMap({ sites, seats, size }, width, height) {
   const roomy = width >= 820 && height >= 440;
   const scale = roomy ? Math.min(1.5, Math.max(1, Math.min(width / 960, height / 540))) : 1;
@@ -39,7 +39,7 @@ export function arrangeMap({ sites, seats, size }, width, height) {
   return { ...plan, ...besides(plan, left, height), grid: gridOf(fields[0], seats, size, scale) };
 }
 
-/** The heights of the rows of cards, of the gaps between them, and of the fields. The more devices, the more of the room is theirs. */
+/** The heights of the card rows, the gaps and the fields. More devices get a larger share. */
 function heightsOf({ column, stacked, scale, devices }, height) {
   const low = height < 300;
   const hub = (height < 230 ? 24 : low ? 38 : 48) * scale;
@@ -59,8 +59,8 @@ function besides({ roomy, scale, width, cloud, region, sites: [site], fields: [f
   return { bands, key: { ...size, x: width - MARGIN - size.width }, panel: { ...size, x: left + 4 } };
 }
 
-/** How `seats` stand in a field so that their dots are largest: {columns, width, height: of a seat, x, y: of the first one in the field,
- *  caption: the height kept for words under them, inset: between a seat's edge and its dots}. */
+/** The grid of slots in a field that maximises the dot size: {columns, width, height: of a slot, x, y: offset of the first slot,
+ *  caption: height reserved for the caption, inset: margin inside a slot}. */
 function gridOf(field, seats, size, scale) {
   const caption = field.width >= 34 && field.height >= 64 ? Math.round(20 * scale) : 0;
   const padding = Math.min(6, Math.floor(field.width * 0.03), Math.floor(field.height * 0.05));
@@ -71,7 +71,7 @@ function gridOf(field, seats, size, scale) {
     const rows = Math.ceil(seats / columns);
     const [width, height] = [across / columns, down / rows].map((length) => Math.max(1, Math.floor(Math.min(length, size === 1 ? SEAT_WIDEST * scale : Infinity))));
     const { pitch } = dotsIn(width - 2 * inset, height - 2 * inset, size);
-    const shapely = (seats % columns ? 1 : 1.12) * Math.min(width / height, height / width) ** 0.05; // full rows and square seats are worth somewhat smaller dots
+    const shapely = (seats % columns ? 1 : 1.12) * Math.min(width / height, height / width) ** 0.05; // prefer full rows and square slots
     const worth = rows > down || columns > across ? 0 : pitch * shapely;
     if (!best || worth > best.worth) best = { worth, columns, rows, ...snug(width, height, inset, size) };
   }
@@ -79,28 +79,28 @@ function gridOf(field, seats, size, scale) {
   return { columns, width, height, caption, inset, x: Math.floor((field.width - columns * width) / 2), y: padding + Math.floor((down - rows * height) / 2) };
 }
 
-/** A seat of this size at most, without much more room than its dots take. */
+/** Shrinks a slot to little more than its dots need. */
 function snug(width, height, inset, size) {
   const { columns, rows, pitch } = dotsIn(width - 2 * inset, height - 2 * inset, size);
   const needed = (dots) => Math.ceil((dots + 0.6) * (pitch + 1)) + 2 * inset;
   return { width: Math.min(width, needed(columns)), height: Math.min(height, needed(rows)) };
 }
 
-/** Where the line before the broker in `card` stands: beside it where `beside` px are free there, else in the gap above the box `below`. */
+/** The area for the CONNECT queue of the broker in `card`: beside it if `beside` px suffice, else in the gap above the box `below`. */
 export function lineArea(card, beside, below) {
   if (beside >= LINE_BESIDE_FROM) return { x: card.x + card.width + 12, y: card.y, width: beside - 24, height: card.height + 18 };
   const y = card.y + card.height + 3;
   return { x: below.x, y, width: below.width, height: below.y - y };
 }
 
-/** The box of seat number `seat` at the site number `site`. */
+/** The box of a slot at a site; both are indices. */
 export function seatBox({ fields, grid }, site, seat) {
   const { x, y } = fields[site];
   return { x: x + grid.x + (seat % grid.columns) * grid.width, y: y + grid.y + Math.floor(seat / grid.columns) * grid.height, width: grid.width, height: grid.height };
 }
 
-/** A seat for each device, out of `seats` at each site. `homes` and `sites`: where each began and where it is. Who is at home
- *  has its own seat; a visitor takes a free one, and prefers those that are nobody's. */
+/** Assigns each device one of the `seats` slots of its site. `homes`, `sites`: each device's initial and current site. A device at its
+ *  initial site has a fixed slot; a visitor takes a free one, preferably one that no device owns. */
 export function seatsOf(homes, sites, seats) {
   const residents = new Map();
   const own = homes.map((home) => residents.set(home, (residents.get(home) ?? 0) + 1).get(home) - 1);
@@ -110,13 +110,13 @@ export function seatsOf(homes, sites, seats) {
     if (isHome(nth)) return own[nth];
     const first = Math.min(seats, residents.get(site) ?? 0);
     const spare = Array.from({ length: seats - first }, (_, step) => first + ((nth + step) % (seats - first)));
-    const seat = [...spare, ...Array(first).keys()].find((one) => !taken.has(`${site} ${one}`)) ?? 0;
+    const seat = [...spare, ...Array(first).keys()].find((candidate) => !taken.has(`${site} ${candidate}`)) ?? 0;
     taken.add(`${site} ${seat}`);
     return seat;
   });
 }
 
-/** The points of a link that leaves `upper` downwards, at `share` of its width, and comes down on [x, y]. */
+/** The points of a link from the bottom of `upper`, at `share` of its width, down to [x, y]. */
 export function descent(upper, share, [x, y]) {
   const [x0, y0] = [upper.x + upper.width * share, upper.y + upper.height];
   const points = new Float32Array(2 * (STEPS + 1));

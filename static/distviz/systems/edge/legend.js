@@ -1,4 +1,4 @@
-// What explains the map of an edge system: the names of its tiers, and legends that count the devices of each sign.
+// The tier names and legends of the edge map. The legends count the devices per symbol.
 
 import { enlarged, roundRect } from "../../lib/canvas.js";
 import { number } from "../../lib/format.js";
@@ -11,7 +11,7 @@ import { fitted, widthOf } from "./sites.js";
 
 const KEY_LINE = 18;
 
-/** Every other tier on a darker ground, each with its name. */
+/** Shades alternate tiers and labels each. */
 export function drawBands(pen, { bands, width, scale, cloud, region, sites, fields }) {
   const { theme } = pen;
   const names = [t("Cloud"), t("Region"), t("Edge"), t("Devices")];
@@ -21,7 +21,7 @@ export function drawBands(pen, { bands, width, scale, cloud, region, sites, fiel
   });
 }
 
-/** A legend is {title, short: a title in a word, rows: [{words, count, colour, sign or place}], all: what the counts are parts of}. */
+/** A legend is {title, short: a short title, rows: [{words, count, colour, sign or place}], all: the total of the counts}. */
 export function ageKey(fleet, { grades }, bounds, theme) {
   const words = [...bounds.map((bound) => `≤ ${ageText(bound)}`), `> ${ageText(bounds.at(-1))}`];
   const rows = words.map((text, grade) => ({ words: text, count: grades[grade], colour: colourOf(grade, theme), sign: { grade } }));
@@ -32,7 +32,7 @@ export function ageKey(fleet, { grades }, bounds, theme) {
   return { title: t("Devices by data age"), short: t("Data age"), rows: [...rows, ...more.filter(({ count }) => count > 0)], all: fleet.all };
 }
 
-/** The legend of an update where there is one, else that of tasks; null without either. */
+/** The legend of the rollout if there is one, else that of tasks; null without either. */
 export function otherKey(fleet, theme) {
   const { rollout } = fleet.cloud.fields;
   if (rollout || fleet.updated || fleet.broken) {
@@ -50,7 +50,7 @@ function drawMark(pen, x, y, { sign, place }) {
   else drawSign(pen.context, x, y, 15, sign, pen.theme);
 }
 
-/** A legend as a card: a bar and a count for each sign. */
+/** A legend as a card, with a bar and a count per symbol. */
 export function drawPanel(pen, box, { title, rows, all, rollout }, scale) {
   const { context, theme } = pen;
   enlarged(context, { ...box, scale }, ({ x, y, width, height }) => {
@@ -75,7 +75,7 @@ export function drawPanel(pen, box, { title, rows, all, rollout }, scale) {
   });
 }
 
-/** A step for each wave, filled as far as the update has come. */
+/** One segment per wave, filled up to the rollout's progress. */
 function drawWaves(pen, { x, y, width }, rollout) {
   const { theme } = pen;
   const { wave, waves, phase } = rollout;
@@ -85,7 +85,7 @@ function drawWaves(pen, { x, y, width }, rollout) {
   pen.text(x, y + 20, waveText(rollout), { size: 12, weight: 650, colour });
 }
 
-/** The same legends as running text, where there is no room for cards; what does not fit is left out. */
+/** The legends as inline text, for pictures too small for cards. Entries that do not fit are omitted. */
 export function drawKeyLines(pen, { x, y, width, height }, ages, other) {
   const { theme } = pen;
   let [left, line] = [x, y + KEY_LINE / 2];

@@ -1,4 +1,4 @@
-// The links of an edge system: uplinks as thick as they are fast, and hairlines from each site to its devices.
+// The links of an edge system: uplinks whose width shows their bandwidth, and hairlines from each site to its devices.
 
 import { descent } from "./layout.js";
 import { along, distance, way } from "../../layouts/ways.js";
@@ -12,7 +12,7 @@ const TIERS = ["cloud", "region", "site", "device"];
 const THICKEST = 11;
 const LABELLED_UP_TO = 6;
 
-/** How thick an uplink of this rate is drawn: by the same step for each tenfold. null: unlimited. */
+/** The line width for a bandwidth, on a logarithmic scale. null means unlimited. */
 export function thicknessOf(kb_s) {
   return Math.max(1, Math.min(THICKEST, 1 + 2.4 * Math.log10(kb_s ?? Infinity)));
 }
@@ -28,9 +28,9 @@ export class Links extends Wires {
     this.drawn = nodes.flatMap((node, place) => (above(node) === undefined ? [] : [this.between(place, above(node))]));
   }
 
-  /** A way as ways.js has it, with `upper` and `lower`: its ends by tier. */
-  between(one, other) {
-    const [a, b] = one < other ? [one, other] : [other, one];
+  /** A path as in layouts/ways.js, plus `upper` and `lower`: its ends by tier. */
+  between(from, other) {
+    const [a, b] = from < other ? [from, other] : [other, from];
     const key = `${a} ${b}`;
     if (!this.known.has(key)) {
       const [upper, lower] = [a, b].sort((first, second) => TIERS.indexOf(this.nodes[first].role) - TIERS.indexOf(this.nodes[second].role));
@@ -40,7 +40,7 @@ export class Links extends Wires {
     return this.known.get(key);
   }
 
-  /** The link of a device ends above it, at the edge of its field: within, a packet would be taken for a device. */
+  /** A device's link ends at the top edge of its field; inside it, a packet would look like a device. */
   #route(upper, lower) {
     const [from, to] = [this.boxes[upper], this.boxes[lower]];
     if (to.y < from.y + from.height) return way([from, to], 0, 1).points;
@@ -51,55 +51,55 @@ export class Links extends Wires {
     return descent(from, 0.15 + 0.7 * Math.max(0, Math.min(1, (x - left) / (right - left))), [x, role === "device" ? field.y : to.y]);
   }
 
-  /** The state of each link, as a text: they are drawn anew when it changes. */
+  /** A key of all link states. The links are redrawn when it changes. */
   sign({ nodes }) {
     return nodes.map((node) => (node.role === "device" ? Math.sign(connectedOf(node)) : `${node.state}${node.fields.uplink}${node.fields.uplink_kb_s}`)).join();
   }
 
-  /** `marked`: "a->b" of links to be pointed out. */
+  /** `marked`: the highlighted links, as "a->b". */
   paint(pen, { nodes, index, cut, links }, marked) {
     const { context, theme } = pen;
     const trunks = this.drawn.filter(({ lower }) => nodes[lower].role !== "device");
     const radios = this.#radios(nodes, cut);
-    for (const { one, live } of radios) drawWire(context, one.points, theme.line2, live ? 1.25 : 1, live ? [] : [2, 4]);
-    const states = trunks.map((one) => this.#trunk(pen, one, nodes, cut));
-    const seen = new Set([...trunks, ...radios.map(({ one }) => one)].flatMap((one) => [this.name(one, false), this.name(one, true)]));
+    for (const { one: link, live } of radios) drawWire(context, link.points, theme.line2, live ? 1.25 : 1, live ? [] : [2, 4]);
+    const states = trunks.map((trunk) => this.#trunk(pen, trunk, nodes, cut));
+    const seen = new Set([...trunks, ...radios.map(({ one: link }) => link)].flatMap((link) => [this.name(link, false), this.name(link, true)]));
     this.draw(context, { index, cut: cut.filter((pair) => seen.has(pair.join("->"))), links }, marked, theme);
-    if (this.plan.sites.length <= LABELLED_UP_TO) trunks.forEach((one, nth) => this.#label(pen, one, nodes[one.lower], states[nth]));
+    if (this.plan.sites.length <= LABELLED_UP_TO) trunks.forEach((trunk, nth) => this.#label(pen, trunk, nodes[trunk.lower], states[nth]));
   }
 
-  /** Devices under each other share a line: [{one: the link that stands for them, a cut one if there is any; live: whether any is connected}]. */
+  /** Devices in one column share a line: [{link: a representative, preferably a failed one; live: whether any device is connected}]. */
   #radios(nodes, cut) {
     const lines = new Map();
-    for (const one of this.drawn.filter(({ lower }) => nodes[lower].role === "device")) {
-      const { x } = this.boxes[one.lower];
-      const severed = isCut(cut, nodes[one.upper].id, nodes[one.lower].id);
+    for (const link of this.drawn.filter(({ lower }) => nodes[lower].role === "device")) {
+      const { x } = this.boxes[link.lower];
+      const severed = isCut(cut, nodes[link.upper].id, nodes[link.lower].id);
       const before = lines.get(x);
-      lines.set(x, { one: severed || !before ? one : before.one, live: before?.live || (!severed && connectedOf(nodes[one.lower]) > 0) });
+      lines.set(x, { one: severed || !before ? link : before.one, live: before?.live || (!severed && connectedOf(nodes[link.lower]) > 0) });
     }
     return [...lines.values()];
   }
 
-  /** An uplink, or the link to the cloud; returns its state. */
-  #trunk({ context, theme }, one, nodes, cut) {
-    const [upper, lower] = [nodes[one.upper], nodes[one.lower]];
+  /** Draws an uplink or the link to the cloud, and returns its state. */
+  #trunk({ context, theme }, link, nodes, cut) {
+    const [upper, lower] = [nodes[link.upper], nodes[link.lower]];
     const state = lower.role === "site" ? uplinkOf(lower, upper, cut) : uplinkOf(upper, lower, cut);
     const narrowed = Math.min(1, this.plan.region.width / this.plan.sites.length / 22, this.plan.sites[0].width / 30) * this.plan.scale;
     const width = lower.role === "site" ? Math.max(1, thicknessOf(lower.fields.uplink_kb_s) * narrowed) : THICKEST * this.plan.scale;
     context.globalAlpha = state === "up" ? Math.min(0.6, 0.34 + 0.5 / width) : 0.75;
-    drawWire(context, one.points, { up: theme.accent, down: theme.unknown }[state] ?? theme.failed, width, state === "up" ? [] : state === "down" ? [2, 4] : [4, 5]);
+    drawWire(context, link.points, { up: theme.accent, down: theme.unknown }[state] ?? theme.failed, width, state === "up" ? [] : state === "down" ? [2, 4] : [4, 5]);
     context.globalAlpha = 1;
     return state;
   }
 
-  /** Beside the foot of an uplink its rate, or what is wrong with it. */
-  #label(pen, one, { role, fields }, state) {
+  /** Labels the lower end of an uplink with its bandwidth or its fault. */
+  #label(pen, link, { role, fields }, state) {
     const { theme } = pen;
     const { scale, sites, region } = this.plan;
     if (role !== "site" || sites[0].y - region.y - region.height < (state === "up" ? 44 : 22)) return;
     const look = { size: (state === "up" ? 11.5 : 13) * scale, weight: state === "up" ? 500 : 700, halo: theme.surface };
     const words = state === "up" ? rateText(fields.uplink_kb_s) : uplinkText(state);
-    const [x] = along(one, 1, one.upper !== one.a, [0, 0], 0);
+    const [x] = along(link, 1, link.upper !== link.a, [0, 0], 0);
     const side = x < region.x + region.width / 2 - 1 ? -1 : 1;
     const length = widthOf(pen, words, look.size, look.weight);
     const fits = length + 12 <= this.plan.column / 2;
@@ -110,9 +110,9 @@ export class Links extends Wires {
 
   at(x, y, reach) {
     let [best, found] = [reach, null];
-    for (const one of this.drawn) {
-      const [away, back] = distance(one, x, y);
-      if (away < best) [best, found] = [away, this.name(one, back)];
+    for (const link of this.drawn) {
+      const [away, back] = distance(link, x, y);
+      if (away < best) [best, found] = [away, this.name(link, back)];
     }
     return found;
   }

@@ -1,4 +1,4 @@
-// MQTT packets on their ways: a reading in the shape and colour of its age, all others as dots; named where there are few.
+// MQTT packets in flight: a reading has the symbol of its age, and other packets are dots. They are labelled if there are few.
 
 import { t } from "../../lib/text.js";
 import { drawSign } from "./devices.js";
@@ -14,7 +14,8 @@ const WILLS_NAMED_UP_TO = 3;
 const LARGE_UP_TO = 60;
 const KEPT_AT_MOST = 20_000;
 
-/** What a message is, from `findMessage`: {name, sort: "reading" | "will" | "connect" | "task" | "news" | "answer", made_ns: of a reading}. */
+/** Classifies a result of `findMessage`: {name, sort: "reading" | "will" | "connect" | "task" | "news" | "answer", made_ns: for a
+ *  reading}. */
 export function packetOf({ kind, title, body }) {
   const name = kind.toUpperCase();
   if (name === "TASK" || name === "RESULT") return { name: title, sort: "task" };
@@ -28,7 +29,7 @@ export function packetOf({ kind, title, body }) {
 }
 
 export class Packets extends Couriers {
-  /** Of the ages of readings (see systems/edge/ages.js), and how much larger than usual things are drawn. */
+  /** The age bounds of readings (see ages.js) and the drawing scale. */
   bounds = [];
   scale = 1;
   #known = new Map();
@@ -69,13 +70,13 @@ export class Packets extends Couriers {
     return pen.ring(x, y, size * 0.4, colour, 0, theme.surface);
   }
 
-  /** Names beside their packets, where they cover neither a card nor each other. */
+  /** Labels packets where the label covers neither a card nor another label. */
   #name(pen, packets, size, width, boxes) {
     const { theme } = pen;
     const letters = (width >= 820 && packets.length <= 3 ? 15 : 12) * this.scale;
     const taken = [...boxes];
-    const isFree = (one) => one.x >= 0 && one.x + one.width <= width
-      && !taken.some((other) => one.x < other.x + other.width && other.x < one.x + one.width && one.y < other.y + other.height && other.y < one.y + one.height);
+    const isFree = (label) => label.x >= 0 && label.x + label.width <= width
+      && !taken.some((other) => label.x < other.x + other.width && other.x < label.x + label.width && label.y < other.y + other.height && other.y < label.y + label.height);
     for (const { x, y, name, sort, look } of packets) {
       const words = look === LOOK.DEAD ? t("{packet}, lost", { packet: name }) : name;
       const length = widthOf(pen, words, letters, 620);

@@ -1,4 +1,4 @@
-// The picture of an edge system: a map of its tiers, on which each device has the colour of the age of its data.
+// The picture of an edge system: a map of its tiers, with each device coloured by its data age.
 
 import { number } from "../../lib/format.js";
 import { t } from "../../lib/text.js";
@@ -18,12 +18,12 @@ import { Picture as Cards } from "../../pictures/cards.js";
 import { Links } from "./links.js";
 import { Packets } from "./packets.js";
 
-const PACKETS_A_SITE = 60; // more would hide its links
+const PACKETS_A_SITE = 60; // more would hide the site's links
 const PACKETS_AT_MOST = 500;
-/** For how many times the lingering of a message a move or a drop is shown; for at least this share of the Run. */
+/** A move or drop stays visible this many times as long as a message, and for at least this share of the run. */
 const RECENT = 4;
 const RECENT_SHARE = 1 / 200;
-const SPILLS_FROM = 0.9; // a spool that has begun to drain drops no more
+const SPILLS_FROM = 0.9; // a draining spool no longer drops messages
 
 export class Picture extends Cards {
   couriers = new Packets();
@@ -38,7 +38,7 @@ export class Picture extends Cards {
     return drawn;
   }
 
-  /** Everything is placed anew when a device has moved. */
+  /** Invalidates the layout when a device has moved. */
   #seat(store, { devices }) {
     const sites = devices.map(({ fields }) => fields.site);
     const homes = fleetOf(store.segments()[0].keyframe.nodes).devices.map(({ fields }) => fields.site);
@@ -112,7 +112,7 @@ export class Picture extends Cards {
     this.wires.paint(pen, shown, marked);
   }
 
-  /** What changes from moment to moment is drawn with the messages. */
+  /** Draws what changes on every frame, on the message layer. */
   drawTimers(context, shown) {
     const { plan, fleet, theme } = this;
     const pen = new CanvasPen(context, theme);
@@ -127,7 +127,7 @@ export class Picture extends Cards {
     for (const move of this.recent.moves) this.#move(pen, move, this.boxOf(move.node, shown));
   }
 
-  /** Under a field: how many devices it has, or how old their data is where some is late. */
+  /** The caption of a field: its device count, or the data age if any data is stale. */
   #caption(pen, site, nth) {
     const { fields, grid, scale } = this.plan;
     if (!grid.caption) return;
@@ -142,7 +142,7 @@ export class Picture extends Cards {
     if (words) pen.text(x + width / 2, y + height - grid.caption / 2, words, look);
   }
 
-  /** The lines of CONNECTs, over the packets that join them. */
+  /** Draws the CONNECT queues on top of the packets that join them. */
   #lines(pen) {
     const { region, sites, fields, column, scale } = this.plan;
     const line = (node, ...where) => node.fields.knocking > 0 && !isGone(node) && drawKnocking(pen, lineArea(...where), node.fields.knocking, scale);
@@ -150,7 +150,7 @@ export class Picture extends Cards {
     line(this.fleet.region, region, 0, { ...region, y: sites[0].y });
   }
 
-  /** Under a device that has the room: the age of its data, and how much it has yet to send. */
+  /** The caption of a single device, if it fits: its backlog, or else its data age. */
   #age(pen, device, box) {
     const { x, captioned } = spotOf(box);
     if (!captioned) return;
@@ -160,7 +160,7 @@ export class Picture extends Cards {
     pen.text(x, box.y + box.height - 11, words, { size: 11 * this.plan.scale, weight: 560, colour: this.theme.ink2, align: "center" });
   }
 
-  /** An arc from the field that a device has left to its new seat; it fades. */
+  /** A fading arc from a device's previous field to its new slot. */
   #move(pen, { at_ns, from }, box) {
     const { context, theme } = pen;
     const field = this.plan.fields[this.columns.get(from)];
@@ -192,7 +192,7 @@ export class Picture extends Cards {
   }
 }
 
-/** All that the picture has to say of a node, as texts. */
+/** All notes on a node, as strings. */
 export function nodeNotes(node, heard, t_ns) {
   const { role, fields } = node;
   if (role === "device") return deviceNotes(node, heardOf(heard, node).at(-1) ? t_ns - heardOf(heard, node)[0] : null);

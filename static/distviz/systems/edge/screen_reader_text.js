@@ -1,4 +1,4 @@
-// The picture of an edge system in words: how things stand, and tables of its stations and its devices.
+// The screen reader text of an edge system: the status and a table of its nodes.
 
 import { moment } from "../../lib/format.js";
 import { html } from "../../lib/html.js";
@@ -9,7 +9,7 @@ import { nodeNotes } from "./picture.js";
 import { fleetOf, uplinkOf } from "./fleet.js";
 import { illsOf } from "../../trace/usual.js";
 
-/** `frame`: the state to be told. */
+/** `frame`: the state to describe. */
 export function Told({ desk, title, status, frame }) {
   const { heard, region } = fleetOf(frame.nodes);
   const told = { lane: title, time: moment(frame.t_ns, desk.duration_ns) };

@@ -1,4 +1,4 @@
-// The cards of an edge system: a site with its spool, the region, the cloud; and the line of CONNECTs before a broker.
+// Draws the cards of an edge system (a site with its spool, the region, the cloud) and a broker's CONNECT queue.
 
 import { enlarged, fitText, roundRect, textWidth } from "../../lib/canvas.js";
 import { brief, number } from "../../lib/format.js";
@@ -13,7 +13,7 @@ const NAMED_FROM = 14;
 const LINE = 19;
 const [KNOCK_LEAST, KNOCK_MOST] = [3, 9];
 
-/** `text` as far as it fits into `room` px. */
+/** `text` truncated to `room` px. */
 export function fitted({ context, theme }, text, room, size, weight) {
   context.font = `${weight} ${size}px ${theme.font}`;
   return fitText(context, text, room);
@@ -24,12 +24,12 @@ export function widthOf({ context, theme }, text, size, weight) {
   return textWidth(context, text);
 }
 
-/** [ink, ground] of a note. */
+/** [foreground, background] of a note. */
 function coloursOf(tone, theme) {
   return { bad: [theme.failed, theme.failedSoft], warn: [theme.unknown, theme.unknownSoft], value: [theme.accent, theme.accentSoft], task: [theme.surface, theme.hues[7]] }[tone] ?? [theme.ink2, null];
 }
 
-/** Draw a site, the region or the cloud; view: {node, ills, selected, hovered}. */
+/** Draws a site, the region or the cloud. `view`: {node, ills, selected, hovered}. */
 export function drawStation(pen, box, view, scale) {
   enlarged(pen.context, { ...box, scale }, (usual) => {
     body(pen, usual, view);
@@ -50,7 +50,7 @@ function body({ context, theme }, { x, y, width, height }, { node, ills, selecte
   context.setLineDash([]);
 }
 
-/** Its name, under it a site's spool, and its notes wherever there is room for them. */
+/** The wide card: the name, a site's spool below it, and notes wherever they fit. */
 function wide(pen, { x, y, width, height }, { node, ills }) {
   const { context, theme } = pen;
   const [left, right] = [x + 9, x + width - 9];
@@ -67,7 +67,7 @@ function wide(pen, { x, y, width, height }, { node, ills }) {
   flow(pen, lines, [...notes.filter(({ tone }) => tone), ...ill, ...notes.filter(({ tone }) => !tone)]);
 }
 
-/** Put each note on the first line that has room for it, in its short form where none has. */
+/** Puts each note on the first line where it fits, abbreviated if necessary. */
 function flow(pen, lines, notes) {
   for (const { text, short, tone } of notes) {
     const [ink, ground] = coloursOf(tone, pen.theme);
@@ -91,7 +91,7 @@ function spoolColour(fields, theme) {
   return isFull(fields) ? theme.failed : theme.unknown;
 }
 
-/** The spool as a bar that fills; its words change their colour where it passes under them. */
+/** The spool as a progress bar. Its label changes colour over the filled part. */
 function spoolBar(pen, { x, y, width, height }, fields) {
   const { theme } = pen;
   const filled = fields.spool > 0 ? Math.max(2, width * Math.min(1, fields.spool)) : 0;
@@ -110,7 +110,7 @@ function spoolBar(pen, { x, y, width, height }, fields) {
   pen.unclip();
 }
 
-/** One site of many: the card itself is the spool, and fills from below. */
+/** The narrow card, for many sites: the card itself shows the spool level. */
 function narrow(pen, { x, y, width, height }, { node, ills }) {
   const { context, theme } = pen;
   const { fields } = node;
@@ -127,7 +127,7 @@ function narrow(pen, { x, y, width, height }, { node, ills }) {
   if (ills.length) return;
   const queue = fields.queued > 0 ? [{ text: t("{count} queued", { count: number(fields.queued) }), short: brief(fields.queued), tone: "warn" }] : [];
   const fitting = ({ text, short, tone }) => {
-    const words = [text, short, short.includes("≠") && "≠"].find((one) => one && widthOf(pen, one, 11, tone ? 650 : 450) <= width - 4);
+    const words = [text, short, short.includes("≠") && "≠"].find((candidate) => candidate && widthOf(pen, candidate, 11, tone ? 650 : 450) <= width - 4);
     return words ? [{ words, tone }] : [];
   };
   const notes = [...notesOf(node).filter(({ tone }) => tone), ...queue, { text: spoolText(fields), short: "", tone: "" }].flatMap(fitting);
@@ -137,7 +137,7 @@ function narrow(pen, { x, y, width, height }, { node, ills }) {
   });
 }
 
-/** Crosses that fall from the end of a spool that overflows; `phase` grows by one for each fall. */
+/** Crosses that fall from an overflowing spool. `phase` increases by 1 per fall. */
 export function drawSpill({ context, theme }, { x, y, width, height }, phase, scale) {
   const size = Math.min(4.5 * scale, width / 4);
   for (let nth = 0; nth < 3; nth += 1) {
@@ -148,7 +148,7 @@ export function drawSpill({ context, theme }, { x, y, width, height }, phase, sc
   context.globalAlpha = 1;
 }
 
-/** The CONNECTs that wait at a broker, as a heap of dots in `area` with their number under it. Its dots shrink to fit, as far as they can. */
+/** A broker's queued CONNECTs as dots in `area`, with their count below. The dots shrink to fit, down to a minimum size. */
 export function drawKnocking(pen, { x, y, width, height }, count, scale) {
   const { theme } = pen;
   const size = (height > 60 ? 16 : 14) * scale;

@@ -1,4 +1,4 @@
-// The status line of an edge system: what is in the way of its data, what is lost of it, and how old it is.
+// The status line of an edge system: blocked paths, data loss and data age.
 
 import { listed, number, span, three } from "../../lib/format.js";
 import { DEGRADED, FAILED, HEALTHY, OUTAGE, byLane, cause, finding, named, sentences } from "../../lib/status.js";
@@ -11,7 +11,7 @@ import { fleetOf, isCut, isFull, sum, total, uplinkOf, valuesOf } from "./fleet.
 import { sampled, windowOf } from "../../trace/progress.js";
 
 const NAMED_AT_MOST = 3;
-/** So many wait now and then where nothing is wrong. */
+/** Shorter queues also occur in a healthy system. */
 const LINE_FROM = 10;
 const BACKLOG_FROM = 50;
 
@@ -19,18 +19,18 @@ const degraded = (fact) => finding(DEGRADED, fact);
 
 /** Part of the `workload`: the only operations of an edge system are the tasks of its devices. */
 export const TASKS = {
-  counts: () => false, // the time of a task varies too much to call one late
+  counts: () => false, // task latency varies too much to report one as hanging
   never: () => t("no task has succeeded yet"),
   stalled: (values) => t("no task has succeeded for {time}", values),
   failed: (values) => t("{count} of {all} tasks failed in the last {time}", values),
 };
 
-/** See stage/adapters.js. Of the cut links only those matter that are in use. */
+/** See stage/adapters.js. Only failures of links in use count. */
 export function findings({ frame, run, store, service, faults }) {
   const fleet = fleetOf(frame.nodes);
   const ages = agesOf(fleet.devices, fleet.heard, frame.t_ns, boundsOf(run));
   const context = { gauges: frame.gauges, t_ns: frame.t_ns, cut: frame.cut, store, run };
-  const find = (...all) => all.map((one) => one(fleet, context, ages));
+  const find = (...all) => all.map((check) => check(fleet, context, ages));
   const [uplink] = find(uplinks);
   const { rollout } = fleet.cloud.fields; // a device that installs an update goes offline and misses a reading
   const restarting = rollout && !["done", "halted"].includes(rollout.phase) && !faults.length && ages.oldest_ns < 2 * boundsOf(run)[0];
@@ -42,7 +42,7 @@ export function findings({ frame, run, store, service, faults }) {
   ];
 }
 
-/** The region gets nothing at all. Data that is merely late, from a backlog on a thin uplink, is no outage. */
+/** The region receives nothing at all. Data that is merely delayed by a backlog on a slow uplink is not an outage. */
 function silence({ region, sites, all, connected }, { cut }, { late }) {
   if (region.state !== "up") return finding(OUTAGE, t("no readings are reaching the region"));
   const blocked = connected === 0 || sites.every((site) => site.state !== "up" || isCut(cut, site.id, region.id));
@@ -57,7 +57,8 @@ function update({ cloud: { fields: { rollout } }, devices, all, broken }) {
   return finding(rollout.phase === "halted" ? DEGRADED : HEALTHY, t("firmware {version} ({wave}) is running on {count} of {all} devices", values));
 }
 
-/** Red while readings are being dropped, and orange from then on. Older engines counted only those dropped before the region. */
+/** Data loss is a failure while readings are being dropped and a degradation afterwards. Older engines counted only drops before the
+ *  region. */
 function losses({ sites, region }, { gauges, store, run, t_ns }) {
   const count = gauges.dropped;
   const full = sites.filter((site) => !isGone(site) && isFull(site.fields));
@@ -98,7 +99,7 @@ function spools({ sites }, _, { late }) {
 function value({ sites, cloud }) {
   const holders = [...sites, cloud].filter((node) => !isGone(node) && valuesOf(node).length > 0);
   const torn = holders.filter((node) => valuesOf(node).length > 1);
-  const values = listed([...new Set(holders.flatMap(valuesOf))].map((one) => three(one)));
+  const values = listed([...new Set(holders.flatMap(valuesOf))].map((held) => three(held)));
   if (torn.length) return degraded(t("there are conflicting values ({values}) at {nodes}", { values, nodes: named(torn) }));
   return new Set(holders.flatMap(valuesOf)).size > 1 && degraded(t("replicas of the shared value hold {values}", { values }));
 }
@@ -115,8 +116,7 @@ function lateness({ all }, { gauges }, ages) {
   return ages.late > 0 && degraded(all === 1 ? t("the region's newest reading is {age} old", values) : t("data from {late} of {all} devices is stale, up to {age} old", values));
 }
 
-/** Of those that are down or install an update it is said otherwise. */
-/** Devices that have yet to connect for the first time are not missing. */
+/** Disconnected devices, except those that are down, are installing an update or have yet to connect for the first time. */
 function absence({ devices, all, installing }, { gauges: { connected }, t_ns, run: { config } }, { grades }) {
   const missing = all - connected - installing - sum(devices.filter(isGone), sizeOf);
   const joining = t_ns < 1e9 * ((config.devices.join_within_s ?? 0) + (config.reconnect?.first_within_s ?? 1) + 1) && missing <= grades[AWAITED];
@@ -124,7 +124,7 @@ function absence({ devices, all, installing }, { gauges: { connected }, t_ns, ru
   return degraded(all === 1 ? t("the device is not connected") : t("{connected} of {all} devices are connected", { connected: number(connected), all: number(all) }));
 }
 
-/** More devices are believed dead than are without a connection. */
+/** More devices are listed as offline than are disconnected. */
 function wills({ cloud, all, connected }) {
   const alive = (cloud.fields.offline ?? 0) - (all - connected);
   return alive > 0 && degraded(tn("the cloud lists {count} connected device as offline", "the cloud lists {count} connected devices as offline", alive, { count: number(alive) }));
@@ -138,7 +138,7 @@ function freshness({ all }, { gauges }, ages) {
   return finding(HEALTHY, all === 1 ? t("the region's newest reading is {age} old", values) : t("data from all {all} devices is fresh, at most {age} old", values));
 }
 
-/** Of the links that are in use, those that are cut; see adapters.js. */
+/** Describes the failed links among those in use; see stage/adapters.js. */
 export function cutWords({ nodes, cut }) {
   const { cloud, region, sites, devices } = fleetOf(nodes);
   const links = [[region.id, cloud.id], ...sites.map(({ id }) => [id, region.id]), ...devices.map(({ id, fields }) => [id, fields.site])];
@@ -147,7 +147,7 @@ export function cutWords({ nodes, cut }) {
   return severed.length ? t("link failure: {links}", { links: severed.map((link) => link.join(" ↮ ")).join(", ") }) : "";
 }
 
-/** The first thing in which the lanes differ, and the age of their data unless only that is the same. */
+/** The first metric in which the lanes differ, followed by the mean data age if that differs too or nothing does. */
 export function figures(lanes, at_ns) {
   const frames = lanes.map(({ store }) => clusterFrame(store, at_ns));
   const row = (what, read) => {
@@ -157,7 +157,7 @@ export function figures(lanes, at_ns) {
   const age = row(t("Mean data age"), (_, { gauges }) => (Number.isFinite(gauges.age) ? ageText(gauges.age * 1e9) : "–"));
   const others = [
     row(t("Broken devices"), ({ broken }) => number(broken)), row(t("Duplicates"), (_, { gauges }) => number(gauges.twice)),
-    row(t("Shared value in the cloud"), ({ cloud }) => valuesOf(cloud).map((one) => three(one)).join(" ≠ ") || "–"),
+    row(t("Shared value in the cloud"), ({ cloud }) => valuesOf(cloud).map((held) => three(held)).join(" ≠ ") || "–"),
     row(t("Devices connected"), ({ connected }) => number(connected)), row(t("Dropped readings"), (_, { gauges }) => number(gauges.dropped)),
     row(t("Will messages published"), ({ sites }) => number(total(sites, "wills"))), row(t("Mean task latency"), (_, { t_ns }, store) => span(taskTime(store, t_ns))),
   ];
@@ -165,7 +165,7 @@ export function figures(lanes, at_ns) {
   return sentences(...[first, (age.differs || !first) && age].filter(Boolean).map(({ words }) => words));
 }
 
-/** How many ns the tasks took on average that were done up to t; NaN without any. */
+/** The mean latency in ns of the tasks completed up to `t_ns`; NaN if there are none. */
 function taskTime(store, t_ns) {
   let [count, ms] = [0, 0];
   for (const { tables: { samples } } of store.segments()) {

@@ -1,4 +1,5 @@
-// A small picture of an edge system: cloud, region, sites and their devices from left to right; old data where an uplink will fail.
+// The thumbnail of an edge scenario: cloud, region, sites and devices from left to right. Devices behind a failing uplink are drawn as
+// stale.
 
 import { html } from "../../lib/html.js";
 import { Timeline, dice, toneOf } from "../../gallery/thumbnail_actors.js";

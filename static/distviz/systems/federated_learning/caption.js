@@ -1,8 +1,8 @@
-// Words on a picture, in one call.
+// Text drawing helpers.
 
 import { fitText, textWidth } from "../../lib/canvas.js";
 
-/** Write `text` with its middle at the height y, cut to `room`. Returns how wide it is. */
+/** Draws `text` vertically centred on y and truncated to `room`. Returns its width. */
 export function caption(context, text, x, y, theme, { size = 12, weight = 500, colour = theme.ink2, align = "left", room = Infinity } = {}) {
   context.font = `${weight} ${size}px ${theme.font}`;
   context.textAlign = align;
@@ -13,7 +13,7 @@ export function caption(context, text, x, y, theme, { size = 12, weight = 500, c
   return textWidth(context, fitted);
 }
 
-/** Whether `text` can be written in full. */
+/** Whether `text` fits without truncation. */
 export function fits(context, text, theme, { size = 12, weight = 500, room }) {
   context.font = `${weight} ${size}px ${theme.font}`;
   return textWidth(context, text) <= room;

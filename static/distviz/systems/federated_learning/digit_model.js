@@ -1,8 +1,8 @@
-// The model of a federation, a softmax regression on 8 x 8 blocks, as the Trace has it: {round, scale, weights: 650 bytes in base64}.
+// The global model, a softmax regression on 8 x 8 blocks. In the trace it is {round, scale, weights: 650 bytes in base64}.
 
 export const DIGITS = [0, 1, 2, 3, 4, 5, 6, 7, 8, 9];
 const BLOCKS = 64;
-const FULL = 16; // dots in a block
+const FULL = 16; // pixels per block
 
 const decoded = new WeakMap();
 
@@ -15,11 +15,11 @@ export function weightsOf(model) {
   return decoded.get(model);
 }
 
-/** What the model takes 64 counts of 0 to 16 for: {odds: of each digit, digit: the likeliest, null where all are alike}. */
+/** Classifies 64 counts of 0 to 16: {odds: probability of each digit, digit: the most likely one, or null if all are equal}. */
 export function recognise(model, blocks) {
   const scores = weightsOf(model).map((weights) => blocks.reduce((sum, count, block) => sum + (weights[block] * count) / FULL, weights[BLOCKS]));
   const best = Math.max(...scores);
   const raised = scores.map((score) => Math.exp(score - best));
-  const all = raised.reduce((sum, one) => sum + one, 0);
-  return { odds: raised.map((one) => one / all), digit: best > Math.min(...scores) ? scores.indexOf(best) : null };
+  const all = raised.reduce((sum, value) => sum + value, 0);
+  return { odds: raised.map((value) => value / all), digit: best > Math.min(...scores) ? scores.indexOf(best) : null };
 }

@@ -1,4 +1,4 @@
-// A pad on which a digit is drawn, and what the model of each lane takes it for: at the cursor, and before an attack.
+// A pad for drawing a digit, with each lane's prediction at the cursor and before an attack.
 
 import { useCalm } from "../../lib/calm.js";
 import { number, percent } from "../../lib/format.js";
@@ -11,14 +11,14 @@ import { SIDE, blocksOf } from "./handwriting.js";
 
 const CALM_MS = 120;
 const PAPER = 100;
-const APART = 1.5; // a point nearer to the last one adds nothing
+const APART = 1.5; // minimum distance between points of a stroke
 const FIRST_SAMPLE = 5;
 const ROOMY = "(min-width: 1100px) and (min-height: 800px)";
 
 const sampled = (sample) => ({ sample, strokes: sampleOf(sample) });
 
 export function DigitPad({ desk }) {
-  /** {strokes, sample: the digit whose sample they are, or null}. */
+  /** {strokes, sample: the sample digit that they show, or null}. */
   const drawing = useMemo(() => signal(sampled(FIRST_SAMPLE)), []);
   const calm = useCalm(drawing, CALM_MS);
   const blocks = useMemo(() => computed(() => blocksOf(calm.value.strokes)), []);
@@ -34,7 +34,7 @@ export function DigitPad({ desk }) {
   </section>`;
 }
 
-/** The first stroke takes the place of a sample; further ones add to the drawing. */
+/** The first stroke replaces a sample; further strokes add to it. */
 function Paper({ drawing }) {
   const pointer = useRef(null);
   const { strokes, sample } = drawing.value;
@@ -77,7 +77,7 @@ function Tools({ drawing, blocks }) {
   </div>`;
 }
 
-/** Of one lane the model before an attack has an answer of its own; of several it is said beside each lane's. */
+/** With one lane, the model before an attack gets its own entry; with several, it is a note in each lane's entry. */
 function Answers({ desk, blocks }) {
   const now_ns = desk.readout;
   const lanes = desk.lanes.value;
@@ -101,6 +101,6 @@ function Answer({ title, aside, answer: { round, digit, odds }, tone }) {
   return html`<li class=${`digit-answer ${tone}`} aria-atomic="true">
     <h3>${title} <small>${aside || t("round {round}", { round: number(round) })}</small></h3>
     <p><b>${digit ?? "?"}</b> ${digit === null ? "\u00a0" : percent(odds[digit])}</p>
-    <div class="digit-odds" aria-hidden="true">${odds.map((share, one) => html`<span class=${one === digit ? "best" : ""}><i style=${{ height: `${100 * share}%` }}></i>${one}</span>`)}</div>
+    <div class="digit-odds" aria-hidden="true">${odds.map((share, label) => html`<span class=${label === digit ? "best" : ""}><i style=${{ height: `${100 * share}%` }}></i>${label}</span>`)}</div>
   </li>`;
 }

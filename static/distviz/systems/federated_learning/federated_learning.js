@@ -1,4 +1,4 @@
-// The picture of federated learning: what the model has learned, the clients as the digits that they hold, and their server between them.
+// The stage of federated learning: charts of the model's progress, the clients with their label distributions, and the server.
 
 import { enlarged } from "../../lib/canvas.js";
 import { number, percent, three } from "../../lib/format.js";
@@ -17,10 +17,10 @@ import { DigitPad } from "./digit_pad.js";
 import { Told } from "./screen_reader_text.js";
 import { standingOf } from "./status.js";
 
-const LETTERED_FROM = 56; // of a client's height
+const LETTERED_FROM = 56; // minimum client height in px for labelled messages
 const LIT_UP_TO = 40;
 
-/** The links of a star. */
+/** The links of a star topology. */
 class Spokes extends Wires {
   constructor(plan, ...more) {
     super(plan.boxes, ...more);
@@ -35,7 +35,7 @@ class Spokes extends Wires {
   }
 }
 
-/** No ballot gives these messages a hue: they have the colour of the updates' arrows. */
+/** These messages have no ballot hue, so they use the colour of the update arrows. */
 class Updates extends Couriers {
   draw(context, view, width, boxes, theme) {
     super.draw(context, view, width, boxes, { ...theme, ink3: theme.ok });
@@ -94,14 +94,14 @@ export class Picture extends Cards {
     this.wires.draw(context, shown, marked, { ...theme, line: theme.line2 });
   }
 
-  /** Where a round asks only some of the clients, the links to these stand out. */
+  /** Highlights the links to the selected clients if a round samples only some. */
   #lightPicked(context, { index }) {
     const { held: { picked }, clients } = this.federation;
     if (picked.length === clients.length || picked.length > LIT_UP_TO) return;
     for (const id of picked) drawWire(context, this.wires.between(this.plan.server, index.get(id)).points, this.theme.accent, 3);
   }
 
-  /** How far each client is with its work, and the server with its wait for them. */
+  /** Progress bars for each client's local training and for the server's deadline. */
   drawTimers(context, { index, t_ns }) {
     const { server, held, clients } = this.federation;
     const bar = ({ id, state }, from_ns, until_ns, colour) => state === "up" && from_ns <= t_ns && t_ns < until_ns
@@ -119,7 +119,7 @@ export class Picture extends Cards {
   }
 }
 
-/** How far the training is, what it has cost, and who does not play along; see stage/adapters.js. */
+/** The round, its costs, and counts of poisoning clients, stragglers and dropouts; see stage/adapters.js. */
 export function headline({ nodes, gauges }) {
   const federation = federationOf(nodes);
   const { held, clients } = federation;
@@ -134,7 +134,7 @@ export function headline({ nodes, gauges }) {
   ].filter(Boolean);
 }
 
-/** What else of the stage speaks of learning; see stage/adapters.js. */
+/** See stage/adapters.js. */
 export function adapt(kernel) {
   const hands = () => ({ ...kernel.hands(), signs: [
     t("The bars on a client show its examples of each digit from 0 to 9. The ten images on the server show which pixels count in favour of each digit."),

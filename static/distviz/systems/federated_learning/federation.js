@@ -1,14 +1,14 @@
-// A federation as a frame has it: what the server has learned, and what each client holds and does.
+// Reads the state of federated learning from a frame: the server's model and each client's data and activity.
 
 const WORKING = ["keys", "training", "sending"];
 const BETWEEN_ROUNDS = ["resting", "done", "spent"];
-const FALLEN = 0.9; // of the accuracy before an attack
+const FALLEN = 0.9; // fraction of the accuracy before an attack
 const UNTRAINED = { round: 0, accuracy: null, by_label: [], answers: 0 };
 
-const known = new WeakMap(); // the nodes of a frame -> their federation
+const known = new WeakMap(); // a frame's nodes -> their federation
 
-/** {server: its node, held: its fields, last: the record of the last round that is over, clients: [{node, held, activity, lies, update}],
- *   before: the last model that no lie had touched, or null}; null where the frame has no server. */
+/** {server: its node, held: its fields, last: the record of the last finished round, clients: [{node, held, activity, poisoning,
+ *  update}], before: the last model before any poisoning, or null}; null if the frame has no server. */
 export function federationOf(nodes) {
   if (!known.has(nodes)) known.set(nodes, read(nodes));
   return known.get(nodes);
@@ -27,7 +27,7 @@ function read(nodes) {
   return { server, held, last: held.curve.at(-1) ?? UNTRAINED, clients, before: first?.held.before_attack ?? null };
 }
 
-/** Of a node that is down, what its disk holds counts. */
+/** For a node that is down, its durable state counts. */
 function heldBy({ state, fields, durable }) {
   return state === "down" ? { ...fields, ...durable } : fields;
 }
@@ -43,7 +43,7 @@ function activityOf({ id, state }, { doing, round }, server) {
   return over ? "late" : round > server.round && server.phase === "training" ? "sending" : "asked";
 }
 
-/** How many clients do that. */
+/** The number of clients with this activity. */
 export function countOf({ clients }, activity) {
   return clients.filter((client) => client.activity === activity).length;
 }
@@ -53,13 +53,13 @@ export function hasFallen({ held, last, before }) {
   return before !== null && last.accuracy < FALLEN * held.curve[before.round]?.accuracy;
 }
 
-/** The digit that the model of a round reads worst: {digit, share}; null where it was not tested. */
+/** The digit with the lowest accuracy in a round, {digit, share}; null if the model was not evaluated. */
 export function weakestOf({ by_label: shares }) {
   const share = Math.min(...shares);
   return shares.length ? { digit: shares.indexOf(share), share } : null;
 }
 
-/** The digits of which a client holds a good part, in their order; none where it holds a little of all. */
+/** The digits that dominate a client's data, in ascending order; none if the data is evenly spread. */
 export function mainDigits(labels) {
   const all = labels.reduce((sum, count) => sum + count, 0);
   return labels.flatMap((count, digit) => (count > 0.24 * all ? [digit] : []));

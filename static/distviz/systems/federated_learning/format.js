@@ -1,10 +1,10 @@
-// What the nodes of a federation do and hold, in the reader's language.
+// Labels for the nodes of federated learning.
 
 import { number, percent, three } from "../../lib/format.js";
 import { t } from "../../lib/text.js";
 import { mainDigits } from "./federation.js";
 
-/** See `activityOf` in systems/federated_learning/federation.js. */
+/** See `activityOf` in federation.js. */
 export function activityWord(activity) {
   return {
     down: () => t("crashed"), paused: () => t("paused"), removed: () => t("removed"), dropped: () => t("dropped out"), late: () => t("late"),
@@ -13,27 +13,27 @@ export function activityWord(activity) {
   }[activity]();
 }
 
-/** What a client does, and whether it lies. */
+/** A client's activity, and whether it is poisoning. */
 export function clientState({ activity, lies }) {
   return lies ? [t("poisoning"), activityWord(activity)].join(t(", ")) : activityWord(activity);
 }
 
-/** How many examples a client holds, and of which digits. */
+/** The size and the labels of a client's data set. */
 export function holdingWords({ labels = [] }) {
-  const count = number(labels.reduce((sum, one) => sum + one, 0));
+  const count = number(labels.reduce((sum, examples) => sum + examples, 0));
   const main = mainDigits(labels);
   const digits = (main.length ? main : labels.flatMap((held, digit) => (held ? [digit] : []))).join(t(", "));
   if (main.length) return t("{count} examples, mostly {digits}", { count, digits });
   return labels.every(Boolean) ? t("{count} examples of all digits", { count }) : t("{count} examples of {digits}", { count, digits });
 }
 
-/** Where an update pointed, and what came of it. */
+/** An update's norm, direction and weight in the aggregate. */
 export function updateWords({ x, y, norm, weight }) {
   const angle = number((Math.abs(Math.atan2(y, x)) * 180) / Math.PI);
   return t("norm {length}, {angle}° from the majority, {share} of the step", { length: three(norm), angle, share: percent(weight) });
 }
 
-/** What the server is doing. */
+/** The server's activity. */
 export function serverState({ server, held: { phase, picked, answered } }) {
   if (server.state !== "up") return activityWord(server.state);
   const words = {
@@ -42,7 +42,7 @@ export function serverState({ server, held: { phase, picked, answered } }) {
   return words[phase]?.() ?? (picked.length ? t("{answered} of {picked} received", { answered: number(answered.length), picked: number(picked.length) }) : t("idle"));
 }
 
-/** The round that is under way, else the last one. */
+/** The round in progress, or else the last one. */
 export function roundShown({ held: { phase, round } }) {
   return ["keys", "shares", "training", "unmasking"].includes(phase) ? round + 1 : round;
 }
@@ -52,7 +52,7 @@ export function trafficWords(kilobytes) {
   return kilobytes < 1000 ? `${three(kilobytes)} kB` : `${three(kilobytes / 1000)} MB`;
 }
 
-/** "2.1 of 8", or "2.1" where there is no budget. */
+/** "2.1 of 8", or "2.1" without a budget. */
 export function privacyWords(epsilon, budget) {
   return budget ? t("{done} of {all}", { done: three(epsilon), all: three(budget) }) : three(epsilon);
 }

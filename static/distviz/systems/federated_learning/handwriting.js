@@ -1,18 +1,18 @@
-// A digit drawn by hand, prepared as the optical digits of UCI were: scaled into 32 x 32 dots, counted in blocks of 4 x 4.
+// Preprocesses a hand-drawn digit like the UCI optical digits: scaled to 32 x 32 pixels and counted in blocks of 4 x 4.
 //
-// A stroke is a list of points [x, y], y downwards, in any unit. The measures are those of the data set's mean digit.
+// A stroke is a list of points [x, y] in any unit, with y pointing down. The constants are those of the data set's mean digit.
 
 export const SIDE = 8;
 const BLOCK = 4;
 const DOTS = SIDE * BLOCK;
-const INKED = 312; // of the 1,024 dots, whatever the digit: a 1 is as heavy as an 8
-const SPINE = [17, 27]; // how wide and how high the middle of the line runs
-const SLENDER = 0.4; // a drawing with less width to its height is not widened in full: it may be a 1
-const MIDDLE = 16.2; // of the ink, from the left
-const LEFTMOST = 6.5; // the first column of blocks is all but empty
-const RIGHTED = 0.8; // how much of a slant is taken away
+const INKED = 312; // inked pixels out of 1,024, the same for a 1 as for an 8
+const SPINE = [17, 27]; // width and height of the stroke's centre line
+const SLENDER = 0.4; // below this aspect ratio a digit is not fully widened: it may be a 1
+const MIDDLE = 16.2; // x of the ink's centre of mass
+const LEFTMOST = 6.5; // the first column of blocks is almost empty
+const RIGHTED = 0.8; // fraction of the slant that is removed
 
-/** The 64 counts, 0 to 16 and row by row, of a drawing; null where nothing is drawn but a dot. */
+/** The 64 block counts (0 to 16, row by row) of the strokes; null if they are only a dot. */
 export function blocksOf(strokes) {
   if (!linesOf(strokes).length) return null;
   const lines = linesOf(fitted(upright(strokes)));
@@ -25,12 +25,12 @@ export function blocksOf(strokes) {
   return blocks;
 }
 
-/** [[x0, y0, x1, y1], ...] of all that has a length. */
+/** The line segments of non-zero length: [[x0, y0, x1, y1], ...]. */
 function linesOf(strokes) {
   return strokes.flatMap((points) => points.slice(1).map((point, at) => [...points[at], ...point])).filter(([x0, y0, x1, y1]) => x0 !== x1 || y0 !== y1);
 }
 
-/** The mean of `of(x, y)` over the ink of a drawing. */
+/** The mean of `of(x, y)` along the strokes. */
 function meanOf(strokes, of) {
   let [sum, length] = [0, 0];
   for (const [x0, y0, x1, y1] of linesOf(strokes)) {
@@ -41,7 +41,7 @@ function meanOf(strokes, of) {
   return sum / length;
 }
 
-/** The drawing with less of the slant of the hand that drew it. */
+/** Removes most of the slant. */
 function upright(strokes) {
   const [midX, midY] = [meanOf(strokes, (x) => x), meanOf(strokes, (_, y) => y)];
   const slant = meanOf(strokes, (x, y) => (x - midX) * (y - midY)) / meanOf(strokes, (_, y) => (y - midY) ** 2);
@@ -49,7 +49,7 @@ function upright(strokes) {
   return strokes.map((points) => points.map(([x, y]) => [x - shear * y, y]));
 }
 
-/** The drawing scaled by its bounding box, with as much ink to the left of the middle as to the right. */
+/** Scales the strokes by their bounding box and centres their mass horizontally. */
 function fitted(strokes) {
   const [[left, width], [top, height]] = [0, 1].map((axis) => {
     const places = strokes.flat().map((point) => point[axis]);

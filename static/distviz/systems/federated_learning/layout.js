@@ -1,18 +1,18 @@
-// Where the parts of a federation stand: its charts at the top; below them the server, between two banks of clients.
+// Layout of federated learning: charts at the top, and below them the server between two rows of clients.
 
 import { way } from "../../layouts/ways.js";
 
-const USUAL = [840, 540]; // a picture with more room is drawn larger
+const USUAL = [840, 540]; // a larger picture is scaled up
 const MARGIN = 12;
 const CHART_GAP = 22;
-const CARD = [124, 116]; // at most
+const CARD = [124, 116]; // maximum size
 const SIDE_BY_SIDE_FROM = 440;
 const METERS_FROM = 700;
 const NARROW = { rounds: 0.52, labels: 0.48 };
-const POINTS = 25; // of a way: see ways.js
+const POINTS = 25; // points of a path; see layouts/ways.js
 
-/** {boxes: of `nodes`, in their order, server: its place, charts: {rounds, labels, directions}, meters: {traffic, privacy}}. Each is a box
- *  {x, y, width, height, scale}; a chart or a meter for which there is no room is not there. */
+/** {boxes: one per node, server: its index, charts: {rounds, labels, directions}, meters: {traffic, privacy}}. Each box is {x, y,
+ *  width, height, scale}. Charts and meters that do not fit are omitted. */
 export function arrangeFederation(nodes, fullWidth, fullHeight) {
   const scale = Math.max(1, Math.min(fullWidth / USUAL[0], fullHeight / USUAL[1]));
   const area = { x: MARGIN, y: 8, width: fullWidth / scale - 2 * MARGIN, height: fullHeight / scale - 16 };
@@ -28,7 +28,7 @@ export function arrangeFederation(nodes, fullWidth, fullHeight) {
   return { boxes: boxes.map(scaled), server, charts: allScaled(charts), meters: allScaled(meters) };
 }
 
-/** The charts in one row, above and below where the picture is narrow and high, and at the right where it is wide and low; and what they leave. */
+/** {charts, rest: the remaining area}. The charts are in one row, above and below in a tall picture, or on the right in a wide, low one. */
 function chartsIn(area) {
   const { x, y, width, height } = area;
   const gap = height >= 480 ? 16 : 8;
@@ -72,18 +72,18 @@ function networkIn({ x, y, width, height }) {
   };
 }
 
-/** The rows and columns in which `count` cards come out largest. */
+/** The grid that maximises the size of `count` cards. */
 function gridOf(count, { width, height }) {
   const options = Array.from({ length: Math.max(1, Math.min(count, 24)) }, (_, more) => {
     const [rows, columns] = [more + 1, Math.max(1, Math.ceil(count / (more + 1)))];
     const gap = Math.min(6, width / columns / 10, height / rows / 8);
     return { columns, gap, width: Math.min(CARD[0], (width + gap) / columns - gap), height: Math.min(CARD[1], (height + gap) / rows - gap) };
   });
-  const size = (one) => Math.min(one.width, 1.15 * one.height);
-  return options.reduce((best, one) => (size(one) > size(best) ? one : best));
+  const size = (grid) => Math.min(grid.width, 1.15 * grid.height);
+  return options.reduce((best, grid) => (size(grid) > size(best) ? grid : best));
 }
 
-/** Row by row, each in the middle; a bank that is not full keeps to the server's side. */
+/** Places cards in centred rows, aligned to the server's side of the bank. */
 function cardsIn(bank, count, { columns, gap, width, height }, upper) {
   const top = upper ? bank.y + bank.height + gap - Math.ceil(count / columns) * (height + gap) : bank.y;
   return Array.from({ length: count }, (_, place) => {
@@ -93,7 +93,7 @@ function cardsIn(bank, count, { columns, gap, width, height }, upper) {
   });
 }
 
-/** The way between the places a < b, as in ways.js: from the server's edge it fans out to a client. */
+/** The path between the nodes a < b, as in layouts/ways.js. It fans out from the server's edge to a client. */
 export function federationWay({ boxes, server }, a, b) {
   if (a !== server && b !== server) return way(boxes, a, b);
   const [hub, card] = [boxes[server], boxes[a === server ? b : a]];

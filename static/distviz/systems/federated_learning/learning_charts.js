@@ -1,4 +1,4 @@
-// The charts of a federation: accuracy round by round, accuracy digit by digit, and where the updates of a round point.
+// Charts of federated learning: accuracy by round, accuracy by digit, and the directions of a round's updates.
 
 import { roundRect } from "../../lib/canvas.js";
 import { number, percent, roundStep } from "../../lib/format.js";
@@ -10,16 +10,16 @@ import { caption, fits } from "./caption.js";
 import { CanvasPen } from "../../marks/pen.js";
 import { drawWire } from "../../marks/wire.js";
 
-const ROOMY_FROM = 150; // of a chart's height
+const ROOMY_FROM = 150; // chart height in px
 const POOR = 0.5;
 const FOOT = 18;
 
-/** The colour of a digit, the same in the charts and on the clients. */
+/** A digit's colour, the same in the charts and on the clients. */
 export function digitColour(theme, digit) {
   return [...theme.hues, theme.accent, theme.ink2][digit];
 }
 
-/** Write a chart's title; returns the box that is left for the chart. */
+/** Draws a chart's title and returns the remaining box. */
 function titled(context, { x, y, width, height }, titles, theme, taken = 0) {
   const roomy = height >= ROOMY_FROM;
   const style = { size: roomy ? 14 : 12, weight: 620, colour: theme.ink, room: width - taken };
@@ -28,7 +28,7 @@ function titled(context, { x, y, width, height }, titles, theme, taken = 0) {
   return { x, y: y + head, width, height: height - head - FOOT, roomy };
 }
 
-/** The accuracy after each round, that of the weakest digit below it, and where the attack began. */
+/** Plots the accuracy per round, that of the weakest digit, and the start of an attack. */
 export function drawRounds(context, box, federation, theme) {
   const { held: { curve, rounds }, last, before } = federation;
   const roomy = box.height >= ROOMY_FROM;
@@ -43,14 +43,14 @@ export function drawRounds(context, box, federation, theme) {
   if (!curve.length) return;
   const line = curve.flatMap(({ round, accuracy }) => at(round, accuracy));
   pen.poly([...at(0, 0), ...line, ...at(last.round, 0)], theme.accent, 0.1);
-  drawWire(context, curve.flatMap((one) => at(one.round, weakestOf(one).share)), theme.ink3, 1.5, [4, 3]);
+  drawWire(context, curve.flatMap((record) => at(record.round, weakestOf(record).share)), theme.ink3, 1.5, [4, 3]);
   if (before) drawAttack(pen, at(before.round, 1)[0], plot);
   drawWire(context, line, theme.accent, roomy ? 3.5 : 2.5);
   pen.ring(...line.slice(-2), roomy ? 5.5 : 4, theme.surface, 1.5, colour);
   if (roomy && plot.width > 220 && last.round > 0) nameWeakest(context, at(last.round, weakestOf(last).share), at(last.round, last.accuracy)[1], plot, theme);
 }
 
-/** `attack`: the place of its name among those of the rounds. */
+/** `attack`: the x of the attack's label among the round labels. */
 function drawAxes(pen, plot, most, at, attack) {
   const { context, theme } = pen;
   for (const share of plot.height >= 50 ? [0, 0.5, 1] : [0, 1]) {
@@ -71,7 +71,7 @@ function drawAttack(pen, x, plot) {
   caption(context, t("attack"), Math.min(x, plot.x + plot.width - 16), plot.y + plot.height + 11, theme, { weight: 700, colour: theme.failed, align: "center" });
 }
 
-/** Behind the end of its line while there is room, else below or above it; `other`: the height of the other line's end. */
+/** Labels the weakest digit's line: after its end if there is space, else below or above it. `other`: the y of the other line's end. */
 function nameWeakest(context, [x, y], other, plot, theme) {
   const low = y > plot.y + plot.height - 24;
   const behind = x < plot.x + plot.width - 90;
@@ -80,7 +80,7 @@ function nameWeakest(context, [x, y], other, plot, theme) {
   new CanvasPen(context, theme).text(x + (behind ? 9 : 0), y + down, t("weakest digit"), { size: 11, colour: theme.ink3, align: behind ? "left" : "right", halo: theme.surface });
 }
 
-/** A bar for each digit: how many of its test examples the model reads correctly. */
+/** One bar per digit for its test accuracy. */
 export function drawLabels(context, box, { last }, theme) {
   const plot = titled(context, box, [t("Accuracy by digit"), t("By digit")], theme);
   const pen = new CanvasPen(context, theme);
@@ -96,17 +96,17 @@ export function drawLabels(context, box, { last }, theme) {
     caption(context, String(digit), middle, plot.y + plot.height + 11, theme, { size: plot.roomy && pitch >= 18 ? 16 : 12, weight: 700, colour: poor ? theme.failed : theme.ink, align: "center" });
     const value = number(100 * share);
     const styles = poor ? [{ size: 14, weight: 700 }, { size: 11, weight: 700 }] : [{ size: 11, weight: 600 }, { size: 11, weight: 400 }];
-    const style = last.round > 0 && pitch >= 18 && styles.find((one) => fits(context, value, theme, { ...one, room: width + 0.5 }));
+    const style = last.round > 0 && pitch >= 18 && styles.find((candidate) => fits(context, value, theme, { ...candidate, room: width + 0.5 }));
     if (style) caption(context, value, middle, top + (poor ? -9 : 9), theme, { ...style, colour: poor ? theme.failed : theme.surface, align: "center" });
   }
 }
 
-/** The colour of a client's update: a liar's stands out, and one that the server ignored is pale. */
+/** The colour of a client's update: highlighted if poisoned, pale if the server ignored it. */
 export function updateColour({ lies, update }, theme) {
   return lies ? theme.failed : update.kept ? theme.ok : theme.stopped;
 }
 
-/** An arrow from x, y by dx, dy; dashed where the update was ignored. */
+/** An arrow from x, y along dx, dy; dashed for an ignored update. */
 export function drawArrow(pen, [x, y], [dx, dy], colour, width, { dashed = false, alpha = 1 } = {}) {
   const long = Math.hypot(dx, dy);
   if (long < 2) return pen.ring(x, y, width, colour, 0, colour);
@@ -116,12 +116,12 @@ export function drawArrow(pen, [x, y], [dx, dy], colour, width, { dashed = false
   return arrowHead(pen, x, y, x + dx, y + dy, head, colour, alpha);
 }
 
-/** Where the arrows of a round begin and end in `plot`: {origin, reach(update) -> [dx, dy]}. They are as long as the root of their lengths,
- *  so that honest ones can be seen beside a liar's. */
+/** The geometry of a round's arrows in `plot`: {origin, reach(update) -> [dx, dy]}. An arrow's length is the square root of the
+ *  update's norm, so that honest updates stay visible beside poisoned ones. */
 export function fanOf(updates, plot) {
   const rooted = ({ x, y }) => [x, -y].map((part) => part / (Math.sqrt(Math.hypot(x, y)) || 1));
   const ends = [[0, 0], ...updates.map(rooted)];
-  const [[left, right], [top, bottom]] = [0, 1].map((axis) => [Math.min, Math.max].map((end) => end(...ends.map((one) => one[axis]))));
+  const [[left, right], [top, bottom]] = [0, 1].map((axis) => [Math.min, Math.max].map((end) => end(...ends.map((point) => point[axis]))));
   const scale = Math.min(plot.width / (right - left || 1e-9), plot.height / (bottom - top || 1e-9));
   return {
     origin: [plot.x + (plot.width - scale * (left + right)) / 2, plot.y + (plot.height - scale * (top + bottom)) / 2],
@@ -129,7 +129,7 @@ export function fanOf(updates, plot) {
   };
 }
 
-/** The updates of the last round as arrows, and the step that the server made of them. `marked`: ids of clients to be pointed out. */
+/** Draws the last round's updates and the server's aggregate step as arrows. `marked`: ids of highlighted clients. */
 export function drawDirections(context, box, { held: { step }, last, clients }, marked, theme) {
   const plot = titled(context, box, [t("Updates in round {round}", { round: number(last.round) }), t("Updates")].slice(last.round ? 0 : 1), theme);
   roundRect(context, plot.x, plot.y, plot.width, plot.height, 6);
@@ -140,11 +140,11 @@ export function drawDirections(context, box, { held: { step }, last, clients }, 
   if (!sent.length) return void caption(context, last.round ? t("masked") : t("none yet"), ...middle, theme, { colour: theme.ink3, align: "center", room: plot.width - 4 });
   const pen = new CanvasPen(context, theme);
   const { origin, reach } = fanOf([...sent.map(({ update }) => update), ...(step ? [step] : [])], { x: plot.x + 10, y: plot.y + 8, width: plot.width - 20, height: plot.height - 16 });
-  const one = (client, width, alpha) => drawArrow(pen, origin, reach(client.update), updateColour(client, theme), width, { dashed: !client.update.kept, alpha });
+  const drawUpdate = (client, width, alpha) => drawArrow(pen, origin, reach(client.update), updateColour(client, theme), width, { dashed: !client.update.kept, alpha });
   const pointed = sent.filter(({ node }) => marked.includes(node.id));
-  for (const client of sent) one(client, client.lies ? 2.2 : 1.5, pointed.length ? 0.25 : 0.8);
+  for (const client of sent) drawUpdate(client, client.lies ? 2.2 : 1.5, pointed.length ? 0.25 : 0.8);
   if (step) drawArrow(pen, origin, reach(step), theme.ink, plot.roomy ? 4.5 : 3);
-  for (const client of pointed) one(client, 3, 1);
+  for (const client of pointed) drawUpdate(client, 3, 1);
   return drawDirectionsKey(pen, plot, sent.some(({ lies }) => lies));
 }
 

@@ -1,4 +1,4 @@
-// The nodes of a federation: a client as the digits that it holds, the server as the model that it has; and what learning has cost.
+// Draws the nodes of federated learning: a client as its label histogram, the server as its model, and the cost meters.
 
 import { roundRect } from "../../lib/canvas.js";
 import { number, three } from "../../lib/format.js";
@@ -18,7 +18,7 @@ import { drawWire } from "../../marks/wire.js";
 const TONES = { down: "stopped", removed: "stopped", paused: "stopped", dropped: "unknown", late: "unknown", keys: "accent", training: "accent", sending: "accent" };
 const DASHED = ["down", "removed", "dropped"];
 
-/** Which parts a client's card of that size has: the heights of its head and of its foot, 0 for none. */
+/** The header and footer heights of a client card of this size; 0 if omitted. */
 function partsOf({ width, height }) {
   return { head: width >= 40 && height >= 44 ? (height >= 80 ? 22 : 15) : 0, foot: width >= 58 && height >= 64 ? (height >= 80 ? 21 : 16) : 0 };
 }
@@ -43,7 +43,7 @@ function drawOutline(context, { x, y, width, height }, selected, hovered, theme)
   context.stroke();
 }
 
-/** `client`: see systems/federated_learning/federation.js; `view`: see marks/node.js. */
+/** `client`: see federation.js; `view`: see marks/node.js. */
 export function drawClient(context, box, client, { ills, selected, hovered }, theme) {
   const { activity, held } = client;
   const state = client.lies && !(activity in SIGNS) ? "lying" : activity;
@@ -64,7 +64,7 @@ export function drawClient(context, box, client, { ills, selected, hovered }, th
   drawOutline(context, box, selected, hovered, theme);
 }
 
-/** A bar for each digit; the digits that make up most are written over theirs. */
+/** The label histogram, with the dominant digits written above their bars. */
 function drawHolding(context, plot, labels, theme) {
   const size = plot.height >= 50 ? 17 : plot.height >= 24 && plot.width >= 30 ? 12 : 0;
   const main = size ? mainDigits(labels) : [];
@@ -85,7 +85,7 @@ function drawHolding(context, plot, labels, theme) {
   });
 }
 
-/** Its name, what ails it, and where its last update pointed. */
+/** The client's name, its faults and the direction of its last update. */
 function drawHead(context, { x, y, width, height }, client, ills, theme) {
   const middle = y + height / 2;
   const end = x + caption(context, shortId(client.node.id), x, middle, theme, { size: height > 20 ? 12.5 : 11, weight: 620, room: width });
@@ -100,7 +100,7 @@ function drawHead(context, { x, y, width, height }, client, ills, theme) {
 
 const stroke = (context, x, y, size, colour, points) => drawWire(context, points.map((part, at) => (at % 2 ? y : x) + part * size), colour, Math.max(1.5, size / 3));
 
-/** The states that mean trouble, with what tells each where there is no room for its word. */
+/** Icons for the problem states, used where the label does not fit. */
 const SIGNS = {
   down: (context, x, y, size, colour) => cross(context, x, y, size * 0.8, colour, Math.max(1.5, size / 4)),
   removed: (context, x, y, size, colour) => cross(context, x, y, size * 0.7, colour, 1.5),
@@ -113,13 +113,13 @@ const SIGNS = {
   },
 };
 
-/** The foot of a card in trouble is filled: it is seen from afar. */
+/** A problem state has a filled footer, so that it stands out. */
 function drawTrouble(context, { x, y, width, height }, state, colour, theme) {
   new CanvasPen(context, theme).rect(x, y, width, height, colour, 1, 7);
   context.fillRect(x, y, width, height / 2);
   const word = state === "lying" ? t("poisoning") : activityWord(state);
   const style = [15, 13, 11].map((size) => ({ size, weight: 700, colour: theme.surface, align: "center", room: width - 4 }))
-    .find((one) => one.size < height - 3 && fits(context, word, theme, one));
+    .find((candidate) => candidate.size < height - 3 && fits(context, word, theme, candidate));
   if (style) caption(context, word, x + width / 2, y + height / 2 - 1, theme, style);
   else SIGNS[state](context, x + width / 2, y + height / 2, height / 3, theme.surface);
 }
@@ -136,14 +136,14 @@ function drawStamp(context, { x, y, width, height }, state, colour, theme) {
   SIGNS[state](context, x + width - size, y + size, size * 0.62, theme.surface);
 }
 
-/** How much of a wait or of a piece of work is over, along the lower edge of a card. */
+/** A progress bar along the bottom edge of a card. */
 export function drawProgress(context, { x, y, width, height }, share, colour) {
   const inset = Math.min(7, width / 8);
   context.fillStyle = colour;
   context.fillRect(x + inset, y + height - 4, (width - 2 * inset) * Math.max(0, Math.min(1, share)), 3);
 }
 
-/** The server: its round, its model as the ten patterns that it looks for, and how many have answered. */
+/** The server: its round, the model's weights for each digit, and the number of responses. */
 export function drawServer(context, box, federation, { ills, selected, hovered }, theme) {
   const gone = federation.server.state !== "up";
   const tone = gone ? "stopped" : ills.length ? "unknown" : "accent";
@@ -167,7 +167,7 @@ export function drawServer(context, box, federation, { ills, selected, hovered }
   return drawModel(context, { x: left, y: y + (height - tile - 13) / 2, tile }, federation.held.model, gone ? 0.4 : 1, theme);
 }
 
-/** For each digit the blocks whose ink speaks for it. */
+/** A heat map of the positive weights for each digit. */
 function drawModel(context, { x, y, tile }, model, alpha, theme) {
   const side = tile / SIDE;
   for (const digit of DIGITS) {
@@ -187,7 +187,7 @@ function drawModel(context, { x, y, tile }, model, alpha, theme) {
   }
 }
 
-/** The bytes and the energy that all rounds so far have taken. */
+/** The bytes and energy used by all rounds so far. */
 export function drawTraffic(context, { x, y, width, height }, { traffic, energy }, theme) {
   const style = { align: "right", room: width };
   caption(context, t("sent so far"), x + width, y + 8, theme, { ...style, colour: theme.ink3 });
@@ -195,7 +195,7 @@ export function drawTraffic(context, { x, y, width, height }, { traffic, energy 
   caption(context, t("{joules} J of energy", { joules: three(energy) }), x + width, y + height - 8, theme, { ...style, colour: theme.ink3 });
 }
 
-/** How much of the privacy budget is spent. `privacy`, `secure`: these parts of the Config. */
+/** The spent privacy budget. `privacy`, `secure`: those sections of the config. */
 export function drawPrivacy(context, { x, y, width, height }, { epsilon = 0, phase }, { privacy, secure } = {}, theme) {
   const counted = privacy?.protection === "noise";
   const colour = phase === "spent" ? theme.unknown : theme.accent;

@@ -1,4 +1,4 @@
-// The ten digits as a hand draws them, for those who do not draw: strokes through points on a paper of 100 x 100.
+// Sample handwriting of the ten digits: strokes through points on a 100 x 100 canvas.
 
 const SAMPLES = [
   "50,12 31,24 25,54 34,82 52,88 69,73 74,43 64,18 47,13",
@@ -12,14 +12,14 @@ const SAMPLES = [
   "64,21 48,12 32,25 42,43 64,60 68,78 48,88 31,77 39,57 60,40 64,21",
   "68,24 52,12 32,21 32,42 52,47 70,33|69,22 70,58 58,84 33,86",
 ];
-const BETWEEN = 6; // points from one given point to the next
+const BETWEEN = 6; // interpolated points per control point
 
-/** The strokes of a digit, as systems/federated_learning/handwriting.js takes them. */
+/** The strokes of a digit, in the format of handwriting.js. */
 export function sampleOf(digit) {
   return strokesOf(SAMPLES[digit]);
 }
 
-/** "x,y x,y ...|x,y ...": a smooth stroke through each run of points. */
+/** Parses "x,y x,y ...|x,y ..." into one smooth stroke per list of points. */
 export function strokesOf(text) {
   return text.split("|").map((stroke) => smooth(stroke.split(" ").map((point) => point.split(",").map(Number))));
 }

@@ -1,4 +1,4 @@
-// The picture of a federation in words: how it stands, what the model reads of each digit, and a table of its nodes.
+// The screen reader text of federated learning: the status, the accuracy and a table of the nodes.
 
 import { moment, percent } from "../../lib/format.js";
 import { html } from "../../lib/html.js";
@@ -6,7 +6,7 @@ import { t } from "../../lib/text.js";
 import { clientState, holdingWords, serverState, updateWords } from "./format.js";
 import { federationOf } from "./federation.js";
 
-/** `frame`: the state to be told. */
+/** `frame`: the state to describe. */
 export function Told({ desk, title, status, frame }) {
   const federation = federationOf(frame.nodes);
   const { server, held, last, clients } = federation;

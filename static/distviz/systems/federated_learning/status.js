@@ -1,4 +1,4 @@
-// The status line of a federation: whether rounds finish, whether the model learns, and what stands in its way.
+// The status line of federated learning: whether rounds finish, whether the model learns, and what prevents it.
 
 import { number, percent, span } from "../../lib/format.js";
 import { DEGRADED, FAILED, HEALTHY, OUTAGE, byLane, cause, finding, sentences } from "../../lib/status.js";
@@ -8,9 +8,9 @@ import { clusterFrame } from "../../trace/cluster.js";
 import { federationOf, hasFallen, weakestOf } from "./federation.js";
 import { reachable } from "../consensus/quorum.js";
 
-const BLIND = 0.25; // of the accuracy on all digits
+const BLIND = 0.25; // fraction of the overall accuracy
 const LEARNED = 0.6;
-const GUESSING = 0.2; // twice what guessing one of ten digits achieves
+const GUESSING = 0.2; // twice the accuracy of random guessing
 const ROUNDS_TO_LEARN = 3;
 
 function findings({ frame, progress, faults }) {
@@ -65,7 +65,7 @@ function hindrances(federation) {
   ];
 }
 
-/** `findings`, `figures` and `verdict` of the adapter `kernel` for a federation. */
+/** The adapter's `findings`, `figures` and `verdict`, based on those of `kernel`. */
 export function standingOf(kernel) {
   return {
     findings,

@@ -1,4 +1,5 @@
-// A small picture of a federation: clients with the kind of data that they hold, on both sides of their server, and what will happen to them.
+// The thumbnail of a federated learning scenario: clients with their label distributions on both sides of the server, and scheduled
+// faults.
 
 import { html } from "../../lib/html.js";
 import { Timeline, dice, toneOf } from "../../gallery/thumbnail_actors.js";
@@ -29,7 +30,7 @@ export function Sketch({ card }) {
   </svg>`;
 }
 
-/** Liars are the first clients and stragglers the last: of too many, both ends are shown. */
+/** Poisoning clients are first and stragglers last, so if there are too many clients, both ends are shown. */
 function clientsOf({ nodes = [], config: { attack, devices } }, hurt) {
   const all = nodes.filter(({ role }) => role === "client").map(({ id }, place, { length }) => {
     const straggles = place >= length - (devices?.stragglers ?? 0);
@@ -49,7 +50,7 @@ function roadTo(x, y) {
   return `M${fromX} ${fromY}C${fromX} ${(fromY + untilY) / 2} ${x} ${(fromY + untilY) / 2} ${x} ${untilY}`;
 }
 
-/** Bars from 0 to 1 that are typical of the split; those of the run itself are not known before it. */
+/** Bar heights from 0 to 1 that are typical of the split. The actual ones are unknown before the run. */
 function sharesOf({ split, shards = 2, digit: rare = 9 }, { straggles }, chance) {
   if (split === "dirichlet") return DIGITS.map(() => chance() ** 3);
   if (split === "late_label") return DIGITS.map((digit) => (digit === rare ? Number(straggles) : 0.3 + 0.2 * chance()));

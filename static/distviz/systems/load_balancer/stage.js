@@ -4,7 +4,7 @@ import { traffic } from "./adapter_traffic.js";
 import { withOwn } from "../../stage/adapters.js";
 import { start as begin } from "../../stage/stage.js";
 
-/** `own`: the module of the system's own file, if there is one. */
+/** `own`: a custom module systems/load_balancer.js, if there is one. */
 export function start(root, data, own) {
   begin(root, data, withOwn(traffic, own));
 }

@@ -1,4 +1,4 @@
-// The status line of a load balancer: requests that fail or hang, queues that grow, and the servers that are to blame.
+// The status line of a load balancer: failing or hanging requests, growing queues, and the servers that cause them.
 
 import { number, three } from "../../lib/format.js";
 import { DEGRADED, FAILED, HEALTHY, OUTAGE, byLane, cause, finding, named, statusOf } from "../../lib/status.js";
@@ -9,11 +9,11 @@ import { latched, progressAt, switched, windowOf } from "../../trace/progress.js
 import { isServed } from "../../results/service.js";
 import { REQUESTS, fewFailures, serviceFindings } from "../../stage/standing.js";
 
-const LONG = 10; // queued requests for each slot of one server; half as many for each slot of all
+const LONG = 10; // queued requests per slot at one server; half as many per slot overall
 
 const rows = ({ tables: { samples } }) => Array.from(samples.t_ns, (t_ns, row) => [t_ns, samples.ok[row], samples.failed[row], samples.in_system?.[row] ?? 0, 1e6 * samples.mean_ms?.[row]]);
 
-/** See adapters.js. At the end the verdict on the whole run leads, unless the state is worse. */
+/** See stage/adapters.js. At the end of the run its overall verdict is shown, unless the current state is worse. */
 export function standing(lane, t_ns, { duration_ns }) {
   const { run, store } = lane;
   const { summary } = run;
@@ -38,7 +38,7 @@ function unavailable({ servers, balancers }, counts) {
   return [noneUp(balancers) && finding(OUTAGE, t("no load balancer is running")), noneUp(servers) && finding(OUTAGE, t("no server is running"))];
 }
 
-/** `counts(node)`: whether its pause is worth naming. Those of a garbage collector come and go, and matter only if requests suffer. */
+/** `counts(node)`: whether its pause should be reported. Garbage collection pauses are transient and matter only if requests suffer. */
 function faultsOf({ servers, balancers }, counts) {
   const some = (nodes, fits, words, remedy) => {
     const those = nodes.filter(fits);
@@ -56,7 +56,7 @@ function faultsOf({ servers, balancers }, counts) {
   ].filter(Boolean);
 }
 
-/** A long queue at one server or at all; an overload from when it grows until it drains. */
+/** A long queue at one server or overall. It counts as an overload from when it grows until it drains. */
 function backlog(store, { t_ns, servers, queue, queued }) {
   const slots = Math.max(1, servers.reduce((sum, server) => sum + (server.state === "up" ? server.slots : 0), 0));
   const depth = (queues, all) => Math.max(all / slots / (LONG / 2), ...servers.map((server, place) => (queues[place] ?? 0) / server.slots / LONG));
@@ -86,7 +86,7 @@ function backlog(store, { t_ns, servers, queue, queued }) {
     : finding(DEGRADED, tn("{count} request is queued", "{count} requests are queued", queued, values));
 }
 
-/** See adapters.js: the failed requests if the lanes differ in them, else the queued ones. */
+/** See stage/adapters.js: the failed requests if the lanes differ in them, else the queued ones. */
 export function figures(lanes, t_ns) {
   const frames = lanes.map(({ store }) => frame(store, t_ns));
   const differ = frames.some(({ totals }) => totals.failed !== frames[0].totals.failed);

@@ -1,4 +1,4 @@
-// Tasks as bars in time, a row for each worker: those that are over, those that run and fill, and those that hold up everybody.
+// A Gantt chart of task attempts with one row per worker: finished attempts, running ones and stragglers.
 
 import { fitText, roundRect, textWidth } from "../../lib/canvas.js";
 import { number } from "../../lib/format.js";
@@ -11,12 +11,12 @@ import { shortId } from "../../marks/value.js";
 const TICKS = 6;
 const STEPS = [1, 2, 5, 10, 15, 20, 30, 60, 120, 300, 600, 900, 1800, 3600, 7200, 14400];
 
-/** Where a moment stands in a chart {x, width, from_ns} that shows `span` ns. */
+/** The x of a time in a chart {x, width, from_ns} that shows `span` ns. */
 export function placeOf({ x, width, from_ns: from = 0 }, span, t_ns) {
   return x + Math.max(0, Math.min(1, (t_ns - from) / span)) * width;
 }
 
-/** The rows of the workers and the hours over them. */
+/** The row backgrounds and the time axis. */
 export function drawScale(context, { chart, rows }, span, theme) {
   context.font = `400 11px ${theme.font}`;
   context.textBaseline = "middle";
@@ -26,7 +26,7 @@ export function drawScale(context, { chart, rows }, span, theme) {
     context.fillRect(chart.x, y, chart.width, height);
   });
   context.globalAlpha = 1;
-  const step = STEPS.find((one) => (span / 1e9 / one) * (chart.width < 320 ? 2 : 1) <= TICKS + 2) ?? STEPS.at(-1);
+  const step = STEPS.find((seconds) => (span / 1e9 / seconds) * (chart.width < 320 ? 2 : 1) <= TICKS + 2) ?? STEPS.at(-1);
   const first = Math.ceil((chart.from_ns ?? 0) / 1e9 / step) * step;
   for (let at = first; at * 1e9 <= (chart.from_ns ?? 0) + span; at += step) {
     const x = placeOf(chart, span, at * 1e9);
@@ -39,7 +39,7 @@ export function drawScale(context, { chart, rows }, span, theme) {
   context.textAlign = "left";
 }
 
-/** What the colours mean, at the foot of a chart. */
+/** The legend below the chart. */
 export function drawKey(context, { chart }, theme) {
   const words = [[theme.lane1, t("map")], [theme.lane3, t("reducer")], [theme.stopped, t("no longer needed")]];
   let x = chart.x;
@@ -55,7 +55,7 @@ export function drawKey(context, { chart }, theme) {
   }
 }
 
-/** The part of a row in which an attempt stands; layout: {lines: attempt -> line, most: lines by kind} as `linesOf` gives it. */
+/** The vertical extent of an attempt within its row. {lines, most}: the result of `linesOf`. */
 export function barOf({ y, height }, attempt, { lines, most }) {
   const { kind } = nameOf(attempt);
   const half = (height - 3) / 2;
@@ -67,7 +67,7 @@ function colourOf(attempt, theme) {
   return nameOf(attempt).kind === "map" ? theme.lane1 : theme.lane3;
 }
 
-/** An attempt that is over; `gone`: its output was lost with its worker. */
+/** A finished attempt. `gone`: its output was lost with its worker. */
 export function drawEnded(context, box, { attempt, how }, gone, theme) {
   const colour = how === "done" ? colourOf(attempt, theme) : theme.stopped;
   const { x, y, width, height } = box;
@@ -82,7 +82,7 @@ export function drawEnded(context, box, { attempt, how }, gone, theme) {
   label(context, box, attempt, how === "done" && !gone ? theme.ground : theme.ink2, theme);
 }
 
-/** An attempt that runs: full up to now, and hollow up to when it will be done, if that is known. late: it holds up the others. */
+/** A running attempt: solid up to now, outlined up to its expected end if that is known. `late`: it is a straggler. */
 export function drawRunning(context, box, until, { attempt, phase, state }, late, theme) {
   const colour = state !== "up" ? theme.stopped : late ? theme.unknown : colourOf(attempt, theme);
   const { x, y, width, height } = box;
@@ -112,7 +112,7 @@ function outline(context, { x, y, width, height }, colour, dash) {
   context.setLineDash([]);
 }
 
-/** The task, and which attempt at it this is where it is not the first. */
+/** The task's name, and the attempt number if it is not the first. */
 function label(context, { x, y, width, height }, attempt, colour, theme) {
   if (height < 10 || width < 16) return;
   const { task, nth } = nameOf(attempt);
@@ -123,7 +123,7 @@ function label(context, { x, y, width, height }, attempt, colour, theme) {
   context.fillText(fitText(context, nth ? `${task} (${nth + 1})` : task, width - 6), x + 4, y + height / 2 + 0.5);
 }
 
-/** The head of a row: the worker, and what is wrong with it. */
+/** A row's header: the worker and its faults. */
 export function drawHead(context, box, { node, ills, lost, selected, hovered }, theme) {
   const { x, y, width, height } = box;
   const gone = node.state === "down" || node.state === "removed";
@@ -149,7 +149,7 @@ export function drawHead(context, box, { node, ills, lost, selected, hovered }, 
   context.fillText(fitText(context, headWords(node, ills, lost), width - 12), x + 6, line + 15);
 }
 
-/** How a worker is, in a few words. */
+/** A short description of a worker's state. */
 export function headWords(node, ills, lost) {
   if (lost) return t("marked as lost");
   if (ills.length) return condition(node, ills);
@@ -159,7 +159,7 @@ export function headWords(node, ills, lost) {
   return t("map outputs: {count}", { count: number(outputs.length) });
 }
 
-/** A worker among very many, in the colour of what it is doing: the upper half for its maps, the lower one for its reducers. */
+/** A worker in a large cluster, as a square: the upper half shows map tasks and the lower half reduce tasks. */
 export function drawSquare(context, { x, y, width, height }, { node, ills, lost, selected, hovered }, theme) {
   const gone = node.state === "down" || node.state === "removed";
   const kinds = Object.keys(node.fields.running ?? {}).map((attempt) => nameOf(attempt).kind);

@@ -1,14 +1,14 @@
-// Workers one below the other, each with a line of time beside it; whoever directs them stands before them.
+// Layout of the Gantt chart: one row per worker, with the masters and the client beside or above them.
 
 import { way } from "../../layouts/ways.js";
 
 const ROW = { least: 15, most: 88 };
-const HEAD = 24; // px over the rows: the hours
-const FOOT = 24; // px under them: what the colours mean
+const HEAD = 24; // px for the time axis
+const FOOT = 24; // px for the legend
 const STEPS = 24;
-const CAREFUL_UP_TO = 24; // nodes: beyond that, ways pass through those between
+const CAREFUL_UP_TO = 24; // with more nodes, paths no longer avoid the boxes in between
 
-/** {boxes: of `nodes` in their order, rows: place of a worker -> {y, height}, chart: {x, y, width, height}}; null where the workers have no room. */
+/** {boxes: one per node, rows: Map from a worker's index to {y, height}, chart: {x, y, width, height}}; null if the workers do not fit. */
 export function arrangeGantt(nodes, width, height) {
   const tall = width < 620;
   const workers = places(nodes, (role) => role === "worker");
@@ -37,7 +37,7 @@ function places(nodes, suits) {
   return nodes.flatMap(({ role }, place) => (suits(role) ? [place] : []));
 }
 
-/** Beside the workers, or where there is no room for that, over them. */
+/** Places the other nodes beside the workers, or above them in a narrow picture. */
 function placeOthers(boxes, others, { tall, width, top, height }) {
   const each = Math.min(96, Math.max(40, height / others.length - 12));
   const apart = others.length > 1 ? Math.min(34, (height - each * others.length) / (others.length - 1)) : 0;
@@ -49,7 +49,7 @@ function placeOthers(boxes, others, { tall, width, top, height }) {
   });
 }
 
-/** The way of a message from place `a` to place `b`, a < b: between workers an arc beside them, the wider the further they are apart. */
+/** The path of a message between the nodes a < b. Between workers it is an arc beside them that widens with their distance. */
 export function ganttWay({ boxes, rows }, a, b, area) {
   if (!rows.has(a) || !rows.has(b)) return way(boxes, a, b, boxes.length <= CAREFUL_UP_TO ? area : null);
   const [from, to] = [boxes[a], boxes[b]];

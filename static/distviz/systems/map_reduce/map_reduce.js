@@ -1,4 +1,4 @@
-// The picture of a MapReduce cluster: tasks as bars in time, a row for each worker, and the pieces that travel between them.
+// The stage of MapReduce: a Gantt chart of task attempts with one row per worker, and the shuffle traffic between them.
 
 import { number, span } from "../../lib/format.js";
 import { t } from "../../lib/text.js";
@@ -12,7 +12,7 @@ import { figures, jobFindings } from "./status.js";
 
 const LATE = 1.5;
 
-/** The links are there to be travelled: they are drawn only where something is the matter with them. */
+/** Paths for messages. A link itself is drawn only if it has a fault. */
 class Ways extends Wires {
   constructor(plan, ...more) {
     super(plan.boxes, ...more, { quiet: true });
@@ -27,7 +27,7 @@ class Ways extends Wires {
   }
 }
 
-/** As the picture of any actor system, where there are too many workers for rows. */
+/** Falls back to the default picture if there are too many workers for rows. */
 export class Picture extends Cards {
   place(nodes) {
     this.plan = nodes.some(({ fields }) => Array.isArray(fields.ended)) ? arrangeGantt(nodes, this.width, this.height) : null;
@@ -52,7 +52,7 @@ export class Picture extends Cards {
     const over = new Set(this.ended.map(({ attempt }) => attempt));
     this.running = runningOf(nodes).filter(({ attempt }) => !over.has(attempt));
     this.plan.chart.from_ns = beginOf([...this.ended, ...this.running]);
-    this.lines = linesOf([...this.ended.map((one) => ({ ...one, until: one.until_ns })), ...this.running.map((one) => ({ ...one, until: Infinity }))]);
+    this.lines = linesOf([...this.ended.map((attempt) => ({ ...attempt, until: attempt.until_ns })), ...this.running.map((attempt) => ({ ...attempt, until: Infinity }))]);
   }
 
   particulars({ id, role }) {
@@ -77,21 +77,21 @@ export class Picture extends Cards {
     if (!this.plan) return super.drawUnder(context, shown, marked);
     drawScale(context, this.plan, this.span, this.theme);
     drawKey(context, this.plan, this.theme);
-    for (const one of this.ended) {
-      const box = this.#barAt(shown.index, one, one.until_ns);
-      if (box) drawEnded(context, box, one, one.how === "done" && nameOf(one.attempt).kind === "map" && this.lost.includes(one.worker), this.theme);
+    for (const attempt of this.ended) {
+      const box = this.#barAt(shown.index, attempt, attempt.until_ns);
+      if (box) drawEnded(context, box, attempt, attempt.how === "done" && nameOf(attempt.attempt).kind === "map" && this.lost.includes(attempt.worker), this.theme);
     }
     return this.wires.draw(context, shown, marked, this.theme);
   }
 
-  /** What runs changes all the time, and is drawn with the messages. */
+  /** Running attempts change on every frame, so they are drawn on the message layer. */
   drawTimers(context, shown, timers) {
     if (!this.plan) return super.drawTimers(context, shown, timers);
     const { chart } = this.plan;
     const late = lateOnes(this.ended, this.running, shown.t_ns);
-    for (const one of this.running) {
-      const box = this.#barAt(shown.index, one, shown.t_ns);
-      if (box) drawRunning(context, box, one.state === "up" ? placeOf(chart, this.span, one.until_ns) : 0, one, late.has(one.attempt), this.theme);
+    for (const attempt of this.running) {
+      const box = this.#barAt(shown.index, attempt, shown.t_ns);
+      if (box) drawRunning(context, box, attempt.state === "up" ? placeOf(chart, this.span, attempt.until_ns) : 0, attempt, late.has(attempt.attempt), this.theme);
     }
     context.fillStyle = this.theme.ink2;
     context.fillRect(placeOf(chart, this.span, shown.t_ns) - 0.75, chart.y - 6, 1.5, chart.height + 8);
@@ -105,21 +105,21 @@ export class Picture extends Cards {
     return { x, width: Math.max(2, placeOf(this.plan.chart, this.span, until_ns) - x - 1), ...barOf(row, attempt, this.lines) };
   }
 
-  /** What is at a point: as `Cards.hit`, or {node, attempt} in a worker's row. */
+  /** Hit test: as `Cards.hit`, or {node, attempt} in a worker's row. */
   hit(x, y, shown, reach = 8) {
     const found = super.hit(x, y, shown, reach);
     if (found || !this.plan || !shown || x < this.plan.chart.x) return found;
     const inside = (box) => box && x >= box.x && x <= box.x + box.width && y >= box.y && y <= box.y + box.height;
-    const one = [...this.running, ...this.ended].find((some) => inside(this.#barAt(shown.index, some, some.how ? some.until_ns : shown.t_ns)));
-    return one ? { node: one.worker, attempt: one.attempt } : null;
+    const bar = [...this.running, ...this.ended].find((some) => inside(this.#barAt(shown.index, some, some.how ? some.until_ns : shown.t_ns)));
+    return bar ? { node: bar.worker, attempt: bar.attempt } : null;
   }
 
   tip({ node, attempt }, shown) {
     const place = shown.index.get(node);
     if (!this.plan?.rows.has(place)) return null;
     if (!attempt) return `${node}: ${headWords(shown.nodes[place], [], this.lost.includes(node))}`;
-    const over = this.ended.find((one) => one.attempt === attempt);
-    const since = (over ?? this.running.find((one) => one.attempt === attempt))?.since_ns ?? shown.t_ns;
+    const over = this.ended.find((bar) => bar.attempt === attempt);
+    const since = (over ?? this.running.find((bar) => bar.attempt === attempt))?.since_ns ?? shown.t_ns;
     const { task, nth } = nameOf(attempt);
     const told = { task, nth: number(nth + 1), time: span((over?.until_ns ?? shown.t_ns) - since), how: howWords(over?.how) };
     return t("{task}, attempt {nth}: {how}, {time}", told);
@@ -131,13 +131,13 @@ function howWords(how) {
   return words[how]?.() ?? t("running");
 }
 
-/** Attempts that run much longer than those took that are done, or will: the others wait for them. */
+/** The attempts that take, or will take, much longer than the completed ones of their kind. */
 function lateOnes(ended, running, t_ns) {
   const late = new Set();
   for (const kind of ["map", "reduce"]) {
     const took = ended.filter(({ how, attempt }) => how === "done" && nameOf(attempt).kind === kind).map(({ since_ns: since, until_ns: until }) => until - since);
     if (!took.length) continue;
-    const usual = took.reduce((sum, one) => sum + one, 0) / took.length;
+    const usual = took.reduce((sum, duration) => sum + duration, 0) / took.length;
     for (const { attempt, since_ns: since, until_ns: until, phase } of running) {
       if (nameOf(attempt).kind === kind && phase !== "copy" && Math.max(t_ns, until) - since > LATE * usual) late.add(attempt);
     }
@@ -145,7 +145,7 @@ function lateOnes(ended, running, t_ns) {
   return late;
 }
 
-/** How far the job is, and for whom it waits; see stage/adapters.js. */
+/** The job's progress and its stragglers; see stage/adapters.js. */
 export function headline({ nodes, t_ns, gauges }) {
   const master = masterOf(nodes);
   if (!master) return [];
@@ -153,7 +153,7 @@ export function headline({ nodes, t_ns, gauges }) {
   const copies = Number.isFinite(gauges.copies) ? gauges.copies : fields.copies;
   const running = runningOf(nodes).filter(({ state }) => state === "up");
   const ended = endedOf(nodes);
-  const late = [...lateOnes(ended, running, t_ns)].filter((attempt) => !ended.some((one) => one.attempt === attempt));
+  const late = [...lateOnes(ended, running, t_ns)].filter((attempt) => !ended.some((finished) => finished.attempt === attempt));
   const share = (done, all) => t("{done} of {all}", { done: number(done), all: number(all) });
   return [
     { key: "maps", title: t("maps"), value: share(gauges.maps_done, fields.maps) },

@@ -1,4 +1,4 @@
-// The status line of a MapReduce job: whether it has failed, stands still or waits for a straggler, and how far it is.
+// The status line of a MapReduce job: failure, stall, stragglers and progress.
 
 import { number, span } from "../../lib/format.js";
 import { DEGRADED, HEALTHY, OUTAGE, byLane, cause, finding, named } from "../../lib/status.js";
@@ -6,11 +6,11 @@ import { t, tn } from "../../lib/text.js";
 import { clusterFrame } from "../../trace/cluster.js";
 import { endedOf, masterOf, nameOf, runningOf } from "./tasks.js";
 
-/** Tasks are handed out with heartbeats, so workers may all be idle for some seconds. */
+/** Tasks are assigned on heartbeats, so all workers may be idle for a few seconds. */
 const IDLE_NS = 10e9;
 
-/** `findings` for stage/adapters.js. `lateOnes(ended, running, t_ns)`: the attempts that the picture marks as stragglers.
- *  A job is one long operation, so the usual test for progress does not apply. */
+/** `findings` for stage/adapters.js. `stragglersOf(ended, running, t_ns)`: the attempts that the picture marks as stragglers. A job is
+ *  one long operation, so the usual progress check does not apply. */
 export function jobFindings(lateOnes) {
   return ({ frame: { t_ns, nodes, gauges }, faults }) => {
     const master = masterOf(nodes);

@@ -6,7 +6,7 @@ import { t, tn } from "../../lib/text.js";
 import { noQuorum } from "../consensus/quorum.js";
 
 const ACTIVE = ["preparing", "accepting", "preempted"];
-/** Attempts of each proposer from which a duel is more than bad luck. */
+/** The number of attempts per proposer from which a duel counts as a livelock. */
 const DUEL_FROM = 4;
 
 function findings({ frame: { nodes, cut }, run: { config }, service, faults }) {

@@ -4,7 +4,7 @@ import { OUTAGE, finding } from "../../lib/status.js";
 import { t } from "../../lib/text.js";
 import { leaderFindings } from "../consensus/status.js";
 
-/** The members as the leader has them; without a leader, as the server with the newest configuration has them. */
+/** The members of the leader's configuration, or without a leader, of the newest configuration. */
 function voters(servers, leader) {
   const [newest] = servers.filter(({ fields }) => fields.members?.length).sort((a, b) => b.fields.members_index - a.fields.members_index);
   const members = (leader ?? newest)?.fields.members;

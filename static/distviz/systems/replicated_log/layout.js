@@ -1,15 +1,16 @@
-// The partitions of a replicated log at the foot of a picture: a row each, records from left to right by their offsets.
+// Layout of the partitions at the bottom of the picture: one row each, with records from left to right by offset.
 
-const SHARE = 0.42; // of the picture's height
+const SHARE = 0.42; // fraction of the picture's height
 const NODES_NEED = { wide: 300, tall: 150 }; // px of height
 const ROW = { wide: [20, 40], tall: [18, 28] };
-const FOOT = 18; // px: what the signs mean
-const CHIP = 18; // px: one replica
+const FOOT = 18; // px for the legend
+const CHIP = 18; // px per replica
 const STEPS = [10, 20, 50];
 const CELL_AT_MOST = 22;
 
-/** Where `count` partitions with `replicas` each stand on a picture of width x height: {x, y, width, height, row, rows: how many there is
- *  room for, foot, label, chips, records: how wide these are, heap}; null where the nodes would have no room left. */
+/** The area for `count` partitions with `replicas` each in a picture of width x height, or null if it would leave no space for the
+ *  nodes.
+ *  {x, y, width, height, row, foot: heights, rows: how many fit, label, chips, records, heap: column widths}. */
 export function partitionArea(count, replicas, width, height) {
   const size = width < 560 ? "tall" : "wide";
   const margin = size === "tall" ? 8 : 16;
@@ -25,18 +26,18 @@ export function partitionArea(count, replicas, width, height) {
   return { x: margin, y: height - rows * row - foot, width: inner, height: rows * row + foot, row, rows, foot, label, chips, heap, records: inner - label - chips - heap };
 }
 
-/** Which partitions are shown where there are too many: those in trouble and those with the longest lag, in their order. */
+/** Selects the partitions to show if not all fit: offline, under-replicated and most lagging first. They keep their order. */
 export function chosen(partitions, rows) {
   if (partitions.length <= rows) return partitions;
   const weight = ({ leader, isr, replicas, lag }) => (leader === null ? 1e12 : 0) + (replicas.length - isr.length) * 1e10 + lag;
   const ranked = [...partitions].sort((a, b) => weight(b) - weight(a)).slice(0, rows);
-  return partitions.filter((one) => ranked.includes(one));
+  return partitions.filter((partition) => ranked.includes(partition));
 }
 
-/** How many px a record takes in all rows: so many that the longest has room, in steps, so that it does not change all the time. */
+/** The width of a record in px, the same in all rows. The longest log fits, and the scale changes in steps to stay stable. */
 export function recordWidth(partitions, records) {
   const longest = Math.max(1, ...partitions.map(({ start, end }) => end - start));
   let step = 1;
-  while (STEPS.every((one) => one * step < longest)) step *= 10;
-  return Math.min(CELL_AT_MOST, records / STEPS.find((one) => one * step >= longest) / step);
+  while (STEPS.every((factor) => factor * step < longest)) step *= 10;
+  return Math.min(CELL_AT_MOST, records / STEPS.find((factor) => factor * step >= longest) / step);
 }

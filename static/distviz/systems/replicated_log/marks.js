@@ -1,5 +1,5 @@
-// Partitions of a replicated log, a row each: who keeps it, its records in the hue of their leader's epoch, full up to the high watermark,
-// the place of each consumer, and what is still to be read as a heap.
+// Draws partitions, one row each: the replicas, the records in the hue of their leader epoch (solid up to the high watermark), each
+// consumer's position, and the consumer lag.
 
 import { fitText, roundRect, textWidth } from "../../lib/canvas.js";
 import { number } from "../../lib/format.js";
@@ -8,20 +8,20 @@ import { hueColour } from "../../marks/hue.js";
 import { queueHeap } from "../../marks/queue.js";
 
 const CHIP = 18;
-const APART = 7; // px of a record that has a gap beside it
-const LONG = 1000; // records to be read that are many
-const READER = 22; // px: a triangle with its number
+const APART = 7; // minimum width in px for drawing records separately
+const LONG = 1000; // a consumer lag from which it is highlighted
+const READER = 22; // px for a consumer's triangle and number
 
-/** Draw `partitions` (see systems/replicated_log/partitions.js) into `area` (systems/replicated_log/layout.js); each record is `step` px wide; left: how many are not shown. */
+/** Draws `partitions` (partitions.js) into `area` (layout.js). `step`: px per record; `left`: the number of partitions not shown. */
 export function drawPartitions(context, area, partitions, { step, left }, theme) {
   context.clearRect(area.x - 8, area.y - 2, area.width + 16, area.height + 4);
   context.textBaseline = "middle";
-  partitions.forEach((one, nth) => {
+  partitions.forEach((partition, nth) => {
     const y = area.y + nth * area.row;
-    drawName(context, area, y, one, theme);
-    one.replicas.forEach((broker, place) => drawReplica(context, area.x + area.label + (place + 0.5) * CHIP, y + area.row / 2, broker, one, theme));
-    drawRecords(context, { x: area.x + area.label + area.chips, y: y + 3, width: area.records, height: area.row - 8 }, one, step, theme);
-    drawLag(context, { x: area.x + area.width - area.heap + 8, y: y + 3, width: area.heap - 8, height: area.row - 8 }, one, theme);
+    drawName(context, area, y, partition, theme);
+    partition.replicas.forEach((broker, place) => drawReplica(context, area.x + area.label + (place + 0.5) * CHIP, y + area.row / 2, broker, partition, theme));
+    drawRecords(context, { x: area.x + area.label + area.chips, y: y + 3, width: area.records, height: area.row - 8 }, partition, step, theme);
+    drawLag(context, { x: area.x + area.width - area.heap + 8, y: y + 3, width: area.heap - 8, height: area.row - 8 }, partition, theme);
   });
   drawMeaning(context, area, left, theme);
 }
@@ -33,7 +33,7 @@ function drawName(context, { x, row, label }, y, { name, leader }, theme) {
   context.fillText(fitText(context, name, label - 4), x, y + row / 2);
 }
 
-/** The leader is full, who is in sync has a firm edge, who may lead all the same a broken one; the others are struck out. */
+/** The leader is filled, an ISR member has a solid outline and an eligible leader replica a dashed one. Others are struck out. */
 function drawReplica(context, x, y, broker, { leader, epoch, isr, elr }, theme) {
   const leads = broker === leader;
   const inSync = isr.includes(broker);
@@ -80,7 +80,7 @@ function drawRecords(context, box, { batches, start, end, mark, readers }, step,
   for (const reader of readers) drawReader(context, at(reader.at), y + height, reader, theme);
 }
 
-/** The high watermark: a line that stands out above and below. */
+/** The high watermark, as a line that extends above and below the row. */
 function drawMark(context, x, y, height, theme) {
   context.fillStyle = theme.ink;
   context.fillRect(x - 1, y - 3, 2.5, height + 5);
@@ -99,13 +99,13 @@ function drawReader(context, x, y, { number: reader }, theme) {
   context.fill();
   context.font = `700 11px ${theme.font}`;
   context.textAlign = "left";
-  context.lineWidth = 3; // so that it can be read on records, too
+  context.lineWidth = 3; // a halo, for legibility over records
   context.strokeText(String(reader), x + 8, y - 1);
   context.fillStyle = theme.ink;
   context.fillText(String(reader), x + 8, y - 1);
 }
 
-/** The offset of the first record that is shown, where others were before it. */
+/** The offset of the first record shown, if it is not 0. */
 function drawOffset(context, x, y, start, theme) {
   const words = `… ${number(start)}`;
   context.font = `600 11px ${theme.font}`;
@@ -138,7 +138,7 @@ function drawMeaning(context, { x, y, width, height, foot }, left, theme) {
   context.fillText(fitText(context, words, width), x, y + height - 7);
 }
 
-/** A partition in a line, for the pointer. */
+/** The tooltip of a partition. */
 export function partitionWords({ name, leader, epoch, isr, elr, end, mark, lag }) {
   const values = { name, leader, epoch: number(epoch), isr: isr.join(t(", ")) || t("none"), elr: elr.join(t(", ")), end: number(end), mark: number(mark), lag: number(lag) };
   const parts = [

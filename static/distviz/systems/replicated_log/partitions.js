@@ -1,8 +1,8 @@
-// What a replicated log holds at a moment: who leads and keeps each partition, its last records, and how far its readers have come.
+// Reads the partitions from a frame: leaders, replicas, the latest records and consumer positions.
 
-/** [{name, leader: a broker's number or null, epoch, replicas, adding, isr, elr, batches, start, end, mark: the high watermark, readers: [{id, number, at}],
- *  lags: of each consumer group, lag: their sum}] in the order of the controllers; internal topics are left out. `config`: the run's, which
- *  also names groups without members. */
+/** [{name, leader: a broker's number or null, epoch, replicas, adding, isr, elr, batches, start, end, mark: the high watermark,
+ *  readers: [{id, number, at}], lags: per consumer group, lag: their sum}] in the controller's order, without internal topics.
+ *  `config`: the run's, which also names groups without members. */
 export function partitionsOf(nodes, config = null) {
   const known = decided(nodes);
   const brokers = new Map(nodes.filter(({ role }) => role === "broker").map((node) => [numberOf(node.id), node]));
@@ -34,7 +34,7 @@ function lagOf(nodes, name, group, source) {
   return Math.max(0, (source?.high_watermarks?.[name] ?? 0) - position - deleted);
 }
 
-/** By the group's coordinator; by the consumers themselves where no broker shows offsets. */
+/** The committed offset according to the group coordinator, or to the consumers if no broker exposes offsets. */
 function committedOf(nodes, name, group, members) {
   const brokers = nodes.filter(({ fields }) => fields.offsets?.[group]);
   if (!brokers.length) return largest(members, ({ committed }) => committed?.[name]);
@@ -47,7 +47,7 @@ function largest(nodes, read) {
   return offsets.length ? Math.max(...offsets) : undefined;
 }
 
-/** The fields of the newest leader if it runs, else of the broker with the highest high watermark. */
+/** The fields of the newest leader if it is running, else of the broker with the highest high watermark. */
 function sourceOf(name, brokers) {
   const epoch = ({ fields }) => fields.leads?.[name] ?? -1;
   const [newest] = [...brokers.values()].sort((a, b) => epoch(b) - epoch(a));
@@ -56,7 +56,7 @@ function sourceOf(name, brokers) {
   return [...brokers.values()].map(({ fields }) => fields).sort((a, b) => mark(b) - mark(a))[0];
 }
 
-/** Who of a group reads a partition, and where; while nobody does, how far it had come is known from who did. */
+/** The group's consumers of a partition with their positions. While it has none, the furthest former consumer is used. */
 function readersOf(name, members) {
   const reading = members.filter(({ state, fields }) => state !== "down" && fields.positions[name] >= 0);
   if (reading.length) return reading.map(({ id, fields }) => ({ id, number: numberOf(id), at: fields.positions[name] }));
@@ -65,14 +65,14 @@ function readersOf(name, members) {
   return last < 0 ? [] : [left.find(({ at }) => at === last)];
 }
 
-/** The partitions as the controller has them that decided last. */
+/** The partition metadata of the controller with the latest epoch. */
 export function decided(nodes) {
   const controllers = nodes.filter(({ role, fields }) => role === "controller" && Object.keys(fields.partitions ?? {}).length);
   const rank = ({ fields }) => fields.epoch + (fields.standing === "leader" ? 0.5 : 0);
   return controllers.sort((a, b) => rank(b) - rank(a))[0]?.fields.partitions ?? {};
 }
 
-/** The log of the leader; where there is none, of the replica that was furthest. */
+/** The leader's log, or without a leader, that of the most advanced replica. */
 function logOf(name, { leader, replicas }, brokers) {
   const held = (leader === null ? replicas : [leader]).map((number) => brokers.get(number)?.fields).filter((fields) => fields?.logs?.[name]);
   const ends = held.map(({ logs }) => logs[name].at(-1)?.base ?? -1);

@@ -1,4 +1,4 @@
-// The picture of a replicated log: cards as ever, and below them the partitions with their records, marks and readers; and how they are.
+// The stage of a replicated log: the usual cards, and below them the partitions with their records, high watermarks and consumers.
 
 import { number, three } from "../../lib/format.js";
 import { t } from "../../lib/text.js";
@@ -11,10 +11,10 @@ import { Picture as Cards } from "../../pictures/cards.js";
 
 export { adapt } from "./status.js";
 
-const LONG = 1000; // records to be read that are many
-const FOUR_LINES = 240; // px of height for controllers, brokers, producers and consumers, a line each
+const LONG = 1000; // a consumer lag from which it is highlighted
+const FOUR_LINES = 240; // px of height for one row each of controllers, brokers, producers and consumers
 
-// The lag is the sum of what the rows of the picture show, also in runs that have their gauges only at samples.
+// The lag gauge must equal the sum of the rows in the picture, also in runs that record gauges only at samples.
 refinements.set("replicated_log", ({ nodes, gauges }, { config }) => ({
   gauges() {
     const lags = partitionsOf(nodes, config).flatMap((partition) => partition.lags);
@@ -31,13 +31,13 @@ export class Picture extends Cards {
 
   cardsOf(nodes) {
     const partitions = partitionsOf(nodes);
-    const replicas = Math.max(1, ...partitions.map((one) => one.replicas.length));
+    const replicas = Math.max(1, ...partitions.map((partition) => partition.replicas.length));
     this.area = partitionArea(partitions.length, replicas, this.width, this.height);
     this.stale = true;
     return this.system.cards;
   }
 
-  /** Where the partitions leave little room, producers and consumers stand in one line. */
+  /** If the partitions leave little space, producers and consumers share a row. */
   place(nodes) {
     if (this.room[1] >= FOUR_LINES || this.width >= 560) return super.place(nodes);
     return super.place(nodes.map((node) => (node.role === "consumer" ? { ...node, role: "producer" } : node)));
@@ -59,23 +59,24 @@ export class Picture extends Cards {
     drawPartitions(this.contexts[1], this.area, this.rows, { step, left: all.length - this.rows.length }, this.theme);
   }
 
-  /** What is at a point: as `Cards.hit`, or of a partition {node: its leader, partition: its name}. */
+  /** Hit test: as `Cards.hit`, or within a partition {node: its leader, partition: its name}. */
   hit(x, y, shown, reach = 8) {
     if (!this.area || !shown || y < this.area.y) return super.hit(x, y, shown, reach);
-    const one = this.rows?.[Math.floor((y - this.area.y) / this.area.row)];
-    return one ? { node: `broker-${one.leader ?? one.replicas[0]}`, partition: one.name } : null;
+    const row = this.rows?.[Math.floor((y - this.area.y) / this.area.row)];
+    return row ? { node: `broker-${row.leader ?? row.replicas[0]}`, partition: row.name } : null;
   }
 
   tip({ partition }) {
-    const one = partition === undefined ? undefined : this.rows?.find(({ name }) => name === partition);
-    return one ? partitionWords(one) : null;
+    const row = partition === undefined ? undefined : this.rows?.find(({ name }) => name === partition);
+    return row ? partitionWords(row) : null;
   }
 }
 
-/** A node as its card shows it. A broker: which partitions it leads and which groups it coordinates; while it is down, which ones are on its disk. */
+/** A node as its card shows it. A broker lists the partitions that it leads and the groups that it coordinates, or while it is down,
+ *  the partitions on its disk. */
 export function plainNode(node) {
   const { standing: _standing, ...rest } = node.fields;
-  const fields = node.state === "down" ? rest : node.fields; // what it was doing is over
+  const fields = node.state === "down" ? rest : node.fields; // a crashed node has no role
   if (node.role !== "broker") return { ...node, fields };
   const { leads = {}, groups = {}, logs = {}, ...others } = fields;
   const own = (partitions) => Object.keys(partitions).filter((name) => !name.startsWith("__"));
@@ -84,7 +85,7 @@ export function plainNode(node) {
   return { ...node, fields: shown, durable: own(logs).length ? { logs: own(logs) } : {} };
 }
 
-/** How the partitions are; see stage/adapters.js. */
+/** The health of the partitions; see stage/adapters.js. */
 export function headline({ nodes, gauges }) {
   if (!partitionsOf(nodes).length) return [];
   const counted = (key, title, tone, least = 0) => (Number.isFinite(gauges[key]) ? [{ key, title, value: number(gauges[key]), tone: gauges[key] > least ? tone : "" }] : []);

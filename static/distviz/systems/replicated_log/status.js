@@ -1,4 +1,4 @@
-// The status line of a replicated log: partitions that are offline or short of replicas, writes that fail, and consumers that fall behind.
+// The status line of a replicated log: offline and under-replicated partitions, failing writes and consumer lag.
 
 import { number } from "../../lib/format.js";
 import { DEGRADED, FAILED, HEALTHY, OUTAGE, finding } from "../../lib/status.js";
@@ -7,8 +7,8 @@ import { groupsOf } from "./consumer_groups.js";
 import { decided } from "./partitions.js";
 import { latched, operationRows, sampled, switched, windowOf } from "../../trace/progress.js";
 
-/** A group is behind if its oldest unprocessed record is so many seconds old, and has caught up at less than half of that.
- *  The first rebalance of a healthy group takes about six. */
+/** A group is behind if its oldest unprocessed record is this many seconds old, and has caught up at less than half of that. The first
+ *  rebalance of a healthy group takes about six. */
 const BEHIND_S = 8;
 const TREND_NS = 5e9;
 
@@ -69,14 +69,14 @@ function consumerFindings({ frame, store }) {
   ];
 }
 
-/** Runs of older engines have no age of the lag: there it is estimated from the rate of writes. */
+/** Runs of older engines do not record the age of the lag, so it is estimated from the write rate. */
 function isBehind(store, { t_ns, nodes, gauges }) {
   const per_s = (1e9 * nodes.reduce((sum, { fields }) => sum + (fields.acknowledged ?? 0), 0)) / t_ns;
   const age = (at_ns) => (gauges.lag_age >= 0 ? sampled(store, "lag_age", at_ns) : sampled(store, "lag", at_ns) / Math.max(2, per_s));
   return latched(store, t_ns, (at_ns) => switched(age(at_ns) >= BEHIND_S, !(age(at_ns) >= BEHIND_S / 2)));
 }
 
-/** A trend is named only if the last seconds and the last moment agree on it. */
+/** A trend is reported only if the long and the short window agree on it. */
 function lagWords(store, { t_ns, gauges: { lag } }) {
   const long_ns = Math.max(TREND_NS, windowOf(store));
   const before = [long_ns, long_ns / 4].map((ago) => sampled(store, "lag", t_ns - ago));

@@ -5,8 +5,8 @@ import { DEGRADED, FAILED, finding, named } from "../../lib/status.js";
 import { t, tn } from "../../lib/text.js";
 import { TRANSACTIONS } from "../consensus/transactions.js";
 
-/** Replicas differ for a moment after every write, so divergence is news only beside a network partition. A deposed primary is
- *  harmless once its lease has run out. */
+/** Replicas differ briefly after every write, so divergence is reported only during a network partition. A deposed primary is harmless
+ *  once its lease has expired. */
 export function findings({ frame: { t_ns, nodes, cut, gauges }, service, faults }) {
   const primaries = nodes.filter(({ state, fields }) => state === "up" && fields.leading === true && !(fields.lease_ns > 0 && fields.lease_ns < t_ns));
   const keys = gauges.divergent;

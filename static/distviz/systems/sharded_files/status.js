@@ -1,4 +1,4 @@
-// The status line of a distributed file system: missing blocks, the NameNode, and blocks that are short of replicas.
+// The status line of a distributed file system: missing blocks, the NameNode and under-replicated blocks.
 
 import { number } from "../../lib/format.js";
 import { DEGRADED, FAILED, HEALTHY, OUTAGE, finding, named } from "../../lib/status.js";
@@ -8,7 +8,7 @@ import { headOf, livenessOf } from "./files.js";
 const WITH_DATA = ["data_node", "chunkserver"];
 const counted = (count) => ({ count: number(count) });
 
-/** A large file takes long to transfer, so a pending operation is suspect only beside a fault, and is no outage by itself. */
+/** A large file takes long to transfer, so a pending operation is reported only together with a fault, and is not an outage by itself. */
 export function findings({ frame, progress, service, late, faults }) {
   const { lost, under_replicated: short, arriving } = frame.gauges;
   const failures = progress.failed + progress.failuresInARow > 0 ? service : faults.length ? late : [];

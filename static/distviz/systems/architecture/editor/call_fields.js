@@ -1,4 +1,4 @@
-// Whom something asks, and for what: chosen among the parts that are drawn.
+// Fields that select a call's target and endpoint among the diagram's components.
 
 import { html } from "../../../lib/html.js";
 import { t } from "../../../lib/text.js";
@@ -6,7 +6,7 @@ import { Field, idOf } from "../../../controls/fields.js";
 import { offered } from "./calls.js";
 import { refusal } from "./edits.js";
 
-/** The fields of the call at `path`; `node`: its schema. `asker`: the name of the part that it belongs to. */
+/** The fields of the call at `path`. `node`: its schema; `caller`: the name of the component that makes it. */
 export function CallFields({ form, node, path, parts, asker }) {
   const call = form.get(path);
   const whom = "target" in node.properties ? "target" : "part";
@@ -22,7 +22,7 @@ export function CallFields({ form, node, path, parts, asker }) {
     ${field("undo", known, t("nothing"))}`;
 }
 
-/** One of some names; one that is not there any more is shown as it stands. */
+/** A select of names. A value that no longer exists is still listed. */
 function Choice({ form, node, path, value, choices, none, take = (name) => form.set(path, name) }) {
   const names = value && !choices.includes(value) ? [value, ...choices] : choices;
   return html`<${Field} form=${form} node=${node} path=${path} value=${value}>

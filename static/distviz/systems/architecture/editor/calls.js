@@ -1,10 +1,11 @@
-// Who asks whom in a drawing: every call of its parts, wherever it stands.
+// The call graph of a diagram: finds and rewrites the calls of its components.
 
-const BEFORE = ["balancer", "gateway", "cache"]; // they offer what the part offers that they stand before
+const BEFORE = ["balancer", "gateway", "cache"]; // these expose the endpoints of their target
 const OFFERED = { store: ["read", "write"], queue: ["put"], function: ["call"] };
 const ASKS_NOBODY = ["store", "clients"];
 
-/** `part` with change(call) in place of each of its calls {part, endpoint, ...}. A call for which that is null goes, and a step that is empty without it. */
+/** The component with each call {part, endpoint, ...} replaced by change(call). A null result removes the call, and any step that this
+ *  empties. */
 export function withCalls(part, change) {
   if ("target" in part) {
     const call = change({ part: part.target, endpoint: part.endpoint ?? "" });
@@ -28,18 +29,18 @@ function changedStep(step, change) {
   return unlessEmptied(step, "branches", branches.filter(({ branch, left }) => left.length || !branch.length).map(({ left }) => left));
 }
 
-/** It needs both: the store that it writes to, and the queue. */
+/** A publish step needs both its database and its queue. */
 function changedPublication(step, change) {
   const [row, message] = [change({ part: step.part, endpoint: "write" }), change({ part: step.queue, endpoint: "put" })];
   return row && message ? { ...step, part: row.part, queue: message.part } : null;
 }
 
-/** What was empty before is being drawn: it stays. */
+/** A step that was already empty is still being edited, so it stays. */
 function unlessEmptied(step, key, left) {
   return left.length || !step[key].length ? { ...step, [key]: left } : null;
 }
 
-/** All calls of a part that name somebody. */
+/** All calls of a component that have a target. */
 export function callsOf(part) {
   const found = [];
   withCalls(part, (call) => {
@@ -49,23 +50,23 @@ export function callsOf(part) {
   return found.filter((call) => call.part);
 }
 
-/** Whom clients ask who want nothing in particular: the first part that is no client; undefined where there is none. */
+/** The default target of clients: the first component that is not a client, or undefined. */
 export function firstAsked(parts) {
   return parts.find(({ kind }) => kind !== "clients")?.name;
 }
 
-/** Whether `part` asks the first one only because nothing else is drawn. */
+/** Whether the component is a client without calls, which uses the default target. */
 export function asksTheFirst(part) {
   return part.kind === "clients" && part.asks.length === 0;
 }
 
-/** The names of the parts that `part` asks, each once. */
+/** The distinct names of the components that `component` calls. */
 export function asked(part, parts) {
   const names = asksTheFirst(part) ? [firstAsked(parts)] : callsOf(part).map((call) => call.part);
   return [...new Set(names)].filter((name) => parts.some((other) => other.name === name));
 }
 
-/** The endpoints that the part called `name` offers. */
+/** The endpoints of the component `name`. */
 export function offered(name, parts) {
   const part = parts.find((other) => other.name === name);
   if (part?.kind === "service") return part.endpoints.map((endpoint) => endpoint.name);
@@ -73,14 +74,14 @@ export function offered(name, parts) {
   return OFFERED[part?.kind] ?? [];
 }
 
-/** The names of the part called `name` and of all that stand before it. */
+/** The names of the component `name` and of all proxies in front of it. */
 export function fronts(name, parts) {
   const found = [name];
   for (const front of found) found.push(...parts.filter((part) => BEFORE.includes(part.kind) && part.target === front && !found.includes(part.name)).map((part) => part.name));
   return found;
 }
 
-/** Whether the part called `from` waits, directly or through others, for an answer of the one called `to`. A queue answers at once. */
+/** Whether the component `from` waits, directly or transitively, for a response from `to`. A queue responds at once. */
 export function waitsFor(from, to, parts) {
   const seen = [from];
   for (const name of seen) {

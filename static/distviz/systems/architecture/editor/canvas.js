@@ -1,4 +1,4 @@
-// The sheet of a drawing: its parts in their layers, and who asks whom. Parts are connected by dragging from one to another.
+// The editor's canvas: components in layers and their connections. Dragging from one component to another connects them.
 
 import { html, useMemo, useRef, useState } from "../../../lib/html.js";
 import { number } from "../../../lib/format.js";
@@ -8,11 +8,11 @@ import { idOf } from "../../../controls/fields.js";
 import { asked } from "./calls.js";
 import { planOf } from "./layout.js";
 
-const [STILL, TILES] = [6, 12]; // px that a hand may tremble; instances drawn at most
-export const CARRIED = "application/x-distviz-part"; // a kind on its way from the shelf
+const [STILL, TILES] = [6, 12]; // drag threshold in px; maximum instances drawn
+export const CARRIED = "application/x-distviz-part"; // MIME type of a kind dragged from the palette
 
-/** `chosen`: {part} | {link: [from, to]} | null. `asking`: the part whose next one is sought, or null. `wrong`: names of parts.
- *  `does`: {choose(chosen), join(from, to), add(kind), remove(chosen)}. `titles`: of the kinds. */
+/** `selection`: {part} | {link: [from, to]} | null. `connecting`: the component whose target is being chosen, or null. `invalid`: names
+ *  of components with errors. `commands`: {choose(selection), join(from, to), add(kind), remove(selection)}. `titles`: by kind. */
 export function Canvas({ path, parts, chosen, asking, wrong, does, titles }) {
   const [place, width] = useWidth(260, 640);
   const plan = useMemo(() => planOf(parts, width), [parts, width]);
@@ -70,7 +70,8 @@ function PartBox({ id, part, frame, title, asks, chosen, wrong, aimed, press }) 
   </button>`;
 }
 
-/** [what is dragged: {from, over, x0, y0, x, y} or null, the listeners of the sheet]. Fingers scroll the page: they choose one part after the other. */
+/** [the drag {from, over, x0, y0, x, y} or null, the canvas's listeners]. Touch scrolls the page, so touch users tap both components
+ *  instead. */
 function useHands({ frames }, join) {
   const held = useRef(null);
   const [drag, setDrag] = useState(null);

@@ -1,4 +1,4 @@
-// Beside the sheet: the part that is chosen, in the words of its schema.
+// The side panel for the selected component, generated from its schema.
 
 import { html } from "../../../lib/html.js";
 import { t } from "../../../lib/text.js";
@@ -14,9 +14,10 @@ import { AddOne, Calls, Steps } from "./steps.js";
 import { isWrong } from "./errors.js";
 
 const FIRST = ["instances", "cores"];
-const OWN = ["name", "target", "endpoint", "asks", "endpoints", "steps"]; // which have fields of their own here
+const OWN = ["name", "target", "endpoint", "asks", "endpoints", "steps"]; // options with dedicated fields
 
-/** `drawing`: see edits.js. `does`: {take(drawing, chosen, field), put(parts, field), ask(name), choose(chosen), remove(chosen)}. */
+/** `diagram`: see edits.js. `commands`: {apply(diagram, selection, field), put(parts, field), connectFrom(name), choose(selection),
+ *  remove(selection)}. */
 export function PartPanel({ form, node, path, name, drawing, does, Options }) {
   const { parts } = drawing;
   const place = parts.findIndex((part) => part.name === name);
@@ -45,7 +46,7 @@ export function PartPanel({ form, node, path, name, drawing, does, Options }) {
   </div>`;
 }
 
-/** Its connections, each a way to its numbers, and how to make another one. */
+/** A button for each connection of the component, and one that adds a connection. */
 function Asked({ part, parts, does }) {
   if (part.kind === "store") return null;
   const names = asked(part, parts);

@@ -1,26 +1,26 @@
-// What can be done to a drawing = {parts, links, actions, threats}. Each function gives a new one; parts are known by their names.
+// Pure edit operations on a diagram, {parts, links, actions, threats}. Components are identified by name.
 
 import { t } from "../../../lib/text.js";
 import { asked, asksTheFirst, callsOf, fronts, waitsFor, withCalls } from "./calls.js";
 
 const WORK = { do: "work" };
 const AT_FIRST = { service: { endpoints: [{ steps: [WORK] }] }, function: { steps: [WORK] } };
-/** The fields of a threat that hold the name of a part. */
+/** The fields of a threat that hold a component name. */
 const NAMING = ["source", "target", "store", "thieves"];
 
-/** With a new part of a kind; its name says the kind, and a number where that is taken. */
+/** Adds a component. It is named after its kind, with a number if that name is taken. */
 export function add(drawing, kind) {
   return { ...drawing, parts: [...drawing.parts, { kind, name: free(kind, drawing.parts), ...AT_FIRST[kind] }] };
 }
 
 function free(name, parts) {
-  const taken = (one) => parts.some((part) => part.name === one);
+  const taken = (candidate) => parts.some((part) => part.name === candidate);
   let number = 2;
   while (taken(`${name}_${number}`)) number += 1;
   return taken(name) ? `${name}_${number}` : name;
 }
 
-/** Why the part called `from` cannot ask the one called `to`; "" where it can. */
+/** The reason why the component `from` cannot call `to`, or "" if it can. */
 export function refusal({ parts }, from, to) {
   const [asker, other] = [from, to].map((name) => parts.find((part) => part.name === name));
   if (from === to) return t("A component cannot call itself.");
@@ -30,7 +30,7 @@ export function refusal({ parts }, from, to) {
   return "";
 }
 
-/** With `from` asking `to`: one more request of clients, one more step of a service or function, another target of what stands before a part. */
+/** Makes `from` call `to`: adds a request to clients or a step to a service or function, or changes the target of a proxy. */
 export function connect(drawing, from, to) {
   const asker = drawing.parts.find((part) => part.name === from);
   if (!asksTheFirst(asker) && asked(asker, drawing.parts).includes(to)) return drawing;
@@ -48,7 +48,7 @@ function asking(part, name) {
   return { ...part, endpoints: [{ ...first, steps: [...first.steps, call] }, ...others] };
 }
 
-/** Without any call of `to` by `from`. */
+/** Removes all calls from `from` to `to`. */
 export function disconnect(drawing, from, to) {
   return {
     ...drawing,
@@ -57,7 +57,7 @@ export function disconnect(drawing, from, to) {
   };
 }
 
-/** Without a part, and without what leads to it: calls, links, threats, and Actions on its instances. */
+/** Removes a component and all references to it: calls, links, threats and actions on its instances. */
 export function remove(drawing, name) {
   const instance = instancesOf(name);
   return {
@@ -68,12 +68,12 @@ export function remove(drawing, name) {
   };
 }
 
-/** With nothing but `parts`. */
+/** A diagram with nothing but `components`. */
 export function anew(drawing, parts) {
   return { parts, links: [], actions: [], threats: withNames(drawing.threats, () => "") };
 }
 
-/** The threats with change(name, all names in that threat) for each name of a part. A threat that names nobody does nothing. */
+/** Replaces each component name in the threats by change(name, all names in that threat). A threat without names has no effect. */
 function withNames(threats, change) {
   return threats && Object.fromEntries(Object.entries(threats).map(([key, threat]) => {
     const fields = NAMING.filter((field) => field in threat);
@@ -82,7 +82,7 @@ function withNames(threats, change) {
   }));
 }
 
-/** With another name for a part, also wherever it is spoken of. */
+/** Renames a component and all references to it. */
 export function rename(drawing, name, now) {
   const instance = instancesOf(name);
   const told = (value) => (typeof value === "string" ? value.replace(instance, `${now}-`) : value);
@@ -95,17 +95,17 @@ export function rename(drawing, name, now) {
   };
 }
 
-/** Where ids such as "shop-0" begin in a text. */
+/** Matches the prefix of instance ids such as "shop-0". */
 function instancesOf(name) {
   return new RegExp(`(?<![a-z0-9_])${name}-(?=\\d)`, "g");
 }
 
-/** With another name for an endpoint of a service, also where it is asked for. */
+/** Renames an endpoint of a service, also in the calls to it. */
 export function renameEndpoint(drawing, name, place, now) {
-  return withEndpoints(drawing, name, place, now, (endpoints) => endpoints.map((one, other) => (other === place ? { ...one, name: now } : one)));
+  return withEndpoints(drawing, name, place, now, (endpoints) => endpoints.map((endpoint, other) => (other === place ? { ...endpoint, name: now } : endpoint)));
 }
 
-/** Without an endpoint of a service. Whoever asked for it asks for the first one. */
+/** Removes an endpoint of a service. Its callers fall back to the first endpoint. */
 export function removeEndpoint(drawing, name, place) {
   return withEndpoints(drawing, name, place, "", (endpoints) => endpoints.filter((_, other) => other !== place));
 }
@@ -118,7 +118,7 @@ function withEndpoints(drawing, name, place, now, change) {
   return { ...drawing, parts: drawing.parts.map((part) => withCalls(part.name === name ? { ...part, endpoints: change(part.endpoints) } : part, follow)) };
 }
 
-/** What is still to be done, in a sentence; "" where every part has its place. */
+/** A hint about what the diagram still lacks; "" if every component is connected. */
 export function toDo({ parts }) {
   if (parts.every(({ kind }) => kind === "clients")) return t("The clients have nothing to call. Add a service or a database from the palette.");
   const idle = parts.find((part) => "target" in part && callsOf(part).length === 0);

@@ -1,8 +1,8 @@
-// A form as the fields of one part or one link see it: what they change can be taken back, and "before" is the same part or link.
+// Views of the form for one component or link. Their changes can be undone, and their base value is that of the same component or link.
 
 import { complete, get, same, set } from "../../../lib/schema.js";
 
-/** The form for the fields of the part at `place` of the list at `path`; put(path, value, field): changes the list. */
+/** The form for the component at `index` in the list at `path`. `put(list, field)` replaces the list. */
 export function partForm(form, path, place, put) {
   const [own, home] = [Object.create(form), `${path}.${place}`];
   const { name, kind } = form.get(home);
@@ -12,8 +12,8 @@ export function partForm(form, path, place, put) {
   return own;
 }
 
-/** The form for the fields of the link between `ends` = {source, target}, and {path}, where it stands or will stand: it is written down
- *  as soon as something about it is not as usual. `node`: the schema of the list at `path`. */
+/** {form, path} for the link between `ends`, {source, target}. The link is stored only once it differs from the defaults. `node`: the
+ *  schema of the list at `path`. */
 export function linkForm(form, path, node, ends, put) {
   const own = Object.create(form);
   const usual = complete(node.items, form.root, ends);

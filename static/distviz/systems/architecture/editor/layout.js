@@ -1,16 +1,16 @@
-// Where a drawing's parts and connections stand: in the layers of the stage, as high as they need it.
+// Layout of the editor's components and connections: the stage's layers, as tall as needed.
 
 import { arrangeParts } from "../layout.js";
 import { way } from "../../../layouts/ways.js";
 import { asked, asksTheFirst } from "./calls.js";
 
 const [ROOMY, LINE, APART, LEAST] = [500, 84, 18, 240];
-const SIDE = 8; // px for the names of the layers
-const BELOW = 9; // px that a part gives up above and below it where all stand in one column: arrows need them
+const SIDE = 8; // px for the layer names
+const BELOW = 9; // px above and below a component for arrows, in the single-column layout
 const HEAD = { long: 8, wide: 4.5 };
 
-/** {height, bands, frames: [{name, x, y, width, height, ...}] in the order of `parts`, links: [{from, to, implied, line, head}]};
- *  line and head are paths of an SVG. */
+/** {height, bands, frames: [{name, x, y, width, height, ...}] in component order, links: [{from, to, implied, line, head}]}. `line` and
+ *  `head` are SVG paths. */
 export function planOf(parts, width) {
   const nodes = parts.map((part) => ({ role: part.name, fields: { kind: part.kind, asks: asked(part, parts) } }));
   const height = heightOf(arrangeParts(nodes, width - SIDE, ROOMY), width - SIDE);
@@ -24,7 +24,7 @@ export function planOf(parts, width) {
   return { height, bands, frames: placed, links };
 }
 
-/** So many pixels that each line of parts can be read. */
+/** The height at which every row of components is readable. */
 function heightOf({ frames, bands }, width) {
   if (bands.length === 0) return Math.max(LEAST, new Set(frames.map(({ depth }) => depth)).size * LINE + APART);
   const cells = new Map();
@@ -37,7 +37,7 @@ function pairs(points) {
   return Array.from({ length: points.length / 2 }, (_, place) => `${points[2 * place].toFixed(1)} ${points[2 * place + 1].toFixed(1)}`);
 }
 
-/** The head of an arrow at the end of a way. */
+/** The arrowhead at the end of a path. */
 function headOf(points) {
   const [x, y] = points.slice(-2);
   const [x0, y0] = points.slice(-6, -4);

@@ -1,4 +1,4 @@
-// Beside the sheet: the connection that is chosen, with the numbers of its link.
+// The side panel for the selected connection, with the options of its link.
 
 import { html } from "../../../lib/html.js";
 import { t } from "../../../lib/text.js";
@@ -7,7 +7,7 @@ import { icon } from "../../../lib/icons.js";
 import { asksTheFirst } from "./calls.js";
 import { linkForm } from "./form_views.js";
 
-/** `node`: the schema of the list of links at `path`; `ends`: [from, to]; put(links, field): changes the list. */
+/** `node`: the schema of the link list at `path`; `ends`: [from, to]; `put(links, field)` replaces the list. */
 export function LinkPanel({ form, node, path, ends, parts, put, does, Options }) {
   const [source, target] = ends;
   const item = unwrap(node.items, form.root).node;

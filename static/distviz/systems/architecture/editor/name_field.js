@@ -1,10 +1,10 @@
-// The name of a part or an endpoint. It is taken over as soon as it is a good one, so that all who speak of it always mean the same.
+// The name field of a component or endpoint. A valid name is applied at once, so that references stay consistent.
 
 import { html, useState } from "../../../lib/html.js";
 import { t } from "../../../lib/text.js";
 import { Field } from "../../../controls/fields.js";
 
-/** `others`: names that are taken. take(name): gives it. */
+/** `others`: the names in use. `take(name)` applies a name. */
 export function NameField({ form, node, path, name, others, take }) {
   const [draft, setDraft] = useState(null);
   const typed = draft ?? name;

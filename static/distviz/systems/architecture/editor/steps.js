@@ -1,4 +1,4 @@
-// What an endpoint does, step by step. Steps that run together have lists of their own, in any depth.
+// Editor for the steps of an endpoint. Parallel steps contain step lists of their own, to any depth.
 
 import { html } from "../../../lib/html.js";
 import { number, quantity } from "../../../lib/format.js";
@@ -9,9 +9,9 @@ import { idOf } from "../../../controls/fields.js";
 import { CallFields } from "./call_fields.js";
 import { isWrong } from "./errors.js";
 
-const OWN = ["part", "endpoint", "undo", "queue", "branches", "steps"]; // which have fields of their own here
+const OWN = ["part", "endpoint", "undo", "queue", "branches", "steps"]; // options with dedicated fields
 
-/** The list of steps at `path`; `node`: its schema. `shared`: {parts, asker, Options}. */
+/** The step list at `path`. `node`: its schema; `shared`: {parts, caller, Options}. */
 export function Steps({ form, node, path, label, shared }) {
   const steps = form.get(path);
   const both = union(unwrap(node.items, form.root).node, form.root);
@@ -54,7 +54,7 @@ function Remove({ title, index, remove }) {
   return html`<button type="button" class="mini" aria-label=${t("Remove {title} {number}", { title, number: index + 1 })} onClick=${remove}>${icon("close")}</button>`;
 }
 
-/** A step in a few words. */
+/** A short summary of a step. */
 function brief(step) {
   const texts = {
     call: () => [step.part, step.endpoint].filter(Boolean).join(" / "),
@@ -75,7 +75,7 @@ function Branches({ form, node, path, shared }) {
 }
 
 
-/** A list of calls {part, endpoint, ...}: the steps of a saga, or what clients want. */
+/** A list of calls {part, endpoint, ...}: the steps of a saga, or the requests of clients. */
 export function Calls({ form, node, path, label, shared }) {
   const calls = form.get(path);
   const { node: item } = unwrap(node.items, form.root);
@@ -88,7 +88,7 @@ export function Calls({ form, node, path, label, shared }) {
     <${AddOne} path=${path} label=${label} full=${calls.length >= node.maxItems} add=${() => form.set(path, [...calls, complete(node.items, form.root, {})])} />`;
 }
 
-/** The button that makes a list longer; what is wrong with the list itself is said there. */
+/** The button that appends to a list. Errors about the list itself are focused on it. */
 export function AddOne({ path, label, full, add }) {
   return html`<button type="button" class="button small" id=${idOf(path)} disabled=${full} onClick=${add}>${icon("plus")}${label}</button>`;
 }

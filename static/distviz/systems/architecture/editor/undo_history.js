@@ -1,11 +1,11 @@
-// Changes of a form that can be taken back. Typing on in the same field is one change.
+// Undo and redo for a form. Consecutive edits of one field are one step.
 
 import { batch } from "../../../lib/html.js";
 import { same } from "../../../lib/schema.js";
 
 const STEPS_KEPT = 100;
 
-/** Each step remembers the values before it, {path: value}, and what was chosen then. */
+/** Each step holds the previous values, {path: value}, and the selection at that time. */
 export class History {
   constructor(form) {
     this.form = form;
@@ -14,7 +14,7 @@ export class History {
     this.field = null;
   }
 
-  /** Puts `values` = {path: value}. `field`: where it is typed, null for a deed of its own. */
+  /** Applies `values`, {path: value}. `field`: the field being typed in, or null for a separate step. */
   change(values, chosen, field = null) {
     const news = Object.fromEntries(Object.entries(values).filter(([path, value]) => !same(value, this.form.get(path))));
     if (Object.keys(news).length === 0) return;
@@ -25,7 +25,7 @@ export class History {
     this.future = [];
   }
 
-  /** Takes the last change back; gives what was chosen then. */
+  /** Undoes the last step and returns the selection at that time. */
   undo(chosen) {
     return this.#go(this.past, this.future, chosen);
   }

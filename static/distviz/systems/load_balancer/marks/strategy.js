@@ -1,6 +1,6 @@
-// What a load balancer chooses by, in a word.
+// The title of a load balancing strategy.
 
-/** The strategy of a RUN or CARD as people call it. */
+/** The display name of the strategy of a RUN or CARD. */
 export function strategyTitle({ chosen, config }) {
   return chosen?.strategy ?? config?.strategy?.name.replaceAll("_", " ") ?? "";
 }
