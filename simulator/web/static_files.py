@@ -1,32 +1,36 @@
-"""Answers static files before Django does: a stage loads 170 modules, which would wait in line with the pages that are being made."""
+"""Serves static files ahead of Django, so that the up to 170 modules of a stage do not queue behind page requests."""
 
-from typing import Any
-
+from asgiref.typing import ASGI3Application, ASGIReceiveCallable, ASGISendCallable, HTTPScope, Scope
 from whitenoise.middleware import WhiteNoiseMiddleware
+from whitenoise.responders import StaticFile
 
 NOSNIFF = (b"x-content-type-options", b"nosniff")
 
 
 class StaticFiles:
-    """ASGI middleware: WhiteNoise's answer, given in the event loop."""
+    """ASGI middleware that sends WhiteNoise's responses from the event loop."""
 
-    def __init__(self, application: Any) -> None:
+    def __init__(self, application: ASGI3Application) -> None:
         self.application = application
         self.files = WhiteNoiseMiddleware(lambda _request: None)
 
-    async def __call__(self, scope: dict[str, Any], receive: Any, send: Any) -> None:
-        """Answer where the path is that of a static file; ask the application otherwise."""
-        ours = scope["type"] == "http" and scope["path"].startswith(self.files.static_prefix)
-        found = self.files.find_file(scope["path"]) if ours else None
-        if found is None:
-            return await self.application(scope, receive, send)
-        asked = {"HTTP_" + name.decode("latin-1").upper().replace("-", "_"): value.decode("latin-1") for name, value in scope["headers"]}
-        answer = found.get_response(scope["method"], asked)
-        headers = [(name.lower().encode("latin-1"), value.encode("latin-1")) for name, value in answer.headers]
-        body = b""
-        if answer.file is not None:
-            with answer.file:
-                body = answer.file.read()
-        await send({"type": "http.response.start", "status": int(answer.status), "headers": [*headers, NOSNIFF]})
-        await send({"type": "http.response.body", "body": body})
-        return None
+    async def __call__(self, scope: Scope, receive: ASGIReceiveCallable, send: ASGISendCallable) -> None:
+        """Serve the request if its path is that of a static file, and pass it to the application otherwise."""
+        if scope["type"] == "http" and scope["path"].startswith(self.files.static_prefix):
+            file = self.files.find_file(scope["path"])
+            if file is not None:
+                await _serve(file, scope, send)
+                return
+        await self.application(scope, receive, send)
+
+
+async def _serve(file: StaticFile, scope: HTTPScope, send: ASGISendCallable) -> None:
+    environ = {"HTTP_" + name.decode("latin-1").upper().replace("-", "_"): value.decode("latin-1") for name, value in scope["headers"]}
+    response = file.get_response(scope["method"], environ)
+    headers = [(name.lower().encode("latin-1"), value.encode("latin-1")) for name, value in response.headers]
+    body = b""
+    if response.file is not None:
+        with response.file:
+            body = response.file.read()
+    await send({"type": "http.response.start", "status": int(response.status), "headers": [*headers, NOSNIFF], "trailers": False})
+    await send({"type": "http.response.body", "body": body, "more_body": False})

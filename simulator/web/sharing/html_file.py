@@ -1,6 +1,6 @@
-"""A Run or a Comparison as one HTML file with everything inside: it plays from a disk, without a server and without a network.
+"""Exports a run or comparison as a self-contained HTML file that plays offline.
 
-static/distviz/sharing/unpacking.js is the first script of the file; what it finds in the page is described there.
+static/distviz/sharing/bootstrap.js is the file's first script and describes its format.
 """
 
 import json
@@ -10,7 +10,6 @@ from collections.abc import Iterable, Sequence
 from functools import cache
 from hashlib import sha256
 from pathlib import Path
-from typing import Any
 
 from django.conf import settings
 from django.contrib.staticfiles import finders
@@ -30,20 +29,22 @@ from simulator.web.histories.api import told as told_verdicts
 from simulator.web.sharing import display
 from simulator.web.system_modules import STAGES, system_entry, system_file
 
-Extras = tuple[list[list[dict[str, Any]]], list[dict[str, Any] | None]]
-"""The explanations and the verdicts of each lane."""
+JsonObject = dict[str, object]
+Analyses = tuple[list[list[JsonObject]], list[JsonObject | None]]
+"""The event explanations and the checker verdicts of each lane."""
 
 BLOCKS_AT_MOST = 1_800_000
-"""Bytes of the traces of a file, compressed: with all else in it, and written in letters, the file stays below 3 MB."""
+"""Limit for the compressed traces. With everything else and in base64, the file stays below 3 MB."""
 
 STYLES = ("vendor/uplot.css", *(
     f"distviz/style/{name}.css" for name in ("base", "charts", "stage", "story", "spacetime", "judge", "sharing")))
-"""As templates/_stage_styles.html names them, after that of every page."""
+"""The base stylesheet, then those of templates/_stage_styles.html."""
 
-FIRST, OPENING = "distviz/sharing/unpacking.js", "distviz/sharing/opened_file.js"
+BOOTSTRAP = "distviz/sharing/bootstrap.js"
+ENTRY = "distviz/sharing/opened_file.js"
 
-POLICY = "default-src 'none'; script-src 'nonce-{sign}' blob:; style-src 'unsafe-inline'; img-src data: blob:"
-"""Nothing goes out of the file, and no script runs in it but its own."""
+POLICY = "default-src 'none'; script-src 'nonce-{nonce}' blob:; style-src 'unsafe-inline'; img-src data: blob:"
+"""The file makes no network requests and runs only its own scripts."""
 
 PAGE = """<!doctype html>
 <html lang="{language}">
@@ -56,7 +57,7 @@ PAGE = """<!doctype html>
 <link rel="icon" type="image/svg+xml" href="data:image/svg+xml;base64,{icon}">
 <style>{light}</style>
 <style id="dark-colours" media="(prefers-color-scheme: dark)">{dark}</style>
-<script nonce="{sign}">{theme}</script>
+<script nonce="{nonce}">{theme}</script>
 <style>{styles}</style>
 </head>
 <body class="on-stage">
@@ -65,91 +66,94 @@ PAGE = """<!doctype html>
 <noscript><p class="note">{needs}</p></noscript><p class="note" id="unread" hidden>{unread}</p></div>
 </main>
 {blocks}
-<script nonce="{sign}">{first}</script>
+<script nonce="{nonce}">{bootstrap}</script>
 </body>
 </html>
 """
 
 
-def page(thing: Run | Comparison, original: str = "") -> str:
-    """The file; `original`: the address of the same on a server that its readers can reach, "" where there is none.
+def page(subject: Run | Comparison, original: str = "") -> str:
+    """The HTML of the file. `original`: the URL of the run or comparison on a server that readers can reach, or "".
 
-    Mistake where it is still being computed, or far too long.
+    Raises Mistake if a run is unfinished or far too long.
     """
-    lanes = display.lanes_of(thing)
+    lanes = display.lanes_of(subject)
     if any(lane.state in UNFINISHED for lane in lanes):
         raise Mistake("run", N_("The file can be created after the run has finished."), status=409)
     blocks = [service.carried(lane, BLOCKS_AT_MOST // len(lanes)) for lane in lanes]
-    beats_ns = [beat["at_ns"] for beat in display.data(thing, lanes)["beats"]]
-    extras = [_explanations(lane, beats_ns) for lane in lanes], [_verdicts(lane) for lane in lanes]  # each in a job, which may fail
-    return web_jobs.call(_assembled, thing, lanes, original, [block.block for block in blocks], extras)
+    beats_ns = [beat["at_ns"] for beat in display.data(subject, lanes)["beats"]]
+    analyses = [_explanations(lane, beats_ns) for lane in lanes], [_verdicts(lane) for lane in lanes]  # each in a job, which may fail
+    return web_jobs.call(_assemble, subject, lanes, original, [block.block for block in blocks], analyses)
 
 
-def _assembled(thing: Run | Comparison, lanes: Sequence[Run], original: str, blocks: Sequence[bytes], extras: Extras) -> str:
+def _assemble(subject: Run | Comparison, lanes: Sequence[Run], original: str, blocks: Sequence[bytes], analyses: Analyses) -> str:
     system = lanes[0].document["system"]
     modules = _modules(system)
-    told = _in_languages(thing, lanes, original, "\n".join(modules.values()), extras)
-    content = {"languages": told, "made_in": shown.language(), "modules": modules}
+    languages = _in_languages(subject, lanes, original, "\n".join(modules.values()), analyses)
+    content = {"languages": languages, "made_in": shown.language(), "modules": modules}
     packed = zlib.compress(json.dumps(content, ensure_ascii=False, separators=(",", ":")).encode(), 9)
-    return _written(display.title_of(thing), system, packed, blocks)
+    return _render(display.title_of(subject), system, packed, blocks)
 
 
-def _in_languages(thing: Run | Comparison, lanes: Sequence[Run], original: str, spoken: str, extras: Extras) -> dict[str, dict[str, Any]]:
-    """By language what is said in it: {"page_data", "explanations": [{event: WHY} per lane], "verdicts": [per lane | null], "texts"}."""
-    explained, judged = extras
-    found = {}
+def _in_languages(
+        subject: Run | Comparison, lanes: Sequence[Run], original: str, sources: str, analyses: Analyses) -> dict[str, JsonObject]:
+    """The localised content by language: {"page_data", "explanations": [{event: WHY} per lane], "verdicts": [per lane | null], "texts"}."""
+    explanations, verdicts = analyses
+    found: dict[str, JsonObject] = {}
     for language, _name in settings.LANGUAGES:
         with translation.override(language):
             found[language] = {
-                "page_data": display.data(thing, lanes) | {"original": original or None},
-                "explanations": [{one["event"]: service.in_words(one) for one in each} for each in explained],
-                "verdicts": [one and told_verdicts(one) for one in judged], "texts": _texts(spoken)}
+                "page_data": display.data(subject, lanes) | {"original": original or None},
+                "explanations": [{why["event"]: service.in_words(why) for why in of_lane} for of_lane in explanations],
+                "verdicts": [verdict and told_verdicts(verdict) for verdict in verdicts], "texts": _texts(sources)}
     return found
 
 
-def _explanations(lane: Run, beats_ns: Iterable[int]) -> list[dict[str, Any]]:
+def _explanations(lane: Run, beats_ns: Iterable[int]) -> list[JsonObject]:
     try:
         return service.explanations(lane, beats_ns)
-    except Mistake:  # it has requests, is far too long, or an older engine computed it: the stage offers no "Why?" then
+    except Mistake:  # a traffic run, a very long run or one of an older engine: the stage then offers no "Why?"
         return []
 
 
-def _verdicts(lane: Run) -> dict[str, Any] | None:
+def _verdicts(lane: Run) -> JsonObject | None:
     try:
         return service.verdicts(lane)
-    except Mistake:  # nobody can judge it
+    except Mistake:  # no checker applies
         return None
 
 
-def _texts(spoken: str) -> dict[str, Any]:
-    """What the modules whose text is `spoken` say in the language in force."""
+def _texts(sources: str) -> JsonObject:
+    """The active language's translations of the texts that occur in `sources`."""
     catalogue = json.loads(JSONCatalog(packages=["simulator.web"]).get(None).content)["catalog"]
-    return {text: said for text, said in catalogue.items() if text in spoken or json.dumps(text, ensure_ascii=False)[1:-1] in spoken}
+    return {text: translated for text, translated in catalogue.items()
+            if text in sources or json.dumps(text, ensure_ascii=False)[1:-1] in sources}
 
 
 def _modules(system: str) -> dict[str, str]:
-    """The modules of the stage by the names under which they ask for each other, the one that opens the file first."""
+    """The sources of the stage's modules by import name, starting with the one that opens the file."""
     facts = shown.system(system)
     if facts is None:
         raise Mistake("system", N_("This run's system is no longer available."), status=409)
     stage, own = STAGES[facts["kernel"]], system_entry(system)
-    opening = [f'import {{ start }} from "{stage}";', f'import {{ open }} from "{OPENING}";', "open(start);"]
+    opening = [f'import {{ start }} from "{stage}";', f'import {{ open }} from "{ENTRY}";', "open(start);"]
     if own:
         opening[2:] = [f'import * as own from "{own}";', "open(start, own);"]
-    return {"opening": "\n".join(opening), **bundle(OPENING, stage, *([own] if own else []))}
+    return {"opening": "\n".join(opening), **bundle(ENTRY, stage, *([own] if own else []))}
 
 
-def _written(title: str, system: str, content: bytes, blocks: Sequence[bytes]) -> str:
-    """The page. The sign of its scripts depends on all that is in the file, so that nobody can put it into a title."""
-    sign = sha256(content).hexdigest()[:32]
+def _render(title: str, system: str, content: bytes, blocks: Sequence[bytes]) -> str:
+    """The page. Its script nonce is a hash of the content, so that a title cannot contain it."""
+    nonce = sha256(content).hexdigest()[:32]
     styles = filter(None, [*STYLES, system_file(system, "stage.css")])
     packed = ((b64encode(block).decode(),) for block in (content, *blocks))
     return format_html(
-        PAGE, language=shown.language(), title=title, sign=sign, policy=POLICY.format(sign=sign), needs=_("This page needs JavaScript."),
+        PAGE, language=shown.language(), title=title, nonce=nonce, policy=POLICY.format(nonce=nonce),
+        needs=_("This page needs JavaScript."),
         unread=_("This browser is too old to play this file, or the file is damaged."),
-        icon=b64encode(_static("distviz/favicon.svg").encode()).decode(), light=_inside("distviz/style/tokens.css"),
-        dark=_inside("distviz/style/tokens_dark.css"), styles=SafeString("\n".join(map(_inside, styles))),
-        theme=_inside("distviz/lib/theme.js"), first=_inside(FIRST),
+        icon=b64encode(_static("distviz/favicon.svg").encode()).decode(), light=_inline("distviz/style/tokens.css"),
+        dark=_inline("distviz/style/tokens_dark.css"), styles=SafeString("\n".join(map(_inline, styles))),
+        theme=_inline("distviz/lib/theme.js"), bootstrap=_inline(BOOTSTRAP),
         blocks=format_html_join("\n", '<script type="application/octet-stream">{}</script>', packed))
 
 
@@ -158,8 +162,8 @@ def _static(name: str) -> str:
     return Path(str(finders.find(name))).read_text(encoding="utf-8")
 
 
-def _inside(name: str) -> SafeString:
-    """A style or a script of ours as it stands in a page; none of them may hold the end of its own tag."""
+def _inline(name: str) -> SafeString:
+    """A static stylesheet or script for inlining. It must not contain a closing tag."""
     text = _static(name)
     assert "</s" not in text.lower(), f"{name} would end its tag"
     return mark_safe(text)

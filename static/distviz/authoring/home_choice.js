@@ -6,7 +6,7 @@ import { ask } from "../lib/rest.js";
 import { t } from "../lib/text.js";
 import { focusField } from "../controls/fields.js";
 import { FormState } from "../setup/form_state.js";
-import { BothTexts, both, isEmpty } from "./texts.js";
+import { BilingualField, toBilingual, isEmpty } from "./texts.js";
 
 const PICTURES = {
   "two-leaders": t("Two leaders"), "lost-write": t("A lost write"), "in-doubt": t("In doubt"),
@@ -20,7 +20,7 @@ function moved(list, index, step) {
   return next;
 }
 
-function Movers({ list, index, title, move }) {
+function MoveButtons({ list, index, title, move }) {
   return html`<span class="movers">
     <button type="button" class="button quiet icon" disabled=${index === 0} onClick=${() => move(moved(list, index, -1))} aria-label=${t("Move up: {title}", { title })}>↑</button>
     <button type="button" class="button quiet icon" disabled=${index === list.length - 1} onClick=${() => move(moved(list, index, 1))} aria-label=${t("Move down: {title}", { title })}>↓</button>
@@ -28,20 +28,20 @@ function Movers({ list, index, title, move }) {
 }
 
 /** The first sentence of a text in each language, truncated to fit a card. */
-function first(text) {
-  const cut = (whole) => (whole.match(/^.*?(?:[.!?](?=\s|$)|[。！？])/s)?.[0] ?? whole).slice(0, 200);
-  return inBoth({ en: cut(both(text).en), "zh-hans": cut(both(text)["zh-hans"]) });
+function firstSentence(text) {
+  const truncate = (whole) => (whole.match(/^.*?(?:[.!?](?=\s|$)|[。！？])/s)?.[0] ?? whole).slice(0, 200);
+  return withFallback({ en: truncate(toBilingual(text).en), "zh-hans": truncate(toBilingual(text)["zh-hans"]) });
 }
 
 /** A card needs both languages, so a missing translation falls back to the other language. */
-function inBoth(text) {
-  const { en, "zh-hans": zh } = both(text);
+function withFallback(text) {
+  const { en, "zh-hans": zh } = toBilingual(text);
   return { en: en || zh, "zh-hans": zh || en };
 }
 
 /** The stored representation of the form. */
-function kept({ featured, order }) {
-  return { featured: featured.map((entry) => ({ ...entry, question: inBoth(entry.question), text: inBoth(entry.text) })), order };
+function toDocument({ featured, order }) {
+  return { featured: featured.map((entry) => ({ ...entry, question: withFallback(entry.question), text: withFallback(entry.text) })), order };
 }
 
 function problems({ featured }) {
@@ -49,26 +49,26 @@ function problems({ featured }) {
   return empty.map((path) => ({ path, sentence: t("This must not be empty.") }));
 }
 
-function Place({ form, data, index, choose }) {
-  const places = form.get("featured");
-  const entry = places[index];
+function FeaturedEntry({ form, data, index, choose }) {
+  const entries = form.get("featured");
+  const entry = entries[index];
   const path = `featured.${index}`;
-  const say = (title) => t("{title}, position {number}", { title, number: index + 1 });
+  const labelFor = (title) => t("{title}, position {number}", { title, number: index + 1 });
   return html`<li class="home-place panel">
     <svg viewBox="0 0 150 124" aria-hidden="true"><use href=${`${data.moments}#${entry.picture}`} /></svg>
     <div class="stack">
       <div class="row">
-        <select class="select" aria-label=${say(t("Scenario"))} value=${entry.scenario} onChange=${(event) => choose(index, event.target.value)}>
+        <select class="select" aria-label=${labelFor(t("Scenario"))} value=${entry.scenario} onChange=${(event) => choose(index, event.target.value)}>
           ${data.groups.map((group) => html`<optgroup label=${group.title}>${group.lines.map((line) => html`<option value=${line.key} selected=${line.key === entry.scenario}
-            disabled=${line.key !== entry.scenario && places.some(({ scenario }) => scenario === line.key)}>${line.title}${line.public ? "" : ` (${t("not public")})`}</option>`)}</optgroup>`)}
+            disabled=${line.key !== entry.scenario && entries.some(({ scenario }) => scenario === line.key)}>${line.title}${line.public ? "" : ` (${t("not public")})`}</option>`)}</optgroup>`)}
         </select>
-        <select class="select" aria-label=${say(t("Thumbnail"))} value=${entry.picture} onChange=${(event) => form.set(`${path}.picture`, event.target.value)}>
+        <select class="select" aria-label=${labelFor(t("Thumbnail"))} value=${entry.picture} onChange=${(event) => form.set(`${path}.picture`, event.target.value)}>
           ${data.pictures.map((name) => html`<option value=${name} selected=${name === entry.picture}>${PICTURES[name] ?? name}</option>`)}
         </select>
-        <${Movers} list=${places} index=${index} title=${entry.question.en} move=${(next) => form.set("featured", next)} />
+        <${MoveButtons} list=${entries} index=${index} title=${entry.question.en} move=${(next) => form.set("featured", next)} />
       </div>
-      <${BothTexts} form=${form} path=${`${path}.question`} title=${say(t("Question"))} most=${200} />
-      <${BothTexts} form=${form} path=${`${path}.text`} title=${say(t("Text"))} most=${200} />
+      <${BilingualField} form=${form} path=${`${path}.question`} title=${labelFor(t("Question"))} most=${200} />
+      <${BilingualField} form=${form} path=${`${path}.text`} title=${labelFor(t("Text"))} most=${200} />
     </div>
   </li>`;
 }
@@ -79,45 +79,45 @@ function inOrder(lines, order) {
   return [...lines].sort((a, b) => place(a) - place(b));
 }
 
-function Others({ form, data }) {
+function ScenarioOrder({ form, data }) {
   const groups = data.groups.map((group) => ({ ...group, lines: inOrder(group.lines, form.get("order")) }));
-  const move = (group, next) => form.set("order", groups.flatMap((each) => (each === group ? next : each.lines).map(({ key }) => key)));
+  const move = (group, next) => form.set("order", groups.flatMap((other) => (other === group ? next : other.lines).map(({ key }) => key)));
   return html`<section class="panel stack" aria-labelledby="others">
     <h2 id="others">${t("Scenario order")}</h2>
     ${groups.map((group) => html`<details key=${group.title}><summary>${group.title} <span class="quiet-text">${group.lines.length}</span></summary>
-      <ol class="order-rows">${group.lines.map((line, index) => html`<li key=${line.key}><${Movers} list=${group.lines} index=${index} title=${line.title} move=${(next) => move(group, next)} />${line.title}</li>`)}</ol>
+      <ol class="order-rows">${group.lines.map((line, index) => html`<li key=${line.key}><${MoveButtons} list=${group.lines} index=${index} title=${line.title} move=${(next) => move(group, next)} />${line.title}</li>`)}</ol>
     </details>`)}
   </section>`;
 }
 
-function Choice({ form, data }) {
+function HomeForm({ form, data }) {
   const choose = async (index, key) => {
     const { document: { title, text = "" } } = await ask("GET", `${data.urls.scenarios}${key}/`);
-    const question = inBoth(title);
-    form.set(`featured.${index}`, { ...form.get(`featured.${index}`), scenario: key, question, text: first(text || title) });
+    const question = withFallback(title);
+    form.set(`featured.${index}`, { ...form.get(`featured.${index}`), scenario: key, question, text: firstSentence(text || title) });
   };
   useEffect(() => {
-    const places = form.get("featured");
-    if (data.put && !places.some(({ scenario }) => scenario === data.put)) choose(places.length - 1, data.put);
+    const entries = form.get("featured");
+    if (data.put && !entries.some(({ scenario }) => scenario === data.put)) choose(entries.length - 1, data.put);
   }, []);
   const check = (event) => {
     form.tried.value = true;
-    const [wrong] = form.problems();
-    if (!wrong) return;
+    const [firstError] = form.problems();
+    if (!firstError) return;
     event.preventDefault();
-    requestAnimationFrame(() => focusField(wrong.path));
+    requestAnimationFrame(() => focusField(firstError.path));
   };
   const token = document.querySelector("input[name=csrfmiddlewaretoken]").value;
   return html`<form class="stack" method="post" onSubmit=${check}>
     <input type="hidden" name="csrfmiddlewaretoken" value=${token} />
-    <input type="hidden" name="choice" value=${JSON.stringify(kept(form.document.value))} />
-    <ol class="home-places">${form.get("featured").map((_, index) => html`<${Place} key=${index} ...${{ form, data, index, choose }} />`)}</ol>
-    <${Others} form=${form} data=${data} />
+    <input type="hidden" name="choice" value=${JSON.stringify(toDocument(form.document.value))} />
+    <ol class="home-places">${form.get("featured").map((_, index) => html`<${FeaturedEntry} key=${index} ...${{ form, data, index, choose }} />`)}</ol>
+    <${ScenarioOrder} form=${form} data=${data} />
     <p class="row"><button class="button primary">${icon("check")}${t("Save")}</button><a class="button" href="/">${t("View the home page")}</a></p>
   </form>`;
 }
 
 export function start(root, data) {
   const form = new FormState({ root: {}, document: data.choice, check: problems });
-  render(html`<${Choice} form=${form} data=${data} />`, root.querySelector("#form"));
+  render(html`<${HomeForm} form=${form} data=${data} />`, root.querySelector("#form"));
 }

@@ -11,28 +11,28 @@ import { formOf } from "../setup/adapters.js";
 import { Changes } from "../setup/changes.js";
 import { FormState } from "../setup/form_state.js";
 import { documentProblems, inOrder, whole } from "../setup/scenario_document.js";
-import { Sheet } from "../setup/sheet.js";
-import { BeatsEditor, StoryWarning, beatProblems, closedBeats, openedBeats } from "./beats.js";
-import { closedHints, openedHints } from "./hints.js";
-import { BothTexts, both, isEmpty, single } from "./texts.js";
+import { ScenarioFields } from "../setup/scenario_fields.js";
+import { BeatsEditor, StoryWarning, beatProblems, beatsToDocument, beatsToForm } from "./beats.js";
+import { hintsToDocument, hintsToForm } from "./hints.js";
+import { BilingualField, toBilingual, isEmpty, toStoredText } from "./texts.js";
 
 /** The form representation of a document, with texts in both languages. */
-export function opened(document, system) {
+export function toForm(document, system) {
   const { title = "", text = "", watch_for, beats, ...rest } = whole(document, system);
-  return { ...rest, title: both(title), text: both(text), watch_for: openedHints(watch_for), beats: openedBeats(beats) };
+  return { ...rest, title: toBilingual(title), text: toBilingual(text), watch_for: hintsToForm(watch_for), beats: beatsToForm(beats) };
 }
 
 /** The stored representation of the form's document. */
-export function closed({ title, text, watch_for, beats, ...rest }) {
-  return inOrder({ ...rest, title: single(title), text: single(text), watch_for: closedHints(watch_for), ...(beats.length && { beats: closedBeats(beats) }) });
+export function toDocument({ title, text, watch_for, beats, ...rest }) {
+  return inOrder({ ...rest, title: toStoredText(title), text: toStoredText(text), watch_for: hintsToDocument(watch_for), ...(beats.length && { beats: beatsToDocument(beats) }) });
 }
 
-function wrong(document, { system, card }) {
+function validate(document, { system, card }) {
   const untitled = isEmpty(document.title) ? [{ path: "title", sentence: t("This must not be empty.") }] : [];
   return [...untitled, ...documentProblems(document, system, card.nodes), ...beatProblems(document)];
 }
 
-function Editor({ data, form, sheet }) {
+function Editor({ data, form, formElement }) {
   const { system, card, editable } = data;
   const tools = useAttempt(form);
   useEffect(() => {
@@ -40,23 +40,23 @@ function Editor({ data, form, sheet }) {
       event.preventDefault();
       save(event.submitter?.name || "_save");
     };
-    sheet.addEventListener("submit", submit);
-    return () => sheet.removeEventListener("submit", submit);
+    formElement.addEventListener("submit", submit);
+    return () => formElement.removeEventListener("submit", submit);
   });
-  const save = (deed) => tools.attempt(t("Saving"), async ({ signal }) => {
-    await ask("POST", data.urls.check, { document: { ...closed(form.document.value), keep_beats: true } }, { signal });
-    sheet.append(Object.assign(document.createElement("input"), { type: "hidden", name: deed, value: "1" }));
-    sheet.submit();
+  const save = (buttonName) => tools.attempt(t("Saving"), async ({ signal }) => {
+    await ask("POST", data.urls.check, { document: { ...toDocument(form.document.value), keep_beats: true } }, { signal });
+    formElement.append(Object.assign(document.createElement("input"), { type: "hidden", name: buttonName, value: "1" }));
+    formElement.submit();
   });
   const schedule = formOf(system).schedule(system, form.get("config"), card.nodes);
   return html`<fieldset class="setup-sheet bare" disabled=${!editable}>
     <section class="group wide" aria-label=${t("Text")}>
-      <${BothTexts} form=${form} path="title" title=${t("Title")} most=${200} />
-      <${BothTexts} form=${form} path="text" title=${t("Text")} most=${5000} rows=${4} />
-      <${BothTexts} form=${form} path="watch_for" title=${t("What to look for (one item per line)")} most=${5000} rows=${3} />
+      <${BilingualField} form=${form} path="title" title=${t("Title")} most=${200} />
+      <${BilingualField} form=${form} path="text" title=${t("Text")} most=${5000} rows=${4} />
+      <${BilingualField} form=${form} path="watch_for" title=${t("What to look for (one item per line)")} most=${5000} rows=${3} />
     </section>
     <${BeatsEditor} form=${form} system=${system} schedule=${schedule} lanes=${data.lanes} />
-    <${Sheet} form=${form} system=${system} scenario=${card} />
+    <${ScenarioFields} form=${form} system=${system} scenario=${card} />
     ${editable && html`<div class="setup-bar">
       ${tools.refusal && html`<p class="note error" role="alert">${tools.refusal}</p>`}
       <${StoryWarning} form=${form} />
@@ -74,15 +74,15 @@ function Editor({ data, form, sheet }) {
 }
 
 /** Loads edits of the JSON textarea into the form if they are a scenario of this system. */
-function followText(text, form, system) {
+function syncFromTextarea(text, form, system) {
   text.addEventListener("change", () => {
-    const typed = readable(text.value);
+    const typed = parseJson(text.value);
     text.setCustomValidity(typed?.system === system.key ? "" : t("This is not a scenario for {system}.", { system: system.title }));
-    if (text.reportValidity()) form.replace(opened(typed, system));
+    if (text.reportValidity()) form.replace(toForm(typed, system));
   });
 }
 
-function readable(text) {
+function parseJson(text) {
   try {
     return JSON.parse(text);
   } catch (error) {
@@ -94,16 +94,16 @@ function readable(text) {
 export function start(root, data) {
   const { system, card, origin } = data;
   const text = root.querySelector("#id_document");
-  const began = opened(JSON.parse(text.value), system);
-  const base = origin?.document.system === system.key ? opened(origin.document, system) : began;
-  const form = new FormState({ root: system.schema, document: began, base, recordings: data.recordings, check: (now) => wrong(now, data) });
+  const initial = toForm(JSON.parse(text.value), system);
+  const base = origin?.document.system === system.key ? toForm(origin.document, system) : initial;
+  const form = new FormState({ root: system.schema, document: initial, base, recordings: data.recordings, check: (now) => validate(now, data) });
   root.querySelector(".plain-save")?.remove();
   const place = root.querySelector("#form");
-  render(html`<${Editor} data=${data} form=${form} sheet=${root.querySelector("#scenario_form")} />`, place);
+  render(html`<${Editor} data=${data} form=${form} formElement=${root.querySelector("#scenario_form")} />`, place);
   effect(() => {
-    const now = closed(form.document.value);
-    if (!same(readable(text.value), now)) text.value = JSON.stringify(now, null, 2);
+    const now = toDocument(form.document.value);
+    if (!same(parseJson(text.value), now)) text.value = JSON.stringify(now, null, 2);
     drawSketches(root, [{ ...card, ...now, key: card.key, kernel: system.kernel, nodes: formOf(system).cast(now.config, card.nodes) }]);
   });
-  followText(text, form, system);
+  syncFromTextarea(text, form, system);
 }

@@ -6,12 +6,12 @@ import { idOf } from "../controls/fields.js";
 const LANGUAGES = [["en", "English"], ["zh-hans", "中文"]];
 
 /** The form representation of a text: {en, "zh-hans"}, with "" for a missing language. */
-export function both(text) {
+export function toBilingual(text) {
   return typeof text === "string" || !text ? { en: text ?? "", "zh-hans": "" } : text;
 }
 
 /** The document representation of a text: a plain string if only one language is filled in. */
-export function single(text) {
+export function toStoredText(text) {
   return text.en && text["zh-hans"] ? text : text.en || text["zh-hans"];
 }
 
@@ -20,7 +20,7 @@ export function isEmpty(text) {
 }
 
 /** One input per language for the text at `path`. With `rows`, the inputs are textareas. */
-export function BothTexts({ form, path, title, rows, most }) {
+export function BilingualField({ form, path, title, rows, most }) {
   const error = form.errorAt(path);
   const text = form.get(path);
   return html`<div class="both-texts" data-path=${path} role="group" aria-label=${title}>

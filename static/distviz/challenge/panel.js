@@ -28,7 +28,7 @@ function Panel({ desk, challenge }) {
     </details>
     ${refused && html`<p class="note error" role="alert">${refused}</p>`}
     <div role="status">${verdict?.met && html`<p class="challenge-won">${icon("check")} ${t("Solved!")}</p><p class="challenge-text">${verdict.lesson}</p>`}</div>
-    <${Ways} desk=${desk} challenge=${challenge} verdict=${verdict} answer=${answer} />
+    <${NextSteps} desk=${desk} challenge=${challenge} verdict=${verdict} answer=${answer} />
   </section>`;
 }
 
@@ -61,14 +61,14 @@ function Hints({ hints }) {
 }
 
 /** The available next steps. */
-function Ways({ desk, challenge, verdict, answer }) {
+function NextSteps({ desk, challenge, verdict, answer }) {
   const { run } = desk.lanes.value[0];
-  const again = `${challenge.url}${challenge.url.includes("?") ? "&" : "?"}run=${run.id}`;
+  const optionsUrl = `${challenge.url}${challenge.url.includes("?") ? "&" : "?"}run=${run.id}`;
   const home = challenge.assignment?.url ?? "/challenges/";
   const own = challenge.own || run.id !== challenge.run; // a branch made here belongs to the user
   return html`<div class="challenge-do">
     ${challenge.assignment && own && verdict && !verdict.untouched && html`<${HandIn} key=${run.id} desk=${desk} challenge=${challenge} verdict=${verdict} answer=${answer} />`}
-    ${challenge.options.length > 0 && !verdict?.met && html`<a class="button small" href=${again}>${t("Change the options")}</a>`}
+    ${challenge.options.length > 0 && !verdict?.met && html`<a class="button small" href=${optionsUrl}>${t("Change the options")}</a>`}
     ${verdict?.met && html`<a class=${`button small ${challenge.assignment ? "" : "primary"}`} href=${home}>${t("More challenges")}</a>`}
   </div>`;
 }

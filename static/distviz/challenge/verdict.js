@@ -6,20 +6,20 @@ import { ask } from "../lib/rest.js";
 /** {verdict, refused} for the run on the stage and `answer`. Both are undefined until the server responds. */
 export function useVerdict(desk, challenge, answer) {
   const { run } = desk.lanes.value[0];
-  const [found, setFound] = useState({});
-  const about = `${run.id} ${answer}`;
+  const [result, setResult] = useState({});
+  const requestKey = `${run.id} ${answer}`;
   const done = run.state === "done";
   useEffect(() => {
     if (!done) return undefined;
-    const waiting = new AbortController();
-    ask("POST", `/api/challenges/${challenge.key}/judge/`, { run: run.id, answer }, { signal: waiting.signal })
-      .then((verdict) => setFound({ about, verdict }))
+    const controller = new AbortController();
+    ask("POST", `/api/challenges/${challenge.key}/judge/`, { run: run.id, answer }, { signal: controller.signal })
+      .then((verdict) => setResult({ requestKey, verdict }))
       .catch((error) => {
         if (error.name === "AbortError") return;
         if (error.field === undefined) throw error;
-        setFound({ about, refused: error.message });
+        setResult({ requestKey, refused: error.message });
       });
-    return () => waiting.abort();
-  }, [about, done]);
-  return found.about === about ? found : {};
+    return () => controller.abort();
+  }, [requestKey, done]);
+  return result.requestKey === requestKey ? result : {};
 }

@@ -3,7 +3,7 @@
 import { html, useState } from "../lib/html.js";
 import { t, tn } from "../lib/text.js";
 import { number, short, span } from "../lib/format.js";
-import { promiseWords } from "../lib/promise.js";
+import { sloText } from "../lib/slo.js";
 import { ask } from "../lib/rest.js";
 import { unattended } from "../lib/unattended.js";
 import { asks } from "./sizing.js";
@@ -34,7 +34,7 @@ export function Head({ experiment, url, put, measure }) {
       ${going && experiment.mine && html`<button type="button" class="button small" onClick=${cancel}>${t("Cancel")}</button>`}
     </div>
     ${experiment.sizing && html`<p class="experiment-asked">${asks(experiment.sizing)}</p>`}
-    ${!experiment.sizing && experiment.objective && html`<p class="experiment-asked">${t("SLO: {promise}", { promise: promiseWords(experiment.objective) })}</p>`}
+    ${!experiment.sizing && experiment.objective && html`<p class="experiment-asked">${t("SLO: {promise}", { promise: sloText(experiment.objective) })}</p>`}
     <p class="experiment-sentence" role="status">${sentence(experiment, going, measure)}</p>
     ${experiment.unattended && html`<p class="note warning" role="status">${unattended()}</p>`}
     ${going && experiment.answer && html`<p class="quiet-text small">${t("Preliminary results: the confidence intervals narrow as more seeds finish.")}</p>`}

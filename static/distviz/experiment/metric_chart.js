@@ -9,7 +9,7 @@ import { cellInterval } from "./measures.js";
 import { isScale, linesOf } from "./model.js";
 import { MeasurePick, PlacePick } from "./selectors.js";
 
-const A_LETTER = 6.5; // pixels; a Chinese character is twice as wide
+const CHARACTER_WIDTH = 6.5; // pixels; a Chinese character is twice as wide
 
 export function MetricLines({ model, measure, setMeasure, chosen, choose, place, setPlace }) {
   const axis = model.axes[model.load];
@@ -38,6 +38,6 @@ function withUnit(title, unit) {
 
 /** Truncates a name to `room` pixels. */
 function clipped(name, room) {
-  const fitting = Math.floor(room / (A_LETTER * (/\p{Script=Han}/u.test(name) ? 2 : 1)));
+  const fitting = Math.floor(room / (CHARACTER_WIDTH * (/\p{Script=Han}/u.test(name) ? 2 : 1)));
   return name.length <= fitting ? name : `${name.slice(0, Math.max(1, fitting - 1))}…`;
 }

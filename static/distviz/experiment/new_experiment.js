@@ -15,7 +15,7 @@ import { Amount } from "./workload.js";
 import { twinProblems } from "./option_checklist.js";
 import { Sizing, newSizing, soughtBy, sizingProblems } from "./sizing.js";
 import { Field } from "../controls/fields.js";
-import { ObjectiveFields, promiseProblems } from "../setup/objective.js";
+import { ObjectiveFields, sloProblems } from "../setup/objective.js";
 import { Options } from "../setup/schema_form.js";
 import { FormState } from "../setup/form_state.js";
 import { formOf } from "../setup/adapters.js";
@@ -174,7 +174,7 @@ function check(now, data) {
     ...(kind === "sizing" ? sizingProblems(sizing) : []),
     ...Object.entries(seedsOf(kind, data.system)).flatMap(([key, node]) => problems(node, {}, now[key], key)),
     ...(warm_up === null ? [] : problems(WARM_UP, {}, warm_up, "warm_up")),
-    ...(kind === "sizing" ? [] : promiseProblems(document.objective, "objective")),
+    ...(kind === "sizing" ? [] : sloProblems(document.objective, "objective")),
     ...frameProblems(document).filter(({ path }) => path === "duration_s"),
     ...problems(schema, schema, document.config, "config"),
   ];

@@ -6,7 +6,7 @@ import { t, tn } from "../lib/text.js";
 import { get, problems } from "../lib/schema.js";
 import { fieldTitle, fieldsOf } from "./axes.js";
 import { Field } from "../controls/fields.js";
-import { promiseNodes } from "../setup/objective.js";
+import { sloFields } from "../setup/objective.js";
 import { offered } from "../setup/offered_load.js";
 
 const GENEROUS = 6; // times the mean service: what an exponential one alone exceeds in 1 of 400 requests
@@ -75,7 +75,7 @@ function limitOf(config, recordings) {
 
 export function Sizing({ form, schema }) {
   const now = form.document.value;
-  const nodes = { ...nodesOf(now.sizing), failure_share: promiseNodes(now.sizing).failure_share };
+  const nodes = { ...nodesOf(now.sizing), failure_share: sloFields(now.sizing).failure_share };
   const field = (key) => html`<${Field} form=${form} node=${nodes[key]} path=${`sizing.${key}`} value=${now.sizing[key]} />`;
   return html`<section class="panel experiment-question" aria-labelledby="question-title">
     <h2 id="question-title">${t("Question")}</h2>

@@ -4,10 +4,10 @@ import { number } from "../lib/format.js";
 import { html } from "../lib/html.js";
 import { t } from "../lib/text.js";
 import { transactionWords } from "../spacetime/descriptions.js";
-import { CycleDrawing, nameOf } from "./cycle_drawing.js";
+import { CycleDiagram, nameOf } from "./cycle_diagram.js";
 import { SIGNS, TONES, isLevel, verdictWords } from "./verdict_table.js";
 
-const DRAWN_AT_MOST = 10;
+const MAX_DRAWN = 10;
 
 /** `history`: {verdicts, isolation, operations} of a transactional history; `marked`: see verdict_table.js. */
 export function Isolation({ history, marked }) {
@@ -23,10 +23,10 @@ export function Isolation({ history, marked }) {
 
 /** Names the weakest violated level. `levels` are sorted weakest first. */
 function headline(levels, anomalies) {
-  const broken = levels.find(({ verdict }) => verdict === "no");
-  const cause = broken && anomalies.find(({ name }) => name === broken.anomaly);
-  if (cause) return t("{level} is violated: {anomaly}", { level: broken.title, anomaly: cause.title.toLowerCase() });
-  if (broken) return t("{level} is violated", { level: broken.title });
+  const violated = levels.find(({ verdict }) => verdict === "no");
+  const cause = violated && anomalies.find(({ name }) => name === violated.anomaly);
+  if (cause) return t("{level} is violated: {anomaly}", { level: violated.title, anomaly: cause.title.toLowerCase() });
+  if (violated) return t("{level} is violated", { level: violated.title });
   const open = levels.find(({ verdict }) => verdict === "unknown");
   return open ? t("No violation found, but some levels are undecided") : t("Every isolation level holds");
 }
@@ -46,12 +46,12 @@ function Anomaly({ group, byId, marked }) {
     marked.value = shown ? null : { key: name, title, places: new Map(transactions.map((id) => [id, nameOf(id)])) };
     if (!shown) (event.currentTarget.closest(".judged")?.querySelector(".history") ?? event.currentTarget.closest(".history")).scrollIntoView({ block: "start" });
   };
-  const drawn = steps.length > 0 && transactions.length > 1 && transactions.length <= DRAWN_AT_MOST;
+  const drawn = steps.length > 0 && transactions.length > 1 && transactions.length <= MAX_DRAWN;
   return html`<article class="anomaly panel ${drawn ? "drawn" : ""}">
     <header><h3>${title} <code>${name}</code></h3>${count > 1 && html`<span class="quiet-text small">${t("found {count} times", { count: number(count) })}</span>`}
       <button type="button" class="button small" aria-pressed=${shown ? "true" : "false"} aria-label=${t("Show {what}", { what: title })} onClick=${toggle}>${t("Show on timeline")}</button></header>
     <p>${said}</p>
-    ${drawn && html`<figure><${CycleDrawing} transactions=${transactions} steps=${steps} />
+    ${drawn && html`<figure><${CycleDiagram} transactions=${transactions} steps=${steps} />
       ${steps.length > 1 && html`<figcaption>${t("Each arrow points to a transaction that must come later.")}</figcaption>`}</figure>`}
     <div class="anomaly-words">
       ${steps.length > 1 && html`<ol>${steps.map((step, number_) => html`<li key=${number_}>${step.said}</li>`)}</ol>`}

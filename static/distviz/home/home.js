@@ -8,14 +8,14 @@ import { read } from "../player/playback.js";
 import { show } from "../player/player.js";
 import { keepFiltering } from "./catalogue.js";
 
-const FIRST_GLANCE_NS = 8e9; // the lanes differ clearly by then
+const START_NS = 8e9; // the lanes differ clearly by then
 
 export function start(root) {
   runInPlace(root.querySelector("#run"));
-  runInPlace(root.querySelector("#demonstration"), playOn);
+  runInPlace(root.querySelector("#demonstration"), resumePlayback);
   // Preload the stage on hover or focus, so that the click does not wait for modules.
-  for (const sign of ["pointerover", "focusin"]) {
-    root.addEventListener(sign, ({ target }) => {
+  for (const eventName of ["pointerover", "focusin"]) {
+    root.addEventListener(eventName, ({ target }) => {
       const kernel = target.closest("button[form=run]")?.closest("[data-kernel]").dataset.kernel;
       if (kernel) expect("stage", { system: { kernel } });
     });
@@ -38,7 +38,7 @@ function labelControls(catalogue) {
 async function demonstrate(place, form) {
   const playback = await read(await fetch(place.dataset.playback));
   show(place, playback, {
-    from_ns: FIRST_GLANCE_NS,
+    from_ns: START_NS,
     about: t("Both sides get the same {count} requests. Click a server to crash it.", { count: number(playback.lanes[0].summary.sent) }),
     onServer(id, at_ns) {
       form.elements.server.value = id;
@@ -50,7 +50,7 @@ async function demonstrate(place, form) {
 }
 
 /** Starts playback: a link to a moment opens paused, but after a crash the user wants to see the consequences. */
-function playOn() {
+function resumePlayback() {
   if (matchMedia("(prefers-reduced-motion: reduce)").matches) return;
   document.querySelector(`.transport button[aria-label="${CSS.escape(t("Play"))}"]`)?.click();
 }

@@ -2,11 +2,11 @@
 
 const SHARE = 0.34; // fraction of the picture's height
 const NODES_NEED = { wide: 270, tall: 316, rows: 250 }; // px of height; on a phone, more than RING_AT_MOST nodes form rows
-const RING_AT_MOST = 6;
+const MAX_RING = 6;
 const ROW = { wide: [17, 46], tall: [15, 24] };
 const HEAD = 0.75; // height of the index header, in rows
 const FOOT = 18; // px for the legend
-const FITTING_AT_LEAST = 10;
+const MIN_FITTING = 10;
 const GAP_CELLS = 2;
 const STEP = 4;
 
@@ -17,7 +17,7 @@ export function logArea(count, width, height) {
   const size = width < 560 ? "tall" : "wide";
   const margin = size === "tall" ? 8 : 16;
   const foot = size === "tall" ? 6 : FOOT;
-  const rest = height - NODES_NEED[size === "tall" && count > RING_AT_MOST ? "rows" : size];
+  const rest = height - NODES_NEED[size === "tall" && count > MAX_RING ? "rows" : size];
   const [least, most] = ROW[size];
   const row = Math.min(most, Math.floor((Math.min(height * SHARE, rest) - foot) / (count + HEAD)));
   const head = Math.max(14, Math.round(row * HEAD));
@@ -25,7 +25,7 @@ export function logArea(count, width, height) {
   if (!count || row < least) return null;
   const label = size === "tall" ? 44 : Math.max(84, Math.round(row * 3));
   const inner = width - 2 * margin;
-  const cell = Math.min(Math.max(20, Math.round(row * 1.3)), Math.floor((inner - label) / FITTING_AT_LEAST));
+  const cell = Math.min(Math.max(20, Math.round(row * 1.3)), Math.floor((inner - label) / MIN_FITTING));
   return { x: margin, y: height - needed, width: inner, height: needed, row, head, foot, label, cell, fitting: Math.floor((inner - label) / cell) };
 }
 

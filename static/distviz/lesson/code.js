@@ -3,12 +3,12 @@
 import { t, tn } from "../lib/text.js";
 
 /** "K7P2QX" -> "K7P 2QX". */
-export function spelled(code) {
+export function formatCode(code) {
   return `${code.slice(0, 3)} ${code.slice(3)}`;
 }
 
 /** The follower count as shown to the teacher. */
-export function followed(count) {
+export function followerCountText(count) {
   return count ? tn("{count} follower", "{count} followers", count) : t("No followers yet");
 }
 

@@ -5,32 +5,32 @@ import { html, useLayoutEffect, useMemo, useRef } from "../lib/html.js";
 import { icon } from "../lib/icons.js";
 import { t } from "../lib/text.js";
 import { correction, generate } from "../../vendor/lean-qr.js";
-import { followed, linkOf, spelled } from "./code.js";
+import { followerCountText, linkOf, formatCode } from "./code.js";
 
-const QUIET = 4; // quiet zone around the QR code, in modules
+const QUIET_ZONE = 4; // quiet zone around the QR code, in modules
 
 export function LessonDialog({ desk }) {
   const state = desk.lesson.state.value;
-  return desk.dialog.value === "lesson" && state?.lesson ? html`<${Open} desk=${desk} state=${state} />` : null;
+  return desk.dialog.value === "lesson" && state?.lesson ? html`<${Dialog} desk=${desk} state=${state} />` : null;
 }
 
-function Open({ desk, state: { lesson, followers } }) {
+function Dialog({ desk, state: { lesson, followers } }) {
   const dialog = useRef(null);
   useLayoutEffect(() => dialog.current.showModal(), []);
   const close = () => (desk.dialog.value = null);
   const link = linkOf(lesson);
-  const place = `${location.host}/follow`;
+  const joinUrl = `${location.host}/follow`;
   return html`<dialog class="help lesson-dialog" ref=${dialog} onClose=${close} onClick=${(event) => event.target === dialog.current && close()} aria-labelledby="lesson-title">
     <header class="row apart"><h2 id="lesson-title">${t("Follow me")}</h2>
       <button type="button" class="button quiet icon" aria-label=${t("Close")} onClick=${close}>${icon("close")}</button></header>
     <div class="lesson-way">
-      <${Picture} text=${link} />
+      <${QrCode} text=${link} />
       <div>
         <p class="quiet-text">${t("Scan the QR code, or open")}</p>
-        <p class="lesson-link" translate="no">${place}</p>
+        <p class="lesson-link" translate="no">${joinUrl}</p>
         <p class="quiet-text">${t("and enter")}</p>
-        <p class="lesson-large" translate="no">${spelled(lesson)}</p>
-        <div class="row"><${Copy} text=${() => link} label=${t("Copy link")} /><span class="quiet-text">${followed(followers)}</span></div>
+        <p class="lesson-large" translate="no">${formatCode(lesson)}</p>
+        <div class="row"><${Copy} text=${() => link} label=${t("Copy link")} /><span class="quiet-text">${followerCountText(followers)}</span></div>
       </div>
     </div>
     ${desk.loopback && html`<p class="note warning">${t("This address only works on this machine. To teach a class, open distviz at a hostname that your students can reach.")}</p>`}
@@ -39,12 +39,12 @@ function Open({ desk, state: { lesson, followers } }) {
 }
 
 /** The link as a QR code. It is black on white in every theme, because scanners fail otherwise. */
-function Picture({ text }) {
+function QrCode({ text }) {
   const { size, path } = useMemo(() => {
     const code = generate(text, { minCorrectionLevel: correction.M });
     const rows = Array.from({ length: code.size }, (_, y) => Array.from({ length: code.size }, (_cell, x) => (code.get(x, y) ? `M${x} ${y}h1v1h-1z` : "")).join(""));
     return { size: code.size, path: rows.join("") };
   }, [text]);
-  return html`<svg class="lesson-picture" role="img" aria-label=${t("The link as a QR code")} viewBox=${`${-QUIET} ${-QUIET} ${size + 2 * QUIET} ${size + 2 * QUIET}`} shape-rendering="crispEdges">
-    <path fill="#fff" d=${`M${-QUIET} ${-QUIET}h${size + 2 * QUIET}v${size + 2 * QUIET}h${-size - 2 * QUIET}z`} /><path fill="#000" d=${path} /></svg>`;
+  return html`<svg class="lesson-picture" role="img" aria-label=${t("The link as a QR code")} viewBox=${`${-QUIET_ZONE} ${-QUIET_ZONE} ${size + 2 * QUIET_ZONE} ${size + 2 * QUIET_ZONE}`} shape-rendering="crispEdges">
+    <path fill="#fff" d=${`M${-QUIET_ZONE} ${-QUIET_ZONE}h${size + 2 * QUIET_ZONE}v${size + 2 * QUIET_ZONE}h${-size - 2 * QUIET_ZONE}z`} /><path fill="#000" d=${path} /></svg>`;
 }

@@ -2,31 +2,31 @@
 
 import { AUTO, MAX } from "../trace/clock.js";
 import { t } from "../lib/text.js";
-import { TeachersClock, haste } from "./clock.js";
-import { Passage } from "./passage.js";
-import { recalled, remember } from "./memory.js";
-import { now, pathOf } from "./shown.js";
+import { LeaderClock, catchUpRate } from "./clock.js";
+import { RunSwitch } from "./run_switch.js";
+import { loadLesson, saveLesson } from "./storage.js";
+import { now, pathOf } from "./stage_snapshot.js";
 
-const AGAIN_MS = 3000;
-const TRIES = 5;
-const SPREAD_MS = 600; // jitter, so that a class does not request the new page all at once
-const NOTICED_MS = 1500; // shorter disconnections are not reported
+const RETRY_MS = 3000;
+const MAX_RETRIES = 5;
+const JITTER_MS = 600; // jitter, so that a class does not request the new page all at once
+const REPORT_AFTER_MS = 1500; // shorter disconnections are not reported
 
 export class Follower {
   /** `lesson`: see lesson.js; `alone`: the viewer has already taken control. */
   constructor(lesson, code, alone) {
     Object.assign(this, { lesson, code, desk: lesson.desk });
-    this.clock = new TeachersClock(this.desk.duration_ns);
-    this.passage = new Passage(lesson.desk, lesson.acting, lesson.feeder);
-    this.told = null;
+    this.clock = new LeaderClock(this.desk.duration_ns);
+    this.runSwitch = new RunSwitch(lesson.desk, lesson.acting, lesson.feeder);
+    this.leaderState = null;
     /** The state last applied to this stage. The viewer's own tab and selection stay until the teacher changes them. */
-    this.put = {};
-    this.tries = TRIES;
+    this.applied = {};
+    this.retriesLeft = MAX_RETRIES;
     this.lost_ms = null;
-    this.turning = null;
-    this.#say({ alone, state: "joining" });
-    this.asked = requestAnimationFrame(() => this.#frame());
-    this.again();
+    this.navigationTimer = null;
+    this.#setState({ alone, state: "joining" });
+    this.frameId = requestAnimationFrame(() => this.#frame());
+    this.reconnect();
   }
 
   get alone() {
@@ -34,47 +34,47 @@ export class Follower {
   }
 
   stop() {
-    cancelAnimationFrame(this.asked);
+    cancelAnimationFrame(this.frameId);
     clearTimeout(this.timer);
     this.lesson.feeder.send({ do: "leave" });
-    this.#free();
+    this.#releaseClock();
   }
 
   /** Subscribes to the lesson, initially and after each reconnection. */
-  again() {
+  reconnect() {
     this.lesson.feeder.send({ do: "follow", lesson: this.code, tag: "lesson" });
   }
 
   /** Handles a lost connection. */
   lost() {
     this.lost_ms ??= this.lesson.feeder.socket.heard_ms || Date.now();
-    this.passage.cancel(); // pending requests get no response
-    if (this.lesson.state.peek().state !== "over") this.#say({ state: "lost" });
+    this.runSwitch.cancel(); // pending requests get no response
+    if (this.lesson.state.peek().state !== "over") this.#setState({ state: "lost" });
   }
 
   /** Handles an update from the teacher. */
   hear({ state, age_ms, shown }) {
-    this.tries = TRIES;
+    this.retriesLeft = MAX_RETRIES;
     if (shown) {
       this.clock.hear(shown, age_ms, now());
-      this.told = shown;
+      this.leaderState = shown;
     }
-    if (state === "over") this.#free();
-    this.#say({ state });
-    if (state === "over") return remember(null);
+    if (state === "over") this.#releaseClock();
+    this.#setState({ state });
+    if (state === "over") return saveLesson(null);
     const away_ms = this.lost_ms === null ? 0 : Date.now() - this.lost_ms;
     this.lost_ms = null;
-    if (away_ms > NOTICED_MS && !this.alone) this.desk.toast(t("Reconnected to your teacher after {seconds} s offline.", { seconds: Math.round(away_ms / 1000) }));
-    if (!this.alone) this.#look();
+    if (away_ms > REPORT_AFTER_MS && !this.alone) this.desk.toast(t("Reconnected to your teacher after {seconds} s offline.", { seconds: Math.round(away_ms / 1000) }));
+    if (!this.alone) this.#applyView();
   }
 
   /** Handles an error response. Retries while Redis is unavailable, and after a restart, when the server learns of the lesson a moment
    *  later. */
   refused({ error, field }) {
-    if (field === "" || (field === "lesson" && this.told && this.tries > 0)) {
-      this.tries -= 1;
-      this.#say({ state: "silent" });
-      this.timer = setTimeout(() => this.again(), AGAIN_MS);
+    if (field === "" || (field === "lesson" && this.leaderState && this.retriesLeft > 0)) {
+      this.retriesLeft -= 1;
+      this.#setState({ state: "silent" });
+      this.timer = setTimeout(() => this.reconnect(), RETRY_MS);
       return;
     }
     this.desk.toast(error, { bad: true });
@@ -82,76 +82,76 @@ export class Follower {
   }
 
   /** Stops following because the viewer has taken control. */
-  breakAway() {
-    if (this.alone || !this.told) return;
-    this.#free();
-    this.#say({ alone: true });
+  detach() {
+    if (this.alone || !this.leaderState) return;
+    this.#releaseClock();
+    this.#setState({ alone: true });
   }
 
   back() {
-    this.put = {};
-    this.#say({ alone: false });
-    if (this.told) this.#look(true);
+    this.applied = {};
+    this.#setState({ alone: false });
+    if (this.leaderState) this.#applyView(true);
   }
 
   /** Applies whatever has changed in the teacher's view. */
-  #look(stepped = false) {
-    const { desk, told, put } = this;
-    this.#go(stepped);
-    const changed = (name) => JSON.stringify(told[name]) !== JSON.stringify(put[name]);
-    if (changed("tab") && document.getElementById(`tab-${told.tab}`)) desk.tab.value = told.tab;
+  #applyView(stepped = false) {
+    const { desk, leaderState, applied } = this;
+    this.#switchRun(stepped);
+    const changed = (name) => JSON.stringify(leaderState[name]) !== JSON.stringify(applied[name]);
+    if (changed("tab") && document.getElementById(`tab-${leaderState.tab}`)) desk.tab.value = leaderState.tab;
     if (changed("selection") || changed("why")) {
-      this.lesson.pointed = told.selection;
-      desk.select(told.selection, told.why);
+      this.lesson.pointed = leaderState.selection;
+      desk.select(leaderState.selection, leaderState.why);
     }
-    this.put = told;
+    this.applied = leaderState;
   }
 
   /** Switches to the teacher's run: in place if it is related to the current one, otherwise by loading the lesson's URL. */
-  async #go(stepped) {
-    if (this.turning || (await this.passage.to(this.told, () => this.clock.at(now()), stepped))) return;
-    this.turning ??= setTimeout(() => location.replace(`/follow/${this.code}/`), Math.random() * SPREAD_MS);
+  async #switchRun(stepped) {
+    if (this.navigationTimer || (await this.runSwitch.to(this.leaderState, () => this.clock.at(now()), stepped))) return;
+    this.navigationTimer ??= setTimeout(() => location.replace(`/follow/${this.code}/`), Math.random() * JITTER_MS);
   }
 
   /** Follows the teacher's clock; called once per animation frame. */
   #frame() {
-    this.asked = requestAnimationFrame(() => this.#frame());
-    if (this.alone || !this.told || this.lesson.state.peek().state === "over") return;
-    const { desk, told } = this;
+    this.frameId = requestAnimationFrame(() => this.#frame());
+    if (this.alone || !this.leaderState || this.lesson.state.peek().state === "over") return;
+    const { desk, leaderState } = this;
     const t_ns = this.clock.at(now());
     const before_ns = desk.clock.t_ns;
-    desk.clock.speed = desk.speed.value = told.speed === "max" ? MAX : told.speed;
-    if (told.speed === AUTO) desk.clock.stretches = this.clock.clock.stretches;
-    const quicker = told.playing ? haste(this.clock.between(before_ns, t_ns)) : null;
-    if (quicker === null && t_ns !== before_ns) {
+    desk.clock.speed = desk.speed.value = leaderState.speed === "max" ? MAX : leaderState.speed;
+    if (leaderState.speed === AUTO) desk.clock.stretches = this.clock.clock.stretches;
+    const rate = leaderState.playing ? catchUpRate(this.clock.between(before_ns, t_ns)) : null;
+    if (rate === null && t_ns !== before_ns) {
       desk.clock.seek(t_ns);
-      if (!told.playing) desk.settled.value += 1;
+      if (!leaderState.playing) desk.settled.value += 1;
     }
-    desk.clock.haste = quicker ?? 1;
-    desk.clock.playing = told.playing && t_ns < desk.duration_ns;
+    desk.clock.haste = rate ?? 1;
+    desk.clock.playing = leaderState.playing && t_ns < desk.duration_ns;
   }
 
   /** Returns control of the clock to the viewer. */
-  #free() {
-    clearTimeout(this.turning);
-    this.turning = null;
-    this.passage.cancel();
+  #releaseClock() {
+    clearTimeout(this.navigationTimer);
+    this.navigationTimer = null;
+    this.runSwitch.cancel();
     this.desk.clock.haste = 1;
     this.desk.findPace();
   }
 
-  #say(changed) {
+  #setState(changed) {
     const before = this.lesson.state.peek();
     const state = { role: "follows", lesson: this.code, state: "led", alone: false, ...(before?.role === "follows" ? before : {}), ...changed };
     this.lesson.state.value = state;
-    remember({ role: "follows", lesson: this.code, alone: state.alone, path: this.told ? pathOf(this.told) : location.pathname });
+    saveLesson({ role: "follows", lesson: this.code, alone: state.alone, path: this.leaderState ? pathOf(this.leaderState) : location.pathname });
   }
 }
 
 /** The lesson that this window follows, {lesson, alone}, or null. `urlCode`: the lesson code in the URL. */
-export function followedBefore(asked) {
-  const kept = recalled();
-  if (asked) return { lesson: asked, alone: false };
-  if (kept?.role !== "follows") return null;
-  return { lesson: kept.lesson, alone: kept.alone || kept.path !== location.pathname };
+export function restoreFollower(urlCode) {
+  const saved = loadLesson();
+  if (urlCode) return { lesson: urlCode, alone: false };
+  if (saved?.role !== "follows") return null;
+  return { lesson: saved.lesson, alone: saved.alone || saved.path !== location.pathname };
 }

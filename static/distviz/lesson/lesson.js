@@ -2,10 +2,10 @@
 
 import { signal } from "../lib/html.js";
 import { t } from "../lib/text.js";
-import { Follower, followedBefore } from "./follower.js";
-import { Leader, ledBefore } from "./leader.js";
-import { remember } from "./memory.js";
-import { Pulse } from "./pulse.js";
+import { Follower, restoreFollower } from "./follower.js";
+import { Leader, restoreLeader } from "./leader.js";
+import { saveLesson } from "./storage.js";
+import { Heartbeat } from "./heartbeat.js";
 
 export class Lesson {
   constructor(desk, acting, feeder) {
@@ -15,19 +15,19 @@ export class Lesson {
     this.state = signal(null);
     /** The selection that the teacher has made on this stage. */
     this.pointed = null;
-    desk.touched = () => this.end?.breakAway?.();
+    desk.touched = () => this.end?.detach?.();
     feeder.connection.subscribe(({ state }) => state !== "live" && this.end?.lost());
-    this.pulse = new Pulse(feeder, { beats: () => this.end !== null, lost: () => this.end?.lost(), back: () => this.end?.again() });
+    this.heartbeat = new Heartbeat(feeder, { beats: () => this.end !== null, lost: () => this.end?.lost(), back: () => this.end?.reconnect() });
   }
 
   /** Resumes the lesson that this window leads or follows. `urlCode`: the lesson code in the URL. */
-  resume(asked) {
-    const led = ledBefore();
-    const code = asked?.replace(/[^0-9A-Z]/gi, "");
-    const followed = followedBefore(code);
+  resume(urlCode) {
+    const led = restoreLeader();
+    const code = urlCode?.replace(/[^0-9A-Z]/gi, "");
+    const followed = restoreFollower(code);
     if (led && (!code || code === led.lesson)) this.#lead(led);
     else if (followed) this.end = new Follower(this, followed.lesson, followed.alone);
-    if (asked) history.replaceState({}, "", this.desk.address()); // a copied URL should link to this moment
+    if (urlCode) history.replaceState({}, "", this.desk.address()); // a copied URL should link to this moment
   }
 
   /** "Follow me": starts a lesson, or shows the link of the running one. */
@@ -39,15 +39,15 @@ export class Lesson {
     this.#lead(null);
   }
 
-  #lead(kept) {
-    this.state.value = { role: "leads", lesson: kept?.lesson ?? "", followers: 0, trouble: "" };
-    this.end = new Leader(this, kept);
+  #lead(saved) {
+    this.state.value = { role: "leads", lesson: saved?.lesson ?? "", followers: 0, trouble: "" };
+    this.end = new Leader(this, saved);
   }
 
   /** Takes the lead back from another window. */
   take() {
     this.state.value = { ...this.state.peek(), elsewhere: false };
-    this.end.again({ take: true });
+    this.end.reconnect({ take: true });
   }
 
   /** Ends the lesson for everyone. */
@@ -64,12 +64,12 @@ export class Lesson {
     this.end?.stop();
     this.end = null;
     this.state.value = null;
-    remember(null);
+    saveLesson(null);
   }
 
   /** Called when the socket opens. */
   open() {
-    this.end?.again();
+    this.end?.reconnect();
   }
 
   /** Handles a lesson message. */
@@ -87,11 +87,11 @@ export class Lesson {
 
   /** Handles a run update. */
   run(run) {
-    this.end?.passage?.run(run);
+    this.end?.runSwitch?.run(run);
   }
 
   /** Called when a segment arrives. */
   stored() {
-    this.end?.passage?.stored();
+    this.end?.runSwitch?.stored();
   }
 }

@@ -3,35 +3,35 @@
 import { html } from "../lib/html.js";
 import { icon } from "../lib/icons.js";
 import { t } from "../lib/text.js";
-import { followed, spelled } from "./code.js";
+import { followerCountText, formatCode } from "./code.js";
 
 export function LessonStrip({ desk }) {
   const state = desk.lesson.state.value;
   const shown = state !== null && (state.role === "follows" || state.lesson !== "");
-  const [tone, words] = !shown ? ["", ""] : state.role === "leads" ? [state.trouble ? "troubled" : "live", state.trouble] : standing(state);
+  const [tone, text] = !shown ? ["", ""] : state.role === "leads" ? [state.trouble ? "troubled" : "live", state.trouble] : followerStatus(state);
   // A screen reader announces changes only in a live region that already exists.
-  return html`<p class="visually-hidden" role="status">${words}</p>
+  return html`<p class="visually-hidden" role="status">${text}</p>
     ${shown && html`<div class=${`lesson-strip ${tone}`} role="group" aria-label=${state.role === "leads" ? t("Your lesson") : t("The lesson you are following")}>
       <span class="lesson-sign" aria-hidden="true"></span>
-      ${state.role === "leads" ? html`<${Leads} desk=${desk} state=${state} />` : html`<p aria-hidden="true">${words}</p><${Follows} desk=${desk} state=${state} />`}
+      ${state.role === "leads" ? html`<${LeaderControls} desk=${desk} state=${state} />` : html`<p aria-hidden="true">${text}</p><${FollowerControls} desk=${desk} state=${state} />`}
     </div>`}`;
 }
 
-function Leads({ desk, state: { lesson, followers, trouble, elsewhere } }) {
-  return html`<p><b>${followed(followers)}</b> <span aria-hidden="true">${trouble}</span></p>
+function LeaderControls({ desk, state: { lesson, followers, trouble, elsewhere } }) {
+  return html`<p><b>${followerCountText(followers)}</b> <span aria-hidden="true">${trouble}</span></p>
     ${elsewhere && html`<button type="button" class="button small" onClick=${() => desk.lesson.take()}>${t("Lead from this window")}</button>`}
-    <button type="button" class="button small lesson-code" title=${t("Show the link")} aria-label=${t("Show the link, code {code}", { code: spelled(lesson) })} onClick=${() => (desk.dialog.value = "lesson")}>${spelled(lesson)}</button>
+    <button type="button" class="button small lesson-code" title=${t("Show the link")} aria-label=${t("Show the link, code {code}", { code: formatCode(lesson) })} onClick=${() => (desk.dialog.value = "lesson")}>${formatCode(lesson)}</button>
     <button type="button" class="button small" aria-label=${t("End the lesson")} onClick=${() => desk.lesson.dismiss()}>${t("End")}</button>`;
 }
 
-function Follows({ desk, state: { state, alone } }) {
+function FollowerControls({ desk, state: { state, alone } }) {
   const label = state === "over" ? t("Close") : t("Leave the lesson");
   return html`${alone && state !== "over" && html`<button type="button" class="button primary small" onClick=${() => desk.lesson.end.back()}>${t("Rejoin the teacher")}</button>`}
     <button type="button" class="button quiet icon small" aria-label=${label} title=${label} onClick=${() => desk.lesson.finish()}>${icon("close")}</button>`;
 }
 
 /** [tone, sentence] for a follower. */
-function standing({ state, alone }) {
+function followerStatus({ state, alone }) {
   if (state === "over") return ["", t("The lesson has ended. You can now explore on your own.")];
   if (alone) return ["", t("You are exploring on your own.")];
   return {

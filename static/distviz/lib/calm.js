@@ -4,13 +4,13 @@ import { signal, useEffect, useMemo } from "./html.js";
 
 /** A signal that follows `source` but changes at most once per `every_ms`. The last value always arrives. */
 export function useCalm(source, every_ms) {
-  const calm = useMemo(() => signal(source.peek()), [source]);
+  const throttled = useMemo(() => signal(source.peek()), [source]);
   useEffect(() => {
     let timer = null;
     const stop = source.subscribe(() => {
       timer ??= setTimeout(() => {
         timer = null;
-        calm.value = source.peek();
+        throttled.value = source.peek();
       }, every_ms);
     });
     return () => {
@@ -18,5 +18,5 @@ export function useCalm(source, every_ms) {
       stop();
     };
   }, [source]);
-  return calm;
+  return throttled;
 }

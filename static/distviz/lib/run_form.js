@@ -16,9 +16,9 @@ async function submitted(event, then) {
   submitter?.setAttribute("aria-disabled", "true");
   openEarly("/ws/");
   if (submitter?.hasAttribute("formaction")) form.action = submitter.formAction;
-  const answer = await fetch(form.action, { method: "POST", body: new FormData(form), headers: { "Distviz-In-Place": "yes" } }).catch(() => null); // offline
-  if (!answer?.ok) return form.submit(); // let the browser show the error
-  await show(answer);
+  const response = await fetch(form.action, { method: "POST", body: new FormData(form), headers: { "Distviz-In-Place": "yes" } }).catch(() => null); // offline
+  if (!response?.ok) return form.submit(); // let the browser show the error
+  await show(response);
   then();
 }
 

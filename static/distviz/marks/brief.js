@@ -11,23 +11,23 @@ export function briefText(value, name, fits) {
   if (fits(whole) || value === null || typeof value !== "object" || isBallot(value)) return whole;
   const parts = partsOf(value, name);
   for (let shown = parts.length; shown > 1; shown -= 1) {
-    const text = some(parts, shown);
+    const text = firstParts(parts, shown);
     if (fits(text)) return text;
   }
-  return parts.length ? some(parts, 1) : whole;
+  return parts.length ? firstParts(parts, 1) : whole;
 }
 
-function some(parts, shown) {
+function firstParts(parts, shown) {
   const more = parts.length - shown;
   return parts.slice(0, shown).join(", ") + (more ? ` +${number(more)}` : "");
 }
 
 function partsOf(value, name) {
-  if (Array.isArray(value)) return value.map((item) => (isRecord(item) ? telling(item) || valueText(item, name) : valueText(item, name)));
+  if (Array.isArray(value)) return value.map((item) => (isRecord(item) ? summarise(item) || valueText(item, name) : valueText(item, name)));
   if (typeof value.f === "string") return [operation(value)];
   return Object.entries(value).filter(([, item]) => item !== null).map(([key, item]) => {
-    const said = isRecord(item) ? telling(item) : item === true ? "" : valueText(item, partOf(name, key));
-    return `${fieldWords(shortId(key))} ${said}`.trim();
+    const text = isRecord(item) ? summarise(item) : item === true ? "" : valueText(item, partOf(name, key));
+    return `${fieldWords(shortId(key))} ${text}`.trim();
   });
 }
 
@@ -41,7 +41,7 @@ function operation({ f, key, value }) {
 }
 
 /** Summarises a record by its first string, such as the state of a transaction. */
-function telling(record) {
+function summarise(record) {
   if (typeof record.f === "string") return operation(record);
   const word = Object.values(record).find((value) => typeof value === "string" && value !== "");
   return word === undefined ? "" : fieldWords(shortId(word));

@@ -14,7 +14,7 @@ import { plainWord } from "./field_labels.js";
 
 const TWO_LINES = 32; // minimum row height in px for both the term and the command
 
-/** Draws `logs` (trace/logs.js) into `area`. `columns`: from `positioned` in layouts/logs.js; `hues`: see marks/fields.js; `marked`:
+/** Draws `logs` (trace/logs.js) into `area`. `columns`: from `placed` in layouts/logs.js; `hues`: see marks/fields.js; `marked`:
  *  ids of highlighted nodes; `painted`: an initially empty Map that caches what is on the canvas, because drawing text is slow. */
 export function drawLogs(context, area, logs, columns, { hues, marked, painted }, theme) {
   const view = { area, columns: columns.map((column) => ({ ...column, differs: column.index !== undefined && differAt(logs, column.index) })), hues, theme, painted };
@@ -22,12 +22,12 @@ export function drawLogs(context, area, logs, columns, { hues, marked, painted }
     painted.clear();
     isNew(painted, "columns", [logs.length, ...columns.map(({ x }) => x)]);
     context.clearRect(area.x - 4, area.y, area.width + 8, area.height);
-    drawMeaning(context, area, hues, theme);
+    drawLegend(context, area, hues, theme);
   }
   context.textBaseline = "middle";
   view.columns.forEach((column, nth) => {
     const { x, width, index, from, until, differs } = column;
-    if (isNew(painted, `head ${nth}`, [index, from, until, differs])) drawHead(context, column, wiped(context, x, area.y, width, area.head), view);
+    if (isNew(painted, `head ${nth}`, [index, from, until, differs])) drawHead(context, column, cleared(context, x, area.y, width, area.head), view);
   });
   logs.forEach((log, nth) => drawLog(context, log, nth, marked.includes(log.node.id), view));
   context.textAlign = "left";
@@ -36,12 +36,12 @@ export function drawLogs(context, area, logs, columns, { hues, marked, painted }
 /** Records `parts` under `name` and returns whether they differ from what was painted there before. */
 function isNew(painted, name, parts) {
   const before = painted.get(name);
-  if (before?.length === parts.length && before.every((part, place) => part === parts[place])) return false;
+  if (before?.length === parts.length && before.every((part, index) => part === parts[index])) return false;
   painted.set(name, parts);
   return true;
 }
 
-function wiped(context, x, y, width, height) {
+function cleared(context, x, y, width, height) {
   context.clearRect(x, y, width, height);
   return { x, y, width, height };
 }
@@ -53,29 +53,29 @@ function drawLog(context, log, nth, marked, view) {
   const gone = isGone(node);
   const leads = !gone && Boolean(statusOf(node.fields, hues)?.leads);
   if (isNew(painted, `name ${nth}`, [node.id, gone, leads, node.hue, marked])) {
-    wiped(context, area.x - 4, y, area.label + 2, area.row);
+    cleared(context, area.x - 4, y, area.label + 2, area.row);
     drawName(context, y, node, { gone, leads, marked }, view);
   }
   context.globalAlpha = gone ? 0.6 : 1;
   context.lineCap = "butt"; // cross() leaves round caps
   const over = columns.filter(({ index = Infinity, from = index }) => from <= compacted);
   if (isNew(painted, `snapshot ${nth}`, [compacted, over.length, over.at(-1)?.until, gone])) {
-    wiped(context, area.x + area.label - 2, y, area.width - area.label + 4, area.row);
-    columns.forEach((_, place) => painted.delete(`${nth} ${place}`));
+    cleared(context, area.x + area.label - 2, y, area.width - area.label + 4, area.row);
+    columns.forEach((_, index) => painted.delete(`${nth} ${index}`));
     if (over.length) drawSnapshot(context, y, compacted, over, view);
   }
-  columns.forEach(({ x, width, index, from, until, differs }, place) => {
+  columns.forEach(({ x, width, index, from, until, differs }, position) => {
     const box = [x, y, width, area.row];
     if ((until ?? index) <= compacted) return; // covered by the snapshot
     if (index === undefined) {
       const goesOn = last >= from && compacted < until;
       const middle = x + width * (compacted >= from ? 0.75 : 0.5); // the snapshot covers the first half
-      if (isNew(painted, `${nth} ${place}`, [goesOn])) dots(context, wiped(context, middle - 10, y, 20, area.row), goesOn, view.theme);
+      if (isNew(painted, `${nth} ${position}`, [goesOn])) dots(context, cleared(context, middle - 10, y, 20, area.row), goesOn, view.theme);
     } else {
       const found = entryAt(log, index);
       const full = !found?.voted && index <= log.committed;
       const stored = found !== null && isStored(log, index);
-      if (isNew(painted, `${nth} ${place}`, [index, found?.entry, full, stored, differs])) drawPlace(context, wiped(context, ...box), found, { full, stored, differs }, view);
+      if (isNew(painted, `${nth} ${position}`, [index, found?.entry, full, stored, differs])) drawCell(context, cleared(context, ...box), found, { full, stored, differs }, view);
     }
   });
   context.globalAlpha = 1;
@@ -99,8 +99,8 @@ function drawHead(context, { index, from, until, differs }, box, { theme }) {
   context.font = `${differs ? 700 : 500} ${Math.max(11, Math.min(15, height * 0.55))}px ${theme.font}`;
   context.fillStyle = differs ? theme.failed : theme.ink3;
   const left = number(until - from + 1);
-  const words = index === undefined ? [t("{count} omitted", { count: left }), `… ${left}`] : differs ? [`≠ ${index}`, "≠"] : [String(index), ""];
-  context.fillText(textWidth(context, words[0]) <= width - 2 ? words[0] : words[1], x + width / 2, y + height / 2);
+  const text = index === undefined ? [t("{count} omitted", { count: left }), `… ${left}`] : differs ? [`≠ ${index}`, "≠"] : [String(index), ""];
+  context.fillText(textWidth(context, text[0]) <= width - 2 ? text[0] : text[1], x + width / 2, y + height / 2);
 }
 
 /** The node's name; a leader's name has its hue as background. */
@@ -163,7 +163,7 @@ function dots(context, { x, y, width, height }, goesOn, theme) {
 }
 
 /** The cell of a log at one index, which may be empty. */
-function drawPlace(context, place, found, { full, stored, differs }, { hues, theme }) {
+function drawCell(context, place, found, { full, stored, differs }, { hues, theme }) {
   if (differs) drawDiffering(context, place, theme);
   if (!found) return;
   const { entry, command } = found;
@@ -211,14 +211,14 @@ function commandText({ f, key, value }) {
   return typeof value === "string" ? [`${key} ${value}`, key] : [`${key}?`, key];
 }
 
-function drawMeaning(context, { x, y, width, height, foot, label }, { names: [name = "term"] }, theme) {
+function drawLegend(context, { x, y, width, height, foot, label }, { names: [name = "term"] }, theme) {
   if (foot < 16) return;
   context.font = `400 11px ${theme.font}`;
   context.textBaseline = "middle";
   context.textAlign = "left";
   context.fillStyle = theme.ink3;
-  const words = t("Number and colour: {term}. Filled: committed. Dashed: not yet on disk. ≠: logs diverge.", { term: plainWord(name) });
-  context.fillText(fitText(context, words, width - label), x + label, y + height - 8);
+  const text = t("Number and colour: {term}. Filled: committed. Dashed: not yet on disk. ≠: logs diverge.", { term: plainWord(name) });
+  context.fillText(fitText(context, text, width - label), x + label, y + height - 8);
 }
 
 /** The tooltip of an entry: its content and commit status. */
@@ -233,6 +233,6 @@ export function entryWords(log, index) {
 /** A one-sentence description of a log for screen readers. */
 export function logWords({ node, compacted, last, list, committed }) {
   const decided = Math.min(committed, Array.isArray(list) ? last : Math.max(compacted, ...Object.keys(list).map(Number)));
-  const words = t("{node}: last entry {last}, committed up to {committed}", { node: node.id, last, committed: decided });
-  return compacted ? `${words}${t(", ")}${t("snapshot up to {index}", { index: compacted })}` : words;
+  const text = t("{node}: last entry {last}, committed up to {committed}", { node: node.id, last, committed: decided });
+  return compacted ? `${text}${t(", ")}${t("snapshot up to {index}", { index: compacted })}` : text;
 }

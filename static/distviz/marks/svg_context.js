@@ -230,7 +230,7 @@ export class SvgContext {
   }
 
   #moved() {
-    return this.matrix.every((value, place) => value === IDENTITY[place]) ? "" : ` transform="matrix(${this.matrix.map((value) => Math.round(value * 1e5) / 1e5).join(" ")})"`;
+    return this.matrix.every((value, index) => value === IDENTITY[index]) ? "" : ` transform="matrix(${this.matrix.map((value) => Math.round(value * 1e5) / 1e5).join(" ")})"`;
   }
 }
 

@@ -17,7 +17,7 @@ export class Picture extends Cards {
   cardsOf(nodes) {
     const { logs = {}, cards = {} } = this.system;
     this.area = logArea(nodes.filter(({ role }) => logs[role]).length, this.width, this.height);
-    this.sign = this.extent = null;
+    this.cacheKey = this.extent = null;
     this.cells = new Map();
     if (!this.area) return cards;
     return Object.fromEntries(Object.entries(cards).map(([role, names]) => [role, names.filter((name) => name !== logs[role]?.entries)]));
@@ -31,10 +31,10 @@ export class Picture extends Cards {
     const marked = [selection, hovered, ...nodes].filter(Boolean);
     const logs = logsOf(shown.nodes, this.system);
     const held = logs.flatMap(({ list, votes, compacted }) => [list, votes, compacted]);
-    const sign = [...held, marked.join(), ...logs.flatMap(({ node, committed, stored }) => [committed, stored.list, stored.votes, node.state, node.hue, this.#statusOf(node)])];
-    if (same(this.sign, sign)) return;
-    if (!this.extent || !same(this.sign.slice(0, held.length), held)) this.extent = extentOf(logs);
-    this.sign = sign;
+    const cacheKey = [...held, marked.join(), ...logs.flatMap(({ node, committed, stored }) => [committed, stored.list, stored.votes, node.state, node.hue, this.#statusOf(node)])];
+    if (same(this.cacheKey, cacheKey)) return;
+    if (!this.extent || !same(this.cacheKey.slice(0, held.length), held)) this.extent = extentOf(logs);
+    this.cacheKey = cacheKey;
     this.logs = logs;
     this.columns = placed(columnsOf(this.extent, this.area.fitting), this.area);
     drawLogs(this.contexts[1], this.area, logs, this.columns, { hues: this.huesOf(shown), marked, painted: this.cells }, this.theme);
@@ -59,5 +59,5 @@ export class Picture extends Cards {
 }
 
 function same(before, now) {
-  return before?.length === now.length && now.every((part, place) => part === before[place]);
+  return before?.length === now.length && now.every((part, index) => part === before[index]);
 }

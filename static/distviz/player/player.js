@@ -6,18 +6,18 @@ import { effect, html, render, signal, useEffect, useRef } from "../lib/html.js"
 import { icon } from "../lib/icons.js";
 import { t } from "../lib/text.js";
 import { useWidth } from "../lib/width.js";
-import { keepGoing } from "./loop.js";
-import { draw, places } from "./queues.js";
+import { runLoop } from "./loop.js";
+import { draw, layOut } from "./queues.js";
 
 const HEIGHT = 300;
-const STILL = 0.9; // fraction of the run that is shown with reduced motion
+const STILL_FRAME = 0.9; // fraction of the run that is shown with reduced motion
 
 /** Shows `playback` (see playback.js) in `root`. `about`: a caption; `from_ns`: where the first pass starts; `onServer(id, at_ns)`:
  *  called when a server is clicked. Returns the writable signals {at: time in ns, playing}. */
 export function show(root, playback, { about = "", from_ns = 0, onServer } = {}) {
-  const calm = matchMedia("(prefers-reduced-motion: reduce)").matches;
-  const [at, playing, theme] = [signal(from_ns), signal(!calm), signal(readTheme())];
-  if (calm) at.value = STILL * playback.until_ns;
+  const reducedMotion = matchMedia("(prefers-reduced-motion: reduce)").matches;
+  const [at, playing, theme] = [signal(from_ns), signal(!reducedMotion), signal(readTheme())];
+  if (reducedMotion) at.value = STILL_FRAME * playback.until_ns;
   const chosen = signal("");
   const choose = onServer && ((id) => {
     chosen.value = id;
@@ -27,13 +27,13 @@ export function show(root, playback, { about = "", from_ns = 0, onServer } = {})
   addEventListener("pageshow", () => (chosen.value = "")); // reset after navigating back
   render(html`<${Player} ...${{ playback, at, playing, theme, about, chosen, choose }} />`, root);
   onThemeChange(() => (theme.value = readTheme()));
-  keepGoing(root, playback, { at, playing });
+  runLoop(root, playback, { at, playing });
   return { at, playing };
 }
 
 function Player({ playback: { lanes, until_ns }, at, playing, theme, about, chosen, choose }) {
   return html`<div class="player">
-    <div class="player-lanes">${lanes.map((lane, place) => html`<${Lane} key=${place} ...${{ lane, at, theme, chosen, choose }} first=${place === 0} />`)}</div>
+    <div class="player-lanes">${lanes.map((lane, index) => html`<${Lane} key=${index} ...${{ lane, at, theme, chosen, choose }} first=${index === 0} />`)}</div>
     <div class="player-foot">
       <p role="status">${chosen.value ? t("Crashing {name}. Opening the live run…", { name: chosen.value }) : about}</p>
       <button type="button" class="button icon quiet" aria-label=${playing.value ? t("Pause") : t("Play")} onClick=${() => (playing.value = !playing.value)}>${icon(playing.value ? "pause" : "play")}</button>
@@ -51,21 +51,21 @@ function Scrubber({ at, until_ns }) {
 function Lane({ lane, at, theme, chosen, choose, first }) {
   const [place, width] = useWidth(160, 440);
   const canvas = useRef(null);
-  const told = useRef(null);
+  const summaryRef = useRef(null);
   const height = place.current?.clientHeight || HEIGHT; // the stylesheet sets the height
   const servers = lane.trace.segment(0).keyframe.servers;
   useEffect(() => {
     const context = sizeCanvas(canvas.current, width, height);
     return effect(() => {
       const now = draw(context, { trace: lane.trace, at_ns: at.value, width, height, theme: theme.value });
-      if (now) tell(told.current, lane.summary, Math.round(now.queued));
+      if (now) showSummary(summaryRef.current, lane.summary, Math.round(now.queued));
     });
   }, [width, height]);
   return html`<section class="player-lane" aria-label=${inLanguage(lane.title)}>
-    <header><h2>${inLanguage(lane.title)}</h2><p ref=${told}></p></header>
+    <header><h2>${inLanguage(lane.title)}</h2><p ref=${summaryRef}></p></header>
     <div class="player-picture" ref=${place}>
       <canvas ref=${canvas} aria-hidden="true"></canvas>
-      ${choose && places(servers.length, width, height).servers.map((spot, index) => html`<${Target} key=${index} ...${{ spot, chosen, choose, first }} id=${servers[index].id} />`)}
+      ${choose && layOut(servers.length, width, height).servers.map((spot, index) => html`<${Target} key=${index} ...${{ spot, chosen, choose, first }} id=${servers[index].id} />`)}
     </div>
   </section>`;
 }
@@ -78,7 +78,7 @@ function Target({ spot, id, chosen, choose, first }) {
 }
 
 /** Shows the lane's p99 latency if it is stable, otherwise its queue length. */
-function tell(place, { stable, latency_ms: latency }, queued) {
+function showSummary(place, { stable, latency_ms: latency }, queued) {
   const text = stable ? t("p99 {time}", { time: span(latency.p99 * 1e6) }) : t("{count} queued and rising", { count: number(queued) });
   if (place.textContent === text) return;
   place.textContent = text;

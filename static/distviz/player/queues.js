@@ -7,15 +7,15 @@ import { t } from "../lib/text.js";
 import { dot, prepare, stroke } from "../marks/dots.js";
 import { frame } from "../trace/frame.js";
 
-const WAY_NS = 5e8;
+const TRAVEL_NS = 5e8;
 const TO_BALANCER = 0.35; // fraction of the path
 const ROWS = 5; // rows of dots in a queue
-const MANY = 10; // a longer queue is drawn in the failure colour
-const TOLD = 25;
+const LONG_QUEUE = 10; // a longer queue is drawn in the failure colour
+const LABEL_FROM = 25;
 
 /** The layout for `width` x `height`: {balancer: {x, y}, servers: [{x, y, width, height}], heap: x where the queues begin, dot: dot
  *  pitch}. */
-export function places(count, width, height) {
+export function layOut(count, width, height) {
   const gap = (height - 12) / count;
   const size = { width: Math.min(58, width * 0.15), height: Math.min(gap - 6, 22) };
   const x = width * (width < 420 ? 0.27 : 0.32);
@@ -30,9 +30,9 @@ export function draw(context, { trace, at_ns, width, height, theme }) {
   const now = frame(trace, at_ns);
   context.clearRect(0, 0, width, height);
   if (!now) return null;
-  const spots = places(now.servers.length, width, height);
-  roads(context, spots, theme);
-  travellers(context, { trace, at_ns, spots, theme });
+  const spots = layOut(now.servers.length, width, height);
+  drawLinks(context, spots, theme);
+  drawRequests(context, { trace, at_ns, spots, theme });
   balancer(context, spots.balancer, theme);
   const fastest = Math.max(...now.servers.map(({ speed }) => speed));
   now.servers.forEach((server, index) => {
@@ -42,7 +42,7 @@ export function draw(context, { trace, at_ns, width, height, theme }) {
   return now;
 }
 
-function roads(context, { balancer: { x, y }, servers }, theme) {
+function drawLinks(context, { balancer: { x, y }, servers }, theme) {
   context.strokeStyle = theme.line;
   context.lineWidth = 1;
   context.beginPath();
@@ -63,7 +63,7 @@ function curve(from, spot) {
 }
 
 /** The position at `share` (0 to 1) of the path from the left edge to a server. */
-function onWay(share, from, spot) {
+function positionAt(share, from, spot) {
   if (share < TO_BALANCER) return { x: (from.x * share) / TO_BALANCER, y: from.y };
   const [a, b, c, d] = curve(from, spot);
   const s = (share - TO_BALANCER) / (1 - TO_BALANCER);
@@ -71,39 +71,39 @@ function onWay(share, from, spot) {
   return { x: mix("x"), y: mix("y") };
 }
 
-function travellers(context, { trace, at_ns, spots, theme }) {
+function drawRequests(context, { trace, at_ns, spots, theme }) {
   const signs = { out: [], home: [] };
   const number = trace.shownAt(at_ns);
   for (const near of [number - 1, number, number + 1]) {
     for (const { sign, time, server } of trace.has(near) ? visits(trace, near) : []) {
       const ago = sign === "out" ? time - at_ns : at_ns - time;
-      if (ago >= 0 && ago < WAY_NS) signs[sign].push(onWay(1 - ago / WAY_NS, spots.balancer, spots.servers[server]));
+      if (ago >= 0 && ago < TRAVEL_NS) signs[sign].push(positionAt(1 - ago / TRAVEL_NS, spots.balancer, spots.servers[server]));
     }
   }
-  for (const [sign, ones] of Object.entries(signs)) {
+  for (const [sign, items] of Object.entries(signs)) {
     prepare(context, sign, 3, theme);
-    for (const { x, y } of ones) stroke(context, x, y, sign, 3);
+    for (const { x, y } of items) stroke(context, x, y, sign, 3);
   }
 }
 
-const known = new WeakMap(); // requests -> visits
+const visitCache = new WeakMap(); // requests -> visits
 
 /** The times at which requests reached ("out") and left ("home") a server within segment `number`. */
 function visits(trace, number) {
   const requests = trace.requests(number);
   if (!requests) return [];
-  if (!known.has(requests)) known.set(requests, found(trace.segment(number), requests));
-  return known.get(requests);
+  if (!visitCache.has(requests)) visitCache.set(requests, collectVisits(trace.segment(number), requests));
+  return visitCache.get(requests);
 }
 
-function found({ from_ns, until_ns }, { sent_ns: sent, at_server: arrived, depart, server }) {
-  const ones = [];
-  const note = (sign, time, row) => time > from_ns && time <= until_ns && ones.push({ sign, time, server: server[row] });
+function collectVisits({ from_ns, until_ns }, { sent_ns: sent, at_server: arrived, depart, server }) {
+  const items = [];
+  const note = (sign, time, row) => time > from_ns && time <= until_ns && items.push({ sign, time, server: server[row] });
   for (let row = 0; row < sent.length; row += 1) {
     note("out", sent[row] + arrived[row], row); // NaN if it never arrived
     note("home", sent[row] + depart[row], row);
   }
-  return ones;
+  return items;
 }
 
 function balancer(context, { x, y }, theme) {
@@ -137,15 +137,15 @@ function drawServer(context, { server, slow, spot, theme }) {
 function heap(context, { waiting, spot, spots: { heap: left, dot: pitch }, width, theme }) {
   const columns = Math.floor((width - left - 8) / pitch);
   const shown = Math.min(waiting, columns * ROWS);
-  const trouble = waiting > MANY;
-  const colours = { ...theme, unknown: trouble ? theme.failed : theme.unknown };
+  const overloaded = waiting > LONG_QUEUE;
+  const colours = { ...theme, unknown: overloaded ? theme.failed : theme.unknown };
   const middle = spot.y + spot.height / 2;
   for (let index = 0; index < shown; index += 1) {
     const [column, row] = [Math.floor(index / ROWS), index % ROWS];
     const high = Math.min(ROWS, shown);
     dot(context, left + (column + 0.5) * pitch, middle + (row - (high - 1) / 2) * pitch, "out", pitch * 0.42, colours);
   }
-  if (waiting < TOLD) return;
+  if (waiting < LABEL_FROM) return;
   context.fillStyle = theme.failed;
   context.font = `650 12px ${theme.font}`;
   context.textAlign = "left";

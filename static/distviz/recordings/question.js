@@ -16,12 +16,12 @@ export function Question({ wrong, answer }) {
   return html`<section class="panel stack" aria-label=${t("More information needed")}>
     <p class="note warning" role="alert">${wrong.message}</p>
     ${choices ? html`<div class="row">${choices.map(([value, title]) => html`<button type="button" key=${title} class="button" onClick=${() => answer({ [field]: value })}>${title}</button>`)}</div>`
-      : html`<${PatternOfOnesOwn} answer=${answer} />`}
+      : html`<${CustomPattern} answer=${answer} />`}
   </section>`;
 }
 
 /** Asks for the format string of a log whose format is not recognised. */
-function PatternOfOnesOwn({ answer }) {
+function CustomPattern({ answer }) {
   const [pattern, setPattern] = useState("");
   const submit = (event) => {
     event.preventDefault();

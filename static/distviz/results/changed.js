@@ -37,14 +37,14 @@ function Requests({ requests }) {
     <caption class="visually-hidden">${caption}</caption>
     <thead><tr><th scope="col">${t("p99 by request type")}</th><th scope="col" class="number">${t("without action")}</th><th scope="col" class="number">${t("with action")}</th></tr></thead>
     <tbody>${requests.map(({ name, before, after }) => html`<tr key=${name}><th scope="row">${name.replaceAll("_", " ")}</th>
-      ${[before, after].map((side, place) => html`<td class="number" key=${place}>${ended(side)}</td>`)}</tr>`)}</tbody>
+      ${[before, after].map((side, index) => html`<td class="number" key=${index}>${outcomeCell(side)}</td>`)}</tr>`)}</tbody>
   </table></div>`;
 }
 
 /** The p99 latency and the failure rate. */
-function ended({ ok, fail, latency_ms: latency }) {
-  const soon = ok > 0 ? span(latency.p99 * 1e6) : "–";
-  return fail > 0 ? html`${soon}<small>${t("{share} failed", { share: percent(fail / (ok + fail), 1) })}</small>` : soon;
+function outcomeCell({ ok, fail, latency_ms: latency }) {
+  const p99 = ok > 0 ? span(latency.p99 * 1e6) : "–";
+  return fail > 0 ? html`${p99}<small>${t("{share} failed", { share: percent(fail / (ok + fail), 1) })}</small>` : p99;
 }
 
 function recovery({ recovered_ns: after_ns }) {

@@ -8,7 +8,7 @@ import { Copy } from "../controls/copy_button.js";
 import { Histogram } from "./histogram.js";
 import { DASHES } from "./plot.js";
 import { isGoing, stopped } from "../stage/run_progress.js";
-import { concluded } from "../stage/standing.js";
+import { concluded } from "../stage/status_line.js";
 import { differences, tableCsv } from "./differences.js";
 
 /** lanes: [{run, colour, title}]; cursor: signal of the playback time (ns); kernel: see stage/adapters.js. */

@@ -6,20 +6,20 @@ import { html } from "../lib/html.js";
 import { t } from "../lib/text.js";
 
 /** Formats a value with its unit; "–" for null. */
-export function written(value, unit) {
+export function formatValue(value, unit) {
   if (value === null) return "–";
   if (unit === "yes") return value ? t("yes") : t("no");
   if (unit === "ms") return span(value * 1e6);
   if (unit === "s") return span(value * 1e9);
   if (unit === "share") return percent(value, 1);
-  const said = Number.isInteger(value) ? number(value) : three(value);
-  return unit ? `${said} ${unit}` : said;
+  const text = Number.isInteger(value) ? number(value) : three(value);
+  return unit ? `${text} ${unit}` : text;
 }
 
 /** Formats a cell. A latency that is missing because a queue kept growing is shown as unstable. */
-function shown(rows, row, side) {
+function cellText(rows, row, side) {
   const unstable = row[side] === null && row.unit === "ms" && rows.some((other) => other.key === "stable" && other[side] === false);
-  return unstable ? t("unstable") : written(row[side], row.unit);
+  return unstable ? t("unstable") : formatValue(row[side], row.unit);
 }
 
 /** `before`, `after`: column titles; `caption`: the table's accessible name; `head`: the title of the first column. */
@@ -28,6 +28,6 @@ export function MeasureTable({ rows, before, after, caption, head = t("metric") 
     <caption class="visually-hidden">${caption}</caption>
     <thead><tr><th scope="col">${head}</th><th scope="col" class="number">${before}</th><th scope="col" class="number">${after}</th></tr></thead>
     <tbody>${rows.map((row) => html`<tr key=${row.key} class=${row.before !== null && row.before !== row.after ? "changed" : ""}><th scope="row">${row.title}</th>
-      ${["before", "after"].map((side) => html`<td class="number">${shown(rows, row, side)}</td>`)}</tr>`)}</tbody>
+      ${["before", "after"].map((side) => html`<td class="number">${cellText(rows, row, side)}</td>`)}</tr>`)}</tbody>
   </table></div>`;
 }

@@ -4,7 +4,7 @@ import { moment, percent, roundStep, timeStep, timeTick } from "../lib/format.js
 import { html, useState } from "../lib/html.js";
 import { t } from "../lib/text.js";
 import { useWidth } from "../lib/width.js";
-import { promiseWords } from "../lib/promise.js";
+import { sloText } from "../lib/slo.js";
 import { Sample } from "./charts.js";
 import { used } from "./service.js";
 
@@ -19,7 +19,7 @@ const BUDGETS = [
 export function Objective({ run, objective }) {
   const shown = BUDGETS.filter(({ used }) => objective[used] !== null);
   return html`<section class="objective" aria-label=${t("SLO")}>
-    <h3>${t("SLO: {promise}", { promise: promiseWords(objective) })}</h3>
+    <h3>${t("SLO: {promise}", { promise: sloText(objective) })}</h3>
     <p class=${`note ${objective.met ? "success" : "warning"}`}>${objective.sentence}</p>
     ${shown.length > 0 && html`<${Budget} run=${run} objective=${objective} budgets=${shown} />`}
   </section>`;
@@ -40,11 +40,11 @@ function Budget({ run, objective, budgets }) {
     setAt(Math.min(spent.t_ns.length - 1, Math.max(0, place + step)));
   };
   if (spent.t_ns.length === 0) return null;
-  const words = budgets.map(({ key, title }) => `${title()} ${used(spent[key][place])}`).join(t(", "));
+  const text = budgets.map(({ key, title }) => `${title()} ${used(spent[key][place])}`).join(t(", "));
   return html`<figure class="histogram">
     <figcaption class="chart-caption"><span class="chart-title">${t("Error budget used")}</span> <span class="chart-unit">${t("fraction of this run's error budget")}</span></figcaption>
     <div class="histogram-box" ref=${box} role="slider" tabindex="0" aria-label=${t("Error budget used")} aria-valuemin="0" aria-valuemax=${spent.t_ns.length - 1} aria-valuenow=${place}
-        aria-valuetext=${`${moment(spent.t_ns[place], run.duration_ns)}: ${words}`} onKeyDown=${walk}>
+        aria-valuetext=${`${moment(spent.t_ns[place], run.duration_ns)}: ${text}`} onKeyDown=${walk}>
       <svg width=${width} height=${HEIGHT} aria-hidden="true" onPointerMove=${pointed} onPointerLeave=${() => setAt(null)}>
         <${Axes} scale=${scale} width=${width} duration_ns=${run.duration_ns} />
         ${budgets.map(({ key, colour, dash }) => html`<path key=${key} d=${pathOf(spent, key, scale)} fill="none" stroke=${`var(${colour})`} stroke-width="2" stroke-dasharray=${dash.join(" ") || "none"} />`)}
@@ -57,7 +57,7 @@ function Budget({ run, objective, budgets }) {
 }
 
 function pathOf(spent, key, scale) {
-  return `M${scale.x(0)},${scale.y(0)}L${spent.t_ns.map((t_ns, place) => `${scale.x(t_ns).toFixed(1)},${scale.y(spent[key][place]).toFixed(1)}`).join("L")}`;
+  return `M${scale.x(0)},${scale.y(0)}L${spent.t_ns.map((t_ns, index) => `${scale.x(t_ns).toFixed(1)},${scale.y(spent[key][index]).toFixed(1)}`).join("L")}`;
 }
 
 function scaleOf(spent, budgets, duration_ns, width) {
@@ -75,9 +75,9 @@ function scaleOf(spent, budgets, duration_ns, width) {
 
 function Axes({ scale, width, duration_ns }) {
   const step = roundStep(scale.most, 4);
-  const shares = Array.from({ length: Math.floor(scale.most / step) + 1 }, (_, place) => place * step);
+  const shares = Array.from({ length: Math.floor(scale.most / step) + 1 }, (_, index) => index * step);
   const every_ns = 1e9 * timeStep(duration_ns / 1e9, Math.max(2, width / 90));
-  const times = Array.from({ length: Math.floor(duration_ns / every_ns + 1e-6) + 1 }, (_, place) => place * every_ns);
+  const times = Array.from({ length: Math.floor(duration_ns / every_ns + 1e-6) + 1 }, (_, index) => index * every_ns);
   return html`<g class="histogram-axes">
     ${shares.map((share) => html`<g key=${share}><line x1=${BOX.left} x2=${width - BOX.right} y1=${scale.y(share)} y2=${scale.y(share)} />
       <text x=${BOX.left - 6} y=${scale.y(share) + 4} text-anchor="end">${percent(share)}</text></g>`)}

@@ -4,7 +4,7 @@ import { number, span, three } from "../lib/format.js";
 import { html } from "../lib/html.js";
 import { sentences } from "../lib/status.js";
 import { t } from "../lib/text.js";
-import { worstOf, worstWords } from "../stage/standing.js";
+import { worstOf, worstWords } from "../stage/status_line.js";
 import { Digest } from "./digest.js";
 import { Figure, time } from "./figures.js";
 import { hasOperations, said } from "./measures_actors.js";

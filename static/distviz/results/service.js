@@ -4,11 +4,11 @@ import { number, percent } from "../lib/format.js";
 import { html } from "../lib/html.js";
 import { t, tn } from "../lib/text.js";
 
-const FAILURES_AT_MOST = 0.001;
+const MAX_FAILURES = 0.001;
 
 /** Whether a load was served. Summaries of older versions lack `served`, so it is derived for them. */
 export function isServed({ served, stable, ok, failed, sent }) {
-  return served ?? (stable && ok !== 0 && failed <= FAILURES_AT_MOST * sent);
+  return served ?? (stable && ok !== 0 && failed <= MAX_FAILURES * sent);
 }
 
 /** Formats the consumed share of an error budget, without decimals once it is exceeded. */
@@ -21,7 +21,7 @@ export function Service({ summary }) {
   const served = isServed(summary);
   const why = !summary.stable && summary.service ? summary.stability : "";
   const more = [why, summary.failures, summary.unused_link, gracefulStop(summary.graceful_stop)].filter(Boolean);
-  return html`<div class=${`note ${served ? "success" : "warning"}`}><p>${summary.service ?? olderWords(summary, served)}</p>${more.map((words) => html`<p key=${words}>${words}</p>`)}</div>`;
+  return html`<div class=${`note ${served ? "success" : "warning"}`}><p>${summary.service ?? legacyText(summary, served)}</p>${more.map((text) => html`<p key=${text}>${text}</p>`)}</div>`;
 }
 
 /** The outcome of the requests in flight at the end of the timeline; "" if there were none or there was no graceful stop. */
@@ -33,7 +33,7 @@ function gracefulStop(stop) {
     : t("In flight at the end of the timeline: {count}. All finished during the graceful stop and are included in the outcomes and latencies.", values);
 }
 
-function olderWords({ stable, stability, ok, failed }, served) {
+function legacyText({ stable, stability, ok, failed }, served) {
   if (served || !stable) return stability;
   return tn("Load not served: {count} request ({share}) did not succeed.", "Load not served: {count} requests ({share}) did not succeed.", failed, { count: number(failed), share: percent(failed / Math.max(1, ok + failed), 2) });
 }

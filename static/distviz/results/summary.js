@@ -6,7 +6,7 @@ import { t } from "../lib/text.js";
 import { Changed } from "./changed.js";
 import { Comparison } from "./comparison.js";
 import { Copy } from "../controls/copy_button.js";
-import { Engines } from "./older.js";
+import { Engines } from "./engine_versions.js";
 import { isGoing } from "../stage/run_progress.js";
 
 /** lanes: signal of [{run, store, colour, title}]; cursor: signal of the playback time (ns); kernel: see stage/adapters.js;

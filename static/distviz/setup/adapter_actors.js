@@ -5,7 +5,7 @@ import { choiceText } from "../stage/actions.js";
 import { groupsText } from "../stage/partition_groups.js";
 
 const LINKS_OFFERED = 600;
-const WORLD = ["network", "disk", "clocks", "nemesis", "stagger_ms"];
+const ENVIRONMENT = ["network", "disk", "clocks", "nemesis", "stagger_ms"];
 
 /** An actor system has no offered load to summarise. */
 export const Load = () => null;
@@ -14,14 +14,14 @@ export const Load = () => null;
 export function sections({ properties }) {
   const keys = Object.keys(properties);
   return [
-    { title: "", keys: keys.filter((key) => !WORLD.includes(key)) },
-    { title: t("Environment: network, disks, clocks, random faults"), keys: keys.filter((key) => WORLD.includes(key)) },
+    { title: "", keys: keys.filter((key) => !ENVIRONMENT.includes(key)) },
+    { title: t("Environment: network, disks, clocks, random faults"), keys: keys.filter((key) => ENVIRONMENT.includes(key)) },
   ];
 }
 
 /** See adapters.js. Actions on messages cannot be scheduled, because messages have no ids before the run. */
 export function schedule(system, config, nodes) {
-  const ids = castOf(system, config, nodes);
+  const ids = nodeIds(system, config, nodes);
   const links = () => ids.flatMap((a) => ids.filter((b) => b !== a).map((b) => `${a}->${b}`)).slice(0, LINKS_OFFERED);
   const half = Math.ceil(ids.length / 2);
   const groups = ids.length > 1 ? groupsText([ids.slice(0, half), ids.slice(half)]) : "";
@@ -52,7 +52,7 @@ function instances({ name, instances: wanted = 1 }) {
 }
 
 /** The node ids, ordered by the system's roles if it declares any. */
-function castOf(system, config, nodes) {
+function nodeIds(system, config, nodes) {
   const all = cast(config, nodes);
   if (Object.keys(system.roles).length === 0) return all.map(({ id }) => id);
   return Object.keys(system.roles).flatMap((role) => all.filter((node) => node.role === role).map(({ id }) => id));

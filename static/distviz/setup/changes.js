@@ -3,7 +3,7 @@
 import { html } from "../lib/html.js";
 import { t } from "../lib/text.js";
 import { number } from "../lib/format.js";
-import { promiseWords } from "../lib/promise.js";
+import { sloText } from "../lib/slo.js";
 import { changes, said, same } from "../lib/schema.js";
 import { FRAME } from "./scenario_document.js";
 import { focusField } from "../controls/fields.js";
@@ -22,7 +22,7 @@ export function differences(before, now, system) {
 
 function told(change, system, value) {
   if (change.path in WORDS || change.path.startsWith("beats.")) return short(value);
-  if (change.path === "objective") return value ? promiseWords(value) : t("none");
+  if (change.path === "objective") return value ? sloText(value) : t("none");
   if (change.path !== "actions") return said(change.node, system.schema, value);
   return value.length === 1 ? t("1 action") : t("{count} actions", { count: value.length });
 }

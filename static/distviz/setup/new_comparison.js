@@ -10,7 +10,7 @@ import { Field } from "../controls/fields.js";
 import { Options } from "./schema_form.js";
 import { FormState } from "./form_state.js";
 import { icon } from "../lib/icons.js";
-import { ObjectiveFields, promiseProblems } from "./objective.js";
+import { ObjectiveFields, sloProblems } from "./objective.js";
 import { FRAME, frameProblems, whole } from "./scenario_document.js";
 
 const LEAST = 2;
@@ -123,7 +123,7 @@ function check({ lanes, ...document }, system) {
   const inside = lanes.flatMap((lane, index) => problems(system.schema, system.schema, lane.config, `lanes.${index}.config`));
   const twins = lanes.findIndex((lane, index) => lanes.some((other, before) => before < index && same(other.config, lane.config)));
   const alike = twins < 0 ? [] : [{ path: `lanes.${twins}.title`, sentence: t("This lane is identical to another one. Change at least one option.") }];
-  return [...frameProblems(document), ...promiseProblems(document.objective, "objective"), ...inside, ...alike];
+  return [...frameProblems(document), ...sloProblems(document.objective, "objective"), ...inside, ...alike];
 }
 
 /** The document to compare on: as changed on the set-up page just now, else as the scenario says. */

@@ -14,7 +14,7 @@ import { FormState } from "./form_state.js";
 import { formOf } from "./adapters.js";
 import { OwnScenario } from "./scenario_settings.js";
 import { SaveDialog } from "./save_dialog.js";
-import { Sheet } from "./sheet.js";
+import { ScenarioFields } from "./scenario_fields.js";
 import { drawSketches } from "../gallery/thumbnail.js";
 
 const DRAFT = "distviz-draft"; // the set-up on its way to the comparison page
@@ -66,7 +66,7 @@ function Setup({ data, form }) {
     does.run();
   };
   return html`<form class="setup-sheet" noValidate onSubmit=${submit}>
-    <${Sheet} form=${form} system=${system} scenario=${data.scenario} />
+    <${ScenarioFields} form=${form} system=${system} scenario=${data.scenario} />
     <div class="setup-bar">
       ${tools.refusal && html`<p class="note error" role="alert">${tools.refusal}</p>`}
       <${Busy} task=${tools.task} />

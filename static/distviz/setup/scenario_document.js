@@ -4,7 +4,7 @@ import { t } from "../lib/text.js";
 import { complete, problems, same } from "../lib/schema.js";
 import { actionProblems } from "./actions_editor.js";
 import { formOf } from "./adapters.js";
-import { promiseProblems } from "./objective.js";
+import { sloProblems } from "./objective.js";
 
 /** The simple fields of a document around its config, said as a Config's schema says its own. */
 export const FRAME = {
@@ -28,7 +28,7 @@ export function frameProblems(document) {
 /** [{path, sentence}] for a whole document; `nodes`: those of its scenario, for examples. */
 export function documentProblems(document, system, nodes) {
   const { specs } = formOf(system).schedule(system, document.config, nodes);
-  return [...frameProblems(document), ...promiseProblems(document.objective, "objective"), ...problems(system.schema, system.schema, document.config, "config"), ...actionProblems(document, specs)];
+  return [...frameProblems(document), ...sloProblems(document.objective, "objective"), ...problems(system.schema, system.schema, document.config, "config"), ...actionProblems(document, specs)];
 }
 
 /** `document` without the story that it has from `base`, where something else will happen. */

@@ -7,40 +7,40 @@ import { html, useLayoutEffect, useRef, useState } from "../lib/html.js";
 import { icon } from "../lib/icons.js";
 import { t } from "../lib/text.js";
 import { SPEEDS } from "../trace/clock.js";
-import { animate, filmOf, SECONDS_AT_MOST, WIDTHS } from "./animated_picture.js";
+import { animate, animationOf, MAX_SECONDS, WIDTHS } from "./animated_picture.js";
 import { fileName } from "./file_name.js";
 
-const USUAL_S = 8;
+const DEFAULT_S = 8;
 const S = 1e9;
 
 export function AnimationDialog({ desk }) {
-  return desk.dialog.value === "animation" ? html`<${Open} desk=${desk} />` : null;
+  return desk.dialog.value === "animation" ? html`<${Dialog} desk=${desk} />` : null;
 }
 
 /** The defaults: a few seconds from the cursor, at the current playback speed. */
-function usual(desk) {
+function defaults(desk) {
   const pace = desk.clock.pace_ns / S;
   const speed = SPEEDS.findLast((choice) => choice <= pace * 1.01) ?? SPEEDS[0];
-  const held_ns = desk.heldUntil();
-  const from_ns = 1e6 * Math.max(0, Math.floor(Math.min(desk.cursor.peek(), held_ns - S * speed) / 1e6)); // whole milliseconds are readable
-  return { from: urlSeconds(from_ns), until: urlSeconds(Math.min(held_ns, from_ns + USUAL_S * speed * S)), speed, width: 800 };
+  const loaded_ns = desk.heldUntil();
+  const from_ns = 1e6 * Math.max(0, Math.floor(Math.min(desk.cursor.peek(), loaded_ns - S * speed) / 1e6)); // whole milliseconds are readable
+  return { from: urlSeconds(from_ns), until: urlSeconds(Math.min(loaded_ns, from_ns + DEFAULT_S * speed * S)), speed, width: 800 };
 }
 
-function Open({ desk }) {
+function Dialog({ desk }) {
   const dialog = useRef(null);
-  const [asked, setAsked] = useState(() => usual(desk));
+  const [inputs, setInputs] = useState(() => defaults(desk));
   const [refused, setRefused] = useState("");
   const [task, start] = useTask();
   useLayoutEffect(() => dialog.current.showModal(), []);
   const close = () => (desk.dialog.value = null);
-  const wanted = { from_ns: Number(asked.from) * S, until_ns: Math.min(Number(asked.until) * S, desk.duration_ns), speed: asked.speed, width: asked.width };
-  const set = (name, read = (text) => text) => (event) => setAsked({ ...asked, [name]: read(event.target.value) });
+  const wanted = { from_ns: Number(inputs.from) * S, until_ns: Math.min(Number(inputs.until) * S, desk.duration_ns), speed: inputs.speed, width: inputs.width };
+  const set = (name, read = (text) => text) => (event) => setInputs({ ...inputs, [name]: read(event.target.value) });
   const make = (event) => {
     event.preventDefault();
     setRefused("");
-    start(t("Rendering the clip…"), async (hands) => {
+    start(t("Rendering the clip…"), async (progressHooks) => {
       try {
-        saveBlob(fileName(desk, wanted.from_ns, "gif"), await animate(desk, { ...wanted, ...hands }));
+        saveBlob(fileName(desk, wanted.from_ns, "gif"), await animate(desk, { ...wanted, ...progressHooks }));
         close();
       } catch (error) {
         if (!(error instanceof RangeError)) throw error;
@@ -53,11 +53,11 @@ function Open({ desk }) {
       <button type="button" class="button quiet icon" aria-label=${t("Close")} onClick=${close}>${icon("close")}</button></header>
     <form class="stack" onSubmit=${make}>
       <div class="animation-fields">
-        <${Seconds} label=${t("From (s)")} value=${asked.from} desk=${desk} change=${set("from")} />
-        <${Seconds} label=${t("To (s)")} value=${asked.until} desk=${desk} change=${set("until")} />
-        <label>${t("Speed")}<select class="select" value=${String(asked.speed)} onChange=${set("speed", Number)}>
+        <${Seconds} label=${t("From (s)")} value=${inputs.from} desk=${desk} change=${set("from")} />
+        <${Seconds} label=${t("To (s)")} value=${inputs.until} desk=${desk} change=${set("until")} />
+        <label>${t("Speed")}<select class="select" value=${String(inputs.speed)} onChange=${set("speed", Number)}>
           ${SPEEDS.map((choice) => html`<option key=${choice} value=${String(choice)}>${speedText(choice)}</option>`)}</select></label>
-        <label>${t("Width")}<select class="select" value=${String(asked.width)} onChange=${set("width", Number)}>
+        <label>${t("Width")}<select class="select" value=${String(inputs.width)} onChange=${set("width", Number)}>
           ${WIDTHS.map((choice) => html`<option key=${choice} value=${String(choice)}>${t("{number} px", { number: choice })}</option>`)}</select></label>
       </div>
       <${Length} wanted=${wanted} desk=${desk} />
@@ -73,8 +73,8 @@ function Seconds({ label, value, desk, change }) {
 }
 
 function Length({ wanted, desk }) {
-  const { seconds, frames } = filmOf(wanted);
+  const { seconds, frames } = animationOf(wanted);
   if (!(seconds > 0)) return html`<p class="quiet-text small">${t("The end time must be after the start time.")}</p>`;
-  const facts = { seconds: number(seconds, 1), frames: number(frames), from: moment(wanted.from_ns, desk.duration_ns), until: moment(wanted.until_ns, desk.duration_ns), most: SECONDS_AT_MOST };
-  return html`<p class="quiet-text small">${seconds > SECONDS_AT_MOST ? t("The clip would last {seconds} s; the limit is {most} s.", facts) : t("{from} to {until}: {seconds} s, {frames} frames.", facts)}</p>`;
+  const facts = { seconds: number(seconds, 1), frames: number(frames), from: moment(wanted.from_ns, desk.duration_ns), until: moment(wanted.until_ns, desk.duration_ns), most: MAX_SECONDS };
+  return html`<p class="quiet-text small">${seconds > MAX_SECONDS ? t("The clip would last {seconds} s; the limit is {most} s.", facts) : t("{from} to {until}: {seconds} s, {frames} frames.", facts)}</p>`;
 }

@@ -14,7 +14,7 @@ export class Gif {
   constructor(width, height, colours) {
     Object.assign(this, { width, height, chunks: [], size: 0, before: null });
     const table = new Uint8Array(256 * 3);
-    colours.forEach((colour, place) => table.set([colour >> 16, (colour >> 8) & 255, colour & 255], place * 3));
+    colours.forEach((colour, index) => table.set([colour >> 16, (colour >> 8) & 255, colour & 255], index * 3));
     this.#put([...text("GIF89a"), ...short(width), ...short(height), 0xf7, 0, 0]);
     this.#put(table);
     this.#put([0x21, 0xff, 11, ...text("NETSCAPE2.0"), 3, 1, 0, 0, 0]); // loop forever
@@ -26,7 +26,7 @@ export class Gif {
     this.before = pixels.slice();
     this.#put([0x21, 0xf9, 4, (1 << 2) | 1, ...short(hundredths), UNCHANGED, 0]);
     this.#put([0x2c, ...short(part.x), ...short(part.y), ...short(part.width), ...short(part.height), 0, 8]);
-    const codes = packed(part.pixels);
+    const codes = lzw(part.pixels);
     for (let at = 0; at < codes.length; at += 255) {
       const block = codes.subarray(at, at + 255);
       this.#put([block.length]);
@@ -67,39 +67,39 @@ function changed(pixels, before, width, height) {
   return part;
 }
 
-const known = new Int16Array(CODES * 256);
+const dictionary = new Int16Array(CODES * 256);
 
 /** Compresses `pixels` with variable-length LZW codes. */
-function packed(pixels) {
+function lzw(pixels) {
   const out = new Uint8Array(Math.ceil(pixels.length * 1.6) + 16); // worst case: one 12-bit code per pixel
-  let [length, held, bits, size, count] = [0, 0, 0, 9, END + 1];
+  let [length, buffer, bits, size, count] = [0, 0, 0, 9, END + 1];
   const write = (code) => {
-    held |= code << bits;
-    for (bits += size; bits >= 8; bits -= 8, held >>>= 8) out[length++] = held & 255;
+    buffer |= code << bits;
+    for (bits += size; bits >= 8; bits -= 8, buffer >>>= 8) out[length++] = buffer & 255;
   };
-  known.fill(0); // 0 means absent: no dictionary code is 0
+  dictionary.fill(0); // 0 means absent: no dictionary code is 0
   write(CLEAR);
   let prefix = pixels[0];
   for (let at = 1; at < pixels.length; at += 1) {
     const place = (prefix << 8) | pixels[at];
-    if (known[place]) {
-      prefix = known[place];
+    if (dictionary[place]) {
+      prefix = dictionary[place];
       continue;
     }
     write(prefix);
     if (count === CODES) {
       write(CLEAR);
-      known.fill(0);
+      dictionary.fill(0);
       [size, count] = [9, END + 1];
     } else {
       if (count >= 1 << size) size += 1;
-      known[place] = count++;
+      dictionary[place] = count++;
     }
     prefix = pixels[at];
   }
   write(prefix);
   write(END);
-  if (bits > 0) out[length++] = held & 255;
+  if (bits > 0) out[length++] = buffer & 255;
   return out.subarray(0, length);
 }
 

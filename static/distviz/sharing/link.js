@@ -27,7 +27,7 @@ export function pageOf(run, comparison) {
 }
 
 /** Changes the visibility and resolves to whether that succeeded. An error is shown in a toast. */
-export async function show(desk, visibility) {
+export async function setVisibility(desk, visibility) {
   try {
     if (!(await askSure("PATCH", apiOf(desk), { visibility }))) return false;
   } catch (error) {
@@ -35,12 +35,12 @@ export async function show(desk, visibility) {
     desk.toast(error.message, { bad: true });
     return false;
   }
-  seenBy(desk, visibility);
+  storeVisibility(desk, visibility);
   return true;
 }
 
 /** Updates the visibility in the stage's state. */
-export function seenBy(desk, visibility) {
+export function storeVisibility(desk, visibility) {
   for (const { run } of desk.lanes.peek()) desk.news({ ...run, visibility });
   if (desk.comparison.peek()) desk.comparison.value = { ...desk.comparison.peek(), visibility };
 }
@@ -49,21 +49,21 @@ export function seenBy(desk, visibility) {
 export async function share(desk) {
   if (desk.loopback) return void (desk.dialog.value = "share");
   const done = copy(desk); // before any await: browsers allow copying only shortly after the click
-  const shown = visibilityOf(desk) === "private" && isOwn(desk) && (await show(desk, "unlisted"));
+  const shown = visibilityOf(desk) === "private" && isOwn(desk) && (await setVisibility(desk, "unlisted"));
   if (!(await done)) return;
-  if (!shown) return sayCopied(desk);
-  const also = { title: t("Make it private again"), run: () => hide(desk) };
+  if (!shown) return confirmCopied(desk);
+  const also = { title: t("Make it private again"), run: () => makePrivate(desk) };
   desk.toast(t("Anyone with the link can now view this run. A link to this moment has been copied."), { also });
 }
 
 /** Makes the run or comparison private again. */
-export async function hide(desk) {
-  if (await show(desk, "private")) desk.toast(t("Only you can see this run now."));
+export async function makePrivate(desk) {
+  if (await setVisibility(desk, "private")) desk.toast(t("Only you can see this run now."));
 }
 
 /** Copies the link to this moment and reports who can open it. */
 export async function copyLink(desk) {
-  if (await copy(desk)) sayCopied(desk);
+  if (await copy(desk)) confirmCopied(desk);
 }
 
 /** Resolves to whether the link was copied. If not, it is shown in a toast. */
@@ -75,12 +75,12 @@ async function copy(desk) {
 }
 
 /** Confirms the copy, and offers to make a private run unlisted. */
-function sayCopied(desk) {
+function confirmCopied(desk) {
   if (visibilityOf(desk) !== "private" || !isOwn(desk)) return desk.toast(t("A link to this moment has been copied."));
   const also = { title: t("Share with anyone who has the link"), run: () => unlist(desk) };
   desk.toast(t("A link to this moment has been copied. Currently only you can open it."), { also });
 }
 
 async function unlist(desk) {
-  if (await show(desk, "unlisted")) desk.toast(t("Anyone with the link can now see this run. You can change that under My runs."));
+  if (await setVisibility(desk, "unlisted")) desk.toast(t("Anyone with the link can now see this run. You can change that under My runs."));
 }

@@ -5,7 +5,7 @@ import { moment } from "../lib/format.js";
 import { t } from "../lib/text.js";
 import { escaped } from "../marks/pen.js";
 import { SvgContext } from "../marks/svg_context.js";
-import { Sheet, titleOf } from "./sheet.js";
+import { Slide, titleOf } from "./slide.js";
 
 const WIDTH = 1280;
 
@@ -23,14 +23,14 @@ function pictures(desk) {
     const context = new SvgContext(measure, `layer-${layers}`);
     return { style: {}, context, getContext: () => context };
   };
-  const sheet = new Sheet(desk, WIDTH, theme, layer);
-  const { context: paper } = layer();
+  const slide = new Slide(desk, WIDTH, theme, layer);
+  const { context: target } = layer();
   const t_ns = desk.cursor.peek();
-  sheet.draw(paper, t_ns, desk.clock.pace_ns, (canvases, { x, y }) => {
+  slide.draw(target, t_ns, desk.clock.pace_ns, (canvases, { x, y }) => {
     const drawn = canvases.map(({ context }) => context.done()).join("\n");
-    paper.parts.push(`<g transform="translate(${x} ${y})">\n${drawn}\n</g>`);
+    target.parts.push(`<g transform="translate(${x} ${y})">\n${drawn}\n</g>`);
   });
-  const words = t("{title}, at {time}", { title: titleOf(desk), time: moment(t_ns, desk.duration_ns) });
-  const size = `width="${sheet.width}" height="${sheet.height}" viewBox="0 0 ${sheet.width} ${sheet.height}"`;
-  return [`<svg xmlns="http://www.w3.org/2000/svg" ${size} role="img">`, `<title>${escaped(words)}</title>`, paper.done(), "</svg>", ""].join("\n");
+  const text = t("{title}, at {time}", { title: titleOf(desk), time: moment(t_ns, desk.duration_ns) });
+  const size = `width="${slide.width}" height="${slide.height}" viewBox="0 0 ${slide.width} ${slide.height}"`;
+  return [`<svg xmlns="http://www.w3.org/2000/svg" ${size} role="img">`, `<title>${escaped(text)}</title>`, target.done(), "</svg>", ""].join("\n");
 }

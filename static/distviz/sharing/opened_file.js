@@ -1,7 +1,7 @@
 // Starts the stage in a saved HTML file. All data is embedded, and the current time is in the URL fragment.
 
 import { urlSeconds } from "../lib/format.js";
-import { KeptFeed } from "./kept_feed.js";
+import { EmbeddedFeed } from "./embedded_feed.js";
 
 /** `start`: the entry point of the kernel's stage; `own`: the system's module, if it has one. */
 export function open(start, own) {
@@ -12,9 +12,9 @@ export function open(start, own) {
   const t_ns = Number.isFinite(at_s) ? Math.max(0, Math.min(data.runs[0].duration_ns, Math.round(at_s * 1e9))) : null;
   const address = (at_ns, more) => {
     const lang = new URLSearchParams(location.hash.slice(1)).get("lang"); // read again: it may just have been changed, before the reload
-    const said = new URLSearchParams({ ...(lang && { lang }), t: urlSeconds(at_ns), ...more });
-    return new URL(`#${said}`, location.href);
+    const params = new URLSearchParams({ ...(lang && { lang }), t: urlSeconds(at_ns), ...more });
+    return new URL(`#${params}`, location.href);
   };
-  start(document.getElementById("stage"), { ...data, t_ns, asked, address, languages: file.languages, language: file.language, feed: (heard) => new KeptFeed(file, heard) }, own);
+  start(document.getElementById("stage"), { ...data, t_ns, asked, address, languages: file.languages, language: file.language, feed: (handlers) => new EmbeddedFeed(file, handlers) }, own);
   addEventListener("hashchange", () => location.reload()); // the user edited the URL or followed a link to another moment
 }

@@ -5,23 +5,23 @@ const SHADES = 1 << (3 * BITS);
 
 export class Palette {
   /** `wanted`: required colours as "#rrggbb". `samples`: frames as ImageData, from which the other colours are taken. */
-  constructor(wanted, samples, most) {
+  constructor(wanted, samples, maxColours) {
     const colours = new Set(wanted.filter((colour) => /^#[0-9a-f]{6}$/i.test(colour)).map((colour) => parseInt(colour.slice(1), 16)));
-    for (const [colour] of byUse(samples)) {
-      if (colours.size >= most) break;
+    for (const [colour] of byFrequency(samples)) {
+      if (colours.size >= maxColours) break;
       colours.add(colour);
     }
-    this.colours = [...colours].slice(0, most);
-    this.places = new Int16Array(SHADES).fill(-1);
+    this.colours = [...colours].slice(0, maxColours);
+    this.indices = new Int16Array(SHADES).fill(-1);
   }
 
   /** Converts an ImageData to palette indices. */
-  placesOf({ data }) {
+  indicesOf({ data }) {
     const found = new Uint8Array(data.length / 4);
     for (let at = 0, from = 0; at < found.length; at += 1, from += 4) {
       const shade = shadeOf(data[from], data[from + 1], data[from + 2]);
-      if (this.places[shade] < 0) this.places[shade] = this.#nearest(data[from], data[from + 1], data[from + 2]);
-      found[at] = this.places[shade];
+      if (this.indices[shade] < 0) this.indices[shade] = this.#nearest(data[from], data[from + 1], data[from + 2]);
+      found[at] = this.indices[shade];
     }
     return found;
   }
@@ -30,15 +30,15 @@ export class Palette {
     let [best, place] = [Infinity, 0];
     this.colours.forEach((colour, candidate) => {
       // perceptual weights
-      const away = 2 * ((colour >> 16) - red) ** 2 + 4 * (((colour >> 8) & 255) - green) ** 2 + 3 * ((colour & 255) - blue) ** 2;
-      if (away < best) [best, place] = [away, candidate];
+      const distance = 2 * ((colour >> 16) - red) ** 2 + 4 * (((colour >> 8) & 255) - green) ** 2 + 3 * ((colour & 255) - blue) ** 2;
+      if (distance < best) [best, place] = [distance, candidate];
     });
     return place;
   }
 }
 
 /** [[colour, count]], most frequent first. Each shade is represented by its first colour. */
-function byUse(samples) {
+function byFrequency(samples) {
   const counts = new Uint32Array(SHADES);
   const first = new Int32Array(SHADES).fill(-1);
   for (const { data } of samples) {

@@ -18,20 +18,20 @@ export function ReaderTools({ desk }) {
 export function Original({ desk, look, words }) {
   const address = desk.reader.original;
   if (!address) return null;
-  const lead = ({ currentTarget: link }) => {
-    const wanted = new URL(address, location.href);
-    wanted.searchParams.set("t", urlSeconds(desk.cursor.peek()));
-    link.href = wanted;
+  const updateHref = ({ currentTarget: link }) => {
+    const url = new URL(address, location.href);
+    url.searchParams.set("t", urlSeconds(desk.cursor.peek()));
+    link.href = url;
   };
   return html`<a class=${`button ${look}`} href=${address} target="_blank" rel="noopener" title=${t("Open this run in distviz to modify it")}
-    onPointerDown=${lead} onClick=${lead}>${words} ${icon("away")}</a>`;
+    onPointerDown=${updateHref} onClick=${updateHref}>${words} ${icon("away")}</a>`;
 }
 
 function Languages({ all, current }) {
   const choose = (code) => {
-    const said = new URLSearchParams(location.hash.slice(1));
-    said.set("lang", code);
-    location.hash = said; // the page reloads on hashchange
+    const params = new URLSearchParams(location.hash.slice(1));
+    params.set("lang", code);
+    location.hash = params; // the page reloads on hashchange
   };
   return html`<div class="switch" role="group" aria-label=${t("Language")}>${all.map((code) => html`<button type="button" key=${code} lang=${code} aria-label=${NAMES[code][1]}
     aria-current=${code === current ? "true" : null} onClick=${() => choose(code)}>${NAMES[code][0]}</button>`)}</div>`;
@@ -41,8 +41,8 @@ function Languages({ all, current }) {
 function Colours() {
   const [dark, setDark] = useState(isDark);
   useEffect(() => onThemeChange(() => setDark(isDark())), []);
-  const words = dark ? t("Light theme") : t("Dark theme");
-  return html`<label class="button quiet icon" title=${words}><input class="visually-hidden" type="checkbox" name="theme" value=${dark ? "light" : "dark"} checked=${false} aria-label=${words} />${icon("halves")}</label>`;
+  const text = dark ? t("Light theme") : t("Dark theme");
+  return html`<label class="button quiet icon" title=${text}><input class="visually-hidden" type="checkbox" name="theme" value=${dark ? "light" : "dark"} checked=${false} aria-label=${text} />${icon("halves")}</label>`;
 }
 
 function isDark() {

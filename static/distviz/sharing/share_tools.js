@@ -9,7 +9,7 @@ import { isGoing } from "../stage/run_progress.js";
 import { AUTO } from "../trace/clock.js";
 import { open } from "../lib/visit.js";
 import { savePage } from "../controls/file_transfer.js";
-import { apiOf, hide, isOwn, share, show, visibilityOf } from "./link.js";
+import { apiOf, makePrivate, isOwn, share, setVisibility, visibilityOf } from "./link.js";
 
 /** The file formats in display order: {key, title, about, save(desk), early: available while the run is being computed}. save()
  *  resolves to an error message or "". */
@@ -39,7 +39,7 @@ function OpenDialog({ desk }) {
   const dialog = useRef(null);
   useLayoutEffect(() => dialog.current.showModal(), []);
   const close = () => (desk.dialog.value = null);
-  const parts = [html`<${LinkPart} key="link" desk=${desk} />`, html`<${FramePart} key="frame" desk=${desk} />`, html`<${FilePart} key="file" desk=${desk} />`];
+  const parts = [html`<${LinkSection} key="link" desk=${desk} />`, html`<${EmbedSection} key="frame" desk=${desk} />`, html`<${FileSection} key="file" desk=${desk} />`];
   return html`<dialog class="share-dialog" ref=${dialog} onClose=${close} onClick=${(event) => event.target === dialog.current && close()} aria-labelledby="share-title">
     <header class="row apart"><h2 id="share-title">${t("Share this")}</h2>
       <button type="button" class="button quiet icon" aria-label=${t("Close")} onClick=${close}>${icon("close")}</button></header>
@@ -48,52 +48,52 @@ function OpenDialog({ desk }) {
   </dialog>`;
 }
 
-function LinkPart({ desk }) {
+function LinkSection({ desk }) {
   const hidden = visibilityOf(desk) === "private";
   const address = String(desk.address());
   return html`<section><h3>${t("Link to this moment")}</h3>
     <div class="row share-text"><input class="input" readonly value=${address} aria-label=${t("Link to this moment")} onFocus=${(event) => event.target.select()} /><${Copy} text=${() => address} label=${t("Copy")} /></div>
     <p class="row small quiet-text"><span>${hidden ? t("Currently only you can open it.") : t("Anyone with the link can open it.")}</span>
-      ${isOwn(desk) && (hidden ? html`<button type="button" class="link-button" onClick=${() => show(desk, "unlisted")}>${t("Share with anyone who has the link")}</button>`
-    : html`<button type="button" class="link-button" onClick=${() => hide(desk)}>${t("Make it private again")}</button>`)}</p></section>`;
+      ${isOwn(desk) && (hidden ? html`<button type="button" class="link-button" onClick=${() => setVisibility(desk, "unlisted")}>${t("Share with anyone who has the link")}</button>`
+    : html`<button type="button" class="link-button" onClick=${() => makePrivate(desk)}>${t("Make it private again")}</button>`)}</p></section>`;
 }
 
-function FramePart({ desk }) {
-  const code = frameCode(desk);
+function EmbedSection({ desk }) {
+  const code = embedCode(desk);
   return html`<section><h3>${t("Embed in a page or slide")}</h3>
     <div class="row share-text"><textarea class="textarea" readonly rows="3" spellcheck="false" aria-label=${t("Embed code")} onFocus=${(event) => event.target.select()}>${code}</textarea><${Copy} text=${() => code} label=${t("Copy")} /></div>
     <p class="small quiet-text">${visibilityOf(desk) === "private" ? t("The embed stays empty while the run is private.") : t("The embed shows the run read-only.")}</p></section>`;
 }
 
 /** The iframe code that embeds this moment at the selected speed. */
-function frameCode(desk) {
+function embedCode(desk) {
   const { pathname, origin } = desk.address();
   const speed = desk.speed.peek();
-  const asked = new URLSearchParams({ t: urlSeconds(desk.cursor.peek()), ...(speed !== AUTO && { speed: speed === Infinity ? "max" : speed }) });
-  const frame = Object.assign(document.createElement("iframe"), { src: `${origin}/embed${pathname}?${asked}`, title: desk.comparison.peek()?.title || desk.lanes.peek()[0].run.title, width: "960", height: "600" });
+  const params = new URLSearchParams({ t: urlSeconds(desk.cursor.peek()), ...(speed !== AUTO && { speed: speed === Infinity ? "max" : speed }) });
+  const frame = Object.assign(document.createElement("iframe"), { src: `${origin}/embed${pathname}?${params}`, title: desk.comparison.peek()?.title || desk.lanes.peek()[0].run.title, width: "960", height: "600" });
   frame.setAttribute("allow", "fullscreen");
   frame.style.border = "0";
   return frame.outerHTML;
 }
 
-function FilePart({ desk }) {
-  const going = desk.lanes.value.some(({ run }) => isGoing(run));
-  return html`<section><h3>${t("Files")}</h3>${FILES.map((file) => html`<${Saver} key=${file.key} desk=${desk} file=${file} early=${going && !file.early} />`)}</section>`;
+function FileSection({ desk }) {
+  const computing = desk.lanes.value.some(({ run }) => isGoing(run));
+  return html`<section><h3>${t("Files")}</h3>${FILES.map((file) => html`<${Saver} key=${file.key} desk=${desk} file=${file} early=${computing && !file.early} />`)}</section>`;
 }
 
 function Saver({ desk, file, early }) {
   const [busy, setBusy] = useState(false);
-  const [said, setSaid] = useState("");
+  const [error, setError] = useState("");
   const save = async () => {
     setBusy(true);
-    setSaid("");
+    setError("");
     try {
-      setSaid(await file.save(desk));
+      setError(await file.save(desk));
     } finally {
       setBusy(false);
     }
   };
   return html`<div class="row share-file"><button type="button" class="button" disabled=${busy || early} onClick=${save}>${icon("save")} ${file.title()}</button>
     <span class="small quiet-text" role="status">${busy ? t("Generating…") : early ? t("Available after the run has finished.") : file.about()}</span>
-    ${said && html`<p class="field-error" role="alert">${said}</p>`}</div>`;
+    ${error && html`<p class="field-error" role="alert">${error}</p>`}</div>`;
 }

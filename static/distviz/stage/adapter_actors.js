@@ -17,7 +17,7 @@ import * as anomalies from "../history/anomalies.js";
 import { LazyModule } from "../controls/lazy.js";
 import { Body } from "../inspector/content_actors.js";
 import { fateWords } from "../inspector/message.js";
-import { figures, findings, standing, workload } from "./standing_actors.js";
+import { figures, findings, statusLine, workload } from "./status_line_actors.js";
 import { log, logKinds } from "./event_log_actors.js";
 import { measures } from "../results/measures_actors.js";
 import { folds, metrics } from "../results/metrics_actors.js";
@@ -84,7 +84,7 @@ export const actors = {
   ],
   measures,
   verdict,
-  standing,
+  standing: statusLine,
   findings,
   workload,
   figures,

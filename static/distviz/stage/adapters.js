@@ -13,7 +13,7 @@
 //   Body, titleOf(desk, target)   the inspector: its content ({desk, selection, t_ns, version}) and its heading
 //   standing(lane, t_ns, desk)    the status line of a lane: `statusOf` of lib/status.js, with `more`: a second sentence, and `leader`; or null
 //   findings(context)             of actors: its findings, from {frame, run, store, system, progress, service, late, faults}; the last three are findings too
-//   workload                      of actors: which operations count, and their name; see standing_actors.js. `of(run, segment)`: what differs in a run
+//   workload                      of actors: which operations count, and their name; see status_line_actors.js. `of(run, segment)`: what differs in a run
 //   figures(lanes, t_ns)          a sentence with the numbers in which lanes differ
 //   Told                          the picture in words: {desk, title, store, frame, status}
 //   Beside                        what stands beside the pictures of all lanes: {desk}; or not there

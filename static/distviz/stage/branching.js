@@ -7,7 +7,7 @@ import { t } from "../lib/text.js";
 import { lanesOf } from "./stage_state.js";
 import { actionAt, barred, deedWords } from "./actions.js";
 import { isGoing } from "./run_progress.js";
-import { enginesOf } from "../results/older.js";
+import { enginesOf } from "../results/engine_versions.js";
 import { apiOf, pageOf } from "../sharing/link.js";
 
 const PATIENCE_MS = 20000;

@@ -4,7 +4,7 @@ import { html } from "../lib/html.js";
 import { icon } from "../lib/icons.js";
 import { t } from "../lib/text.js";
 import { actionAt } from "./actions.js";
-import { enginesOf } from "../results/older.js";
+import { enginesOf } from "../results/engine_versions.js";
 
 export function Trail({ desk, acting }) {
   const { run } = desk.lanes.value[0];

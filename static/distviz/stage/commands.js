@@ -9,7 +9,7 @@ import { AUTO } from "../trace/clock.js";
 import { cutAllowed, partition } from "./partition_drawing.js";
 import { possible } from "./actions.js";
 import { zoomCommands } from "./timeline_span.js";
-import { trials, tryOut } from "./trial.js";
+import { alternatives, compareWith } from "./alternatives.js";
 
 const ACTS = new Set(["act", "parent", "partition", "heal", "share", "save-svg", "save-gif", "follow-me"]); // what a stage that only shows leaves out
 
@@ -44,7 +44,7 @@ export function commands(desk, acting) {
     ["share", ["Shift+Y"], t("Share this moment"), () => share(desk)],
     ...views(desk).map(({ key, title }, at) => [`show-${key}`, [String(at + 1)], t("Show: {view}", { view: title }), () => (desk.tab.value = key)]),
     ...(desk.scenario?.hunt_url ? [["hunt", [], t("Hunt: search other seeds for violations"), () => location.assign(desk.scenario.hunt_url)]] : []),
-    ...trials(desk).map((other) => [`compare-${other.title}`, [], t("Compare with: {choice} (same traffic)", { choice: other.title }), () => tryOut(desk, other)]),
+    ...alternatives(desk).map((other) => [`compare-${other.title}`, [], t("Compare with: {choice} (same traffic)", { choice: other.title }), () => compareWith(desk, other)]),
     ...(desk.scenario?.compare_url ? [["compare", [], t("Compare with another configuration…"), () => location.assign(desk.scenario.compare_url)]] : []),
     ...(desk.who?.may_create ? [["follow-me", [], t("Follow me: present live to a class"), () => desk.lesson.lead()]] : []),
     ["palette", ["Ctrl+K", "/"], t("Find a command"), () => (desk.dialog.value = "palette")],

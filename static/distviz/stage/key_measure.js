@@ -4,7 +4,7 @@ import { html } from "../lib/html.js";
 import { t } from "../lib/text.js";
 import { courseOf } from "../trace/events.js";
 
-const ROOM = 0.92; // fraction of the height that the maximum reaches
+const HEADROOM = 0.92; // fraction of the height that the maximum reaches
 
 /** The first series of a chart as a `keyMeasure` (see stage/adapters.js). */
 export function keyOf({ title, choices: [{ key }], say, read = (frame) => frame[key] }) {
@@ -27,8 +27,8 @@ export function KeyValue({ desk }) {
 export function drawKey(context, lanes, x, [top, foot], theme, { kernel, system, span }) {
   const { name } = kernel.keyMeasure(lanes[0].store, system);
   const courses = lanes.map(({ store }) => courseOf(store, name));
-  const most = courses.reduce((found, { values }) => values.reduce((larger, value) => (value > larger ? value : larger), found), 1e-9);
-  const y = (value) => foot - 1 - (ROOM * (foot - top) * value) / most;
+  const maximum = courses.reduce((found, { values }) => values.reduce((larger, value) => (value > larger ? value : larger), found), 1e-9);
+  const y = (value) => foot - 1 - (HEADROOM * (foot - top) * value) / maximum;
   courses.forEach((course, lane) => {
     const steps = stepsOf(course, span.peek(), x, y);
     const colour = lanes.length > 1 ? theme[`lane${lane + 1}`] : theme.accent;
@@ -40,9 +40,9 @@ export function drawKey(context, lanes, x, [top, foot], theme, { kernel, system,
 /** [[from x, until x, y], ...] for the visible samples, each extending to the next. Unknown values are skipped. */
 function stepsOf({ t_ns: times, values }, { from_ns, until_ns }, x, y) {
   const steps = [];
-  for (let place = 0; place < times.length; place += 1) {
-    const next_ns = times[place + 1] ?? times[place];
-    if (next_ns >= from_ns && times[place] <= until_ns && !Number.isNaN(values[place])) steps.push([x(times[place]), x(next_ns), y(values[place])]);
+  for (let index = 0; index < times.length; index += 1) {
+    const next_ns = times[index + 1] ?? times[index];
+    if (next_ns >= from_ns && times[index] <= until_ns && !Number.isNaN(values[index])) steps.push([x(times[index]), x(next_ns), y(values[index])]);
   }
   return steps;
 }

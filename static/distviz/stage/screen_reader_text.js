@@ -3,7 +3,7 @@
 import { computed, html, useEffect, useMemo, useState } from "../lib/html.js";
 import { sentences } from "../lib/status.js";
 import { t } from "../lib/text.js";
-import { statusAt } from "./standing.js";
+import { statusAt } from "./status_line.js";
 
 const REST_MS = 350;
 

@@ -1,6 +1,6 @@
 // Fills the stores of the Runs on the stage: from the socket, and over REST while sockets fail.
 //
-// What the stage asks of whatever feeds it; sharing/kept_feed.js is the other one, which has no server:
+// What the stage asks of whatever feeds it; sharing/embedded_feed.js is the other one, which has no server:
 //   connection                    signal {state, failures}
 //   watch(run, store), unwatch(run), need(run, number)   runs by their ids
 //   send(message)                 JSON to the server; false where it cannot be heard

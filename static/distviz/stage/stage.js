@@ -31,7 +31,7 @@ import { StoryPanel } from "../story/panel.js";
 import { Toasts } from "./toast.js";
 import { Trail } from "./breadcrumbs.js";
 import { Transport } from "./transport.js";
-import { trials, tryOut } from "./trial.js";
+import { alternatives, compareWith } from "./alternatives.js";
 import { VerdictStrip } from "./verdict_strip.js";
 
 const ADDRESS_MS = 700;
@@ -171,10 +171,10 @@ function Tools({ desk, acting, inspecting }) {
   const experiment = experimentOf(desk);
   const tool = (name, label, hint, press, pressed) => html`<button type="button" class="button quiet icon" aria-label=${label} title=${hint ? `${label} (${hint})` : label}
     aria-pressed=${pressed} onClick=${press}>${icon(name)}</button>`;
-  const [other] = trials(desk);
+  const [other] = alternatives(desk);
   const lone = desk.lanes.value.length === 1;
   return html`<div class="stage-tools" role="group" aria-label=${t("Tools")}>
-    ${other && html`<button type="button" class="button small stage-compare" title=${t("Compare side by side with: {choice}", { choice: other.title })} onClick=${() => tryOut(desk, other)}>${t("Compare")}</button>`}
+    ${other && html`<button type="button" class="button small stage-compare" title=${t("Compare side by side with: {choice}", { choice: other.title })} onClick=${() => compareWith(desk, other)}>${t("Compare")}</button>`}
     ${!other && lone && desk.scenario?.compare_url && html`<a class="button small stage-compare" href=${desk.scenario.compare_url}>${t("Compare")}</a>`}
     ${hunt && html`<a class="button quiet icon" href=${hunt} aria-label=${t("Hunt: search other seeds for violations")} title=${t("Hunt: search other seeds for violations")}>${icon("target")}</a>`}
     ${experiment && html`<a class="button quiet icon" href=${experiment} aria-label=${t("Experiment: compare configurations over many seeds")} title=${t("Experiment: compare configurations over many seeds")}>${icon("grid")}</a>`}

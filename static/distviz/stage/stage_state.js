@@ -8,7 +8,7 @@ import { pacing } from "../trace/pacing.js";
 import { TraceStore } from "../trace/store.js";
 import { isGoing } from "./run_progress.js";
 import { wholeOf } from "./timeline_span.js";
-import { statusAt } from "./standing.js";
+import { statusAt } from "./status_line.js";
 
 const WATCHED_AT_MOST_S = 600;
 const PACED_MS = 300; // how often what came in may change the pace
@@ -34,7 +34,7 @@ export class Desk {
     this.kernel = kernel;
     this.who = who;
     this.scenario = scenario ?? null;
-    /** What a Comparison of the Run can begin with: see trial.js. */
+    /** What a Comparison of the Run can begin with: see alternatives.js. */
     this.trial = trial ?? null;
     /** The challenge that is played, or null: see challenge/panel.js. */
     this.challenge = challenge ?? null;

@@ -4,11 +4,11 @@ import { html, useEffect, useRef } from "../lib/html.js";
 import { icon } from "../lib/icons.js";
 import { t } from "../lib/text.js";
 
-const CLOSEST = 100; // maximum zoom factor: about twenty samples
+const MAX_ZOOM = 100; // maximum zoom factor: about twenty samples
 const STEP = 2;
 const WHEEL = 0.0022;
 const LINE_PX = 16;
-const APART_PX = 12; // minimum distance between two fingers
+const MIN_PINCH_PX = 12; // minimum distance between two fingers
 const AHEAD = 0.1; // position of the cursor in the next span, as a fraction
 
 export function wholeOf(duration_ns) {
@@ -25,13 +25,13 @@ export function momentAt({ from_ns, until_ns }, share) {
 }
 
 /** The span zoomed in by `factor` around `t_ns`. */
-export function closer(span, factor, t_ns, duration_ns) {
-  const length = Math.max(duration_ns / CLOSEST, Math.min(duration_ns, (span.until_ns - span.from_ns) / factor));
+export function zoomed(span, factor, t_ns, duration_ns) {
+  const length = Math.max(duration_ns / MAX_ZOOM, Math.min(duration_ns, (span.until_ns - span.from_ns) / factor));
   return placed(t_ns - shareOf(span, t_ns) * length, length, duration_ns);
 }
 
 /** The span shifted later by `share` of its length. */
-export function further({ from_ns, until_ns }, share, duration_ns) {
+export function panned({ from_ns, until_ns }, share, duration_ns) {
   return placed(from_ns + share * (until_ns - from_ns), until_ns - from_ns, duration_ns);
 }
 
@@ -52,7 +52,7 @@ function placed(from_ns, length, duration_ns) {
 export function zoom(desk, factor, t_ns = undefined) {
   const now = desk.cursor.peek();
   const span = following(desk.span.peek(), t_ns ?? now, desk.duration_ns);
-  const wanted = closer(span, factor, t_ns ?? now, desk.duration_ns);
+  const wanted = zoomed(span, factor, t_ns ?? now, desk.duration_ns);
   desk.span.value = desk.playing.peek() ? following(wanted, now, desk.duration_ns) : wanted;
 }
 
@@ -75,15 +75,15 @@ export function zoomCommands(desk) {
 
 /** Handles the usual zoom keys while the timeline has the focus. */
 export function zoomKeys(desk, event) {
-  const deed = { "+": () => zoom(desk, STEP), "=": () => zoom(desk, STEP), "-": () => zoom(desk, 1 / STEP) }[event.key];
-  if (!deed || event.ctrlKey || event.metaKey || event.altKey) return;
+  const handler = { "+": () => zoom(desk, STEP), "=": () => zoom(desk, STEP), "-": () => zoom(desk, 1 / STEP) }[event.key];
+  if (!handler || event.ctrlKey || event.metaKey || event.altKey) return;
   event.preventDefault(); // some systems bind actions to these keys
-  deed();
+  handler();
 }
 
 export function ZoomButtons({ desk }) {
   const whole = isWhole(desk);
-  const closest = (desk.span.value.until_ns - desk.span.value.from_ns) * CLOSEST <= desk.duration_ns * 1.001;
+  const closest = (desk.span.value.until_ns - desk.span.value.from_ns) * MAX_ZOOM <= desk.duration_ns * 1.001;
   const press = (name, label, hint, act, disabled) => html`<button type="button" class="button quiet icon" aria-label=${label} title=${`${label} (${hint})`}
     aria-disabled=${disabled ? "true" : undefined} onClick=${() => !disabled && act()}>${icon(name)}</button>`;
   return html`<div class="transport-zoom" role="group" aria-label=${t("Timeline")}>
@@ -112,7 +112,7 @@ export function useSpan(desk, area) {
       const { left, width } = area.current.getBoundingClientRect();
       const px = event.deltaMode === 1 ? LINE_PX : event.deltaMode === 2 ? width : 1;
       const aside = event.deltaX || (event.shiftKey ? event.deltaY : 0);
-      if (Math.abs(aside) >= Math.abs(event.deltaY) && aside) desk.span.value = further(desk.span.peek(), (aside * px) / width, desk.duration_ns);
+      if (Math.abs(aside) >= Math.abs(event.deltaY) && aside) desk.span.value = panned(desk.span.peek(), (aside * px) / width, desk.duration_ns);
       else zoom(desk, Math.exp(-event.deltaY * px * WHEEL * (event.ctrlKey ? 4 : 1)), momentAt(desk.span.peek(), (event.clientX - left) / width));
     };
     const element = area.current;
@@ -133,10 +133,10 @@ export function usePinch(desk, area) {
   const moved = (id, x) => {
     const [, still] = [...fingers].find(([other]) => other !== id);
     const before = fingers.get(id);
-    const apart = (from) => Math.max(APART_PX, Math.abs(from - still));
+    const distance = (from) => Math.max(MIN_PINCH_PX, Math.abs(from - still));
     fingers.set(id, x);
-    zoom(desk, apart(x) / apart(before), momentAt(desk.span.peek(), shareAt((before + still) / 2)));
-    desk.span.value = further(desk.span.peek(), (shareAt(before) - shareAt(x)) / 2, desk.duration_ns);
+    zoom(desk, distance(x) / distance(before), momentAt(desk.span.peek(), shareAt((before + still) / 2)));
+    desk.span.value = panned(desk.span.peek(), (shareAt(before) - shareAt(x)) / 2, desk.duration_ns);
   };
   return {
     down({ pointerType, pointerId, clientX }) {

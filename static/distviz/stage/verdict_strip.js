@@ -5,25 +5,25 @@ import { sentences } from "../lib/status.js";
 import { t } from "../lib/text.js";
 import { barred } from "./actions.js";
 import { openMenu } from "./commands.js";
-import { concluded, statusAt } from "./standing.js";
-import { trials, tryOut } from "./trial.js";
+import { concluded, statusAt } from "./status_line.js";
+import { alternatives, compareWith } from "./alternatives.js";
 
 export function VerdictStrip({ desk, acting }) {
   const now_ns = desk.readout;
-  const found = useMemo(() => computed(() => {
+  const current = useMemo(() => computed(() => {
     const lanes = desk.lanes.value;
     for (const { store } of lanes) store.revision.value;
-    return now_ns.value === null ? null : standingAt(desk, lanes, now_ns.value);
+    return now_ns.value === null ? null : statusOrConclusion(desk, lanes, now_ns.value);
   }), []).value;
-  const next = found && !found.loading && nextStep(desk, acting, found);
-  return html`<div class=${`verdict-strip ${found?.tone ?? ""}`} role="group" aria-label=${t("Current status")}>
-    <p title=${found && sentences(found.words, found.more)}>${found?.words}${found?.more && html` <span>${found.more}</span>`}</p>
+  const next = current && !current.loading && nextStep(desk, acting, current);
+  return html`<div class=${`verdict-strip ${current?.tone ?? ""}`} role="group" aria-label=${t("Current status")}>
+    <p title=${current && sentences(current.words, current.more)}>${current?.words}${current?.more && html` <span>${current.more}</span>`}</p>
     ${next && html`<button type="button" class="button small" onClick=${() => next.run(desk)}>${next.title}</button>`}
   </div>`;
 }
 
 /** At the very end of a comparison, its conclusion replaces the momentary status. */
-function standingAt(desk, lanes, t_ns) {
+function statusOrConclusion(desk, lanes, t_ns) {
   const status = statusAt(lanes, t_ns, desk);
   return (lanes.length > 1 && !status?.loading && t_ns >= desk.duration_ns && concluded(lanes, desk)) || status;
 }
@@ -33,8 +33,8 @@ function nextStep(desk, acting, { next, remedy, leader, level }) {
   if (next) return next;
   const results = desk.tab.value === "results" ? null : { title: t("View results"), run: () => (desk.tab.value = "results") };
   if (desk.lanes.value.length > 1) return results;
-  const [other] = trials(desk);
-  if (other) return { title: trialWords(other), run: () => tryOut(desk, other) };
+  const [other] = alternatives(desk);
+  if (other) return { title: alternativeText(other), run: () => compareWith(desk, other) };
   if (barred(desk)) return null;
   if (remedy) return { title: remedy.title, run: () => acting.act(remedy.action) };
   if (level) return results;
@@ -42,7 +42,7 @@ function nextStep(desk, acting, { next, remedy, leader, level }) {
   return { title: t("Inject a fault…"), run: () => openMenu(desk) };
 }
 
-function trialWords({ title, config }) {
+function alternativeText({ title, config }) {
   const choice = title.replace(/^.*?[:：]\s*/, ""); // "Available: Dynamo" becomes "Dynamo"
   return config.faulty === "none" ? t("Compare without the bug") : t("Compare with: {choice}", { choice });
 }

@@ -3,43 +3,43 @@
 import { html, useState } from "../lib/html.js";
 import { t } from "../lib/text.js";
 import { Original } from "../sharing/reader_tools.js";
-import { possible, take } from "./turn.js";
+import { possible, perform } from "./call_to_action.js";
 
 export function StoryPanel({ desk, acting }) {
   const { story } = desk;
   if (!story.beats.length) return null;
-  const beats = story.told.value;
-  const place = story.place.value;
-  const own = beats.length < story.beats.length && !beats.at(-1)?.taken;
+  const beats = story.applicable.value;
+  const current = story.current.value;
+  const diverged = beats.length < story.beats.length && !beats.at(-1)?.taken;
   return html`<section class="story" aria-label=${t("What is happening")}>
-    <h2>${t("What is happening")}${place >= 0 && html` <span class="story-count">${t("{number} of {count}", { number: beats[place].number, count: story.beats.length })}</span>`}</h2>
-    <ol aria-live="polite" aria-relevant="additions">${beats.map((beat, index) => html`<li key=${index} aria-current=${index === place ? "step" : undefined}>
+    <h2>${t("What is happening")}${current >= 0 && html` <span class="story-count">${t("{number} of {count}", { number: beats[current].number, count: story.beats.length })}</span>`}</h2>
+    <ol aria-live="polite" aria-relevant="additions">${beats.map((beat, index) => html`<li key=${index} aria-current=${index === current ? "step" : undefined}>
       <button type="button" class="story-title" onClick=${() => story.show(index)}><span class="story-number">${beat.number}</span>${beat.title}</button>
-      ${index === place && html`<p>${beat.text}</p>`}</li>`)}</ol>
-    ${own && html`<p class="story-own">${t("From here on, this branch no longer follows the story.")}</p>`}
-    <${Steps} desk=${desk} acting=${acting} story=${story} beats=${beats} place=${place} own=${own} />
+      ${index === current && html`<p>${beat.text}</p>`}</li>`)}</ol>
+    ${diverged && html`<p class="story-own">${t("From here on, this branch no longer follows the story.")}</p>`}
+    <${Steps} desk=${desk} acting=${acting} story=${story} beats=${beats} current=${current} diverged=${diverged} />
   </section>`;
 }
 
-function Steps({ desk, acting, story, beats, place, own }) {
-  const turn = beats[place]?.turn;
-  const last = place === beats.length - 1;
-  const next = () => (last && own && !desk.readOnly ? html`<button key="told" type="button" class="button" onClick=${() => acting.toParent()}>${t("Back to the original story")}</button>`
+function Steps({ desk, acting, story, beats, current, diverged }) {
+  const turn = beats[current]?.turn;
+  const last = current === beats.length - 1;
+  const next = () => (last && diverged && !desk.readOnly ? html`<button key="told" type="button" class="button" onClick=${() => acting.toParent()}>${t("Back to the original story")}</button>`
     : html`<button key="next" type="button" class="button primary" disabled=${last} onClick=${() => story.next()}>${story.until.value === null ? t("Next") : t("Skip")} ▸</button>`);
   return html`<div class="story-steps">
-    <button type="button" class="button" disabled=${place < 1} aria-label=${t("Previous beat")} onClick=${() => story.back()}>‹</button>
-    ${turn && possible(desk, turn) ? html`<${Turn} key="turn" desk=${desk} acting=${acting} beat=${beats[place]} />`
+    <button type="button" class="button" disabled=${current < 1} aria-label=${t("Previous beat")} onClick=${() => story.back()}>‹</button>
+    ${turn && possible(desk, turn) ? html`<${CallToAction} key="turn" desk=${desk} acting=${acting} beat=${beats[current]} />`
     : turn && desk.readOnly ? html`<${Original} key="turn" desk=${desk} look="primary" words=${t("Try it in distviz")} />` : next()}
   </div>`;
 }
 
 /** The button of the last beat. Once its action has been applied, it becomes Undo. */
-function Turn({ desk, acting, beat }) {
+function CallToAction({ desk, acting, beat }) {
   const [busy, setBusy] = useState(false);
   const press = async () => {
     setBusy(true);
     try {
-      await take(desk, acting, beat);
+      await perform(desk, acting, beat);
     } catch (error) {
       if (error.field === undefined) throw error;
       desk.toast(error.message, { bad: true });

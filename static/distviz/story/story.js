@@ -4,10 +4,10 @@ import { computed, effect, signal } from "../lib/html.js";
 
 /** A beat in a run with this journal. If its action has been applied (`taken`), the beat moves to the action's time. */
 function entry(beat, number, journal) {
-  const wish = beat.turn?.action;
-  const asked_ns = wish?.at_ns ?? beat.at_ns;
-  const taken = Boolean(wish) && journal.some(({ kind, target, at_ns }) => kind === wish.kind && target === wish.target && at_ns === asked_ns);
-  return { ...beat, number, taken, at_ns: taken ? asked_ns : beat.at_ns };
+  const action = beat.turn?.action;
+  const action_ns = action?.at_ns ?? beat.at_ns;
+  const taken = Boolean(action) && journal.some(({ kind, target, at_ns }) => kind === action.kind && target === action.target && at_ns === action_ns);
+  return { ...beat, number, taken, at_ns: taken ? action_ns : beat.at_ns };
 }
 
 export class Story {
@@ -18,33 +18,33 @@ export class Story {
     /** The index of the beat at which playback stops, or null. */
     this.until = signal(null);
     /** The beats that still apply, each with its `number`. A user's action ends the story, unless the last beat asked for it. */
-    this.told = computed(() => {
+    this.applicable = computed(() => {
       const { journal } = desk.lanes.value[0].run;
       const changed_ns = Math.min(Infinity, ...journal.map(({ at_ns }) => at_ns));
       return this.beats.map((beat, index) => entry(beat, index + 1, journal)).filter(({ at_ns }) => at_ns <= changed_ns);
     });
     /** The index of the current beat; -1 before the first one. */
-    this.place = computed(() => this.told.value.findLastIndex(({ at_ns }) => at_ns <= desk.readout.value));
+    this.current = computed(() => this.applicable.value.findLastIndex(({ at_ns }) => at_ns <= desk.readout.value));
     effect(() => this.#stop(desk.cursor.value, desk.playing.value));
   }
 
   /** Plays up to the next beat and stops. Seeks there at once if called again on the way, or with reduced motion. */
   next() {
-    const place = this.place.peek() + 1;
-    const beat = this.told.peek()[place];
+    const current = this.current.peek() + 1;
+    const beat = this.applicable.peek()[current];
     if (!beat) return;
-    if (this.until.peek() === place || matchMedia("(prefers-reduced-motion: reduce)").matches) return this.show(place);
-    this.until.value = place;
+    if (this.until.peek() === current || matchMedia("(prefers-reduced-motion: reduce)").matches) return this.show(current);
+    this.until.value = current;
     this.desk.play();
   }
 
   back() {
-    this.show(Math.max(0, this.place.peek() - 1));
+    this.show(Math.max(0, this.current.peek() - 1));
   }
 
   /** Pauses at a beat. */
-  show(place) {
-    const beat = this.told.peek()[place];
+  show(current) {
+    const beat = this.applicable.peek()[current];
     if (!beat) return;
     this.until.value = null;
     this.desk.pause();
@@ -52,9 +52,9 @@ export class Story {
   }
 
   #stop(cursor_ns, playing) {
-    const place = this.until.peek();
-    if (place === null) return;
-    if (cursor_ns >= this.told.peek()[place]?.at_ns) queueMicrotask(() => this.until.peek() === place && this.show(place));
+    const current = this.until.peek();
+    if (current === null) return;
+    if (cursor_ns >= this.applicable.peek()[current]?.at_ns) queueMicrotask(() => this.until.peek() === current && this.show(current));
     else if (!playing && !this.desk.clock.playing) this.until.value = null; // the user paused before the beat
   }
 }

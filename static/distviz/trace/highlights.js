@@ -5,7 +5,7 @@ import { engineColumn } from "./events.js";
 export const [FIRST, ELECTION, ACTION, FLAG] = [1, 2, 3, 4];
 const STATUS = ["standing", "phase", "status", "mode", "state"];
 const LEADS = /^lead/;
-const found = new WeakMap();
+const cache = new WeakMap();
 
 /** [{at_ns, weight}] sorted by time, from the loaded part of `trace` and from what `run` declares in advance. */
 export function highlights(trace, { actions = [], journal = [], summary = null } = {}) {
@@ -17,8 +17,8 @@ export function highlights(trace, { actions = [], journal = [], summary = null }
 
 /** Cached, because a segment never changes. A row with `first` counts only at the first occurrence of that key. */
 function ofSegment(segment) {
-  if (!found.has(segment)) found.set(segment, segment.keyframe.nodes ? ofNodes(segment) : ofServers(segment));
-  return found.get(segment);
+  if (!cache.has(segment)) cache.set(segment, segment.keyframe.nodes ? ofNodes(segment) : ofServers(segment));
+  return cache.get(segment);
 }
 
 function ofNodes({ tables, from_ns }) {

@@ -1,9 +1,9 @@
 // Reads replicated logs from a frame: the entry at each index, and where the logs diverge.
 
-const USUALLY = ["commit_index", "committed", "commit"];
+const COMMIT_FIELDS = ["commit_index", "committed", "commit"];
 const GONE = ["down", "removed"];
 
-const signs = new WeakMap(); // entry -> its JSON
+const keyCache = new WeakMap(); // entry -> its JSON
 
 /** The logs of the `nodes` that have one: [{node, list, votes: the source fields, compacted: the last compacted index, last: the last
  *  index, committed: the commit index, stored: {list, votes, compacted} on disk}]. A node that is down has only its disk. `system`: its
@@ -14,7 +14,7 @@ export function logsOf(nodes, { logs = {}, committed }) {
     const shown = GONE.includes(node.state) ? node.durable : node.fields;
     const compacted = valueAt(shown, names.compacted) ?? 0;
     const [list, votes] = [shown[names.entries] ?? [], shown[names.accepted] ?? {}];
-    const upto = committed?.length === 0 ? Infinity : (committed ?? USUALLY).map((name) => shown[name]).find(Number.isFinite) ?? 0;
+    const upto = committed?.length === 0 ? Infinity : (committed ?? COMMIT_FIELDS).map((name) => shown[name]).find(Number.isFinite) ?? 0;
     const stored = { list: node.durable[names.entries] ?? [], votes: node.durable[names.accepted] ?? {}, compacted: valueAt(node.durable, names.compacted) ?? 0 };
     return { node, list, votes, compacted, last: Math.max(lastOf(list, compacted), lastOf(votes, 0)), committed: upto, stored };
   });
@@ -38,26 +38,26 @@ export function entryAt({ list, votes, compacted }, index) {
 }
 
 /** A comparison key for the entry at an index; "" if there is none. An accepted entry is keyed by its command. */
-function signAt(log, index) {
+function keyAt(log, index) {
   const found = entryAt(log, index);
   if (!found) return "";
-  const meant = found.voted ? found.command : found.entry;
-  if (!signs.has(meant)) signs.set(meant, JSON.stringify(meant));
-  return signs.get(meant);
+  const content = found.voted ? found.command : found.entry;
+  if (!keyCache.has(content)) keyCache.set(content, JSON.stringify(content));
+  return keyCache.get(content);
 }
 
 /** Whether the entry at an index is on disk. */
 export function isStored(log, index) {
-  return signAt(log.stored, index) === signAt(log, index);
+  return keyAt(log.stored, index) === keyAt(log, index);
 }
 
 /** Whether two of the logs have different entries at an index. */
 export function differAt(logs, index) {
   let first = "";
   for (const log of logs) {
-    const sign = signAt(log, index);
-    if (first && sign && sign !== first) return true;
-    first ||= sign;
+    const key = keyAt(log, index);
+    if (first && key && key !== first) return true;
+    first ||= key;
   }
   return false;
 }

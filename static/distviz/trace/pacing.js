@@ -5,8 +5,8 @@ import { ACTION, ELECTION, FIRST } from "./highlights.js";
 const WATCHED_S = 60;
 const BEFORE_S = 1;
 const AFTER_S = 2;
-const SLOW_AT_MOST_S = 38;
-const QUICK_AT_LEAST_S = 22;
+const MAX_SLOW_S = 38;
+const MIN_QUICK_S = 22;
 const FIRST_WITHIN_S = 8;
 const QUICKEST = 12; // maximum ratio of the average pace to the slow pace
 
@@ -54,7 +54,7 @@ function slowWindows(duration_ns, moments, main, slow) {
   let windows = [];
   for (const moment of ranked) {
     const more = joined([...windows, around(moment)]);
-    if (lengthOf(more) > SLOW_AT_MOST_S * second || lengthOf(more, main) > (FIRST_WITHIN_S / 2) * second) continue;
+    if (lengthOf(more) > MAX_SLOW_S * second || lengthOf(more, main) > (FIRST_WITHIN_S / 2) * second) continue;
     windows = more;
   }
   return windows;
@@ -79,7 +79,7 @@ function lengthOf(windows, until_ns = Infinity) {
 function quickPaces(duration_ns, windows, main, slow) {
   const second = slow * 1e9;
   const slow_s = lengthOf(windows) / second;
-  const quick_s = Math.max(QUICK_AT_LEAST_S, WATCHED_S - slow_s);
+  const quick_s = Math.max(MIN_QUICK_S, WATCHED_S - slow_s);
   const [before, all] = [main - lengthOf(windows, main), duration_ns - lengthOf(windows)].map((ns) => Math.max(0, ns) / 1e9);
   const before_s = Math.min(FIRST_WITHIN_S / 2, (quick_s * before) / Math.max(all, 1e-9));
   const after = all - before;

@@ -13,14 +13,14 @@ export function serversAt(segment, t_ns) {
 function fold(segment, changes) {
   const servers = segment.keyframe.servers.map((server) => ({ ...server }));
   for (const { at_ns, server: index, ...change } of changes) {
-    servers[index] ??= { ...newcomer(segment, index, at_ns), ...change };
+    servers[index] ??= { ...addedServer(segment, index, at_ns), ...change };
     Object.assign(servers[index], change);
   }
   return servers;
 }
 
 /** A server that was added within the window, with the parameters of its action. */
-function newcomer(segment, index, at_ns) {
+function addedServer(segment, index, at_ns) {
   const action = segment.tables.actions.find((row) => row.kind === "add_server" && row.at_ns === at_ns);
   return { id: `server-${index}`, state: "up", slow: 1, speed: 1, slots: 1, queue_limit: null, known_down: false, ...action?.params };
 }

@@ -4,20 +4,20 @@ import { fitText, roundRect } from "../../lib/canvas.js";
 import { moment, number, percent } from "../../lib/format.js";
 import { t } from "../../lib/text.js";
 import { LazyModule } from "../../controls/lazy.js";
-import { arrangeParts } from "./layout.js";
-import { drawInstance, lookOf } from "./instance.js";
+import { arrangeComponents } from "./layout.js";
+import { drawInstance, spriteKey } from "./instance.js";
 import { refinements } from "../../trace/cluster.js";
-import { blameAt, saturatedAt, withLevels } from "./levels.js";
+import { latencySharesAt, saturatedAt, withLevels } from "./levels.js";
 import { progressAt } from "../../trace/progress.js";
 import { Picture as Cards } from "../../pictures/cards.js";
-import { Stamps } from "./sprite_cache.js";
+import { SpriteCache } from "./sprite_cache.js";
 import { workload } from "./clients.js";
 import { findings } from "./status.js";
 import { Waterfall } from "./waterfall.js";
 
-const LATELY_NS = 2e9;
-const MUCH = 0.3;
-const FEW = 0.01;
+const RECENT_NS = 2e9;
+const DOMINANT_SHARE = 0.3;
+const NEGLIGIBLE_FAILURES = 0.01;
 const TINY_PX = 8;
 
 // Requests are sampled and fields are recorded only at the start of a window, so the levels of the last sample substitute for both.
@@ -33,17 +33,17 @@ refinements.set("architecture", ({ t_ns, nodes }, trace) => {
 
 export class Picture extends Cards {
   place(nodes) {
-    this.plan = arrangeParts(nodes, this.width, this.height);
+    this.plan = arrangeComponents(nodes, this.width, this.height);
     const [context] = this.contexts;
-    this.stamps = context.drawImage ? new Stamps(context.getTransform().a) : null; // SVG export needs shapes
+    this.sprites = context.drawImage ? new SpriteCache(context.getTransform().a) : null; // SVG export needs shapes
     return this.plan.boxes.map(onPixels);
   }
 
   know({ t_ns, timers }, { store }) {
     this.couriers.alone = timers.length === 0;
     const saturated = saturatedAt(store, t_ns);
-    const [first] = saturated === undefined ? blameAt(store, t_ns, LATELY_NS) : []; // older runs record only the latency breakdown
-    this.slowest = saturated ?? (first?.share > MUCH ? first.part : null);
+    const [first] = saturated === undefined ? latencySharesAt(store, t_ns, RECENT_NS) : []; // older runs record only the latency breakdown
+    this.slowest = saturated ?? (first?.share > DOMINANT_SHARE ? first.part : null);
   }
 
   particulars({ fields: { busy, waiting, threads, taken } }) {
@@ -56,8 +56,8 @@ export class Picture extends Cards {
 
   drawOne(context, box, view) {
     const paint = (on) => drawInstance(on, box, view, this.theme);
-    const look = this.stamps && lookOf(view);
-    if (look) this.stamps.draw(context, box, look, paint);
+    const look = this.sprites && spriteKey(view);
+    if (look) this.sprites.draw(context, box, look, paint);
     else paint(context);
   }
 
@@ -68,7 +68,7 @@ export class Picture extends Cards {
   drawUnder(context, shown, marked) {
     for (const band of this.plan.bands) this.#band(context, band);
     this.wires.draw(context, shown, marked, this.theme);
-    const slowest = partNames(shown.nodes)[this.slowest];
+    const slowest = componentNames(shown.nodes)[this.slowest];
     for (const frame of this.plan.frames) this.#frame(context, frame, frame.name === slowest);
   }
 
@@ -113,18 +113,18 @@ function onPixels(box) {
   return { ...box, x: Math.round(box.x), y: Math.round(box.y), width: Math.floor(box.width), height: Math.floor(box.height) };
 }
 
-function partNames(nodes) {
+function componentNames(nodes) {
   return [...new Set(nodes.map(({ role }) => role))];
 }
 
 /** The recent failure rate, the bottleneck and the largest share of latency; see stage/adapters.js. */
 export function headline({ nodes, t_ns }, store) {
-  const names = partNames(nodes);
-  const [first] = blameAt(store, t_ns, LATELY_NS);
+  const names = componentNames(nodes);
+  const [first] = latencySharesAt(store, t_ns, RECENT_NS);
   const { ok, failed } = progressAt({ store, run: { config: store.config } }, workload, t_ns); // the same counts as in the status line
   const saturated = names[saturatedAt(store, t_ns)];
   const lines = [
-    failed / (ok + failed) > FEW && { key: "failing", title: t("failed requests"), value: percent(failed / (ok + failed)), tone: "bad" },
+    failed / (ok + failed) > NEGLIGIBLE_FAILURES && { key: "failing", title: t("failed requests"), value: percent(failed / (ok + failed)), tone: "bad" },
     saturated && { key: "bottleneck", title: t("bottleneck"), value: saturated.replaceAll("_", " "), tone: "warn", hint: t("The component that limits throughput.") },
   ].filter(Boolean);
   if (!first) return lines;

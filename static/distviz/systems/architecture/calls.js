@@ -7,10 +7,10 @@ import { described } from "../../trace/messages.js";
 export function callsOf(trace, request, from_ns, until_ns) {
   const children = new Map([[null, []]]);
   const calls = paired(messagesOf(trace, request, from_ns, until_ns));
-  calls.forEach((call, place) => {
-    const maker = calls.slice(0, place).findLast(({ at, came_ns, left_ns }) => at === call.from && came_ns <= call.sent_ns && (left_ns ?? Infinity) >= call.sent_ns) ?? null;
+  calls.forEach((call, index) => {
+    const parent = calls.slice(0, index).findLast(({ at, came_ns, left_ns }) => at === call.from && came_ns <= call.sent_ns && (left_ns ?? Infinity) >= call.sent_ns) ?? null;
     children.set(call, []);
-    children.get(maker).push(call);
+    children.get(parent).push(call);
   });
   markCritical(children, null, until_ns);
   return inOrder(children, null, 0);
@@ -34,17 +34,17 @@ function paired(messages) {
   for (const { id, kind, src, dst, sent_ns, arrive_ns, fate, body } of messages) {
     const came_ns = fate === "delivered" ? arrive_ns : null;
     if (kind === "call") calls.push({ id, from: src, at: dst, endpoint: body.endpoint, attempt: body.attempt, sent_ns, came_ns, left_ns: null, done_ns: null, outcome: null });
-    const asked = kind === "answer" && calls.find((call) => call.left_ns === null && call.at === src && call.from === dst && call.attempt === body.attempt);
-    if (asked) Object.assign(asked, { left_ns: sent_ns, done_ns: came_ns, outcome: body.outcome });
+    const request = kind === "answer" && calls.find((call) => call.left_ns === null && call.at === src && call.from === dst && call.attempt === body.attempt);
+    if (request) Object.assign(request, { left_ns: sent_ns, done_ns: came_ns, outcome: body.outcome });
   }
   return calls;
 }
 
 /** Marks the critical path backwards from the end of a call: the child that returned last, then the last to return before that child
  *  was sent, and so on. */
-function markCritical(children, maker, until_ns) {
-  let end_ns = maker ? maker.left_ns ?? until_ns : until_ns;
-  for (const call of children.get(maker).toSorted((a, b) => (b.done_ns ?? Infinity) - (a.done_ns ?? Infinity))) {
+function markCritical(children, parent, until_ns) {
+  let end_ns = parent ? parent.left_ns ?? until_ns : until_ns;
+  for (const call of children.get(parent).toSorted((a, b) => (b.done_ns ?? Infinity) - (a.done_ns ?? Infinity))) {
     if ((call.done_ns ?? end_ns) > end_ns) continue;
     call.critical = true;
     markCritical(children, call, until_ns);
@@ -52,25 +52,25 @@ function markCritical(children, maker, until_ns) {
   }
 }
 
-function inOrder(children, maker, depth) {
-  return children.get(maker).flatMap((call) => [{ ...call, critical: call.critical === true, depth }, ...inOrder(children, call, depth + 1)]);
+function inOrder(children, parent, depth) {
+  return children.get(parent).flatMap((call) => [{ ...call, critical: call.critical === true, depth }, ...inOrder(children, call, depth + 1)]);
 }
 
 /** {part, ns} of the component with the most self time on the critical path; null without calls. */
 export function slowestOf(calls, until_ns) {
   const spent = new Map();
-  calls.forEach((call, place) => {
+  calls.forEach((call, index) => {
     if (!call.critical) return;
-    const own = (call.done_ns ?? until_ns) - call.sent_ns - beneath(calls, place).reduce((sum, child) => sum + (child.done_ns ?? until_ns) - child.sent_ns, 0);
+    const self_ns = (call.done_ns ?? until_ns) - call.sent_ns - criticalChildren(calls, index).reduce((sum, child) => sum + (child.done_ns ?? until_ns) - child.sent_ns, 0);
     const part = call.at?.replace(/-\d+$/, "") ?? "";
-    spent.set(part, (spent.get(part) ?? 0) + own);
+    spent.set(part, (spent.get(part) ?? 0) + self_ns);
   });
   const [most] = [...spent].sort(([, a], [, b]) => b - a);
   return most ? { part: most[0], ns: most[1] } : null;
 }
 
 /** The direct critical children of the call at `index`. */
-function beneath(calls, place) {
+function criticalChildren(calls, place) {
   const found = [];
   for (let next = place + 1; next < calls.length && calls[next].depth > calls[place].depth; next += 1) {
     if (calls[next].critical && calls[next].depth === calls[place].depth + 1) found.push(calls[next]);

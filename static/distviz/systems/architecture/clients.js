@@ -2,7 +2,7 @@
 
 import { t, tn } from "../../lib/text.js";
 
-const hostileOf = ({ config }) => new Set(config.parts.filter(({ hostile }) => hostile).map(({ name }) => name));
+const attackersOf = ({ config }) => new Set(config.parts.filter(({ hostile }) => hostile).map(({ name }) => name));
 
 /** Whether a segment's samples include the requests of attackers, as those of older engines do. */
 const isMixed = (segment, hostile) => hostile.size > 0 && !segment.tables.samples.honest_ok;
@@ -10,16 +10,16 @@ const isMixed = (segment, hostile) => hostile.size > 0 && !segment.tables.sample
 /** Rows for trace/progress.js. If the samples include attackers, the sampled operations of the other clients are used instead. */
 function rows(segment, run) {
   const { keyframe: { nodes }, tables: { samples, levels, operations } } = segment;
-  const hostile = hostileOf(run);
-  const places = nodes.flatMap(({ role, fields }, place) => (fields.kind === "clients" && !hostile.has(role) ? [place] : []));
+  const hostile = attackersOf(run);
+  const places = nodes.flatMap(({ role, fields }, index) => (fields.kind === "clients" && !hostile.has(role) ? [index] : []));
   const ids = new Set(places.map((place) => nodes[place].id));
   const ended = isMixed(segment, hostile) ? operations.filter(({ client, outcome }) => outcome && ids.has(client)) : null;
   const unsure = ended && samples.ok.some(Boolean); // a pending request may have succeeded unrecorded
   return Array.from(samples.t_ns, (t_ns, row) => {
-    const pending = unsure ? 0 : places.reduce((sum, place) => sum + levels.waiting[row * nodes.length + place], 0);
-    const mine = ended?.filter(({ completed_ns }) => completed_ns <= t_ns && completed_ns > (samples.t_ns[row - 1] ?? segment.from_ns));
-    const ok = mine ? mine.filter(({ outcome }) => outcome === "ok").length : (samples.honest_ok ?? samples.ok)[row];
-    return [t_ns, ok, mine ? mine.length - ok : (samples.honest_failed ?? samples.failed)[row], pending, 1e6 * samples.mean_ms[row]];
+    const pending = unsure ? 0 : places.reduce((sum, index) => sum + levels.waiting[row * nodes.length + index], 0);
+    const inSample = ended?.filter(({ completed_ns }) => completed_ns <= t_ns && completed_ns > (samples.t_ns[row - 1] ?? segment.from_ns));
+    const ok = inSample ? inSample.filter(({ outcome }) => outcome === "ok").length : (samples.honest_ok ?? samples.ok)[row];
+    return [t_ns, ok, inSample ? inSample.length - ok : (samples.honest_failed ?? samples.failed)[row], pending, 1e6 * samples.mean_ms[row]];
   });
 }
 
@@ -47,5 +47,5 @@ export const workload = {
   served: (count, values) => tn("{count} request succeeded in the last {time}", "{count} requests succeeded in the last {time}", count, values),
   pending: (values) => t("{count} requests are waiting for a response", values),
   total: () => t("Successful requests so far"),
-  of: (run, segment) => (isMixed(segment, hostileOf(run)) ? SAMPLED : hostileOf(run).size ? CUSTOMERS : {}),
+  of: (run, segment) => (isMixed(segment, attackersOf(run)) ? SAMPLED : attackersOf(run).size ? CUSTOMERS : {}),
 };

@@ -26,7 +26,7 @@ export function drawInstance(context, box, view, theme) {
 }
 
 /** The sprite cache key of `view`; null if it shows a count or a queue, which seldom repeat. */
-export function lookOf({ node: { state, fields }, busy, waiting, selected, hovered }) {
+export function spriteKey({ node: { state, fields }, busy, waiting, selected, hovered }) {
   if (fields.kind === "clients" || fields.kind === "function" || fields.threads || waiting > 0 || fields.cores > CORES_DRAWN) return null;
   return `${state} ${fields.slower > 1} ${fields.cores} ${busy} ${selected} ${hovered}`;
 }
@@ -54,8 +54,8 @@ function drawWork(context, { x, y, width, height }, { node, busy, waiting, taken
     context.font = `500 10px ${theme.font}`;
     context.textBaseline = "middle";
     context.fillStyle = (hasLimit ? busy >= node.fields.limit : taken >= node.fields.threads) ? theme.failed : theme.ink3;
-    const words = hasLimit ? t("{busy} busy, limit {limit}", { busy: number(busy), limit: number(node.fields.limit) }) : t("{taken} of {all} in use", { taken: number(taken), all: number(node.fields.threads) });
-    context.fillText(fitText(context, words, room.width), room.x, room.y + 6);
+    const text = hasLimit ? t("{busy} busy, limit {limit}", { busy: number(busy), limit: number(node.fields.limit) }) : t("{taken} of {all} in use", { taken: number(taken), all: number(node.fields.threads) });
+    context.fillText(fitText(context, text, room.width), room.x, room.y + 6);
     Object.assign(room, { y: room.y + 13, height: room.height - 13 });
   }
   if (waiting > 0 && room.height >= 4) queueHeap(context, room, waiting, waiting > LONG * node.fields.cores, theme);

@@ -1,75 +1,75 @@
 // Layout of an architecture: three stacked layers, with the components of each from left to right in call order.
 
 const LAYERS = { clients: 0, service: 0, function: 0, gateway: 1, balancer: 1, cache: 1, queue: 1, store: 2 };
-const [EDGE, APART, HEAD] = [14, 18, 20];
+const [EDGE, GAP, HEAD] = [14, 18, 20];
 const WIDEST = 230;
 const TILE = { widest: 104, tallest: 64, apart: 5 };
 
 /** {frames: [{name, kind, layer, places: node indices, x, y, width, height, head}], bands: [{layer, y, height}], boxes: one per node}.
  *  A node's role is the name of its component, and its fields give the kind and the callees. */
-export function arrangeParts(nodes, width, height) {
-  const parts = partsOf(nodes);
+export function arrangeComponents(nodes, width, height) {
+  const components = componentsOf(nodes);
   const tall = width < 560 || width < height * 0.8;
-  const frames = tall ? downwards(parts, width, height) : layered(parts, width, height);
+  const frames = tall ? downwards(components, width, height) : layered(components, width, height);
   const boxes = [];
   for (const frame of frames) fill(frame, boxes);
   return { frames, boxes, bands: tall ? [] : bandsOf(frames) };
 }
 
-function partsOf(nodes) {
-  const parts = new Map();
-  nodes.forEach(({ role, fields }, place) => {
-    if (!parts.has(role)) parts.set(role, { name: role, kind: fields.kind, asks: fields.asks ?? [], layer: LAYERS[fields.kind] ?? 0, places: [], depth: 0 });
-    parts.get(role).places.push(place);
+function componentsOf(nodes) {
+  const components = new Map();
+  nodes.forEach(({ role, fields }, index) => {
+    if (!components.has(role)) components.set(role, { name: role, kind: fields.kind, asks: fields.asks ?? [], layer: LAYERS[fields.kind] ?? 0, places: [], depth: 0 });
+    components.get(role).places.push(index);
   });
   // A callee comes after all its callers. One pass per component suffices, because cycles exist only through queues.
-  for (let round = 0; round < parts.size; round += 1) {
-    for (const part of parts.values()) for (const name of part.asks) if (parts.has(name)) parts.get(name).depth = Math.min(parts.size, Math.max(parts.get(name).depth, part.depth + 1));
+  for (let round = 0; round < components.size; round += 1) {
+    for (const component of components.values()) for (const name of component.asks) if (components.has(name)) components.get(name).depth = Math.min(components.size, Math.max(components.get(name).depth, component.depth + 1));
   }
-  const depths = [...new Set([...parts.values()].map(({ depth }) => depth))].sort((a, b) => a - b);
-  return [...parts.values()].map((part) => ({ ...part, depth: depths.indexOf(part.depth) }));
+  const depths = [...new Set([...components.values()].map(({ depth }) => depth))].sort((a, b) => a - b);
+  return [...components.values()].map((component) => ({ ...component, depth: depths.indexOf(component.depth) }));
 }
 
-function grouped(parts, key) {
+function grouped(components, key) {
   const groups = new Map();
-  for (const part of parts) groups.set(key(part), [...(groups.get(key(part)) ?? []), part]);
+  for (const component of components) groups.set(key(component), [...(groups.get(key(component)) ?? []), component]);
   return groups;
 }
 
 /** Columns by depth and bands by layer. Components in the same cell are stacked. */
-function layered(parts, width, height) {
-  const columns = Math.max(...parts.map(({ depth }) => depth)) + 1;
-  const cells = grouped(parts, ({ layer, depth }) => `${layer}/${depth}`);
-  const layers = [...new Set(parts.map(({ layer }) => layer))].sort();
+function layered(components, width, height) {
+  const columns = Math.max(...components.map(({ depth }) => depth)) + 1;
+  const cells = grouped(components, ({ layer, depth }) => `${layer}/${depth}`);
+  const layers = [...new Set(components.map(({ layer }) => layer))].sort();
   const rows = layers.map((layer) => Math.max(...[...cells.values()].filter(([{ layer: of }]) => of === layer).map((cell) => cell.length)));
   const all = rows.reduce((sum, count) => sum + count, 0);
-  const step = (width - 2 * EDGE + 2 * APART) / columns;
-  const each = (height - 2 * EDGE - APART * (all + layers.length - 2)) / all;
+  const step = (width - 2 * EDGE + 2 * GAP) / columns;
+  const each = (height - 2 * EDGE - GAP * (all + layers.length - 2)) / all;
   const frames = [];
   let from = EDGE;
   layers.forEach((layer, nth) => {
-    const band = rows[nth] * (each + APART) - APART;
+    const band = rows[nth] * (each + GAP) - GAP;
     for (const cell of cells.values()) {
       if (cell[0].layer !== layer) continue;
-      const size = Math.min(130, (band - APART * (cell.length - 1)) / cell.length);
-      const first = from + (band - cell.length * (size + APART) + APART) / 2;
-      const wide = Math.min(WIDEST, step - 2 * APART);
-      cell.forEach((part, place) => frames.push({ ...part, x: EDGE + part.depth * step + (step - 2 * APART - wide) / 2, y: first + place * (size + APART), width: wide, height: size, head: HEAD }));
+      const size = Math.min(130, (band - GAP * (cell.length - 1)) / cell.length);
+      const first = from + (band - cell.length * (size + GAP) + GAP) / 2;
+      const wide = Math.min(WIDEST, step - 2 * GAP);
+      cell.forEach((component, index) => frames.push({ ...component, x: EDGE + component.depth * step + (step - 2 * GAP - wide) / 2, y: first + index * (size + GAP), width: wide, height: size, head: HEAD }));
     }
-    from += band + 2 * APART;
+    from += band + 2 * GAP;
   });
   return frames;
 }
 
 /** The narrow layout: one row per depth. */
-function downwards(parts, width, height) {
-  const lines = [...grouped(parts, ({ depth }) => depth)].sort(([a], [b]) => a - b).map(([, line]) => line);
+function downwards(components, width, height) {
+  const lines = [...grouped(components, ({ depth }) => depth)].sort(([a], [b]) => a - b).map(([, line]) => line);
   const apart = 8;
   const size = Math.min(110, (height - 2 * apart - apart * (lines.length - 1)) / lines.length);
   return lines.flatMap((line, nth) => {
     const wide = Math.min(150, (width - 2 * apart - apart * (line.length - 1)) / line.length);
     const first = (width - line.length * (wide + apart) + apart) / 2;
-    return line.map((part, place) => ({ ...part, x: first + place * (wide + apart), y: apart + nth * (size + apart), width: wide, height: size, head: Math.min(HEAD, size / 2.4) }));
+    return line.map((component, index) => ({ ...component, x: first + index * (wide + apart), y: apart + nth * (size + apart), width: wide, height: size, head: Math.min(HEAD, size / 2.4) }));
   });
 }
 

@@ -11,8 +11,8 @@ export function withLevels(nodes, trace, t_ns) {
   const { samples, levels, row } = lastSample(trace, t_ns) ?? {};
   if (!levels?.busy.length) return nodes;
   const width = levels.busy.length / samples.t_ns.length;
-  return nodes.map((node, place) => {
-    const at = (name) => levels[name]?.[row * width + place];
+  return nodes.map((node, index) => {
+    const at = (name) => levels[name]?.[row * width + index];
     const now = [
       ["waiting", at("waiting") + at("outside")], ["idle", at("environments") - at("busy")],
       ...["busy", "taken", "environments", "dead_letters", "pending"].map((name) => [name, at(name)]),
@@ -39,25 +39,25 @@ export function saturatedAt(trace, t_ns) {
 
 /** Each component's share of request latency in the `span_ns` before `t_ns`, largest first: [{part: its index, share, most: its largest
  *  column}]. */
-export function blameAt(trace, t_ns, span_ns) {
-  const [now, before] = [t_ns, Math.max(0, t_ns - span_ns)].map((at) => blameUpTo(trace, at));
+export function latencySharesAt(trace, t_ns, span_ns) {
+  const [now, before] = [t_ns, Math.max(0, t_ns - span_ns)].map((at) => latencyUpTo(trace, at));
   if (!now) return [];
-  const spent = (part, column) => now[part * SPENT + column] - (before?.[part * SPENT + column] ?? 0);
-  const parts = [];
-  for (let part = 0; part < now.length / SPENT; part += 1) {
-    const own = { part, sum: 0, most: 0 };
+  const spent = (component, column) => now[component * SPENT + column] - (before?.[component * SPENT + column] ?? 0);
+  const components = [];
+  for (let component = 0; component < now.length / SPENT; component += 1) {
+    const own = { part: component, sum: 0, most: 0 };
     for (let column = 0; column < SPENT; column += 1) {
-      own.sum += spent(part, column);
-      if (spent(part, column) > spent(part, own.most)) own.most = column;
+      own.sum += spent(component, column);
+      if (spent(component, column) > spent(component, own.most)) own.most = column;
     }
-    parts.push(own);
+    components.push(own);
   }
-  const whole = parts.reduce((all, { sum }) => all + sum, 0);
+  const whole = components.reduce((all, { sum }) => all + sum, 0);
   if (!(whole > 0)) return [];
-  return parts.map(({ part, sum, most }) => ({ part, share: sum / whole, most })).sort((a, b) => b.share - a.share);
+  return components.map(({ part: component, sum, most }) => ({ part: component, share: sum / whole, most })).sort((a, b) => b.share - a.share);
 }
 
-function blameUpTo(trace, t_ns) {
+function latencyUpTo(trace, t_ns) {
   const number = trace.shownAt(t_ns);
   const row = sampleRow(trace.segment(number)?.tables.samples, t_ns);
   const { samples, levels } = trace.segment(row < 0 ? number - 1 : number)?.tables ?? {}; // a segment has no sample at its very start

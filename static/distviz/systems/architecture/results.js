@@ -11,7 +11,7 @@ import { Service } from "../../results/service.js";
 export function Outcome({ lane }) {
   const { run } = lane;
   return html`<${ServedLoad} run=${run} summary=${run.summary} />
-    <${ActorOutcome} lane=${lane} failureReasons=${failureReasons(run.summary)}><${PartTables} summary=${run.summary} /><//>`;
+    <${ActorOutcome} lane=${lane} failureReasons=${failureReasons(run.summary)}><${BreakdownTables} summary=${run.summary} /><//>`;
 }
 
 /** Renders nothing for a run without load. */
@@ -34,13 +34,13 @@ function failureReasons({ outcomes = {} }) {
     .map(([name, count]) => t("{count} {reason}", { count: number(count), reason: FAILURES[name]() }));
 }
 
-const KINDS = [
+const REQUEST_COLUMNS = [
   { key: "ok", label: () => t("succeeded"), say: ({ ok }) => number(ok) },
   { key: "failed", label: () => t("failed"), say: ({ ok, failed }) => (failed ? `${number(failed)} (${percent(failed / (ok + failed), 1)})` : number(0)) },
 ];
 const LATENCIES = ["mean", "p50", "p99"].map((name) => ({ key: name, label: () => (name === "mean" ? t("mean") : name), say: ({ latency_ms: latency }) => time(latency[name]) }));
 
-const PARTS = [
+const COMPONENT_COLUMNS = [
   { key: "instances", label: () => t("instances"), say: ({ instances }) => number(instances) },
   { key: "utilisation", label: () => t("utilisation"), say: ({ utilisation }) => percent(utilisation, 1) },
   { key: "share", label: () => t("share of latency"), say: ({ share }) => percent(share, 1) },
@@ -55,18 +55,18 @@ const QUEUES = [["accepted", () => t("accepted")], ["processed", () => t("proces
   .map(([key, label]) => ({ key, label, say: (queue) => number(queue[key]) }));
 
 /** Older engines, whose summaries have no `queues`, reported 0 for what they could not measure. */
-function measured(part, { operations, queues }) {
+function measured(component, { operations, queues }) {
   const times = operations.ok ? {} : { share: null, waited_ms: null, worked_ms: null, travelled_ms: null, in_vain_ms: null };
-  return { ...part, ...times, ...(part.kind === "function" && !queues && { utilisation: null }) };
+  return { ...component, ...times, ...(component.kind === "function" && !queues && { utilisation: null }) };
 }
 
 /** The tables by request type, component and queue. */
-function PartTables({ summary }) {
+function BreakdownTables({ summary }) {
   const { parts, requests } = summary;
   if (!parts || !requests) return null;
-  const drawn = parts.filter(({ kind }) => kind !== "clients").map((part) => measured(part, summary));
-  const columns = parts.some(({ cost }) => cost > 0) ? [...PARTS, { key: "cost", label: () => t("cost per hour"), say: ({ cost }) => three((cost / summary.span_s) * 3600) }] : PARTS;
-  return html`${requests.length > 1 && html`<${Rows} title=${t("By request type")} head=${t("request")} rows=${requests} columns=${summary.stable === false ? KINDS : [...KINDS, ...LATENCIES]} />`}
+  const drawn = parts.filter(({ kind }) => kind !== "clients").map((component) => measured(component, summary));
+  const columns = parts.some(({ cost }) => cost > 0) ? [...COMPONENT_COLUMNS, { key: "cost", label: () => t("cost per hour"), say: ({ cost }) => three((cost / summary.span_s) * 3600) }] : COMPONENT_COLUMNS;
+  return html`${requests.length > 1 && html`<${Rows} title=${t("By request type")} head=${t("request")} rows=${requests} columns=${summary.stable === false ? REQUEST_COLUMNS : [...REQUEST_COLUMNS, ...LATENCIES]} />`}
     <${Rows} title=${t("By component")} head=${t("component")} rows=${drawn} columns=${columns} note=${t("Times are averages over successful requests. Queue lengths count every attempt, including retries and attempts that have timed out.")} />
     ${summary.queues?.length > 0 && html`<${Rows} title=${t("Messages by queue")} head=${t("queue")} rows=${summary.queues} columns=${QUEUES} />`}`;
 }
@@ -75,7 +75,7 @@ function Rows({ title, head, rows, columns, note }) {
   return html`<div class="servers"><h2>${title}</h2>
     <div class="table-wrap" tabindex="0" role="region" aria-label=${title}><table class="table request-classes">
       <thead><tr><th scope="col">${head}</th>${columns.map(({ key, label }) => html`<th scope="col" class="number" key=${key}>${label()}</th>`)}</tr></thead>
-      <tbody>${rows.map((row, place) => html`<tr key=${place}><th scope="row">${row.name.replaceAll("_", " ")}</th>
+      <tbody>${rows.map((row, index) => html`<tr key=${index}><th scope="row">${row.name.replaceAll("_", " ")}</th>
         ${columns.map(({ key, say }) => html`<td class="number" key=${key}>${say(row)}</td>`)}</tr>`)}</tbody>
     </table></div>${note && html`<p class="quiet-text small">${note}</p>`}</div>`;
 }

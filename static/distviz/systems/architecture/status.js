@@ -4,7 +4,7 @@ import { number } from "../../lib/format.js";
 import { DEGRADED, FAILED, HEALTHY, cause, finding, named } from "../../lib/status.js";
 import { t, tn } from "../../lib/text.js";
 import { latched, sampled, switched, windowOf } from "../../trace/progress.js";
-import { componentsOf, pressure, shown } from "./pressure.js";
+import { componentsOf, bottleneckFindings, displayName } from "./bottleneck.js";
 
 const SEVERAL = 5;
 /** The share of requests that a load may lose and still count as served. */
@@ -12,7 +12,7 @@ const NEGLIGIBLE = 0.001;
 
 export function findings(context) {
   const failing = context.service.some(({ isSlowness }) => !isSlowness);
-  const limits = pressure(context, failing).filter(Boolean);
+  const limits = bottleneckFindings(context, failing).filter(Boolean);
   const service = failing || !limits.length ? context.service : []; // a queue is more informative than the number of pending requests
   const causes = [...limits, ...context.faults];
   const dead = deadLetters(context);
@@ -32,7 +32,7 @@ function deadLetters({ frame: { t_ns, nodes, gauges }, store, progress }) {
   const span_ns = Math.max(windowOf(store), store.window_ns);
   const piling = latched(store, t_ns, (at_ns) => switched(countAt(at_ns) - countAt(at_ns - span_ns) >= SEVERAL, countAt(at_ns) === countAt(at_ns - span_ns)));
   const queues = componentsOf(nodes).filter(({ kind }) => kind === "queue");
-  const values = { count: exact ? number(count) : t("at least {count}", { count: number(count) }), queue: queues.length === 1 ? shown(queues[0].name) : t("the queues") };
+  const values = { count: exact ? number(count) : t("at least {count}", { count: number(count) }), queue: queues.length === 1 ? displayName(queues[0].name) : t("the queues") };
   const fact = tn("{count} message from {queue} has been dead-lettered", "{count} messages from {queue} have been dead-lettered", count, values);
   if (count <= NEGLIGIBLE * progress.succeeded) return finding(HEALTHY, fact);
   return piling ? finding(FAILED, fact, { label: t("Dead letters") }) : finding(DEGRADED, fact);
@@ -51,7 +51,7 @@ function origin({ frame: { t_ns, nodes, number: segment }, store }) {
   const rose = ({ places }, name) => places.some((place) => now[place]?.fields[name] > before[place]?.fields[name]);
   const failing = componentsOf(nodes).filter((component) => rose(component, "failed"));
   const last = failing.find(({ asks }) => !failing.some(({ name }) => asks.includes(name)));
-  if (last) return cause(rose(last, "refused") ? t("{component} is throttling calls", { component: shown(last.name) }) : t("calls fail at {component}", { component: shown(last.name) }));
+  if (last) return cause(rose(last, "refused") ? t("{component} is throttling calls", { component: displayName(last.name) }) : t("calls fail at {component}", { component: displayName(last.name) }));
   const failed = [segment - 1, segment].flatMap((at) => store.segment(at)?.tables.operations ?? []).filter(({ outcome, completed_ns }) => outcome === "fail" && completed_ns <= t_ns);
   return failed.length > 0 && failed.every(({ result }) => result === "timeout") && cause(t("clients are timing out"));
 }

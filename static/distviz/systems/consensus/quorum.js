@@ -11,8 +11,8 @@ export function reachable(node, nodes, cut) {
 }
 
 /** An outage if none of `candidates` reaches `needed` of the `voters`; otherwise null. */
-export function noQuorum(askers, voters, needed, cut) {
-  const most = Math.max(0, ...askers.map((node) => reachable(node, voters, cut).length));
+export function noQuorum(candidates, voters, needed, cut) {
+  const most = Math.max(0, ...candidates.map((node) => reachable(node, voters, cut).length));
   const values = { count: number(most), all: number(voters.length), needed: number(needed) };
   return most >= needed ? null : finding(OUTAGE, t("no quorum ({count} of {all} reachable, {needed} needed)", values));
 }

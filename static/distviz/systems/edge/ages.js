@@ -3,7 +3,7 @@
 const SECOND = 1e9;
 const ROUND_S = [1, 2, 3, 5, 8, 10, 15, 20, 30, 45, 60, 90, 120, 180, 240, 300, 420, 600, 900, 1200, 1800, 2700, 3600, 5400, 7200, 10800, 21600, 43200, 86400];
 /** A reading still counts as fresh while it is in transit. */
-const LENIENCE = 1.25;
+const FRESH_MARGIN = 1.25;
 const [STEP_LEAST, STEP_MOST] = [2, 10];
 
 /** The grades are 0 (fresh) to 3. AWAITED is for a device whose first reading is not due yet. */
@@ -14,7 +14,7 @@ export const AWAITED = 4;
  *  spread over the run's duration. */
 export function boundsOf({ config, duration_ns }) {
   const usual_s = config.readings.every_s + (config.sites.summary_s ?? 0);
-  const fresh_s = roundUp(LENIENCE * usual_s);
+  const fresh_s = roundUp(FRESH_MARGIN * usual_s);
   const step = Math.max(STEP_LEAST, Math.min(STEP_MOST, (duration_ns / SECOND / fresh_s / 4) ** 0.4));
   const late_s = roundUp(fresh_s * step);
   return [fresh_s, late_s, roundUp(late_s * step)].map((seconds) => seconds * SECOND);
@@ -34,8 +34,8 @@ export function gradeOf(age_ns, bounds) {
 export function gradesOf(heard, devices, t_ns, bounds) {
   const counts = Array(GRADES + 1).fill(0);
   let counted = 0;
-  heard.forEach((made_ns, place) => {
-    const upto = place === heard.length - 1 ? devices : Math.floor(((place + 0.5) * (devices - 1)) / (heard.length - 1)) + 1;
+  heard.forEach((made_ns, index) => {
+    const upto = index === heard.length - 1 ? devices : Math.floor(((index + 0.5) * (devices - 1)) / (heard.length - 1)) + 1;
     const grade = gradeOf(t_ns - made_ns, bounds);
     counts[made_ns === 0 && grade === 0 ? AWAITED : grade] += upto - counted;
     counted = upto;

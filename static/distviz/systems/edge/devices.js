@@ -27,7 +27,7 @@ export function dotsIn(width, height, count, ratio = 1) {
 
 /** Draws a symbol, {grade, hollow: disconnected, update: "" | "installing" | "updated" | "broken"}, in a cell of size `pitch` centred
  *  on x, y. */
-export function drawSign(context, x, y, pitch, { grade, hollow = false, update = "" }, theme) {
+export function drawSymbol(context, x, y, pitch, { grade, hollow = false, update = "" }, theme) {
   if (update) drawUpdate(context, x, y, pitch, update, theme);
   if (update && update !== "updated") return undefined;
   const colour = colourOf(grade, theme);
@@ -119,7 +119,7 @@ export class Dots {
   #run(context, grid, from, run) {
     const { x, y, columns, pitch } = grid;
     if (pitch >= SHAPES_FROM && (run.count < PATTERNED_FROM || !context.createPattern)) {
-      for (let at = from; at < from + run.count; at += 1) drawSign(context, x + ((at % columns) + 0.5) * pitch, y + (Math.floor(at / columns) + 0.5) * pitch, pitch, run, this.theme);
+      for (let at = from; at < from + run.count; at += 1) drawSymbol(context, x + ((at % columns) + 0.5) * pitch, y + (Math.floor(at / columns) + 0.5) * pitch, pitch, run, this.theme);
       return;
     }
     context.fillStyle = pitch >= SHAPES_FROM ? this.#pattern(context, grid, run) : this.#plain(run);
@@ -142,10 +142,10 @@ export class Dots {
     const key = `${pitch} ${sign.grade} ${sign.hollow} ${sign.update}`;
     if (!patterns.has(key)) {
       const side = Math.round(pitch * ratio);
-      const own = new OffscreenCanvas(side, side).getContext("2d");
-      own.scale(ratio, ratio);
-      drawSign(own, pitch / 2, pitch / 2, pitch, sign, this.theme);
-      patterns.set(key, context.createPattern(own.canvas, "repeat"));
+      const offscreen = new OffscreenCanvas(side, side).getContext("2d");
+      offscreen.scale(ratio, ratio);
+      drawSymbol(offscreen, pitch / 2, pitch / 2, pitch, sign, this.theme);
+      patterns.set(key, context.createPattern(offscreen.canvas, "repeat"));
     }
     patterns.get(key).setTransform(new DOMMatrix([1 / ratio, 0, 0, 1 / ratio, x, y]));
     return patterns.get(key);
@@ -153,7 +153,7 @@ export class Dots {
 }
 
 /** The position of a single device's symbol in its slot: {x, y, pitch, captioned: whether a caption fits below}. */
-export function spotOf({ x, y, width, height }) {
+export function symbolPosition({ x, y, width, height }) {
   const captioned = width >= CAPTIONED_FROM && height >= CAPTIONED_FROM;
   const down = height - (captioned ? CAPTION + 4 : 0);
   const side = Math.min(width, down);
@@ -163,8 +163,8 @@ export function spotOf({ x, y, width, height }) {
 /** A single device, with its number if that is legible. */
 export function drawDevice(pen, box, node, sign) {
   const { context, theme } = pen;
-  const { x, y, pitch } = spotOf(box);
-  drawSign(context, x, y, pitch, sign, theme);
+  const { x, y, pitch } = symbolPosition(box);
+  drawSymbol(context, x, y, pitch, sign, theme);
   const digits = node.id.split("-").at(-1);
   if (pitch < NUMBERED_FROM + 5 * digits.length || isGone(node) || sign.grade === AWAITED || sign.update === "broken" || sign.update === "installing") return;
   const look = { size: Math.max(11, pitch * 0.26), weight: 650, colour: sign.hollow ? theme.ink : theme.surface, align: "center" };
@@ -172,7 +172,7 @@ export function drawDevice(pen, box, node, sign) {
 }
 
 /** The tier on which a task ran: a bar for the device, one chevron for the edge, two for the cloud. */
-export function drawPlace(pen, x, y, size, place) {
+export function drawTaskTier(pen, x, y, size, place) {
   const { theme } = pen;
   pen.ring(x, y, size, theme.surface, 1, theme.hues[7]);
   const [reach, line] = [size * 0.48, Math.max(1.2, size * 0.22)];
@@ -184,12 +184,12 @@ export function drawPlace(pen, x, y, size, place) {
 }
 
 /** The overlay of a device node, confined to `box`: the tier of its last task, its faults and the selection. */
-export function drawOver(pen, box, { node, ills, severed, selected, hovered }) {
+export function drawOverlay(pen, box, { node, ills, severed, selected, hovered }) {
   const { context, theme } = pen;
   const { x, y, width, height } = box;
   const side = Math.min(width, height);
   const size = Math.min(11, Math.max(5, side * 0.17));
-  if (node.fields.place && side >= 18) drawPlace(pen, x + width / 2 + Math.min(width / 2 - size - 1, side * 0.32), y + size + 1, size, node.fields.place);
+  if (node.fields.place && side >= 18) drawTaskTier(pen, x + width / 2 + Math.min(width / 2 - size - 1, side * 0.32), y + size + 1, size, node.fields.place);
   if (isGone(node)) {
     pen.rect(x, y, width, height, theme.stoppedSoft, 0.6, 4);
     cross(context, x + width / 2, y + height / 2, Math.min(14, side * 0.28), theme.stopped, Math.min(3, side * 0.15));

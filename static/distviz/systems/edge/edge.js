@@ -3,20 +3,20 @@
 import { number } from "../../lib/format.js";
 import { byLane, sentences } from "../../lib/status.js";
 import { t } from "../../lib/text.js";
-import { drawPlace, drawSign } from "./devices.js";
+import { drawTaskTier, drawSymbol } from "./devices.js";
 import { ageText } from "./format.js";
 import { CanvasPen } from "../../marks/pen.js";
 import { heardOf } from "./ages.js";
 import { refinements } from "../../trace/cluster.js";
 import { fleetOf } from "./fleet.js";
-import { Told } from "./screen_reader_text.js";
+import { ScreenReaderText } from "./screen_reader_text.js";
 import { TASKS, cutWords, figures, findings } from "./status.js";
 
 export { Picture } from "./picture.js";
 
 /** The metrics that compare lanes, most significant first, and whether higher (1) or lower (-1) is better. */
 const BETTER = { ever_broken: -1, alarms_dropped: -1, changes_lost: -1, false_wills: -1, twice: -1, connected: 1, dropped: -1, age_s: -1, arrived_share: 1, task_ms: -1, uplink_b_s: -1 };
-const COMPARED_AT_MOST = 2;
+const MAX_COMPARED = 2;
 const ALIKE = 0.05;
 
 const writeAge = (seconds) => ageText(seconds * 1e9);
@@ -47,7 +47,7 @@ export function adapt(kernel) {
     findings,
     figures,
     workload: { ...kernel.workload, ...TASKS },
-    Told,
+    Told: ScreenReaderText,
     cutWords,
     signs: () => [...signs(), ...kernel.signs().slice(1)],
     hands: () => ({ ...kernel.hands(), signs: [
@@ -64,8 +64,8 @@ export function adapt(kernel) {
 /** Orders the rows of a comparison: violated invariants, then the significant metrics in which the lanes differ, then the rest. */
 function ranked(measures, summaries) {
   const [broken, ...others] = measures.map((measure) => ({ ...measure, better: BETTER[measure.key] ?? measure.better }));
-  const tells = (measure) => measure.key in BETTER && new Set(summaries.map((summary) => summary && measure.say(measure.read(summary)))).size > 1;
-  return [broken, ...others.filter(tells), ...others.filter((measure) => !tells(measure))];
+  const discriminates = (measure) => measure.key in BETTER && new Set(summaries.map((summary) => summary && measure.say(measure.read(summary)))).size > 1;
+  return [broken, ...others.filter(discriminates), ...others.filter((measure) => !discriminates(measure))];
 }
 
 function hasTasks(store) {
@@ -73,12 +73,12 @@ function hasTasks(store) {
 }
 
 function signs() {
-  const sign = (look) => (context, theme) => drawSign(context, 10, 10, 18, look, theme);
+  const sign = (look) => (context, theme) => drawSymbol(context, 10, 10, 18, look, theme);
   return [
     [sign({ grade: 0 }), t("device with fresh data")], [sign({ grade: 1 }), t("slightly stale data")], [sign({ grade: 2 }), t("stale data")],
     [sign({ grade: 3 }), t("very stale data")], [sign({ grade: 0, hollow: true }), t("not connected")], [sign({ grade: 0, update: "installing" }), t("installing")],
     [sign({ grade: 0, update: "updated" }), t("updated")], [sign({ grade: 0, update: "broken" }), t("broken by the update")],
-    [(context, theme) => drawPlace(new CanvasPen(context, theme), 10, 10, 8, "edge"), t("where the last task ran: bar for the device, one chevron for the edge, two for the cloud")],
+    [(context, theme) => drawTaskTier(new CanvasPen(context, theme), 10, 10, 8, "edge"), t("where the last task ran: bar for the device, one chevron for the edge, two for the cloud")],
   ];
 }
 
@@ -89,8 +89,8 @@ function verdict(usual, lanes, measures) {
     const values = row.map((metric) => metric?.value).filter(Number.isFinite);
     return Math.min(...values) < Math.max(...values) * (1 - ALIKE) && !usual.includes(row.find(Boolean).title);
   });
-  const said = (row, metric) => measures.find(({ key }) => key === row.find(Boolean).key).say(metric?.value);
-  return sentences(usual, ...rows.slice(0, COMPARED_AT_MOST).map((row) => byLane(row.find(Boolean).title, lanes, (_, lane) => said(row, row[lane]))));
+  const valueText = (row, metric) => measures.find(({ key }) => key === row.find(Boolean).key).say(metric?.value);
+  return sentences(usual, ...rows.slice(0, MAX_COMPARED).map((row) => byLane(row.find(Boolean).title, lanes, (_, lane) => valueText(row, row[lane]))));
 }
 
 export const fieldLabels = () => ({

@@ -26,7 +26,7 @@ export function placeText(place) {
   return { device: t("on the device"), edge: t("at the edge"), cloud: t("in the cloud") }[place];
 }
 
-export function knockingText(count) {
+export function connectQueueText(count) {
   return tn("{count} CONNECT queued", "{count} CONNECTs queued", count, { count: number(count) });
 }
 
@@ -35,9 +35,9 @@ export function devicesText(count) {
 }
 
 export function waveText({ wave, waves, phase }) {
-  const told = { wave: number(wave), waves: number(waves) };
+  const params = { wave: number(wave), waves: number(waves) };
   if (phase === "done") return t("rollout complete");
-  return phase === "halted" ? t("halted in wave {wave} of {waves}", told) : t("wave {wave} of {waves}", told);
+  return phase === "halted" ? t("halted in wave {wave} of {waves}", params) : t("wave {wave} of {waves}", params);
 }
 
 export function spoolText(fields) {
@@ -49,19 +49,19 @@ export function spoolText(fields) {
 export function notesOf(node) {
   const { dropped, again, queued, computing, wills, offline, alarms, clients, readings } = node.fields;
   const values = valuesOf(node).map((value) => three(value));
-  const counted = (count, say, tone = "", sign = null) => count > 0 && { text: say({ count: number(count) }), short: sign === null ? "" : `${sign}${brief(count)}`, tone };
+  const counted = (count, format, tone = "", sign = null) => count > 0 && { text: format({ count: number(count) }), short: sign === null ? "" : `${sign}${brief(count)}`, tone };
   return [
-    counted(dropped, (told) => tn("{count} message dropped", "{count} messages dropped", dropped, told), "bad", "−"),
+    counted(dropped, (params) => tn("{count} message dropped", "{count} messages dropped", dropped, params), "bad", "−"),
     values.length > 1 && { text: t("conflict: {values}", { values: values.join(" ≠ ") }), short: values.join("≠"), tone: "warn" },
     values.length === 1 && { text: t("value {value}", { value: values[0] }), short: `=${values[0]}`, tone: "value" },
-    counted(again, (told) => t("{count} duplicated", told), "warn"),
-    counted(offline, (told) => t("{count} marked offline", told), "warn"),
-    counted(computing, (told) => tn("{count} task running", "{count} tasks running", computing, told), "task", ""),
-    counted(wills, (told) => tn("{count} will message", "{count} will messages", wills, told), "warn"),
-    node.role !== "site" && counted(queued, (told) => t("{count} queued", told)),
+    counted(again, (params) => t("{count} duplicated", params), "warn"),
+    counted(offline, (params) => t("{count} marked offline", params), "warn"),
+    counted(computing, (params) => tn("{count} task running", "{count} tasks running", computing, params), "task", ""),
+    counted(wills, (params) => tn("{count} will message", "{count} will messages", wills, params), "warn"),
+    node.role !== "site" && counted(queued, (params) => t("{count} queued", params)),
     clients !== undefined && { text: tn("{count} client", "{count} clients", clients, { count: number(clients) }), short: "", tone: "" },
-    counted(alarms, (told) => tn("{count} alarm", "{count} alarms", alarms, told)),
-    counted(readings, (told) => tn("{count} reading", "{count} readings", readings, told)),
+    counted(alarms, (params) => tn("{count} alarm", "{count} alarms", alarms, params)),
+    counted(readings, (params) => tn("{count} reading", "{count} readings", readings, params)),
     node.role === "cloud" && !offline && { text: uplinkText(node.fields.uplink), short: "", tone: "" },
   ].filter(Boolean);
 }
@@ -70,16 +70,16 @@ export function notesOf(node) {
 export function deviceNotes(node, oldest_ns) {
   const { queued, dropped, installing, updated, broken, firmware, place } = node.fields;
   const [size, connected] = [sizeOf(node), connectedOf(node)];
-  const some = (count, singular, many) => count > 0 && (size === 1 ? singular : many({ count: number(count) }));
+  const some = (count, singular, plural) => count > 0 && (size === 1 ? singular : plural({ count: number(count) }));
   const age = oldest_ns !== null && { age: ageText(oldest_ns) };
   return [
     size > 1 && devicesText(size),
     age ? (size > 1 ? t("data up to {age} old", age) : t("data {age} old", age)) : t("no reading yet"),
-    some(size - connected, t("not connected"), (told) => t("{count} not connected", told)),
+    some(size - connected, t("not connected"), (params) => t("{count} not connected", params)),
     queued > 0 && t("{count} queued", { count: number(queued) }), dropped > 0 && t("{count} dropped", { count: number(dropped) }),
-    some(broken, t("broken by the update"), (told) => t("{count} broken by the update", told)),
-    some(installing, t("installing"), (told) => t("{count} installing", told)),
-    some(updated, t("firmware {version}", { version: firmware }), (told) => t("{count} updated", told)),
+    some(broken, t("broken by the update"), (params) => t("{count} broken by the update", params)),
+    some(installing, t("installing"), (params) => t("{count} installing", params)),
+    some(updated, t("firmware {version}", { version: firmware }), (params) => t("{count} updated", params)),
     place && t("last task ran {place}", { place: placeText(place) }),
   ].filter(Boolean);
 }

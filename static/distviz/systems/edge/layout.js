@@ -36,7 +36,7 @@ export function arrangeMap({ sites, seats, size }, width, height) {
   const across = Math.min(column - apart, FIELD_WIDEST * scale, seats * size * SEAT_WIDEST * scale + 90 * scale);
   const fields = each((x) => box(x, y + rows.site + rows.radio, across, rows.field));
   const plan = { roomy, scale, width, column, cloud, region, fields, sites: each((x) => box(x, y, Math.min(column - apart, SITE_WIDEST * scale), rows.site)) };
-  return { ...plan, ...besides(plan, left, height), grid: gridOf(fields[0], seats, size, scale) };
+  return { ...plan, ...bandsAndLegends(plan, left, height), grid: gridOf(fields[0], seats, size, scale) };
 }
 
 /** The heights of the card rows, the gaps and the fields. More devices get a larger share. */
@@ -51,7 +51,7 @@ function heightsOf({ column, stacked, scale, devices }, height) {
   return { hub, site, ...Object.fromEntries(Object.entries(weights).map(([name, weight]) => [name, weight * unit])) };
 }
 
-function besides({ roomy, scale, width, cloud, region, sites: [site], fields: [field] }, left, height) {
+function bandsAndLegends({ roomy, scale, width, cloud, region, sites: [site], fields: [field] }, left, height) {
   const edges = [0, (cloud.y + cloud.height + region.y) / 2, (region.y + region.height + site.y) / 2 + 10, (site.y + site.height + field.y) / 2, height];
   const bands = edges.slice(1).map((until, tier) => ({ y: Math.round(edges[tier]), height: Math.round(until) - Math.round(edges[tier]) }));
   if (!roomy) return { bands, key: { x: MARGIN, y: 3, width: width - 2 * MARGIN, height: cloud.y - 6 }, panel: null };
@@ -72,22 +72,22 @@ function gridOf(field, seats, size, scale) {
     const [width, height] = [across / columns, down / rows].map((length) => Math.max(1, Math.floor(Math.min(length, size === 1 ? SEAT_WIDEST * scale : Infinity))));
     const { pitch } = dotsIn(width - 2 * inset, height - 2 * inset, size);
     const shapely = (seats % columns ? 1 : 1.12) * Math.min(width / height, height / width) ** 0.05; // prefer full rows and square slots
-    const worth = rows > down || columns > across ? 0 : pitch * shapely;
-    if (!best || worth > best.worth) best = { worth, columns, rows, ...snug(width, height, inset, size) };
+    const score = rows > down || columns > across ? 0 : pitch * shapely;
+    if (!best || score > best.score) best = { score, columns, rows, ...shrunk(width, height, inset, size) };
   }
   const { columns, rows, width, height } = best;
   return { columns, width, height, caption, inset, x: Math.floor((field.width - columns * width) / 2), y: padding + Math.floor((down - rows * height) / 2) };
 }
 
 /** Shrinks a slot to little more than its dots need. */
-function snug(width, height, inset, size) {
+function shrunk(width, height, inset, size) {
   const { columns, rows, pitch } = dotsIn(width - 2 * inset, height - 2 * inset, size);
   const needed = (dots) => Math.ceil((dots + 0.6) * (pitch + 1)) + 2 * inset;
   return { width: Math.min(width, needed(columns)), height: Math.min(height, needed(rows)) };
 }
 
 /** The area for the CONNECT queue of the broker in `card`: beside it if `beside` px suffice, else in the gap above the box `below`. */
-export function lineArea(card, beside, below) {
+export function connectQueueArea(card, beside, below) {
   if (beside >= LINE_BESIDE_FROM) return { x: card.x + card.width + 12, y: card.y, width: beside - 24, height: card.height + 18 };
   const y = card.y + card.height + 3;
   return { x: below.x, y, width: below.width, height: below.y - y };

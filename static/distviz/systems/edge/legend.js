@@ -5,11 +5,11 @@ import { number } from "../../lib/format.js";
 import { t } from "../../lib/text.js";
 import { AWAITED } from "./ages.js";
 import { PLACES, sum } from "./fleet.js";
-import { colourOf, drawPlace, drawSign } from "./devices.js";
+import { colourOf, drawTaskTier, drawSymbol } from "./devices.js";
 import { ageText, placeText, waveText } from "./format.js";
 import { fitted, widthOf } from "./sites.js";
 
-const KEY_LINE = 18;
+const LEGEND_LINE = 18;
 
 /** Shades alternate tiers and labels each. */
 export function drawBands(pen, { bands, width, scale, cloud, region, sites, fields }) {
@@ -22,7 +22,7 @@ export function drawBands(pen, { bands, width, scale, cloud, region, sites, fiel
 }
 
 /** A legend is {title, short: a short title, rows: [{words, count, colour, sign or place}], all: the total of the counts}. */
-export function ageKey(fleet, { grades }, bounds, theme) {
+export function ageLegend(fleet, { grades }, bounds, theme) {
   const words = [...bounds.map((bound) => `≤ ${ageText(bound)}`), `> ${ageText(bounds.at(-1))}`];
   const rows = words.map((text, grade) => ({ words: text, count: grades[grade], colour: colourOf(grade, theme), sign: { grade } }));
   const more = [
@@ -33,7 +33,7 @@ export function ageKey(fleet, { grades }, bounds, theme) {
 }
 
 /** The legend of the rollout if there is one, else that of tasks; null without either. */
-export function otherKey(fleet, theme) {
+export function secondLegend(fleet, theme) {
   const { rollout } = fleet.cloud.fields;
   if (rollout || fleet.updated || fleet.broken) {
     const counts = { ...fleet, updated: Math.max(0, fleet.updated - fleet.broken) };
@@ -46,8 +46,8 @@ export function otherKey(fleet, theme) {
 }
 
 function drawMark(pen, x, y, { sign, place }) {
-  if (place) drawPlace(pen, x, y, 7, place);
-  else drawSign(pen.context, x, y, 15, sign, pen.theme);
+  if (place) drawTaskTier(pen, x, y, 7, place);
+  else drawSymbol(pen.context, x, y, 15, sign, pen.theme);
 }
 
 /** A legend as a card, with a bar and a count per symbol. */
@@ -86,15 +86,15 @@ function drawWaves(pen, { x, y, width }, rollout) {
 }
 
 /** The legends as inline text, for pictures too small for cards. Entries that do not fit are omitted. */
-export function drawKeyLines(pen, { x, y, width, height }, ages, other) {
+export function drawInlineLegends(pen, { x, y, width, height }, ages, other) {
   const { theme } = pen;
-  let [left, line] = [x, y + KEY_LINE / 2];
+  let [left, line] = [x, y + LEGEND_LINE / 2];
   const rows = [{ words: ages.short }, ...ages.rows.slice(0, 4), ...(other?.rows ?? []), ...ages.rows.slice(4)];
   for (const row of rows) {
     const mark = row.sign || row.place ? 17 : 0;
     const look = { size: 11, weight: mark ? 450 : 650, colour: theme.ink2 };
     const length = mark + widthOf(pen, row.words, look.size, look.weight);
-    if (left + length > x + width) [left, line] = [x, line + KEY_LINE];
+    if (left + length > x + width) [left, line] = [x, line + LEGEND_LINE];
     if (line > y + height) return;
     if (mark) drawMark(pen, left + 7, line, row);
     pen.text(left + mark, line + 0.5, row.words, look);

@@ -22,10 +22,10 @@ export class Links extends Wires {
     super(boxes, nodes, { has: () => true }, area, { quiet: true });
     this.plan = plan;
     this.known = new Map();
-    const index = new Map(nodes.map(({ id }, place) => [id, place]));
+    const index = new Map(nodes.map(({ id }, index) => [id, index]));
     const { cloud, region } = fleetOf(nodes);
     const above = ({ role, fields }) => index.get({ region: cloud.id, site: region.id, device: fields.site }[role]);
-    this.drawn = nodes.flatMap((node, place) => (above(node) === undefined ? [] : [this.between(place, above(node))]));
+    this.drawn = nodes.flatMap((node, index) => (above(node) === undefined ? [] : [this.between(index, above(node))]));
   }
 
   /** A path as in layouts/ways.js, plus `upper` and `lower`: its ends by tier. */
@@ -61,9 +61,9 @@ export class Links extends Wires {
     const { context, theme } = pen;
     const trunks = this.drawn.filter(({ lower }) => nodes[lower].role !== "device");
     const radios = this.#radios(nodes, cut);
-    for (const { one: link, live } of radios) drawWire(context, link.points, theme.line2, live ? 1.25 : 1, live ? [] : [2, 4]);
+    for (const { link, live } of radios) drawWire(context, link.points, theme.line2, live ? 1.25 : 1, live ? [] : [2, 4]);
     const states = trunks.map((trunk) => this.#trunk(pen, trunk, nodes, cut));
-    const seen = new Set([...trunks, ...radios.map(({ one: link }) => link)].flatMap((link) => [this.name(link, false), this.name(link, true)]));
+    const seen = new Set([...trunks, ...radios.map(({ link }) => link)].flatMap((link) => [this.name(link, false), this.name(link, true)]));
     this.draw(context, { index, cut: cut.filter((pair) => seen.has(pair.join("->"))), links }, marked, theme);
     if (this.plan.sites.length <= LABELLED_UP_TO) trunks.forEach((trunk, nth) => this.#label(pen, trunk, nodes[trunk.lower], states[nth]));
   }
@@ -75,7 +75,7 @@ export class Links extends Wires {
       const { x } = this.boxes[link.lower];
       const severed = isCut(cut, nodes[link.upper].id, nodes[link.lower].id);
       const before = lines.get(x);
-      lines.set(x, { one: severed || !before ? link : before.one, live: before?.live || (!severed && connectedOf(nodes[link.lower]) > 0) });
+      lines.set(x, { link: severed || !before ? link : before.link, live: before?.live || (!severed && connectedOf(nodes[link.lower]) > 0) });
     }
     return [...lines.values()];
   }
@@ -98,14 +98,14 @@ export class Links extends Wires {
     const { scale, sites, region } = this.plan;
     if (role !== "site" || sites[0].y - region.y - region.height < (state === "up" ? 44 : 22)) return;
     const look = { size: (state === "up" ? 11.5 : 13) * scale, weight: state === "up" ? 500 : 700, halo: theme.surface };
-    const words = state === "up" ? rateText(fields.uplink_kb_s) : uplinkText(state);
+    const text = state === "up" ? rateText(fields.uplink_kb_s) : uplinkText(state);
     const [x] = along(link, 1, link.upper !== link.a, [0, 0], 0);
     const side = x < region.x + region.width / 2 - 1 ? -1 : 1;
-    const length = widthOf(pen, words, look.size, look.weight);
+    const length = widthOf(pen, text, look.size, look.weight);
     const fits = length + 12 <= this.plan.column / 2;
     const colour = { up: theme.ink3, down: theme.unknown }[state] ?? theme.failed;
     if (!fits && length > sites[0].width) return;
-    pen.text(fits ? x + side * 11 * scale : x, sites[0].y - 10 * scale, words, { ...look, colour, align: fits ? (side < 0 ? "right" : "left") : "center" });
+    pen.text(fits ? x + side * 11 * scale : x, sites[0].y - 10 * scale, text, { ...look, colour, align: fits ? (side < 0 ? "right" : "left") : "center" });
   }
 
   at(x, y, reach) {

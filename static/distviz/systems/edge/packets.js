@@ -1,7 +1,7 @@
 // MQTT packets in flight: a reading has the symbol of its age, and other packets are dots. They are labelled if there are few.
 
 import { t } from "../../lib/text.js";
-import { drawSign } from "./devices.js";
+import { drawSymbol } from "./devices.js";
 import { dead, waiting } from "../../marks/letter.js";
 import { CanvasPen } from "../../marks/pen.js";
 import { widthOf } from "./sites.js";
@@ -12,7 +12,7 @@ import { Couriers } from "../../pictures/message_layer.js";
 const NAMED_UP_TO = 10;
 const WILLS_NAMED_UP_TO = 3;
 const LARGE_UP_TO = 60;
-const KEPT_AT_MOST = 20_000;
+const MAX_KEPT = 20_000;
 
 /** Classifies a result of `findMessage`: {name, sort: "reading" | "will" | "connect" | "task" | "news" | "answer", made_ns: for a
  *  reading}. */
@@ -35,7 +35,7 @@ export class Packets extends Couriers {
   #known = new Map();
 
   #packet(store, id, t_ns) {
-    if (this.store !== store || this.#known.size > KEPT_AT_MOST) this.#known.clear();
+    if (this.store !== store || this.#known.size > MAX_KEPT) this.#known.clear();
     this.store = store;
     if (!this.#known.has(id)) {
       const found = findMessage(store, id, t_ns);
@@ -64,7 +64,7 @@ export class Packets extends Couriers {
     const colour = { will: theme.ink, connect: theme.hues[3], task: theme.hues[7], news: theme.accent }[sort] ?? theme.ink3;
     if (look === LOOK.DEAD) return dead(context, x, y, Math.max(4.5, size), theme.failed, theme);
     if (look === LOOK.WAITING) return waiting(context, x, y, size, colour);
-    if (sort === "reading") return drawSign(context, x, y, size * 2.7, { grade: gradeOf(sent_ns - made_ns, this.bounds) }, theme);
+    if (sort === "reading") return drawSymbol(context, x, y, size * 2.7, { grade: gradeOf(sent_ns - made_ns, this.bounds) }, theme);
     if (sort === "answer") return pen.ring(x, y, size, colour, 0, colour);
     pen.ring(x, y, size * 1.1, colour, 0, colour);
     return pen.ring(x, y, size * 0.4, colour, 0, theme.surface);
@@ -78,13 +78,13 @@ export class Packets extends Couriers {
     const isFree = (label) => label.x >= 0 && label.x + label.width <= width
       && !taken.some((other) => label.x < other.x + other.width && other.x < label.x + label.width && label.y < other.y + other.height && other.y < label.y + label.height);
     for (const { x, y, name, sort, look } of packets) {
-      const words = look === LOOK.DEAD ? t("{packet}, lost", { packet: name }) : name;
-      const length = widthOf(pen, words, letters, 620);
+      const text = look === LOOK.DEAD ? t("{packet}, lost", { packet: name }) : name;
+      const length = widthOf(pen, text, letters, 620);
       const sides = [x + size + 6, x - size - 6 - length];
       const box = (sort === "answer" ? sides.reverse() : sides).map((left) => ({ x: left, y: y - letters / 2, width: length, height: letters })).find(isFree);
       if (!box) continue;
       taken.push(box);
-      pen.text(box.x, y + 0.5, words, { size: letters, weight: 620, colour: look === LOOK.DEAD ? theme.failed : sort === "answer" ? theme.ink2 : theme.ink, halo: theme.surface });
+      pen.text(box.x, y + 0.5, text, { size: letters, weight: 620, colour: look === LOOK.DEAD ? theme.failed : sort === "answer" ? theme.ink2 : theme.ink, halo: theme.surface });
     }
   }
 }

@@ -2,14 +2,14 @@
 
 import { number } from "../../lib/format.js";
 import { t } from "../../lib/text.js";
-import { arrangeMap, lineArea, seatBox, seatsOf } from "./layout.js";
+import { arrangeMap, connectQueueArea, seatBox, seatsOf } from "./layout.js";
 import { arrowHead } from "../../marks/arrow.js";
-import { Dots, colourOf, drawDevice, drawOver, runsOf, spotOf } from "./devices.js";
-import { ageKey, drawBands, drawKeyLines, drawPanel, otherKey } from "./legend.js";
-import { ageText, deviceNotes, devicesText, knockingText, notesOf, rateText, spoolText, uplinkText } from "./format.js";
+import { Dots, colourOf, drawDevice, drawOverlay, runsOf, symbolPosition } from "./devices.js";
+import { ageLegend, drawBands, drawInlineLegends, drawPanel, secondLegend } from "./legend.js";
+import { ageText, deviceNotes, devicesText, connectQueueText, notesOf, rateText, spoolText, uplinkText } from "./format.js";
 import { condition, isGone } from "../../marks/node.js";
 import { CanvasPen } from "../../marks/pen.js";
-import { drawKnocking, drawSpill, drawStation, widthOf } from "./sites.js";
+import { drawConnectQueue, drawSpill, drawCard, widthOf } from "./sites.js";
 import { agesOf, boundsOf, gradesOf, heardOf, sizeOf } from "./ages.js";
 import { clusterFrame } from "../../trace/cluster.js";
 import { connectedOf, fleetOf, isCut, mostAtOneSite, recently, sum, uplinkOf, updatedOf } from "./fleet.js";
@@ -19,7 +19,7 @@ import { Links } from "./links.js";
 import { Packets } from "./packets.js";
 
 const PACKETS_A_SITE = 60; // more would hide the site's links
-const PACKETS_AT_MOST = 500;
+const MAX_PACKETS = 500;
 /** A move or drop stays visible this many times as long as a message, and for at least this share of the run. */
 const RECENT = 4;
 const RECENT_SHARE = 1 / 200;
@@ -33,7 +33,7 @@ export class Picture extends Cards {
     if (!shown) return null;
     const fleet = fleetOf(shown.nodes);
     this.#seat(view.store, fleet);
-    const drawn = super.draw({ ...view, dots_at_most: Math.min(view.dots_at_most, PACKETS_AT_MOST, PACKETS_A_SITE * fleet.sites.length) });
+    const drawn = super.draw({ ...view, dots_at_most: Math.min(view.dots_at_most, MAX_PACKETS, PACKETS_A_SITE * fleet.sites.length) });
     if (drawn) this.#lines(new CanvasPen(this.contexts[2], this.theme));
     return drawn;
   }
@@ -90,11 +90,11 @@ export class Picture extends Cards {
   drawOne(context, box, view) {
     const { node } = view;
     const pen = new CanvasPen(context, this.theme);
-    if (node.role !== "device") return drawStation(pen, box, view, this.plan.scale);
+    if (node.role !== "device") return drawCard(pen, box, view, this.plan.scale);
     const runs = this.#runsOf(node);
     if (this.size === 1) drawDevice(pen, box, node, runs[0]);
     else this.dots.draw(context, box, this.plan.grid.inset, this.size, runs);
-    return drawOver(pen, box, view);
+    return drawOverlay(pen, box, view);
   }
 
   underSign(shown) {
@@ -116,9 +116,9 @@ export class Picture extends Cards {
   drawTimers(context, shown) {
     const { plan, fleet, theme } = this;
     const pen = new CanvasPen(context, theme);
-    const keys = [ageKey(fleet, agesOf(fleet.devices, fleet.heard, this.t_ns, this.bounds), this.bounds, theme), otherKey(fleet, theme)];
-    if (plan.roomy) [plan.key, plan.panel].forEach((box, nth) => keys[nth] && drawPanel(pen, box, keys[nth], plan.scale));
-    else drawKeyLines(pen, plan.key, ...keys);
+    const legends = [ageLegend(fleet, agesOf(fleet.devices, fleet.heard, this.t_ns, this.bounds), this.bounds, theme), secondLegend(fleet, theme)];
+    if (plan.roomy) [plan.key, plan.panel].forEach((box, nth) => legends[nth] && drawPanel(pen, box, legends[nth], plan.scale));
+    else drawInlineLegends(pen, plan.key, ...legends);
     fleet.sites.forEach((site, nth) => {
       this.#caption(pen, site, nth);
       if (this.recent.dropping.has(site.id) && site.fields.spool >= SPILLS_FROM) drawSpill(pen, plan.sites[nth], (2 * this.t_ns) / this.recent_ns, plan.scale);
@@ -135,36 +135,36 @@ export class Picture extends Cards {
     const { late, oldest_ns } = this.ages[nth];
     const all = sum(this.fleet.at.get(site.id), sizeOf);
     const age = ageText(oldest_ns);
-    const told = { late: number(late), all: number(all), age };
-    const choices = late ? [all > 1 && t("{late} of {all} stale, up to {age}", told), all > 1 ? t("up to {age} old", told) : t("{age} old", told), `≤ ${age}`, age, age.replace(" ", "")] : [devicesText(all), number(all)];
+    const values = { late: number(late), all: number(all), age };
+    const choices = late ? [all > 1 && t("{late} of {all} stale, up to {age}", values), all > 1 ? t("up to {age} old", values) : t("{age} old", values), `≤ ${age}`, age, age.replace(" ", "")] : [devicesText(all), number(all)];
     const look = { size: (late && width > 90 ? 13 : 11) * scale, weight: late && width > 60 ? 700 : 450, colour: late ? this.theme.ink : this.theme.ink3, align: "center" };
-    const words = choices.find((text) => text && widthOf(pen, text, look.size, look.weight) <= width - 2);
-    if (words) pen.text(x + width / 2, y + height - grid.caption / 2, words, look);
+    const label = choices.find((text) => text && widthOf(pen, text, look.size, look.weight) <= width - 2);
+    if (label) pen.text(x + width / 2, y + height - grid.caption / 2, label, look);
   }
 
   /** Draws the CONNECT queues on top of the packets that join them. */
   #lines(pen) {
     const { region, sites, fields, column, scale } = this.plan;
-    const line = (node, ...where) => node.fields.knocking > 0 && !isGone(node) && drawKnocking(pen, lineArea(...where), node.fields.knocking, scale);
+    const line = (node, ...where) => node.fields.knocking > 0 && !isGone(node) && drawConnectQueue(pen, connectQueueArea(...where), node.fields.knocking, scale);
     this.fleet.sites.forEach((site, nth) => line(site, sites[nth], (column - sites[nth].width) / 2, fields[nth]));
     line(this.fleet.region, region, 0, { ...region, y: sites[0].y });
   }
 
   /** The caption of a single device, if it fits: its backlog, or else its data age. */
   #age(pen, device, box) {
-    const { x, captioned } = spotOf(box);
+    const { x, captioned } = symbolPosition(box);
     if (!captioned) return;
     const [made_ns] = heardOf(this.fleet.heard, device);
     const { queued } = device.fields;
-    const words = queued > 0 ? t("{count} queued", { count: number(queued) }) : made_ns ? ageText(this.t_ns - made_ns) : "";
-    pen.text(x, box.y + box.height - 11, words, { size: 11 * this.plan.scale, weight: 560, colour: this.theme.ink2, align: "center" });
+    const text = queued > 0 ? t("{count} queued", { count: number(queued) }) : made_ns ? ageText(this.t_ns - made_ns) : "";
+    pen.text(x, box.y + box.height - 11, text, { size: 11 * this.plan.scale, weight: 560, colour: this.theme.ink2, align: "center" });
   }
 
   /** A fading arc from a device's previous field to its new slot. */
   #move(pen, { at_ns, from }, box) {
     const { context, theme } = pen;
     const field = this.plan.fields[this.columns.get(from)];
-    const { x, y, pitch } = spotOf(box);
+    const { x, y, pitch } = symbolPosition(box);
     const [x0, y0, x1, y1] = [field.x + field.width / 2, field.y + 4, x, y - pitch * 0.4];
     const [across, top] = [(x0 + x1) / 2, field.y - Math.min(46, Math.abs(x1 - x0) / 4)];
     const alpha = Math.min(1, 2.5 * (1 - (this.t_ns - at_ns) / this.recent_ns));
@@ -198,5 +198,5 @@ export function nodeNotes(node, heard, t_ns) {
   if (role === "device") return deviceNotes(node, heardOf(heard, node).at(-1) ? t_ns - heardOf(heard, node)[0] : null);
   if (isGone(node)) return [];
   const spool = role === "site" ? [spoolText(fields), fields.queued > 0 && t("{count} queued", { count: number(fields.queued) })] : [];
-  return [fields.knocking > 0 && knockingText(fields.knocking), ...spool, ...notesOf(node).map(({ text }) => text)].filter(Boolean);
+  return [fields.knocking > 0 && connectQueueText(fields.knocking), ...spool, ...notesOf(node).map(({ text }) => text)].filter(Boolean);
 }

@@ -5,13 +5,13 @@ import { brief, number } from "../../lib/format.js";
 import { t } from "../../lib/text.js";
 import { isFull } from "./fleet.js";
 import { cross } from "../../marks/badge.js";
-import { knockingText, notesOf, spoolText } from "./format.js";
+import { connectQueueText, notesOf, spoolText } from "./format.js";
 import { badges, condition, isGone } from "../../marks/node.js";
 
 const WIDE_FROM = 92;
 const NAMED_FROM = 14;
 const LINE = 19;
-const [KNOCK_LEAST, KNOCK_MOST] = [3, 9];
+const [MIN_DOT_PITCH, MAX_DOT_PITCH] = [3, 9];
 
 /** `text` truncated to `room` px. */
 export function fitted({ context, theme }, text, room, size, weight) {
@@ -30,10 +30,10 @@ function coloursOf(tone, theme) {
 }
 
 /** Draws a site, the region or the cloud. `view`: {node, ills, selected, hovered}. */
-export function drawStation(pen, box, view, scale) {
-  enlarged(pen.context, { ...box, scale }, (usual) => {
-    body(pen, usual, view);
-    (usual.width >= WIDE_FROM ? wide : narrow)(pen, usual, view);
+export function drawCard(pen, box, view, scale) {
+  enlarged(pen.context, { ...box, scale }, (unscaled) => {
+    body(pen, unscaled, view);
+    (unscaled.width >= WIDE_FROM ? wide : narrow)(pen, unscaled, view);
   });
 }
 
@@ -149,12 +149,12 @@ export function drawSpill({ context, theme }, { x, y, width, height }, phase, sc
 }
 
 /** A broker's queued CONNECTs as dots in `area`, with their count below. The dots shrink to fit, down to a minimum size. */
-export function drawKnocking(pen, { x, y, width, height }, count, scale) {
+export function drawConnectQueue(pen, { x, y, width, height }, count, scale) {
   const { theme } = pen;
   const size = (height > 60 ? 16 : 14) * scale;
-  const words = [knockingText(count), brief(count)].find((text) => widthOf(pen, text, size, 700) <= width) ?? "";
+  const words = [connectQueueText(count), brief(count)].find((text) => widthOf(pen, text, size, 700) <= width) ?? "";
   const room = height - (words ? size + 4 : 0);
-  const pitch = Math.floor(Math.max(KNOCK_LEAST, Math.min(Math.sqrt((width * Math.max(0, room)) / count), KNOCK_MOST * scale, width / 2)));
+  const pitch = Math.floor(Math.max(MIN_DOT_PITCH, Math.min(Math.sqrt((width * Math.max(0, room)) / count), MAX_DOT_PITCH * scale, width / 2)));
   const columns = Math.max(1, Math.floor(width / pitch));
   const rows = Math.max(1, Math.min(Math.ceil(count / columns), Math.floor(room / pitch)));
   const shown = Math.min(count, rows * columns);

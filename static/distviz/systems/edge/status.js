@@ -10,9 +10,9 @@ import { clusterFrame } from "../../trace/cluster.js";
 import { fleetOf, isCut, isFull, sum, total, uplinkOf, valuesOf } from "./fleet.js";
 import { sampled, windowOf } from "../../trace/progress.js";
 
-const NAMED_AT_MOST = 3;
+const MAX_NAMED = 3;
 /** Shorter queues also occur in a healthy system. */
-const LINE_FROM = 10;
+const LONG_CONNECT_QUEUE = 10;
 const BACKLOG_FROM = 50;
 
 const degraded = (fact) => finding(DEGRADED, fact);
@@ -36,20 +36,20 @@ export function findings({ frame, run, store, service, faults }) {
   const restarting = rollout && !["done", "halted"].includes(rollout.phase) && !faults.length && ages.oldest_ns < 2 * boundsOf(run)[0];
   const heal = faults.find(({ kind }) => kind === "cut")?.remedy;
   return [
-    ...find(silence, update, losses), ...service, ...(restarting ? find(value, line) : find(value, lateness, line, spools, absence, wills)),
+    ...find(outage, rolloutFinding, losses), ...service, ...(restarting ? find(value, connectQueues) : find(value, staleness, connectQueues, spools, disconnected, wills)),
     uplink ? cause(uplink, heal) : heal && cutWords(frame) && cause(t("there is a network partition"), heal),
-    ...faults.filter(({ kind }) => kind !== "cut"), ...find(freshness, twice),
+    ...faults.filter(({ kind }) => kind !== "cut"), ...find(freshness, duplicates),
   ];
 }
 
 /** The region receives nothing at all. Data that is merely delayed by a backlog on a slow uplink is not an outage. */
-function silence({ region, sites, all, connected }, { cut }, { late }) {
+function outage({ region, sites, all, connected }, { cut }, { late }) {
   if (region.state !== "up") return finding(OUTAGE, t("no readings are reaching the region"));
   const blocked = connected === 0 || sites.every((site) => site.state !== "up" || isCut(cut, site.id, region.id));
   return blocked && late === all && finding(OUTAGE, t("no readings are reaching the region"));
 }
 
-function update({ cloud: { fields: { rollout } }, devices, all, broken }) {
+function rolloutFinding({ cloud: { fields: { rollout } }, devices, all, broken }) {
   if (!rollout) return false;
   const updated = total(devices.filter(({ fields }) => fields.firmware === rollout.version), "updated");
   const values = { version: rollout.version, wave: waveText(rollout), count: number(broken || updated), all: number(all) };
@@ -76,15 +76,15 @@ function losses({ sites, region }, { gauges, store, run, t_ns }) {
   return gauges.down === undefined && messages > 0 && degraded(tn("the region has dropped {count} message", "the region has dropped {count} messages", messages, { count: number(messages) }));
 }
 
-function line({ sites, region }) {
-  const brokers = [...sites, region].filter((node) => !isGone(node) && node.fields.knocking >= LINE_FROM);
+function connectQueues({ sites, region }) {
+  const brokers = [...sites, region].filter((node) => !isGone(node) && node.fields.knocking >= LONG_CONNECT_QUEUE);
   return brokers.length > 0 && degraded(t("{count} CONNECTs are queued at {nodes}", { count: number(total(brokers, "knocking")), nodes: named(brokers) }));
 }
 
 /** A clause, or false. */
 function uplinks({ sites, region, cloud }, { cut }, { late }) {
-  const those = (state) => [...sites, cloud].filter((node) => !isGone(node) && uplinkOf(node, region, cut) === state);
-  const [unnoticed, known, down] = ["unnoticed", "cut", "down"].map(those);
+  const withUplink = (state) => [...sites, cloud].filter((node) => !isGone(node) && uplinkOf(node, region, cut) === state);
+  const [unnoticed, known, down] = ["unnoticed", "cut", "down"].map(withUplink);
   const off = [...known, ...unnoticed];
   if (known.length) return tn("the uplink of {nodes} is down", "the uplinks of {nodes} are down", off.length, { nodes: named(off) });
   if (off.length) return tn("the uplink of {nodes} is down, but this has not been detected yet", "the uplinks of {nodes} are down, but this has not been detected yet", off.length, { nodes: named(off) });
@@ -98,26 +98,26 @@ function spools({ sites }, _, { late }) {
 
 function value({ sites, cloud }) {
   const holders = [...sites, cloud].filter((node) => !isGone(node) && valuesOf(node).length > 0);
-  const torn = holders.filter((node) => valuesOf(node).length > 1);
+  const conflicted = holders.filter((node) => valuesOf(node).length > 1);
   const values = listed([...new Set(holders.flatMap(valuesOf))].map((held) => three(held)));
-  if (torn.length) return degraded(t("there are conflicting values ({values}) at {nodes}", { values, nodes: named(torn) }));
+  if (conflicted.length) return degraded(t("there are conflicting values ({values}) at {nodes}", { values, nodes: named(conflicted) }));
   return new Set(holders.flatMap(valuesOf)).size > 1 && degraded(t("replicas of the shared value hold {values}", { values }));
 }
 
-function twice(_, { gauges }) {
+function duplicates(_, { gauges }) {
   return gauges.twice > 0 && finding(HEALTHY, tn("{count} reading has arrived twice", "{count} readings have arrived twice", gauges.twice, { count: number(gauges.twice) }));
 }
 
 /** The gauge is unknown until the region has a reading. */
 const oldest = ({ oldest: seconds }, { oldest_ns }) => ageText(seconds >= 0 ? seconds * 1e9 : oldest_ns);
 
-function lateness({ all }, { gauges }, ages) {
+function staleness({ all }, { gauges }, ages) {
   const values = { late: number(ages.late), all: number(all), age: oldest(gauges, ages) };
   return ages.late > 0 && degraded(all === 1 ? t("the region's newest reading is {age} old", values) : t("data from {late} of {all} devices is stale, up to {age} old", values));
 }
 
 /** Disconnected devices, except those that are down, are installing an update or have yet to connect for the first time. */
-function absence({ devices, all, installing }, { gauges: { connected }, t_ns, run: { config } }, { grades }) {
+function disconnected({ devices, all, installing }, { gauges: { connected }, t_ns, run: { config } }, { grades }) {
   const missing = all - connected - installing - sum(devices.filter(isGone), sizeOf);
   const joining = t_ns < 1e9 * ((config.devices.join_within_s ?? 0) + (config.reconnect?.first_within_s ?? 1) + 1) && missing <= grades[AWAITED];
   if (!(missing > 0) || joining || grades[AWAITED] === all) return false;
@@ -143,7 +143,7 @@ export function cutWords({ nodes, cut }) {
   const { cloud, region, sites, devices } = fleetOf(nodes);
   const links = [[region.id, cloud.id], ...sites.map(({ id }) => [id, region.id]), ...devices.map(({ id, fields }) => [id, fields.site])];
   const severed = links.filter(([a, b]) => isCut(cut, a, b));
-  if (severed.length > NAMED_AT_MOST) return t("{count} links are down", { count: number(severed.length) });
+  if (severed.length > MAX_NAMED) return t("{count} links are down", { count: number(severed.length) });
   return severed.length ? t("link failure: {links}", { links: severed.map((link) => link.join(" ↮ ")).join(", ") }) : "";
 }
 

@@ -8,19 +8,19 @@ const [WIDTH, HEIGHT] = [320, 120];
 const [CLOUD, REGION, SITES, DEVICES] = [30, 84, 168, 200];
 const [TOP, DOWN, ACROSS] = [8, 96, 106];
 const SITES_SHOWN = 6;
-const DOTS_AT_MOST = 420;
+const MAX_DOTS = 420;
 
 /** `card`: {key, nodes: [{id, role}], config, actions, duration_s}. */
 export function Sketch({ card }) {
-  const chance = dice(card.key ?? "");
+  const random = dice(card.key ?? "");
   const all = (card.nodes ?? []).filter(({ role }) => role === "site");
   const sites = all.slice(0, SITES_SHOWN);
-  const each = Math.min(Math.ceil(card.config.devices.count / all.length), Math.floor(DOTS_AT_MOST / sites.length));
-  const hurt = new Map((card.actions ?? []).filter(({ kind }) => toneOf(kind) === "failed").map(({ target, kind }) => [target, kind]));
+  const each = Math.min(Math.ceil(card.config.devices.count / all.length), Math.floor(MAX_DOTS / sites.length));
+  const faults = new Map((card.actions ?? []).filter(({ kind }) => toneOf(kind) === "failed").map(({ target, kind }) => [target, kind]));
   const [middle, room] = [TOP + DOWN / 2, DOWN / sites.length];
   return html`<svg viewBox="0 0 ${WIDTH} ${HEIGHT}" focusable="false">
     <path class="sketch-uplink" d="M${CLOUD} ${middle}H${REGION}" />
-    ${sites.map(({ id }, nth) => html`<${Site} y=${TOP + (nth + 0.5) * room} middle=${middle} room=${room} devices=${each} fault=${hurt.get(id)} delay=${chance()} />`)}
+    ${sites.map(({ id }, nth) => html`<${Site} y=${TOP + (nth + 0.5) * room} middle=${middle} room=${room} devices=${each} fault=${faults.get(id)} delay=${random()} />`)}
     <g class="sketch-node"><circle class="role-3" cx=${CLOUD} cy=${middle} r="11" /><circle class="role-1" cx=${REGION} cy=${middle} r="9" /></g>
     ${card.actions?.length > 0 && html`<${Timeline} card=${card} />`}
   </svg>`;

@@ -9,9 +9,9 @@ import { DIGITS, recognise } from "./digit_model.js";
 import { federationOf } from "./federation.js";
 import { SIDE, blocksOf } from "./handwriting.js";
 
-const CALM_MS = 120;
+const THROTTLE_MS = 120;
 const PAPER = 100;
-const APART = 1.5; // minimum distance between points of a stroke
+const MIN_DISTANCE = 1.5; // minimum distance between points of a stroke
 const FIRST_SAMPLE = 5;
 const ROOMY = "(min-width: 1100px) and (min-height: 800px)";
 
@@ -19,25 +19,25 @@ const sampled = (sample) => ({ sample, strokes: sampleOf(sample) });
 
 export function DigitPad({ desk }) {
   /** {strokes, sample: the sample digit that they show, or null}. */
-  const drawing = useMemo(() => signal(sampled(FIRST_SAMPLE)), []);
-  const calm = useCalm(drawing, CALM_MS);
-  const blocks = useMemo(() => computed(() => blocksOf(calm.value.strokes)), []);
+  const handwriting = useMemo(() => signal(sampled(FIRST_SAMPLE)), []);
+  const throttled = useCalm(handwriting, THROTTLE_MS);
+  const blocks = useMemo(() => computed(() => blocksOf(throttled.value.strokes)), []);
   const [open, setOpen] = useState(() => desk.lanes.peek().length <= 2 && matchMedia(ROOMY).matches);
   return html`<section class=${`digit-pad ${open ? "open" : ""}`} aria-label=${t("Draw a digit")}>
     <h2><span>${t("Draw a digit")}</span>
       <button type="button" class="digit-pad-toggle" aria-expanded=${open ? "true" : "false"} onClick=${() => setOpen(!open)}>${t("Draw a digit")}</button></h2>
     <div class="digit-pad-body">
-      <${Paper} drawing=${drawing} />
-      <${Tools} drawing=${drawing} blocks=${blocks} />
-      <${Answers} desk=${desk} blocks=${blocks} />
+      <${Paper} handwriting=${handwriting} />
+      <${Tools} handwriting=${handwriting} blocks=${blocks} />
+      <${Predictions} desk=${desk} blocks=${blocks} />
     </div>
   </section>`;
 }
 
 /** The first stroke replaces a sample; further strokes add to it. */
-function Paper({ drawing }) {
+function Paper({ handwriting }) {
   const pointer = useRef(null);
-  const { strokes, sample } = drawing.value;
+  const { strokes, sample } = handwriting.value;
   const pointOf = ({ currentTarget, clientX, clientY }) => {
     const { x, y } = new DOMPoint(clientX, clientY).matrixTransform(currentTarget.getScreenCTM().inverse());
     return [x, y];
@@ -46,14 +46,14 @@ function Paper({ drawing }) {
     if (event.button !== 0 || !event.isPrimary) return;
     pointer.current = event.pointerId;
     event.currentTarget.setPointerCapture(event.pointerId);
-    const now = drawing.peek();
-    drawing.value = { sample: null, strokes: [...(now.sample === null ? now.strokes : []), [pointOf(event)]] };
+    const now = handwriting.peek();
+    handwriting.value = { sample: null, strokes: [...(now.sample === null ? now.strokes : []), [pointOf(event)]] };
   };
   const extend = (event) => {
-    const all = drawing.peek().strokes;
+    const all = handwriting.peek().strokes;
     if (pointer.current !== event.pointerId || !all.length) return;
     const [[x, y], [lastX, lastY]] = [pointOf(event), all.at(-1).at(-1)];
-    if (Math.hypot(x - lastX, y - lastY) >= APART) drawing.value = { sample: null, strokes: [...all.slice(0, -1), [...all.at(-1), [x, y]]] };
+    if (Math.hypot(x - lastX, y - lastY) >= MIN_DISTANCE) handwriting.value = { sample: null, strokes: [...all.slice(0, -1), [...all.at(-1), [x, y]]] };
   };
   const end = (event) => {
     if (pointer.current === event.pointerId) pointer.current = null;
@@ -63,41 +63,41 @@ function Paper({ drawing }) {
     onPointerDown=${begin} onPointerMove=${extend} onPointerUp=${end} onPointerCancel=${end}><path d=${path} /></svg>`;
 }
 
-function Tools({ drawing, blocks }) {
-  const { sample } = drawing.value;
+function Tools({ handwriting, blocks }) {
+  const { sample } = handwriting.value;
   return html`<div class="digit-tools">
     <div class="digit-seen">
       <svg viewBox="0 0 ${SIDE} ${SIDE}" aria-hidden="true">${blocks.value?.map((count, block) => count > 0
         && html`<rect x=${block % SIDE} y=${Math.floor(block / SIDE)} width="1" height="1" opacity=${count / 16} />`)}</svg>
       <span>${t("model input")}</span>
-      <button type="button" class="button small" onClick=${() => (drawing.value = { sample: null, strokes: [] })}>${t("Erase")}</button>
+      <button type="button" class="button small" onClick=${() => (handwriting.value = { sample: null, strokes: [] })}>${t("Erase")}</button>
     </div>
     <div class="digit-samples" role="group" aria-label=${t("Sample digits")}>${DIGITS.map((digit) => html`<button type="button" class="button small" key=${digit}
-      aria-pressed=${sample === digit ? "true" : "false"} onClick=${() => (drawing.value = sampled(digit))}>${digit}</button>`)}</div>
+      aria-pressed=${sample === digit ? "true" : "false"} onClick=${() => (handwriting.value = sampled(digit))}>${digit}</button>`)}</div>
   </div>`;
 }
 
 /** With one lane, the model before an attack gets its own entry; with several, it is a note in each lane's entry. */
-function Answers({ desk, blocks }) {
+function Predictions({ desk, blocks }) {
   const now_ns = desk.readout;
   const lanes = desk.lanes.value;
-  const answers = useMemo(() => computed(() => desk.lanes.value.map(({ store }, index) => {
+  const predictions = useMemo(() => computed(() => desk.lanes.value.map(({ store }, index) => {
     const frame = now_ns.value !== null && store.revision.value !== null ? desk.frame(index) : null;
     const { held, before } = frame ? federationOf(frame.nodes) : {};
     const read = (model) => model && { round: model.round, ...(blocks.value ? recognise(model, blocks.value) : { digit: null, odds: DIGITS.map(() => 0) }) };
     return { now: read(held?.model), before: before?.round < held?.round ? read(before) : null };
   })), []).value;
   const many = lanes.length > 1;
-  return html`<ul class="digit-answers" aria-live=${desk.playing.value ? "off" : "polite"}>${answers.map(({ now, before }, index) => {
+  return html`<ul class="digit-answers" aria-live=${desk.playing.value ? "off" : "polite"}>${predictions.map(({ now, before }, index) => {
     const changed = before && before.digit !== null && before.digit !== now.digit;
     const title = many ? html`<span class=${`lane-swatch lane-${index + 1}`} aria-hidden="true"></span>${lanes[index].title}` : before ? t("After the attack") : t("Prediction");
     const aside = many && before && t("before the attack: {digit}", { digit: before.digit ?? "?" });
-    return html`${before && !many && html`<${Answer} title=${t("Before the attack")} answer=${before} tone="before" />`}
-      ${now && html`<${Answer} title=${title} aside=${aside} answer=${now} tone=${changed ? "changed" : ""} />`}`;
+    return html`${before && !many && html`<${Prediction} title=${t("Before the attack")} answer=${before} tone="before" />`}
+      ${now && html`<${Prediction} title=${title} aside=${aside} answer=${now} tone=${changed ? "changed" : ""} />`}`;
   })}</ul>`;
 }
 
-function Answer({ title, aside, answer: { round, digit, odds }, tone }) {
+function Prediction({ title, aside, answer: { round, digit, odds }, tone }) {
   return html`<li class=${`digit-answer ${tone}`} aria-atomic="true">
     <h3>${title} <small>${aside || t("round {round}", { round: number(round) })}</small></h3>
     <p><b>${digit ?? "?"}</b> ${digit === null ? "\u00a0" : percent(odds[digit])}</p>

@@ -5,7 +5,7 @@ import { number, percent, three } from "../../lib/format.js";
 import { t } from "../../lib/text.js";
 import { arrangeFederation, federationWay } from "./layout.js";
 import { drawClient, drawPrivacy, drawProgress, drawServer, drawTraffic } from "./marks.js";
-import { clientState, holdingWords, roundShown, serverState, trafficWords } from "./format.js";
+import { clientState, datasetText, roundShown, serverState, trafficText } from "./format.js";
 import { drawDirections, drawLabels, drawRounds } from "./learning_charts.js";
 import { disc } from "../../marks/letter.js";
 import { drawWire } from "../../marks/wire.js";
@@ -14,11 +14,11 @@ import { Wires } from "../../pictures/link_layer.js";
 import { Couriers } from "../../pictures/message_layer.js";
 import { countOf, federationOf } from "./federation.js";
 import { DigitPad } from "./digit_pad.js";
-import { Told } from "./screen_reader_text.js";
-import { standingOf } from "./status.js";
+import { ScreenReaderText } from "./screen_reader_text.js";
+import { statusMembers } from "./status.js";
 
 const LETTERED_FROM = 56; // minimum client height in px for labelled messages
-const LIT_UP_TO = 40;
+const MAX_HIGHLIGHTED = 40;
 
 /** The links of a star topology. */
 class Spokes extends Wires {
@@ -47,7 +47,7 @@ export class Picture extends Cards {
 
   place(nodes) {
     this.plan = arrangeFederation(nodes, this.width, this.height);
-    this.couriers.tiny = this.plan.boxes.some(({ height }, place) => place !== this.plan.server && height < LETTERED_FROM);
+    this.couriers.tiny = this.plan.boxes.some(({ height }, index) => index !== this.plan.server && height < LETTERED_FROM);
     return this.plan.boxes;
   }
 
@@ -73,18 +73,18 @@ export class Picture extends Cards {
 
   drawOne(context, box, view) {
     const client = this.clients.get(view.node.id);
-    enlarged(context, box, (usual) => (client ? drawClient(context, usual, client, view, this.theme) : drawServer(context, usual, this.federation, view, this.theme)));
+    enlarged(context, box, (unscaled) => (client ? drawClient(context, unscaled, client, view, this.theme) : drawServer(context, unscaled, this.federation, view, this.theme)));
   }
 
   underSign({ gauges }, { selection, nodes = [] }) {
     const { held, clients, before } = this.federation;
-    const lying = clients.filter(({ lies }) => lies).map(({ node }) => node.id);
-    return [held.round, held.rounds, held.phase, held.began_ns, held.accuracy, before?.round, lying, selection, nodes, gauges.traffic, gauges.energy].join("/");
+    const attackers = clients.filter(({ poisoning }) => poisoning).map(({ node }) => node.id);
+    return [held.round, held.rounds, held.phase, held.began_ns, held.accuracy, before?.round, attackers, selection, nodes, gauges.traffic, gauges.energy].join("/");
   }
 
   drawUnder(context, shown, marked, { selection, nodes = [] }) {
     const { federation, theme, plan: { charts, meters } } = this;
-    const draw = (box, paint, ...what) => box && enlarged(context, box, (usual) => paint(context, usual, ...what, theme));
+    const draw = (box, paint, ...what) => box && enlarged(context, box, (unscaled) => paint(context, unscaled, ...what, theme));
     draw(charts.rounds, drawRounds, federation);
     draw(charts.labels, drawLabels, federation);
     draw(charts.directions, drawDirections, federation, [selection, ...nodes]);
@@ -97,7 +97,7 @@ export class Picture extends Cards {
   /** Highlights the links to the selected clients if a round samples only some. */
   #lightPicked(context, { index }) {
     const { held: { picked }, clients } = this.federation;
-    if (picked.length === clients.length || picked.length > LIT_UP_TO) return;
+    if (picked.length === clients.length || picked.length > MAX_HIGHLIGHTED) return;
     for (const id of picked) drawWire(context, this.wires.between(this.plan.server, index.get(id)).points, this.theme.accent, 3);
   }
 
@@ -106,8 +106,8 @@ export class Picture extends Cards {
     const { server, held, clients } = this.federation;
     const bar = ({ id, state }, from_ns, until_ns, colour) => state === "up" && from_ns <= t_ns && t_ns < until_ns
       && enlarged(context, this.boxes[index.get(id)], (box) => drawProgress(context, box, (t_ns - from_ns) / (until_ns - from_ns), colour));
-    for (const { node, held: own, activity, lies } of clients) {
-      if (own.doing === "training") bar(node, own.from_ns, own.until_ns, lies || activity === "late" ? this.theme.line2 : this.theme.accent);
+    for (const { node, held: own, activity, poisoning } of clients) {
+      if (own.doing === "training") bar(node, own.from_ns, own.until_ns, poisoning || activity === "late" ? this.theme.line2 : this.theme.accent);
     }
     if (held.phase === "training") bar(server, held.began_ns, held.deadline_ns, this.theme.unknown);
   }
@@ -115,7 +115,7 @@ export class Picture extends Cards {
   tip({ node }) {
     if (node === undefined) return null;
     const client = this.clients.get(node);
-    return t("{what}: {value}", { what: node, value: client ? [clientState(client), holdingWords(client.held)].join(t("; ")) : serverState(this.federation) });
+    return t("{what}: {value}", { what: node, value: client ? [clientState(client), datasetText(client.held)].join(t("; ")) : serverState(this.federation) });
   }
 }
 
@@ -126,9 +126,9 @@ export function headline({ nodes, gauges }) {
   const some = (key, title, count, tone) => count > 0 && { key, title, value: number(count), tone };
   return [
     { key: "round", title: t("round"), value: t("{done} of {all}", { done: number(roundShown(federation)), all: number(held.rounds) }) },
-    { key: "traffic", title: t("sent"), value: Number.isFinite(gauges.traffic) ? trafficWords(gauges.traffic) : t("unknown") },
+    { key: "traffic", title: t("sent"), value: Number.isFinite(gauges.traffic) ? trafficText(gauges.traffic) : t("unknown") },
     held.epsilon > 0 && { key: "epsilon", title: t("privacy budget used"), value: `ε ${three(held.epsilon)}` },
-    some("lying", t("poisoning"), clients.filter(({ lies }) => lies).length, "bad"),
+    some("lying", t("poisoning"), clients.filter(({ poisoning }) => poisoning).length, "bad"),
     some("late", t("late"), countOf(federation, "late"), "warn"),
     some("dropped", t("dropped out"), countOf(federation, "dropped"), "warn"),
   ].filter(Boolean);
@@ -144,9 +144,9 @@ export function adapt(kernel) {
   const signs = () => [[(context, theme) => disc(context, 10, 10, 5, theme.ok, "", theme), t("a message in flight")], ...kernel.signs().slice(1)];
   const whole = (share) => percent(share);
   const noisy = ({ config }) => config?.privacy?.protection === "noise"; // without noise there is no epsilon, though older engines recorded 0
-  const metrics = (system) => kernel.metrics(system, { accuracy: whole, worst_label: whole, traffic: trafficWords })
+  const metrics = (system) => kernel.metrics(system, { accuracy: whole, worst_label: whole, traffic: trafficText })
     .map((metric) => (metric.gauge === "epsilon" ? { ...metric, in: noisy } : metric));
-  return { metrics, ...standingOf(kernel), Told, Beside: DigitPad, hands, signs };
+  return { metrics, ...statusMembers(kernel), Told: ScreenReaderText, Beside: DigitPad, hands, signs };
 }
 
 export const fieldLabels = () => ({

@@ -5,30 +5,30 @@ const BETWEEN_ROUNDS = ["resting", "done", "spent"];
 const FALLEN = 0.9; // fraction of the accuracy before an attack
 const UNTRAINED = { round: 0, accuracy: null, by_label: [], answers: 0 };
 
-const known = new WeakMap(); // a frame's nodes -> their federation
+const cache = new WeakMap(); // a frame's nodes -> their federation
 
 /** {server: its node, held: its fields, last: the record of the last finished round, clients: [{node, held, activity, poisoning,
  *  update}], before: the last model before any poisoning, or null}; null if the frame has no server. */
 export function federationOf(nodes) {
-  if (!known.has(nodes)) known.set(nodes, read(nodes));
-  return known.get(nodes);
+  if (!cache.has(nodes)) cache.set(nodes, read(nodes));
+  return cache.get(nodes);
 }
 
 function read(nodes) {
   const server = nodes.find(({ role }) => role === "server");
   if (!server) return null;
-  const held = { round: 0, rounds: 0, phase: "", curve: [], directions: [], picked: [], answered: [], ...heldBy(server) };
+  const held = { round: 0, rounds: 0, phase: "", curve: [], directions: [], picked: [], answered: [], ...fieldsOf(server) };
   const updates = new Map(held.directions.map((update) => [update.client, update]));
   const clients = nodes.filter(({ role }) => role === "client").map((node) => {
-    const own = heldBy(node);
-    return { node, held: own, activity: activityOf(node, own, held), lies: (own.attack ?? "none") !== "none", update: updates.get(node.id) ?? null };
+    const clientFields = fieldsOf(node);
+    return { node, held: clientFields, activity: activityOf(node, clientFields, held), poisoning: (clientFields.attack ?? "none") !== "none", update: updates.get(node.id) ?? null };
   });
   const [first] = clients.filter((client) => client.held.lied_from > 0).sort((a, b) => a.held.lied_from - b.held.lied_from);
   return { server, held, last: held.curve.at(-1) ?? UNTRAINED, clients, before: first?.held.before_attack ?? null };
 }
 
 /** For a node that is down, its durable state counts. */
-function heldBy({ state, fields, durable }) {
+function fieldsOf({ state, fields, durable }) {
   return state === "down" ? { ...fields, ...durable } : fields;
 }
 

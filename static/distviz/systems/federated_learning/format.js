@@ -14,12 +14,12 @@ export function activityWord(activity) {
 }
 
 /** A client's activity, and whether it is poisoning. */
-export function clientState({ activity, lies }) {
-  return lies ? [t("poisoning"), activityWord(activity)].join(t(", ")) : activityWord(activity);
+export function clientState({ activity, poisoning }) {
+  return poisoning ? [t("poisoning"), activityWord(activity)].join(t(", ")) : activityWord(activity);
 }
 
 /** The size and the labels of a client's data set. */
-export function holdingWords({ labels = [] }) {
+export function datasetText({ labels = [] }) {
   const count = number(labels.reduce((sum, examples) => sum + examples, 0));
   const main = mainDigits(labels);
   const digits = (main.length ? main : labels.flatMap((held, digit) => (held ? [digit] : []))).join(t(", "));
@@ -28,7 +28,7 @@ export function holdingWords({ labels = [] }) {
 }
 
 /** An update's norm, direction and weight in the aggregate. */
-export function updateWords({ x, y, norm, weight }) {
+export function updateText({ x, y, norm, weight }) {
   const angle = number((Math.abs(Math.atan2(y, x)) * 180) / Math.PI);
   return t("norm {length}, {angle}° from the majority, {share} of the step", { length: three(norm), angle, share: percent(weight) });
 }
@@ -48,11 +48,11 @@ export function roundShown({ held: { phase, round } }) {
 }
 
 /** "52 kB", "1.04 MB". */
-export function trafficWords(kilobytes) {
+export function trafficText(kilobytes) {
   return kilobytes < 1000 ? `${three(kilobytes)} kB` : `${three(kilobytes / 1000)} MB`;
 }
 
 /** "2.1 of 8", or "2.1" without a budget. */
-export function privacyWords(epsilon, budget) {
+export function privacyText(epsilon, budget) {
   return budget ? t("{done} of {all}", { done: three(epsilon), all: three(budget) }) : three(epsilon);
 }

@@ -86,10 +86,10 @@ function gridOf(count, { width, height }) {
 /** Places cards in centred rows, aligned to the server's side of the bank. */
 function cardsIn(bank, count, { columns, gap, width, height }, upper) {
   const top = upper ? bank.y + bank.height + gap - Math.ceil(count / columns) * (height + gap) : bank.y;
-  return Array.from({ length: count }, (_, place) => {
-    const line = Math.floor(place / columns);
+  return Array.from({ length: count }, (_, index) => {
+    const line = Math.floor(index / columns);
     const left = bank.x + (bank.width + gap - Math.min(columns, count - line * columns) * (width + gap)) / 2;
-    return { x: left + (place % columns) * (width + gap), y: top + line * (height + gap), width, height };
+    return { x: left + (index % columns) * (width + gap), y: top + line * (height + gap), width, height };
   });
 }
 

@@ -102,8 +102,8 @@ export function drawLabels(context, box, { last }, theme) {
 }
 
 /** The colour of a client's update: highlighted if poisoned, pale if the server ignored it. */
-export function updateColour({ lies, update }, theme) {
-  return lies ? theme.failed : update.kept ? theme.ok : theme.stopped;
+export function updateColour({ poisoning, update }, theme) {
+  return poisoning ? theme.failed : update.kept ? theme.ok : theme.stopped;
 }
 
 /** An arrow from x, y along dx, dy; dashed for an ignored update. */
@@ -135,17 +135,17 @@ export function drawDirections(context, box, { held: { step }, last, clients }, 
   roundRect(context, plot.x, plot.y, plot.width, plot.height, 6);
   context.fillStyle = theme.ground;
   context.fill();
-  const sent = clients.filter(({ update }) => update).sort((a, b) => a.lies - b.lies);
+  const sent = clients.filter(({ update }) => update).sort((a, b) => a.poisoning - b.poisoning);
   const middle = [plot.x + plot.width / 2, plot.y + plot.height / 2];
   if (!sent.length) return void caption(context, last.round ? t("masked") : t("none yet"), ...middle, theme, { colour: theme.ink3, align: "center", room: plot.width - 4 });
   const pen = new CanvasPen(context, theme);
   const { origin, reach } = fanOf([...sent.map(({ update }) => update), ...(step ? [step] : [])], { x: plot.x + 10, y: plot.y + 8, width: plot.width - 20, height: plot.height - 16 });
   const drawUpdate = (client, width, alpha) => drawArrow(pen, origin, reach(client.update), updateColour(client, theme), width, { dashed: !client.update.kept, alpha });
   const pointed = sent.filter(({ node }) => marked.includes(node.id));
-  for (const client of sent) drawUpdate(client, client.lies ? 2.2 : 1.5, pointed.length ? 0.25 : 0.8);
+  for (const client of sent) drawUpdate(client, client.poisoning ? 2.2 : 1.5, pointed.length ? 0.25 : 0.8);
   if (step) drawArrow(pen, origin, reach(step), theme.ink, plot.roomy ? 4.5 : 3);
   for (const client of pointed) drawUpdate(client, 3, 1);
-  return drawDirectionsKey(pen, plot, sent.some(({ lies }) => lies));
+  return drawDirectionsKey(pen, plot, sent.some(({ poisoning }) => poisoning));
 }
 
 function drawDirectionsKey(pen, plot, lying) {

@@ -8,7 +8,7 @@ import { mainDigits } from "./federation.js";
 import { SIDE } from "./handwriting.js";
 import { bars, cross } from "../../marks/badge.js";
 import { caption, fits } from "./caption.js";
-import { activityWord, privacyWords, roundShown, serverState, trafficWords } from "./format.js";
+import { activityWord, privacyText, roundShown, serverState, trafficText } from "./format.js";
 import { digitColour, drawArrow, updateColour } from "./learning_charts.js";
 import { badges } from "../../marks/node.js";
 import { CanvasPen } from "../../marks/pen.js";
@@ -46,26 +46,26 @@ function drawOutline(context, { x, y, width, height }, selected, hovered, theme)
 /** `client`: see federation.js; `view`: see marks/node.js. */
 export function drawClient(context, box, client, { ills, selected, hovered }, theme) {
   const { activity, held } = client;
-  const state = client.lies && !(activity in SIGNS) ? "lying" : activity;
-  const tone = client.lies && activity !== "down" ? "failed" : TONES[activity];
-  const loud = state in SIGNS;
+  const state = client.poisoning && !(activity in ICONS) ? "lying" : activity;
+  const tone = client.poisoning && activity !== "down" ? "failed" : TONES[activity];
+  const loud = state in ICONS;
   drawFrame(context, box, { tone, loud, dashed: DASHED.includes(activity) }, theme);
   const { head, foot } = partsOf(box);
   const inset = Math.min(6, box.width / 10);
   const plot = { x: box.x + inset, y: box.y + (head || inset), width: box.width - 2 * inset, height: box.height - (head || inset) - (foot ? foot + 2 : inset) };
   context.globalAlpha = DASHED.includes(activity) ? 0.35 : activity === "idle" ? 0.55 : 1;
-  drawHolding(context, plot, held.labels ?? [], theme);
+  drawHistogram(context, plot, held.labels ?? [], theme);
   context.globalAlpha = 1;
   const signs = [...ills.filter((ill) => ill !== activity), ...(held.pace > 1 ? ["slow"] : [])];
   if (head) drawHead(context, { ...plot, y: box.y + 1, height: head }, loud && !foot ? { ...client, update: null } : client, signs, theme);
-  if (foot) (loud ? drawTrouble : drawActivity)(context, { ...box, y: box.y + box.height - foot, height: foot }, state, theme[tone] ?? theme.ink3, theme);
-  if (activity === "down") SIGNS.down(context, plot.x + plot.width / 2, plot.y + plot.height / 2, Math.min(16, plot.height / 2, plot.width / 2), theme.stopped);
+  if (foot) (loud ? drawProblem : drawActivity)(context, { ...box, y: box.y + box.height - foot, height: foot }, state, theme[tone] ?? theme.ink3, theme);
+  if (activity === "down") ICONS.down(context, plot.x + plot.width / 2, plot.y + plot.height / 2, Math.min(16, plot.height / 2, plot.width / 2), theme.stopped);
   else if (loud && !foot) drawStamp(context, box, state, theme[tone], theme);
   drawOutline(context, box, selected, hovered, theme);
 }
 
 /** The label histogram, with the dominant digits written above their bars. */
-function drawHolding(context, plot, labels, theme) {
+function drawHistogram(context, plot, labels, theme) {
   const size = plot.height >= 50 ? 17 : plot.height >= 24 && plot.width >= 30 ? 12 : 0;
   const main = size ? mainDigits(labels) : [];
   const pitch = plot.width / DIGITS.length;
@@ -79,8 +79,8 @@ function drawHolding(context, plot, labels, theme) {
   });
   const apart = Math.min(size * 0.95, plot.width / main.length);
   let from = plot.x - apart;
-  main.forEach((digit, place) => {
-    from = Math.min(Math.max(plot.x + (digit + 0.5) * pitch, from + apart), plot.x + plot.width - (main.length - place - 0.65) * apart);
+  main.forEach((digit, index) => {
+    from = Math.min(Math.max(plot.x + (digit + 0.5) * pitch, from + apart), plot.x + plot.width - (main.length - index - 0.65) * apart);
     caption(context, String(digit), from, plot.y + size / 2 + 1, theme, { size, weight: 750, colour: digitColour(theme, digit), align: "center" });
   });
 }
@@ -101,7 +101,7 @@ function drawHead(context, { x, y, width, height }, client, ills, theme) {
 const stroke = (context, x, y, size, colour, points) => drawWire(context, points.map((part, at) => (at % 2 ? y : x) + part * size), colour, Math.max(1.5, size / 3));
 
 /** Icons for the problem states, used where the label does not fit. */
-const SIGNS = {
+const ICONS = {
   down: (context, x, y, size, colour) => cross(context, x, y, size * 0.8, colour, Math.max(1.5, size / 4)),
   removed: (context, x, y, size, colour) => cross(context, x, y, size * 0.7, colour, 1.5),
   paused: (context, x, y, size, colour) => bars(context, x, y, size * 0.7, colour),
@@ -114,14 +114,14 @@ const SIGNS = {
 };
 
 /** A problem state has a filled footer, so that it stands out. */
-function drawTrouble(context, { x, y, width, height }, state, colour, theme) {
+function drawProblem(context, { x, y, width, height }, state, colour, theme) {
   new CanvasPen(context, theme).rect(x, y, width, height, colour, 1, 7);
   context.fillRect(x, y, width, height / 2);
   const word = state === "lying" ? t("poisoning") : activityWord(state);
   const style = [15, 13, 11].map((size) => ({ size, weight: 700, colour: theme.surface, align: "center", room: width - 4 }))
     .find((candidate) => candidate.size < height - 3 && fits(context, word, theme, candidate));
   if (style) caption(context, word, x + width / 2, y + height / 2 - 1, theme, style);
-  else SIGNS[state](context, x + width / 2, y + height / 2, height / 3, theme.surface);
+  else ICONS[state](context, x + width / 2, y + height / 2, height / 3, theme.surface);
 }
 
 function drawActivity(context, { x, y, width, height }, activity, colour, theme) {
@@ -133,7 +133,7 @@ function drawActivity(context, { x, y, width, height }, activity, colour, theme)
 function drawStamp(context, { x, y, width, height }, state, colour, theme) {
   const size = Math.min(9, 0.45 * Math.min(width, height));
   new CanvasPen(context, theme).ring(x + width - size, y + size, size, colour, 0, colour);
-  SIGNS[state](context, x + width - size, y + size, size * 0.62, theme.surface);
+  ICONS[state](context, x + width - size, y + size, size * 0.62, theme.surface);
 }
 
 /** A progress bar along the bottom edge of a card. */
@@ -191,7 +191,7 @@ function drawModel(context, { x, y, tile }, model, alpha, theme) {
 export function drawTraffic(context, { x, y, width, height }, { traffic, energy }, theme) {
   const style = { align: "right", room: width };
   caption(context, t("sent so far"), x + width, y + 8, theme, { ...style, colour: theme.ink3 });
-  caption(context, trafficWords(traffic), x + width, y + height / 2, theme, { ...style, size: 20, weight: 700, colour: theme.ink });
+  caption(context, trafficText(traffic), x + width, y + height / 2, theme, { ...style, size: 20, weight: 700, colour: theme.ink });
   caption(context, t("{joules} J of energy", { joules: three(energy) }), x + width, y + height - 8, theme, { ...style, colour: theme.ink3 });
 }
 
@@ -202,7 +202,7 @@ export function drawPrivacy(context, { x, y, width, height }, { epsilon = 0, pha
   caption(context, counted ? t("privacy budget used") : t("privacy"), x, y + 8, theme, { colour: theme.ink3, room: width });
   const masked = { size: 14, weight: 560, colour: secure?.enabled ? theme.accent : theme.ink3, room: width };
   if (!counted) return void caption(context, secure?.enabled ? t("masked") : t("no guarantee"), x, y + height / 2, theme, masked);
-  caption(context, `ε ${privacyWords(epsilon, privacy.budget)}`, x, y + height / 2, theme, { size: 20, weight: 700, colour: theme.ink, room: width });
+  caption(context, `ε ${privacyText(epsilon, privacy.budget)}`, x, y + height / 2, theme, { size: 20, weight: 700, colour: theme.ink, room: width });
   if (!privacy.budget) return undefined;
   const pen = new CanvasPen(context, theme);
   pen.rect(x, y + height - 13, width, 10, theme.line, 1, 5);

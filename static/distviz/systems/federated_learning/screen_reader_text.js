@@ -3,11 +3,11 @@
 import { moment, percent } from "../../lib/format.js";
 import { html } from "../../lib/html.js";
 import { t } from "../../lib/text.js";
-import { clientState, holdingWords, serverState, updateWords } from "./format.js";
+import { clientState, datasetText, serverState, updateText } from "./format.js";
 import { federationOf } from "./federation.js";
 
 /** `frame`: the state to describe. */
-export function Told({ desk, title, status, frame }) {
+export function ScreenReaderText({ desk, title, status, frame }) {
   const federation = federationOf(frame.nodes);
   const { server, held, last, clients } = federation;
   const listed = (chart, shares) => t("{what}: {value}", { what: chart, value: shares.map(([name, share]) => t("{what}: {value}", { what: name, value: percent(share) })).join(t("; ")) });
@@ -20,7 +20,7 @@ export function Told({ desk, title, status, frame }) {
       <tbody>
         <tr><th scope="row">${server.id}</th><td>${serverState(federation)}</td><td>${t("none")}</td><td>${t("none")}</td></tr>
         ${clients.map((client) => html`<tr key=${client.node.id}>
-          <th scope="row">${client.node.id}</th><td>${clientState(client)}</td><td>${holdingWords(client.held)}</td><td>${client.update ? updateWords(client.update) : t("none")}</td>
+          <th scope="row">${client.node.id}</th><td>${clientState(client)}</td><td>${datasetText(client.held)}</td><td>${client.update ? updateText(client.update) : t("none")}</td>
         </tr>`)}
       </tbody>
     </table>`;

@@ -3,7 +3,7 @@
 import { number, percent, span } from "../../lib/format.js";
 import { DEGRADED, FAILED, HEALTHY, OUTAGE, byLane, cause, finding, sentences } from "../../lib/status.js";
 import { t, tn } from "../../lib/text.js";
-import { roundShown, trafficWords } from "./format.js";
+import { roundShown, trafficText } from "./format.js";
 import { clusterFrame } from "../../trace/cluster.js";
 import { federationOf, hasFallen, weakestOf } from "./federation.js";
 import { reachable } from "../consensus/quorum.js";
@@ -19,7 +19,7 @@ function findings({ frame, progress, faults }) {
   const values = { round: number(last.round), accuracy: percent(last.accuracy) };
   const model = learning(federation);
   return [
-    rounds(federation, frame, progress, faults.length > 0), model, ...hindrances(federation), attack(federation), ...faults,
+    rounds(federation, frame, progress, faults.length > 0), model, ...degradations(federation), attack(federation), ...faults,
     !model && finding(HEALTHY, last.round ? t("accuracy is {accuracy} after round {round}", values) : t("the first round has not finished yet")),
   ];
 }
@@ -48,25 +48,25 @@ function learning(federation) {
 }
 
 function attack({ last, clients }) {
-  const liars = clients.filter(({ lies }) => lies);
-  const heard = liars.filter(({ update, held: own }) => update && own.lied_from > 0 && own.lied_from <= last.round);
-  const values = { count: number(liars.length), all: number(clients.length) };
-  if (heard.length > 0 && heard.every(({ update }) => !update.kept)) return cause(t("the server almost entirely ignores the poisoned updates from {count} of {all} clients", values));
-  return liars.length > 0 && cause(tn("{count} of {all} clients sends poisoned updates", "{count} of {all} clients send poisoned updates", liars.length, values));
+  const attackers = clients.filter(({ poisoning }) => poisoning);
+  const aggregated = attackers.filter(({ update, held: own }) => update && own.lied_from > 0 && own.lied_from <= last.round);
+  const values = { count: number(attackers.length), all: number(clients.length) };
+  if (aggregated.length > 0 && aggregated.every(({ update }) => !update.kept)) return cause(t("the server almost entirely ignores the poisoned updates from {count} of {all} clients", values));
+  return attackers.length > 0 && cause(tn("{count} of {all} clients sends poisoned updates", "{count} of {all} clients send poisoned updates", attackers.length, values));
 }
 
-function hindrances(federation) {
+function degradations(federation) {
   const { held, last, clients } = federation;
-  const asked = roundShown(federation) === last.round || held.picked.length === clients.length ? held.picked.length : 0; // the next round may pick more
+  const selected = roundShown(federation) === last.round || held.picked.length === clients.length ? held.picked.length : 0; // the next round may pick more
   const weakest = weakestOf(last);
   return [
     last.accuracy > LEARNED && weakest.share < BLIND * last.accuracy && finding(DEGRADED, t("accuracy on digit {digit} is {share}", { digit: weakest.digit, share: percent(weakest.share) })),
-    last.round > 0 && last.answers < asked && finding(DEGRADED, t("{answers} of {picked} updates arrived in time", { answers: number(last.answers), picked: number(asked) })),
+    last.round > 0 && last.answers < selected && finding(DEGRADED, t("{answers} of {picked} updates arrived in time", { answers: number(last.answers), picked: number(selected) })),
   ];
 }
 
 /** The adapter's `findings`, `figures` and `verdict`, based on those of `kernel`. */
-export function standingOf(kernel) {
+export function statusMembers(kernel) {
   return {
     findings,
     figures: (lanes, t_ns) => byLane(t("Accuracy"), lanes, ({ store }) => percent(federationOf(clusterFrame(store, t_ns).nodes).last.accuracy)),
@@ -75,7 +75,7 @@ export function standingOf(kernel) {
       const metric = ({ summary }, name) => summary.metrics.find(({ key }) => key === name)?.value ?? null;
       const reached = byLane(t("Final accuracy"), lanes, (lane) => percent(metric(lane, "accuracy"), 1));
       if (lanes.some(({ summary }) => summary.breaches.length)) return sentences(kernel.verdict(lanes, system), reached);
-      const sent = (lane) => trafficWords(metric(lane, "bytes") / 1000);
+      const sent = (lane) => trafficText(metric(lane, "bytes") / 1000);
       return sentences(reached, new Set(lanes.map(sent)).size > 1 && byLane(t("Data sent"), lanes, sent));
     },
   };

@@ -14,32 +14,32 @@ const DIGITS = Array.from({ length: 10 }, (_, digit) => digit);
 
 /** `card`: {key, nodes: [{id, role}], config, actions, duration_s}. */
 export function Sketch({ card }) {
-  const chance = dice(card.key ?? "");
-  const hurt = new Map((card.actions ?? []).map(({ target, kind }) => [target, { attack: "lying", pace: "slow" }[kind] ?? toneOf(kind)]));
-  const clients = clientsOf(card, hurt);
+  const random = dice(card.key ?? "");
+  const faults = new Map((card.actions ?? []).map(({ target, kind }) => [target, { attack: "lying", pace: "slow" }[kind] ?? toneOf(kind)]));
+  const clients = clientsOf(card, faults);
   const roads = clients.map(({ x, y }) => roadTo(x, y));
   return html`<svg viewBox="0 0 ${WIDTH} ${HEIGHT}" focusable="false">
     ${roads.map((road) => html`<path class="sketch-road" d=${road} />`)}
-    <g class="sketch-moving">${roads.filter((_, place) => place % 3 === 0).map((road) => html`<circle class="sketch-request" r="2.6">
-      <animateMotion path=${road} dur="1.8s" begin="-${(1.8 * chance()).toFixed(2)}s" repeatCount="indefinite" /></circle>`)}</g>
-    <g class="sketch-server ${hurt.get("server-0") ?? ""}">
+    <g class="sketch-moving">${roads.filter((_, index) => index % 3 === 0).map((road) => html`<circle class="sketch-request" r="2.6">
+      <animateMotion path=${road} dur="1.8s" begin="-${(1.8 * random()).toFixed(2)}s" repeatCount="indefinite" /></circle>`)}</g>
+    <g class="sketch-server ${faults.get("server-0") ?? ""}">
       <rect x=${SERVER.x - SERVER.width / 2} y=${SERVER.y - SERVER.height / 2} width=${SERVER.width} height=${SERVER.height} rx="5" />
       <text x=${SERVER.x} y=${SERVER.y + 3} text-anchor="middle">${DIGITS.join("")}</text></g>
-    ${clients.map((client) => html`<${Client} ...${client} shares=${sharesOf(card.config.data ?? {}, client, chance)} />`)}
+    ${clients.map((client) => html`<${Client} ...${client} shares=${sharesOf(card.config.data ?? {}, client, random)} />`)}
     ${card.actions?.length > 0 && html`<${Timeline} card=${card} />`}
   </svg>`;
 }
 
 /** Poisoning clients are first and stragglers last, so if there are too many clients, both ends are shown. */
-function clientsOf({ nodes = [], config: { attack, devices } }, hurt) {
-  const all = nodes.filter(({ role }) => role === "client").map(({ id }, place, { length }) => {
-    const straggles = place >= length - (devices?.stragglers ?? 0);
-    return { straggles, tone: hurt.get(id) ?? (place < attack?.attackers ? "lying" : straggles ? "slow" : "") };
+function clientsOf({ nodes = [], config: { attack, devices } }, faults) {
+  const all = nodes.filter(({ role }) => role === "client").map(({ id }, index, { length }) => {
+    const straggles = index >= length - (devices?.stragglers ?? 0);
+    return { straggles, tone: faults.get(id) ?? (index < attack?.attackers ? "lying" : straggles ? "slow" : "") };
   });
   const shown = all.length > SHOWN ? [...all.slice(0, SHOWN / 2), ...all.slice(-SHOWN / 2)] : all;
   const upper = Math.ceil(shown.length / 2);
-  return shown.map((client, place) => {
-    const [at, count, y] = place < upper ? [place, upper, 19] : [place - upper, shown.length - upper, 93];
+  return shown.map((client, index) => {
+    const [at, count, y] = index < upper ? [index, upper, 19] : [index - upper, shown.length - upper, 93];
     return { ...client, x: WIDTH / 2 + (at - (count - 1) / 2) * PITCH, y };
   });
 }
@@ -51,11 +51,11 @@ function roadTo(x, y) {
 }
 
 /** Bar heights from 0 to 1 that are typical of the split. The actual ones are unknown before the run. */
-function sharesOf({ split, shards = 2, digit: rare = 9 }, { straggles }, chance) {
-  if (split === "dirichlet") return DIGITS.map(() => chance() ** 3);
-  if (split === "late_label") return DIGITS.map((digit) => (digit === rare ? Number(straggles) : 0.3 + 0.2 * chance()));
-  if (split !== "shards") return DIGITS.map(() => 0.45 + 0.25 * chance());
-  const held = Array.from({ length: shards }, () => Math.floor(10 * chance()));
+function sharesOf({ split, shards = 2, digit: rare = 9 }, { straggles }, random) {
+  if (split === "dirichlet") return DIGITS.map(() => random() ** 3);
+  if (split === "late_label") return DIGITS.map((digit) => (digit === rare ? Number(straggles) : 0.3 + 0.2 * random()));
+  if (split !== "shards") return DIGITS.map(() => 0.45 + 0.25 * random());
+  const held = Array.from({ length: shards }, () => Math.floor(10 * random()));
   return DIGITS.map((digit) => Number(held.includes(digit)));
 }
 

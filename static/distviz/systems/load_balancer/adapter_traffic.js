@@ -15,7 +15,7 @@ import { METRICS } from "./results/metrics_traffic.js";
 import { keyOf } from "../../stage/key_measure.js";
 import { Told } from "./screen_reader_text_traffic.js";
 import { LazyModule } from "../../controls/lazy.js";
-import { figures, standing } from "./status.js";
+import { figures, statusLine } from "./status.js";
 import { nextOf } from "./next_event.js";
 import { verdict } from "./results/conclusion_traffic.js";
 
@@ -72,7 +72,7 @@ export const traffic = {
   ],
   measures: measuresOf,
   verdict,
-  standing,
+  standing: statusLine,
   figures,
   note: () => t("★ best in its row; percentages are relative to the first lane. All lanes use the same seed, arrivals, service times and actions. Each lane is a single run, so small differences may be noise."),
   signs: () => [

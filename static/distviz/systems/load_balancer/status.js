@@ -7,14 +7,14 @@ import { frame } from "../../trace/frame.js";
 import { lastSample } from "../../trace/gauges.js";
 import { latched, progressAt, switched, windowOf } from "../../trace/progress.js";
 import { isServed } from "../../results/service.js";
-import { REQUESTS, fewFailures, serviceFindings } from "../../stage/standing.js";
+import { REQUESTS, fewFailures, serviceFindings } from "../../stage/status_line.js";
 
 const LONG = 10; // queued requests per slot at one server; half as many per slot overall
 
 const rows = ({ tables: { samples } }) => Array.from(samples.t_ns, (t_ns, row) => [t_ns, samples.ok[row], samples.failed[row], samples.in_system?.[row] ?? 0, 1e6 * samples.mean_ms?.[row]]);
 
 /** See stage/adapters.js. At the end of the run its overall verdict is shown, unless the current state is worse. */
-export function standing(lane, t_ns, { duration_ns }) {
+export function statusLine(lane, t_ns, { duration_ns }) {
   const { run, store } = lane;
   const { summary } = run;
   const now = frame(store, t_ns);
@@ -22,10 +22,10 @@ export function standing(lane, t_ns, { duration_ns }) {
   const progress = progressAt(lane, { rows }, t_ns);
   const byAction = ({ id }) => [...run.actions ?? [], ...run.journal ?? []].some(({ kind, target, at_ns }) => kind === "pause" && target === id && at_ns <= t_ns);
   const faults = faultsOf(now, byAction);
-  const trouble = [...unavailable(now, byAction), ...serviceFindings(store, t_ns, progress, faults.length > 0, REQUESTS), backlog(store, now)].filter(Boolean);
+  const symptoms = [...unavailable(now, byAction), ...serviceFindings(store, t_ns, progress, faults.length > 0, REQUESTS), backlog(store, now)].filter(Boolean);
   const status = statusOf([
-    ...trouble, ...(trouble.length ? faultsOf(now, () => true) : faults),
-    finding(HEALTHY, t("{rate} requests/s, {count} queued", { rate: three(now.rate_per_s), count: number(now.queued) }), { ifHealthy: trouble.length > 0 }),
+    ...symptoms, ...(symptoms.length ? faultsOf(now, () => true) : faults),
+    finding(HEALTHY, t("{rate} requests/s, {count} queued", { rate: three(now.rate_per_s), count: number(now.queued) }), { ifHealthy: symptoms.length > 0 }),
     fewFailures(progress, REQUESTS),
   ]);
   if (t_ns < duration_ns || !summary || status.level > (isServed(summary) ? HEALTHY : FAILED)) return status;
@@ -41,8 +41,8 @@ function unavailable({ servers, balancers }, counts) {
 /** `counts(node)`: whether its pause should be reported. Garbage collection pauses are transient and matter only if requests suffer. */
 function faultsOf({ servers, balancers }, counts) {
   const some = (nodes, fits, words, remedy) => {
-    const those = nodes.filter(fits);
-    return those.length > 0 && cause(words(those.length, { nodes: named(those) }), remedy?.(those[0].id));
+    const affected = nodes.filter(fits);
+    return affected.length > 0 && cause(words(affected.length, { nodes: named(affected) }), remedy?.(affected[0].id));
   };
   const restart = (node) => ({ title: t("Restart {node}", { node }), action: { kind: "restart", target: node } });
   const all = [...balancers, ...servers];
@@ -59,7 +59,7 @@ function faultsOf({ servers, balancers }, counts) {
 /** A long queue at one server or overall. It counts as an overload from when it grows until it drains. */
 function backlog(store, { t_ns, servers, queue, queued }) {
   const slots = Math.max(1, servers.reduce((sum, server) => sum + (server.state === "up" ? server.slots : 0), 0));
-  const depth = (queues, all) => Math.max(all / slots / (LONG / 2), ...servers.map((server, place) => (queues[place] ?? 0) / server.slots / LONG));
+  const depth = (queues, all) => Math.max(all / slots / (LONG / 2), ...servers.map((server, index) => (queues[index] ?? 0) / server.slots / LONG));
   const past = (at_ns) => {
     const found = lastSample(store, at_ns);
     if (!found) return { depth: 0, queued: 0 };
@@ -90,5 +90,5 @@ function backlog(store, { t_ns, servers, queue, queued }) {
 export function figures(lanes, t_ns) {
   const frames = lanes.map(({ store }) => frame(store, t_ns));
   const differ = frames.some(({ totals }) => totals.failed !== frames[0].totals.failed);
-  return byLane(differ ? t("Failed requests so far") : t("Queued requests"), lanes, (_, place) => number(differ ? frames[place].totals.failed : frames[place].queued));
+  return byLane(differ ? t("Failed requests so far") : t("Queued requests"), lanes, (_, index) => number(differ ? frames[index].totals.failed : frames[index].queued));
 }

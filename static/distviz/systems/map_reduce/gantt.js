@@ -3,7 +3,7 @@
 import { fitText, roundRect, textWidth } from "../../lib/canvas.js";
 import { number } from "../../lib/format.js";
 import { t } from "../../lib/text.js";
-import { nameOf } from "./tasks.js";
+import { parseAttempt } from "./tasks.js";
 import { cross, hatch } from "../../marks/badge.js";
 import { badges, condition } from "../../marks/node.js";
 import { shortId } from "../../marks/value.js";
@@ -12,7 +12,7 @@ const TICKS = 6;
 const STEPS = [1, 2, 5, 10, 15, 20, 30, 60, 120, 300, 600, 900, 1800, 3600, 7200, 14400];
 
 /** The x of a time in a chart {x, width, from_ns} that shows `span` ns. */
-export function placeOf({ x, width, from_ns: from = 0 }, span, t_ns) {
+export function xOf({ x, width, from_ns: from = 0 }, span, t_ns) {
   return x + Math.max(0, Math.min(1, (t_ns - from) / span)) * width;
 }
 
@@ -29,7 +29,7 @@ export function drawScale(context, { chart, rows }, span, theme) {
   const step = STEPS.find((seconds) => (span / 1e9 / seconds) * (chart.width < 320 ? 2 : 1) <= TICKS + 2) ?? STEPS.at(-1);
   const first = Math.ceil((chart.from_ns ?? 0) / 1e9 / step) * step;
   for (let at = first; at * 1e9 <= (chart.from_ns ?? 0) + span; at += step) {
-    const x = placeOf(chart, span, at * 1e9);
+    const x = xOf(chart, span, at * 1e9);
     context.fillStyle = theme.line2;
     context.fillRect(Math.round(x), chart.y - 5, 1, chart.height + 5);
     context.fillStyle = theme.ink3;
@@ -40,7 +40,7 @@ export function drawScale(context, { chart, rows }, span, theme) {
 }
 
 /** The legend below the chart. */
-export function drawKey(context, { chart }, theme) {
+export function drawLegend(context, { chart }, theme) {
   const words = [[theme.lane1, t("map")], [theme.lane3, t("reducer")], [theme.stopped, t("no longer needed")]];
   let x = chart.x;
   const y = chart.y + chart.height + 13;
@@ -57,14 +57,14 @@ export function drawKey(context, { chart }, theme) {
 
 /** The vertical extent of an attempt within its row. {lines, most}: the result of `linesOf`. */
 export function barOf({ y, height }, attempt, { lines, most }) {
-  const { kind } = nameOf(attempt);
+  const { kind } = parseAttempt(attempt);
   const half = (height - 3) / 2;
   const each = half / most[kind];
   return { y: y + (kind === "map" ? 0 : half + 3) + (lines.get(attempt) ?? 0) * each, height: Math.max(2, each - 1) };
 }
 
 function colourOf(attempt, theme) {
-  return nameOf(attempt).kind === "map" ? theme.lane1 : theme.lane3;
+  return parseAttempt(attempt).kind === "map" ? theme.lane1 : theme.lane3;
 }
 
 /** A finished attempt. `gone`: its output was lost with its worker. */
@@ -115,7 +115,7 @@ function outline(context, { x, y, width, height }, colour, dash) {
 /** The task's name, and the attempt number if it is not the first. */
 function label(context, { x, y, width, height }, attempt, colour, theme) {
   if (height < 10 || width < 16) return;
-  const { task, nth } = nameOf(attempt);
+  const { task, nth } = parseAttempt(attempt);
   context.font = `600 ${Math.min(12, height - 1)}px ${theme.font}`;
   context.textBaseline = "middle";
   context.textAlign = "left";
@@ -146,11 +146,11 @@ export function drawHead(context, box, { node, ills, lost, selected, hovered }, 
   if (!second) return;
   context.font = `400 11px ${theme.font}`;
   context.fillStyle = theme.ink3;
-  context.fillText(fitText(context, headWords(node, ills, lost), width - 12), x + 6, line + 15);
+  context.fillText(fitText(context, headText(node, ills, lost), width - 12), x + 6, line + 15);
 }
 
 /** A short description of a worker's state. */
-export function headWords(node, ills, lost) {
+export function headText(node, ills, lost) {
   if (lost) return t("marked as lost");
   if (ills.length) return condition(node, ills);
   const { slowness = 1, ailment, outputs = [] } = node.fields;
@@ -162,7 +162,7 @@ export function headWords(node, ills, lost) {
 /** A worker in a large cluster, as a square: the upper half shows map tasks and the lower half reduce tasks. */
 export function drawSquare(context, { x, y, width, height }, { node, ills, lost, selected, hovered }, theme) {
   const gone = node.state === "down" || node.state === "removed";
-  const kinds = Object.keys(node.fields.running ?? {}).map((attempt) => nameOf(attempt).kind);
+  const kinds = Object.keys(node.fields.running ?? {}).map((attempt) => parseAttempt(attempt).kind);
   const half = (height - 2) / 2;
   context.fillStyle = lost ? theme.failedSoft : gone ? theme.stoppedSoft : theme.line;
   context.fillRect(x + 0.5, y + 0.5, width - 1, height - 1);

@@ -34,7 +34,7 @@ export function arrangeGantt(nodes, width, height) {
 }
 
 function places(nodes, suits) {
-  return nodes.flatMap(({ role }, place) => (suits(role) ? [place] : []));
+  return nodes.flatMap(({ role }, index) => (suits(role) ? [index] : []));
 }
 
 /** Places the other nodes beside the workers, or above them in a narrow picture. */

@@ -3,17 +3,17 @@
 import { number, span } from "../../lib/format.js";
 import { t } from "../../lib/text.js";
 import { arrangeGantt, ganttWay } from "./layout.js";
-import { barOf, drawEnded, drawHead, drawKey, drawRunning, drawScale, drawSquare, headWords, placeOf } from "./gantt.js";
+import { barOf, drawEnded, drawHead, drawLegend, drawRunning, drawScale, drawSquare, headText, xOf } from "./gantt.js";
 import { levelOf } from "../../marks/node.js";
 import { Picture as Cards } from "../../pictures/cards.js";
 import { Wires } from "../../pictures/link_layer.js";
-import { beginOf, endedOf, linesOf, masterOf, nameOf, runningOf, spanAt } from "./tasks.js";
+import { beginOf, endedOf, linesOf, masterOf, parseAttempt, runningOf, spanAt } from "./tasks.js";
 import { figures, jobFindings } from "./status.js";
 
-const LATE = 1.5;
+const STRAGGLER_FACTOR = 1.5;
 
 /** Paths for messages. A link itself is drawn only if it has a fault. */
-class Ways extends Wires {
+class Paths extends Wires {
   constructor(plan, ...more) {
     super(plan.boxes, ...more, { quiet: true });
     this.plan = plan;
@@ -35,7 +35,7 @@ export class Picture extends Cards {
   }
 
   wire(nodes) {
-    return this.plan ? new Ways(this.plan, nodes, this.talk, [this.width, this.height]) : super.wire(nodes);
+    return this.plan ? new Paths(this.plan, nodes, this.talk, [this.width, this.height]) : super.wire(nodes);
   }
 
   know({ nodes, t_ns }) {
@@ -76,10 +76,10 @@ export class Picture extends Cards {
   drawUnder(context, shown, marked) {
     if (!this.plan) return super.drawUnder(context, shown, marked);
     drawScale(context, this.plan, this.span, this.theme);
-    drawKey(context, this.plan, this.theme);
+    drawLegend(context, this.plan, this.theme);
     for (const attempt of this.ended) {
       const box = this.#barAt(shown.index, attempt, attempt.until_ns);
-      if (box) drawEnded(context, box, attempt, attempt.how === "done" && nameOf(attempt.attempt).kind === "map" && this.lost.includes(attempt.worker), this.theme);
+      if (box) drawEnded(context, box, attempt, attempt.how === "done" && parseAttempt(attempt.attempt).kind === "map" && this.lost.includes(attempt.worker), this.theme);
     }
     return this.wires.draw(context, shown, marked, this.theme);
   }
@@ -88,21 +88,21 @@ export class Picture extends Cards {
   drawTimers(context, shown, timers) {
     if (!this.plan) return super.drawTimers(context, shown, timers);
     const { chart } = this.plan;
-    const late = lateOnes(this.ended, this.running, shown.t_ns);
+    const late = stragglersOf(this.ended, this.running, shown.t_ns);
     for (const attempt of this.running) {
       const box = this.#barAt(shown.index, attempt, shown.t_ns);
-      if (box) drawRunning(context, box, attempt.state === "up" ? placeOf(chart, this.span, attempt.until_ns) : 0, attempt, late.has(attempt.attempt), this.theme);
+      if (box) drawRunning(context, box, attempt.state === "up" ? xOf(chart, this.span, attempt.until_ns) : 0, attempt, late.has(attempt.attempt), this.theme);
     }
     context.fillStyle = this.theme.ink2;
-    context.fillRect(placeOf(chart, this.span, shown.t_ns) - 0.75, chart.y - 6, 1.5, chart.height + 8);
+    context.fillRect(xOf(chart, this.span, shown.t_ns) - 0.75, chart.y - 6, 1.5, chart.height + 8);
     return undefined;
   }
 
   #barAt(index, { attempt, worker, since_ns: since }, until_ns) {
     const row = this.plan.rows.get(index.get(worker));
     if (!row) return null;
-    const x = placeOf(this.plan.chart, this.span, since);
-    return { x, width: Math.max(2, placeOf(this.plan.chart, this.span, until_ns) - x - 1), ...barOf(row, attempt, this.lines) };
+    const x = xOf(this.plan.chart, this.span, since);
+    return { x, width: Math.max(2, xOf(this.plan.chart, this.span, until_ns) - x - 1), ...barOf(row, attempt, this.lines) };
   }
 
   /** Hit test: as `Cards.hit`, or {node, attempt} in a worker's row. */
@@ -117,29 +117,29 @@ export class Picture extends Cards {
   tip({ node, attempt }, shown) {
     const place = shown.index.get(node);
     if (!this.plan?.rows.has(place)) return null;
-    if (!attempt) return `${node}: ${headWords(shown.nodes[place], [], this.lost.includes(node))}`;
+    if (!attempt) return `${node}: ${headText(shown.nodes[place], [], this.lost.includes(node))}`;
     const over = this.ended.find((bar) => bar.attempt === attempt);
     const since = (over ?? this.running.find((bar) => bar.attempt === attempt))?.since_ns ?? shown.t_ns;
-    const { task, nth } = nameOf(attempt);
-    const told = { task, nth: number(nth + 1), time: span((over?.until_ns ?? shown.t_ns) - since), how: howWords(over?.how) };
-    return t("{task}, attempt {nth}: {how}, {time}", told);
+    const { task, nth } = parseAttempt(attempt);
+    const values = { task, nth: number(nth + 1), time: span((over?.until_ns ?? shown.t_ns) - since), how: howText(over?.how) };
+    return t("{task}, attempt {nth}: {how}, {time}", values);
   }
 }
 
-function howWords(how) {
+function howText(how) {
   const words = { done: () => t("done"), killed: () => t("killed, another attempt finished first"), failed: () => t("failed"), lost: () => t("lost") };
   return words[how]?.() ?? t("running");
 }
 
 /** The attempts that take, or will take, much longer than the completed ones of their kind. */
-function lateOnes(ended, running, t_ns) {
+function stragglersOf(ended, running, t_ns) {
   const late = new Set();
   for (const kind of ["map", "reduce"]) {
-    const took = ended.filter(({ how, attempt }) => how === "done" && nameOf(attempt).kind === kind).map(({ since_ns: since, until_ns: until }) => until - since);
+    const took = ended.filter(({ how, attempt }) => how === "done" && parseAttempt(attempt).kind === kind).map(({ since_ns: since, until_ns: until }) => until - since);
     if (!took.length) continue;
-    const usual = took.reduce((sum, duration) => sum + duration, 0) / took.length;
+    const mean = took.reduce((sum, duration) => sum + duration, 0) / took.length;
     for (const { attempt, since_ns: since, until_ns: until, phase } of running) {
-      if (nameOf(attempt).kind === kind && phase !== "copy" && Math.max(t_ns, until) - since > LATE * usual) late.add(attempt);
+      if (parseAttempt(attempt).kind === kind && phase !== "copy" && Math.max(t_ns, until) - since > STRAGGLER_FACTOR * mean) late.add(attempt);
     }
   }
   return late;
@@ -153,13 +153,13 @@ export function headline({ nodes, t_ns, gauges }) {
   const copies = Number.isFinite(gauges.copies) ? gauges.copies : fields.copies;
   const running = runningOf(nodes).filter(({ state }) => state === "up");
   const ended = endedOf(nodes);
-  const late = [...lateOnes(ended, running, t_ns)].filter((attempt) => !ended.some((finished) => finished.attempt === attempt));
+  const late = [...stragglersOf(ended, running, t_ns)].filter((attempt) => !ended.some((finished) => finished.attempt === attempt));
   const share = (done, all) => t("{done} of {all}", { done: number(done), all: number(all) });
   return [
     { key: "maps", title: t("maps"), value: share(gauges.maps_done, fields.maps) },
     { key: "reducers", title: t("reducers"), value: share(gauges.reduces_done, fields.reduces) },
     copies > 0 && { key: "copies", title: t("speculative attempts"), value: number(copies) },
-    late.length > 0 && late.length < 4 && { key: "late", title: t("late"), value: late.map((attempt) => nameOf(attempt).task).join(t(", ")), tone: "warn", hint: t("These tasks are taking much longer than the others did.") },
+    late.length > 0 && late.length < 4 && { key: "late", title: t("late"), value: late.map((attempt) => parseAttempt(attempt).task).join(t(", ")), tone: "warn", hint: t("These tasks are taking much longer than the others did.") },
     fields.phase === "done" && { key: "job", title: t("job"), value: t("done"), tone: "busy" },
     fields.phase === "failed" && { key: "job", title: t("job"), value: t("failed"), tone: "bad" },
     master.state !== "up" && { key: "master", title: t("master"), value: t("none running"), tone: "bad" },
@@ -168,7 +168,7 @@ export function headline({ nodes, t_ns, gauges }) {
 
 /** See stage/adapters.js. */
 export function adapt() {
-  return { findings: jobFindings(lateOnes), figures };
+  return { findings: jobFindings(stragglersOf), figures };
 }
 
 export const fieldLabels = () => ({

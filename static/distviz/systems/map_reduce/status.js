@@ -4,14 +4,14 @@ import { number, span } from "../../lib/format.js";
 import { DEGRADED, HEALTHY, OUTAGE, byLane, cause, finding, named } from "../../lib/status.js";
 import { t, tn } from "../../lib/text.js";
 import { clusterFrame } from "../../trace/cluster.js";
-import { endedOf, masterOf, nameOf, runningOf } from "./tasks.js";
+import { endedOf, masterOf, parseAttempt, runningOf } from "./tasks.js";
 
 /** Tasks are assigned on heartbeats, so all workers may be idle for a few seconds. */
 const IDLE_NS = 10e9;
 
 /** `findings` for stage/adapters.js. `stragglersOf(ended, running, t_ns)`: the attempts that the picture marks as stragglers. A job is
  *  one long operation, so the usual progress check does not apply. */
-export function jobFindings(lateOnes) {
+export function jobFindings(stragglersOf) {
   return ({ frame: { t_ns, nodes, gauges }, faults }) => {
     const master = masterOf(nodes);
     const { phase, active, maps, reduces } = master.fields;
@@ -26,7 +26,7 @@ export function jobFindings(lateOnes) {
     const running = runningOf(nodes).filter(({ state, attempt }) => state === "up" && !over.has(attempt));
     const progress = { maps: number(maps), reduces: number(reduces), mapped: number(gauges.maps_done), reduced: number(gauges.reduces_done) };
     return [
-      standstill(nodes, phase, running, ended, t_ns), straggler(running, lateOnes(ended, running, t_ns)), failures, ...ailments(nodes), ...faults,
+      stall(nodes, phase, running, ended, t_ns), straggler(running, stragglersOf(ended, running, t_ns)), failures, ...workerFaults(nodes), ...faults,
       finding(HEALTHY, phase && gauges.maps_done >= 0 ? t("{mapped} of {maps} map tasks and {reduced} of {reduces} reduce tasks are done", progress) : t("the job has not started yet")),
     ];
   };
@@ -41,7 +41,7 @@ export function figures(lanes, t_ns) {
   });
 }
 
-function standstill(nodes, phase, running, ended, t_ns) {
+function stall(nodes, phase, running, ended, t_ns) {
   if (!nodes.some(({ role, state }) => role === "worker" && state === "up")) return finding(OUTAGE, t("no worker is running"));
   const idle_ns = t_ns - Math.max(0, ...ended.map(({ until_ns }) => until_ns));
   const working = running.some(({ until_ns }) => until_ns > t_ns - IDLE_NS);
@@ -51,17 +51,17 @@ function standstill(nodes, phase, running, ended, t_ns) {
 function straggler(running, late) {
   const attempts = running.filter(({ attempt }) => late.has(attempt)).sort((a, b) => a.since_ns - b.since_ns);
   if (!attempts.length) return null;
-  const { kind, task } = nameOf(attempts[0].attempt);
+  const { kind, task } = parseAttempt(attempts[0].attempt);
   const values = { task, worker: attempts[0].worker, count: number(attempts.length) };
   const fact = attempts.length > 1 ? t("{count} tasks are taking far longer than the others, including {task} on {worker}", values)
     : kind === "map" ? t("map task {task} on {worker} is taking far longer than the others", values) : t("reduce task {task} on {worker} is taking far longer than the others", values);
   return finding(DEGRADED, fact, { label: t("Straggler") });
 }
 
-function ailments(nodes) {
+function workerFaults(nodes) {
   const some = (fits, words) => {
-    const those = nodes.filter((node) => node.role === "worker" && node.state === "up" && fits(node.fields));
-    return those.length > 0 && cause(words(those.length, { nodes: named(those) }));
+    const affected = nodes.filter((node) => node.role === "worker" && node.state === "up" && fits(node.fields));
+    return affected.length > 0 && cause(words(affected.length, { nodes: named(affected) }));
   };
   return [
     some(({ ailment }) => ailment === "fail", (_, values) => t("tasks fail on {nodes}", values)),

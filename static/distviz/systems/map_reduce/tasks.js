@@ -1,7 +1,7 @@
 // Reads the finished and running task attempts of a MapReduce job from a frame.
 
 /** Parses an attempt id: "m3.1002" -> {kind: "map" | "reduce", task: "m3", nth: 2}. `nth` counts the task's attempts under one master. */
-export function nameOf(attempt) {
+export function parseAttempt(attempt) {
   const [task, number] = attempt.split(".");
   return { kind: task[0] === "m" ? "map" : "reduce", task, nth: Number(number) % 1000 };
 }
@@ -46,7 +46,7 @@ export function linesOf(attempts) {
   const most = { map: 1, reduce: 1 };
   const free = new Map();
   for (const { attempt, worker, since_ns: since, until } of [...attempts].sort((a, b) => a.since_ns - b.since_ns)) {
-    const { kind } = nameOf(attempt);
+    const { kind } = parseAttempt(attempt);
     const key = `${worker}/${kind}`;
     if (!free.has(key)) free.set(key, []);
     const ends = free.get(key);

@@ -6,7 +6,7 @@ const ROW = { wide: [20, 40], tall: [18, 28] };
 const FOOT = 18; // px for the legend
 const CHIP = 18; // px per replica
 const STEPS = [10, 20, 50];
-const CELL_AT_MOST = 22;
+const MAX_CELL = 22;
 
 /** The area for `count` partitions with `replicas` each in a picture of width x height, or null if it would leave no space for the
  *  nodes.
@@ -27,7 +27,7 @@ export function partitionArea(count, replicas, width, height) {
 }
 
 /** Selects the partitions to show if not all fit: offline, under-replicated and most lagging first. They keep their order. */
-export function chosen(partitions, rows) {
+export function visiblePartitions(partitions, rows) {
   if (partitions.length <= rows) return partitions;
   const weight = ({ leader, isr, replicas, lag }) => (leader === null ? 1e12 : 0) + (replicas.length - isr.length) * 1e10 + lag;
   const ranked = [...partitions].sort((a, b) => weight(b) - weight(a)).slice(0, rows);
@@ -39,5 +39,5 @@ export function recordWidth(partitions, records) {
   const longest = Math.max(1, ...partitions.map(({ start, end }) => end - start));
   let step = 1;
   while (STEPS.every((factor) => factor * step < longest)) step *= 10;
-  return Math.min(CELL_AT_MOST, records / STEPS.find((factor) => factor * step >= longest) / step);
+  return Math.min(MAX_CELL, records / STEPS.find((factor) => factor * step >= longest) / step);
 }

@@ -9,7 +9,7 @@ import { queueHeap } from "../../marks/queue.js";
 
 const CHIP = 18;
 const APART = 7; // minimum width in px for drawing records separately
-const LONG = 1000; // a consumer lag from which it is highlighted
+const HIGH_LAG = 1000; // a consumer lag from which it is highlighted
 const READER = 22; // px for a consumer's triangle and number
 
 /** Draws `partitions` (partitions.js) into `area` (layout.js). `step`: px per record; `left`: the number of partitions not shown. */
@@ -19,11 +19,11 @@ export function drawPartitions(context, area, partitions, { step, left }, theme)
   partitions.forEach((partition, nth) => {
     const y = area.y + nth * area.row;
     drawName(context, area, y, partition, theme);
-    partition.replicas.forEach((broker, place) => drawReplica(context, area.x + area.label + (place + 0.5) * CHIP, y + area.row / 2, broker, partition, theme));
+    partition.replicas.forEach((broker, index) => drawReplica(context, area.x + area.label + (index + 0.5) * CHIP, y + area.row / 2, broker, partition, theme));
     drawRecords(context, { x: area.x + area.label + area.chips, y: y + 3, width: area.records, height: area.row - 8 }, partition, step, theme);
     drawLag(context, { x: area.x + area.width - area.heap + 8, y: y + 3, width: area.heap - 8, height: area.row - 8 }, partition, theme);
   });
-  drawMeaning(context, area, left, theme);
+  drawLegend(context, area, left, theme);
 }
 
 function drawName(context, { x, row, label }, y, { name, leader }, theme) {
@@ -76,17 +76,17 @@ function drawRecords(context, box, { batches, start, end, mark, readers }, step,
   }
   context.globalAlpha = 1;
   if (start > 0) drawOffset(context, x + (readers.some((reader) => at(reader.at) < x + READER) ? READER : 3), y + height / 2, start, theme);
-  if (end > start) drawMark(context, at(mark), y, height, theme);
-  for (const reader of readers) drawReader(context, at(reader.at), y + height, reader, theme);
+  if (end > start) drawHighWatermark(context, at(mark), y, height, theme);
+  for (const reader of readers) drawConsumer(context, at(reader.at), y + height, reader, theme);
 }
 
 /** The high watermark, as a line that extends above and below the row. */
-function drawMark(context, x, y, height, theme) {
+function drawHighWatermark(context, x, y, height, theme) {
   context.fillStyle = theme.ink;
   context.fillRect(x - 1, y - 3, 2.5, height + 5);
 }
 
-function drawReader(context, x, y, { number: reader }, theme) {
+function drawConsumer(context, x, y, { number: reader }, theme) {
   context.beginPath();
   context.moveTo(x, y - 6);
   context.lineTo(x - 6, y + 4);
@@ -107,39 +107,39 @@ function drawReader(context, x, y, { number: reader }, theme) {
 
 /** The offset of the first record shown, if it is not 0. */
 function drawOffset(context, x, y, start, theme) {
-  const words = `… ${number(start)}`;
+  const text = `… ${number(start)}`;
   context.font = `600 11px ${theme.font}`;
   context.textAlign = "left";
   context.fillStyle = theme.sunken;
-  roundRect(context, x - 1, y - 7, textWidth(context, words) + 6, 14, 3);
+  roundRect(context, x - 1, y - 7, textWidth(context, text) + 6, 14, 3);
   context.fill();
   context.fillStyle = theme.ink2;
-  context.fillText(words, x + 2, y + 0.5);
+  context.fillText(text, x + 2, y + 0.5);
 }
 
 function drawLag(context, box, { readers, lags = readers, lag }, theme) {
   if (!lags.length) return;
   context.font = `600 12px ${theme.font}`;
-  const words = number(lag);
-  const room = textWidth(context, words) + 6;
+  const text = number(lag);
+  const room = textWidth(context, text) + 6;
   context.textAlign = "right";
-  context.fillStyle = lag >= LONG ? theme.failed : theme.ink2;
-  context.fillText(words, box.x + box.width, box.y + box.height / 2);
-  if (box.width - room > 12) queueHeap(context, { ...box, width: box.width - room }, lag, lag >= LONG, theme);
+  context.fillStyle = lag >= HIGH_LAG ? theme.failed : theme.ink2;
+  context.fillText(text, box.x + box.width, box.y + box.height / 2);
+  if (box.width - room > 12) queueHeap(context, { ...box, width: box.width - room }, lag, lag >= HIGH_LAG, theme);
 }
 
-function drawMeaning(context, { x, y, width, height, foot }, left, theme) {
+function drawLegend(context, { x, y, width, height, foot }, left, theme) {
   if (foot < 16) return;
   context.font = `400 11px ${theme.font}`;
   context.textAlign = "left";
   context.fillStyle = theme.ink3;
   const signs = t("Filled: leader; solid ring: ISR; dashed: ELR. Line: high watermark. Triangle: consumer. Pile: consumer lag.");
-  const words = left ? `${t("Partitions not shown: {count}.", { count: number(left) })} ${signs}` : signs;
-  context.fillText(fitText(context, words, width), x, y + height - 7);
+  const text = left ? `${t("Partitions not shown: {count}.", { count: number(left) })} ${signs}` : signs;
+  context.fillText(fitText(context, text, width), x, y + height - 7);
 }
 
 /** The tooltip of a partition. */
-export function partitionWords({ name, leader, epoch, isr, elr, end, mark, lag }) {
+export function partitionText({ name, leader, epoch, isr, elr, end, mark, lag }) {
   const values = { name, leader, epoch: number(epoch), isr: isr.join(t(", ")) || t("none"), elr: elr.join(t(", ")), end: number(end), mark: number(mark), lag: number(lag) };
   const parts = [
     leader === null ? t("{name}: no leader", values) : t("{name}: leader is broker {leader}, epoch {epoch}", values), t("ISR: {isr}", values),

@@ -4,7 +4,7 @@
  *  readers: [{id, number, at}], lags: per consumer group, lag: their sum}] in the controller's order, without internal topics.
  *  `config`: the run's, which also names groups without members. */
 export function partitionsOf(nodes, config = null) {
-  const known = decided(nodes);
+  const known = partitionMetadata(nodes);
   const brokers = new Map(nodes.filter(({ role }) => role === "broker").map((node) => [numberOf(node.id), node]));
   const readers = nodes.filter(({ role, state, fields }) => role === "consumer" && state !== "removed" && fields.positions);
   const groups = new Map();
@@ -13,7 +13,7 @@ export function partitionsOf(nodes, config = null) {
   const names = [...new Set([...declared, ...nodes.filter(({ role }) => role === "consumer").map(({ fields }) => fields.group)])];
   return Object.entries(known).filter(([name]) => !name.startsWith("__")).map(([name, state]) => {
     const { batches, mark } = logOf(name, state, brokers);
-    const own = [...groups.values()].flatMap((members) => readersOf(name, members));
+    const own = [...groups.values()].flatMap((members) => consumersOf(name, members));
     const last = batches.at(-1);
     const lags = names.map((group) => lagOf(nodes, name, group, sourceOf(name, brokers)));
     return {
@@ -57,7 +57,7 @@ function sourceOf(name, brokers) {
 }
 
 /** The group's consumers of a partition with their positions. While it has none, the furthest former consumer is used. */
-function readersOf(name, members) {
+function consumersOf(name, members) {
   const reading = members.filter(({ state, fields }) => state !== "down" && fields.positions[name] >= 0);
   if (reading.length) return reading.map(({ id, fields }) => ({ id, number: numberOf(id), at: fields.positions[name] }));
   const left = members.map(({ id, fields }) => ({ id, number: numberOf(id), at: fields.committed?.[name] ?? fields.positions[name] ?? -1 }));
@@ -66,7 +66,7 @@ function readersOf(name, members) {
 }
 
 /** The partition metadata of the controller with the latest epoch. */
-export function decided(nodes) {
+export function partitionMetadata(nodes) {
   const controllers = nodes.filter(({ role, fields }) => role === "controller" && Object.keys(fields.partitions ?? {}).length);
   const rank = ({ fields }) => fields.epoch + (fields.standing === "leader" ? 0.5 : 0);
   return controllers.sort((a, b) => rank(b) - rank(a))[0]?.fields.partitions ?? {};

@@ -2,8 +2,8 @@
 
 import { number, three } from "../../lib/format.js";
 import { t } from "../../lib/text.js";
-import { chosen, partitionArea, recordWidth } from "./layout.js";
-import { drawPartitions, partitionWords } from "./marks.js";
+import { visiblePartitions, partitionArea, recordWidth } from "./layout.js";
+import { drawPartitions, partitionText } from "./marks.js";
 import { refinements } from "../../trace/cluster.js";
 import { groupsOf } from "./consumer_groups.js";
 import { partitionsOf } from "./partitions.js";
@@ -11,7 +11,7 @@ import { Picture as Cards } from "../../pictures/cards.js";
 
 export { adapt } from "./status.js";
 
-const LONG = 1000; // a consumer lag from which it is highlighted
+const HIGH_LAG = 1000; // a consumer lag from which it is highlighted
 const FOUR_LINES = 240; // px of height for one row each of controllers, brokers, producers and consumers
 
 // The lag gauge must equal the sum of the rows in the picture, also in runs that record gauges only at samples.
@@ -25,7 +25,7 @@ refinements.set("replicated_log", ({ nodes, gauges }, { config }) => ({
 export class Picture extends Cards {
   draw(view) {
     const shown = super.draw(view);
-    if (shown && this.area && (this.told !== shown.nodes || !this.painted.length || this.stale)) this.#drawRows(shown, view.store.config);
+    if (shown && this.area && (this.drawnNodes !== shown.nodes || !this.painted.length || this.stale)) this.#drawRows(shown, view.store.config);
     return shown;
   }
 
@@ -53,8 +53,8 @@ export class Picture extends Cards {
 
   #drawRows(shown, config) {
     const all = partitionsOf(shown.nodes, config);
-    this.rows = chosen(all, this.area.rows);
-    Object.assign(this, { told: shown.nodes, stale: false });
+    this.rows = visiblePartitions(all, this.area.rows);
+    Object.assign(this, { drawnNodes: shown.nodes, stale: false });
     const step = recordWidth(this.rows, this.area.records);
     drawPartitions(this.contexts[1], this.area, this.rows, { step, left: all.length - this.rows.length }, this.theme);
   }
@@ -68,7 +68,7 @@ export class Picture extends Cards {
 
   tip({ partition }) {
     const row = partition === undefined ? undefined : this.rows?.find(({ name }) => name === partition);
-    return row ? partitionWords(row) : null;
+    return row ? partitionText(row) : null;
   }
 }
 
@@ -92,8 +92,8 @@ export function headline({ nodes, gauges }) {
   return [
     ...counted("offline", t("offline partitions"), "bad").map((line) => ({ ...line, hint: t("As seen by the controller: a crashed leader is counted only once it is fenced.") })),
     ...counted("under_replicated", t("under-replicated"), "warn"),
-    ...counted("lag", t("consumer lag"), "warn", LONG),
-    ...(gauges.lag > LONG && gauges.lag_gone_in !== 0 ? [{ key: "lag_gone_in", title: t("caught up"), value: prospect(gauges.lag_gone_in), tone: "" }] : []),
+    ...counted("lag", t("consumer lag"), "warn", HIGH_LAG),
+    ...(gauges.lag > HIGH_LAG && gauges.lag_gone_in !== 0 ? [{ key: "lag_gone_in", title: t("caught up"), value: prospect(gauges.lag_gone_in), tone: "" }] : []),
     ...groupsOf(nodes).filter(({ phase }) => phase !== "Stable").map(({ name, phase }) => ({ key: name, title: name, value: phase, tone: "warn" })),
   ];
 }

@@ -4,7 +4,7 @@ import { number } from "../../lib/format.js";
 import { DEGRADED, FAILED, HEALTHY, OUTAGE, finding } from "../../lib/status.js";
 import { t, tn } from "../../lib/text.js";
 import { groupsOf } from "./consumer_groups.js";
-import { decided } from "./partitions.js";
+import { partitionMetadata } from "./partitions.js";
 import { latched, operationRows, sampled, switched, windowOf } from "../../trace/progress.js";
 
 /** A group is behind if its oldest unprocessed record is this many seconds old, and has caught up at less than half of that. The first
@@ -28,7 +28,7 @@ function findings(context) {
 
 /** The controllers see a crashed leader only once they have fenced it; its partitions are unavailable from the crash on. */
 function availability({ frame: { nodes, gauges }, run: { config } }) {
-  const partitions = Object.values(decided(nodes));
+  const partitions = Object.values(partitionMetadata(nodes));
   const stopped = new Set(nodes.filter(({ state }) => state !== "up").map(({ id }) => id));
   const orphaned = partitions.filter(({ leader }) => leader !== null && stopped.has(`broker-${leader}`)).length;
   const level = gauges.offline + orphaned >= partitions.length ? OUTAGE : FAILED;
@@ -64,7 +64,7 @@ function consumerFindings({ frame, store }) {
   const rebalancing = groupsOf(frame.nodes).find(({ phase, generation }) => /Rebalance$/.test(phase) && generation > (phase === "PreparingRebalance" ? 0 : 1));
   return [
     dead.length > 0 && finding(consumers.some(({ state }) => state === "up") ? FAILED : OUTAGE, t("no consumer of {group} is running", { group: dead[0] || t("the topic") })),
-    consumers.length > 0 && frame.gauges.lag > 0 && (dead.length > 0 || isBehind(store, frame)) && finding(DEGRADED, lagWords(store, frame)),
+    consumers.length > 0 && frame.gauges.lag > 0 && (dead.length > 0 || isBehind(store, frame)) && finding(DEGRADED, lagText(store, frame)),
     !dead.length && rebalancing && finding(DEGRADED, t("{group} is rebalancing", { group: rebalancing.name })),
   ];
 }
@@ -77,7 +77,7 @@ function isBehind(store, { t_ns, nodes, gauges }) {
 }
 
 /** A trend is reported only if the long and the short window agree on it. */
-function lagWords(store, { t_ns, gauges: { lag } }) {
+function lagText(store, { t_ns, gauges: { lag } }) {
   const long_ns = Math.max(TREND_NS, windowOf(store));
   const before = [long_ns, long_ns / 4].map((ago) => sampled(store, "lag", t_ns - ago));
   if (before.every((earlier) => lag > earlier)) return t("consumer lag is {count} and growing", counted(lag));

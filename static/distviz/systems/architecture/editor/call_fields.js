@@ -3,23 +3,23 @@
 import { html } from "../../../lib/html.js";
 import { t } from "../../../lib/text.js";
 import { Field, idOf } from "../../../controls/fields.js";
-import { offered } from "./calls.js";
-import { refusal } from "./edits.js";
+import { endpointsOf } from "./calls.js";
+import { connectionError } from "./edits.js";
 
 /** The fields of the call at `path`. `node`: its schema; `caller`: the name of the component that makes it. */
-export function CallFields({ form, node, path, parts, asker }) {
+export function CallFields({ form, node, path, parts, caller }) {
   const call = form.get(path);
-  const whom = "target" in node.properties ? "target" : "part";
-  const known = offered(call[whom], parts);
-  const ofKind = (kind) => parts.filter((part) => part.kind === kind).map(({ name }) => name);
-  const able = "queue" in node.properties ? ofKind("store") : parts.map(({ name }) => name).filter((name) => name === call[whom] || !refusal({ parts }, asker, name));
-  const become = (name) => form.set(path, { ...call, [whom]: name, ...("endpoint" in call && { endpoint: "" }), ...("undo" in call && { undo: "" }) });
+  const targetKey = "target" in node.properties ? "target" : "part";
+  const endpoints = endpointsOf(call[targetKey], parts);
+  const ofKind = (kind) => parts.filter((component) => component.kind === kind).map(({ name }) => name);
+  const targets = "queue" in node.properties ? ofKind("store") : parts.map(({ name }) => name).filter((name) => name === call[targetKey] || !connectionError({ parts }, caller, name));
+  const setTarget = (name) => form.set(path, { ...call, [targetKey]: name, ...("endpoint" in call && { endpoint: "" }), ...("undo" in call && { undo: "" }) });
   const field = (key, choices, none, take) => key in node.properties && html`<${Choice} key=${key} form=${form} node=${node.properties[key]} path="${path}.${key}" value=${call[key]} choices=${choices} none=${none} take=${take} />`;
   return html`
-    ${field(whom, able, t("Choose one"), become)}
-    ${"endpoint" in node.properties && (known.length > 1 || call.endpoint) && field("endpoint", known, t("first endpoint"))}
+    ${field(targetKey, targets, t("Choose one"), setTarget)}
+    ${"endpoint" in node.properties && (endpoints.length > 1 || call.endpoint) && field("endpoint", endpoints, t("first endpoint"))}
     ${field("queue", ofKind("queue"), t("Choose one"))}
-    ${field("undo", known, t("nothing"))}`;
+    ${field("undo", endpoints, t("nothing"))}`;
 }
 
 /** A select of names. A value that no longer exists is still listed. */

@@ -1,19 +1,19 @@
 // The call graph of a diagram: finds and rewrites the calls of its components.
 
-const BEFORE = ["balancer", "gateway", "cache"]; // these expose the endpoints of their target
+const PROXIES = ["balancer", "gateway", "cache"]; // these expose the endpoints of their target
 const OFFERED = { store: ["read", "write"], queue: ["put"], function: ["call"] };
-const ASKS_NOBODY = ["store", "clients"];
+const LEAVES = ["store", "clients"];
 
 /** The component with each call {part, endpoint, ...} replaced by change(call). A null result removes the call, and any step that this
  *  empties. */
-export function withCalls(part, change) {
-  if ("target" in part) {
-    const call = change({ part: part.target, endpoint: part.endpoint ?? "" });
-    return { ...part, target: call?.part ?? "", ...("endpoint" in part && { endpoint: call?.endpoint ?? "" }) };
+export function withCalls(component, change) {
+  if ("target" in component) {
+    const call = change({ part: component.target, endpoint: component.endpoint ?? "" });
+    return { ...component, target: call?.part ?? "", ...("endpoint" in component && { endpoint: call?.endpoint ?? "" }) };
   }
-  if (part.kind === "clients") return { ...part, asks: part.asks.map(change).filter(Boolean) };
-  if (part.kind === "service") return { ...part, endpoints: part.endpoints.map((endpoint) => ({ ...endpoint, steps: changedSteps(endpoint.steps, change) })) };
-  return part.kind === "function" ? { ...part, steps: changedSteps(part.steps, change) } : part;
+  if (component.kind === "clients") return { ...component, asks: component.asks.map(change).filter(Boolean) };
+  if (component.kind === "service") return { ...component, endpoints: component.endpoints.map((endpoint) => ({ ...endpoint, steps: changedSteps(endpoint.steps, change) })) };
+  return component.kind === "function" ? { ...component, steps: changedSteps(component.steps, change) } : component;
 }
 
 function changedSteps(steps, change) {
@@ -41,9 +41,9 @@ function unlessEmptied(step, key, left) {
 }
 
 /** All calls of a component that have a target. */
-export function callsOf(part) {
+export function callsOf(component) {
   const found = [];
-  withCalls(part, (call) => {
+  withCalls(component, (call) => {
     found.push(call);
     return call;
   });
@@ -51,43 +51,43 @@ export function callsOf(part) {
 }
 
 /** The default target of clients: the first component that is not a client, or undefined. */
-export function firstAsked(parts) {
-  return parts.find(({ kind }) => kind !== "clients")?.name;
+export function defaultTarget(components) {
+  return components.find(({ kind }) => kind !== "clients")?.name;
 }
 
 /** Whether the component is a client without calls, which uses the default target. */
-export function asksTheFirst(part) {
-  return part.kind === "clients" && part.asks.length === 0;
+export function usesDefaultTarget(component) {
+  return component.kind === "clients" && component.asks.length === 0;
 }
 
 /** The distinct names of the components that `component` calls. */
-export function asked(part, parts) {
-  const names = asksTheFirst(part) ? [firstAsked(parts)] : callsOf(part).map((call) => call.part);
-  return [...new Set(names)].filter((name) => parts.some((other) => other.name === name));
+export function calleesOf(component, components) {
+  const names = usesDefaultTarget(component) ? [defaultTarget(components)] : callsOf(component).map((call) => call.part);
+  return [...new Set(names)].filter((name) => components.some((other) => other.name === name));
 }
 
 /** The endpoints of the component `name`. */
-export function offered(name, parts) {
-  const part = parts.find((other) => other.name === name);
-  if (part?.kind === "service") return part.endpoints.map((endpoint) => endpoint.name);
-  if (BEFORE.includes(part?.kind)) return offered(part.target, parts.filter((other) => other !== part));
-  return OFFERED[part?.kind] ?? [];
+export function endpointsOf(name, components) {
+  const component = components.find((other) => other.name === name);
+  if (component?.kind === "service") return component.endpoints.map((endpoint) => endpoint.name);
+  if (PROXIES.includes(component?.kind)) return endpointsOf(component.target, components.filter((other) => other !== component));
+  return OFFERED[component?.kind] ?? [];
 }
 
 /** The names of the component `name` and of all proxies in front of it. */
-export function fronts(name, parts) {
+export function withProxies(name, components) {
   const found = [name];
-  for (const front of found) found.push(...parts.filter((part) => BEFORE.includes(part.kind) && part.target === front && !found.includes(part.name)).map((part) => part.name));
+  for (const front of found) found.push(...components.filter((component) => PROXIES.includes(component.kind) && component.target === front && !found.includes(component.name)).map((component) => component.name));
   return found;
 }
 
 /** Whether the component `from` waits, directly or transitively, for a response from `to`. A queue responds at once. */
-export function waitsFor(from, to, parts) {
+export function waitsFor(from, to, components) {
   const seen = [from];
   for (const name of seen) {
-    const part = parts.find((other) => other.name === name);
-    if (!part || part.kind === "queue" || ASKS_NOBODY.includes(part.kind)) continue;
-    const next = asked(part, parts);
+    const component = components.find((other) => other.name === name);
+    if (!component || component.kind === "queue" || LEAVES.includes(component.kind)) continue;
+    const next = calleesOf(component, components);
     if (next.includes(to)) return true;
     seen.push(...next.filter((other) => !seen.includes(other)));
   }

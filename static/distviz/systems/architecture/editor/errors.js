@@ -4,14 +4,14 @@ import { chosen, union, unwrap } from "../../../lib/schema.js";
 
 /** [{path, sentence, name, title}] below `path`, the component list with the schema `node`: the server's errors, plus local ones after
  *  a submit. */
-export function wrongParts(form, path, node) {
+export function componentErrors(form, path, node) {
   const refused = [...form.refused.value].map(([at, sentence]) => ({ path: at, sentence }));
   const seen = form.tried.value ? form.problems() : [];
   return [...refused, ...seen].filter(({ path: at }) => at.startsWith(`${path}.`))
     .map((error) => {
       const [place, ...inside] = error.path.slice(path.length + 1).split(".");
-      const part = form.get(path)[place];
-      return { ...error, name: part?.name, title: titleAt(node.items, form.root, part, inside) };
+      const component = form.get(path)[place];
+      return { ...error, name: component?.name, title: titleAt(node.items, form.root, component, inside) };
     });
 }
 
@@ -27,6 +27,6 @@ function titleAt(raw, root, value, keys) {
 }
 
 /** Whether there is an error at or below `path`, so that a collapsed section must open. */
-export function isWrong(form, path) {
+export function hasError(form, path) {
   return [...form.refused.value.keys(), ...(form.tried.value ? form.problems().map((problem) => problem.path) : [])].some((at) => at === path || at.startsWith(`${path}.`));
 }

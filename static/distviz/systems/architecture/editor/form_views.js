@@ -3,26 +3,26 @@
 import { complete, get, same, set } from "../../../lib/schema.js";
 
 /** The form for the component at `index` in the list at `path`. `put(list, field)` replaces the list. */
-export function partForm(form, path, place, put) {
-  const [own, home] = [Object.create(form), `${path}.${place}`];
+export function componentForm(form, path, index, put) {
+  const [view, home] = [Object.create(form), `${path}.${index}`];
   const { name, kind } = form.get(home);
-  const before = form.baseAt(path)?.findIndex((part) => part.name === name && part.kind === kind) ?? -1;
-  own.set = (at, value) => put(set(form.get(path), at.slice(path.length + 1), value), at);
-  own.baseAt = (at) => (before < 0 ? undefined : form.baseAt(`${path}.${before}${at.slice(home.length)}`));
-  return own;
+  const before = form.baseAt(path)?.findIndex((component) => component.name === name && component.kind === kind) ?? -1;
+  view.set = (fieldPath, value) => put(set(form.get(path), fieldPath.slice(path.length + 1), value), fieldPath);
+  view.baseAt = (fieldPath) => (before < 0 ? undefined : form.baseAt(`${path}.${before}${fieldPath.slice(home.length)}`));
+  return view;
 }
 
 /** {form, path} for the link between `ends`, {source, target}. The link is stored only once it differs from the defaults. `node`: the
  *  schema of the list at `path`. */
 export function linkForm(form, path, node, ends, put) {
-  const own = Object.create(form);
-  const usual = complete(node.items, form.root, ends);
+  const view = Object.create(form);
+  const defaults = complete(node.items, form.root, ends);
   const between = ({ source, target }) => source === ends.source && target === ends.target;
-  const links = () => (form.get(path).some(between) ? form.get(path) : [...form.get(path), usual]);
-  const inside = (at) => at.slice(path.length + 1);
-  const before = form.baseAt(path)?.find(between) ?? usual;
-  own.get = (at) => (at.startsWith(`${path}.`) ? get(links(), inside(at)) : form.get(at));
-  own.set = (at, value) => put(set(links(), inside(at), value).filter((link) => !same(link, usual)), at);
-  own.baseAt = (at) => get({ before }, ["before", ...inside(at).split(".").slice(1)].join("."));
-  return { form: own, path: `${path}.${links().findIndex(between)}` };
+  const links = () => (form.get(path).some(between) ? form.get(path) : [...form.get(path), defaults]);
+  const inside = (fieldPath) => fieldPath.slice(path.length + 1);
+  const before = form.baseAt(path)?.find(between) ?? defaults;
+  view.get = (fieldPath) => (fieldPath.startsWith(`${path}.`) ? get(links(), inside(fieldPath)) : form.get(fieldPath));
+  view.set = (fieldPath, value) => put(set(links(), inside(fieldPath), value).filter((link) => !same(link, defaults)), fieldPath);
+  view.baseAt = (fieldPath) => get({ before }, ["before", ...inside(fieldPath).split(".").slice(1)].join("."));
+  return { form: view, path: `${path}.${links().findIndex(between)}` };
 }

@@ -1,8 +1,8 @@
 // Layout of the editor's components and connections: the stage's layers, as tall as needed.
 
-import { arrangeParts } from "../layout.js";
+import { arrangeComponents } from "../layout.js";
 import { way } from "../../../layouts/ways.js";
-import { asked, asksTheFirst } from "./calls.js";
+import { calleesOf, usesDefaultTarget } from "./calls.js";
 
 const [ROOMY, LINE, APART, LEAST] = [500, 84, 18, 240];
 const SIDE = 8; // px for the layer names
@@ -11,15 +11,15 @@ const HEAD = { long: 8, wide: 4.5 };
 
 /** {height, bands, frames: [{name, x, y, width, height, ...}] in component order, links: [{from, to, implied, line, head}]}. `line` and
  *  `head` are SVG paths. */
-export function planOf(parts, width) {
-  const nodes = parts.map((part) => ({ role: part.name, fields: { kind: part.kind, asks: asked(part, parts) } }));
-  const height = heightOf(arrangeParts(nodes, width - SIDE, ROOMY), width - SIDE);
-  const { frames, bands } = arrangeParts(nodes, width - SIDE, height);
+export function layOut(components, width) {
+  const nodes = components.map((component) => ({ role: component.name, fields: { kind: component.kind, asks: calleesOf(component, components) } }));
+  const height = heightOf(arrangeComponents(nodes, width - SIDE, ROOMY), width - SIDE);
+  const { frames, bands } = arrangeComponents(nodes, width - SIDE, height);
   const [aside, less] = bands.length ? [SIDE, 0] : [SIDE / 2, BELOW];
-  const placed = parts.map(({ name }) => frames.find((frame) => frame.name === name)).map((frame) => ({ ...frame, x: frame.x + aside, y: frame.y + less, height: frame.height - 2 * less }));
-  const links = parts.flatMap((part, from) => asked(part, parts).map((to) => {
-    const { points } = way(placed, from, parts.findIndex(({ name }) => name === to), [width, height]);
-    return { from: part.name, to, implied: asksTheFirst(part), line: `M${pairs(points).join("L")}`, head: headOf(points) };
+  const placed = components.map(({ name }) => frames.find((frame) => frame.name === name)).map((frame) => ({ ...frame, x: frame.x + aside, y: frame.y + less, height: frame.height - 2 * less }));
+  const links = components.flatMap((component, from) => calleesOf(component, components).map((to) => {
+    const { points } = way(placed, from, components.findIndex(({ name }) => name === to), [width, height]);
+    return { from: component.name, to, implied: usesDefaultTarget(component), line: `M${pairs(points).join("L")}`, head: headOf(points) };
   }));
   return { height, bands, frames: placed, links };
 }
@@ -34,7 +34,7 @@ function heightOf({ frames, bands }, width) {
 }
 
 function pairs(points) {
-  return Array.from({ length: points.length / 2 }, (_, place) => `${points[2 * place].toFixed(1)} ${points[2 * place + 1].toFixed(1)}`);
+  return Array.from({ length: points.length / 2 }, (_, index) => `${points[2 * index].toFixed(1)} ${points[2 * index + 1].toFixed(1)}`);
 }
 
 /** The arrowhead at the end of a path. */

@@ -8,19 +8,19 @@ import { Field } from "../../../controls/fields.js";
 export function NameField({ form, node, path, name, others, take }) {
   const [draft, setDraft] = useState(null);
   const typed = draft ?? name;
-  const sentence = draft === null ? "" : slip(node, draft, others);
-  const own = Object.create(form);
-  own.errorAt = (at) => sentence || form.errorAt(at);
-  own.set = (_at, text) => {
+  const sentence = draft === null ? "" : nameError(node, draft, others);
+  const view = Object.create(form);
+  view.errorAt = (at) => sentence || form.errorAt(at);
+  view.set = (_at, text) => {
     const next = node.pattern ? text.toLowerCase().replace(/[\s-]+/g, "_") : text;
-    const good = !slip(node, next, others);
-    setDraft(good ? null : next);
-    if (good) take(next);
+    const valid = !nameError(node, next, others);
+    setDraft(valid ? null : next);
+    if (valid) take(next);
   };
-  return html`<${Field} form=${own} node=${node} path=${path} value=${typed} />`;
+  return html`<${Field} form=${view} node=${node} path=${path} value=${typed} />`;
 }
 
-function slip(node, name, others) {
+function nameError(node, name, others) {
   if (!name) return t("This must not be empty.");
   if (node.pattern && !new RegExp(node.pattern).test(name)) return t("A name must start with a letter (a to z), contain only lowercase letters, digits and _, and be at most 31 characters long.");
   return others.includes(name) ? t("The name “{name}” is already in use.", { name }) : "";

@@ -7,9 +7,9 @@ import { chosen, choiceTitle, complete, union, unwrap } from "../../../lib/schem
 import { icon } from "../../../lib/icons.js";
 import { idOf } from "../../../controls/fields.js";
 import { CallFields } from "./call_fields.js";
-import { isWrong } from "./errors.js";
+import { hasError } from "./errors.js";
 
-const OWN = ["part", "endpoint", "undo", "queue", "branches", "steps"]; // options with dedicated fields
+const DEDICATED_FIELDS = ["part", "endpoint", "undo", "queue", "branches", "steps"]; // options with dedicated fields
 
 /** The step list at `path`. `node`: its schema; `shared`: {parts, caller, Options}. */
 export function Steps({ form, node, path, label, shared }) {
@@ -27,14 +27,14 @@ function Step({ form, path, steps, index, both, shared }) {
   const [step, at] = [steps[index], `${path}.${index}`];
   const choice = chosen(both, step);
   const title = choiceTitle(choice);
-  const move = (to) => form.set(path, steps.map((other, place) => (place === to ? step : place === index ? steps[to] : other)));
+  const move = (to) => form.set(path, steps.map((other, position) => (position === to ? step : position === index ? steps[to] : other)));
   const named = { title, number: index + 1 };
   const { Options } = shared;
   return html`<li class="step" data-path=${at}>
-    <details open=${isWrong(form, at) || undefined}><summary><strong>${title}</strong> ${brief(step)}</summary>
+    <details open=${hasError(form, at) || undefined}><summary><strong>${title}</strong> ${brief(step)}</summary>
       <div class="step-fields">
-        ${["call", "publish"].includes(choice.name) && html`<${CallFields} form=${form} node=${choice.node} path=${at} parts=${shared.parts} asker=${shared.asker} />`}
-        <${Options} form=${form} node=${choice.node} path=${at} only=${Object.keys(choice.node.properties).filter((key) => !OWN.includes(key))} />
+        ${["call", "publish"].includes(choice.name) && html`<${CallFields} form=${form} node=${choice.node} path=${at} parts=${shared.parts} caller=${shared.caller} />`}
+        <${Options} form=${form} node=${choice.node} path=${at} only=${Object.keys(choice.node.properties).filter((key) => !DEDICATED_FIELDS.includes(key))} />
         ${choice.name === "together" && html`<${Branches} form=${form} node=${choice.node.properties.branches} path="${at}.branches" shared=${shared} />`}
         ${choice.name === "saga" && html`<${Calls} form=${form} node=${choice.node.properties.steps} path="${at}.steps" label=${t("Add a call")} shared=${shared} />`}
       </div></details>
@@ -47,7 +47,7 @@ function Step({ form, path, steps, index, both, shared }) {
 }
 
 function without(list, index) {
-  return list.filter((_, place) => place !== index);
+  return list.filter((_, position) => position !== index);
 }
 
 function Remove({ title, index, remove }) {
@@ -71,7 +71,7 @@ function Branches({ form, node, path, shared }) {
       <div class="group-head"><h3>${t("Branch {number}", { number: index + 1 })}</h3><${Remove} title=${t("branch")} index=${index} remove=${() => form.set(path, without(branches, index))} /></div>
       <${Steps} form=${form} node=${node.items} path="${path}.${index}" label=${t("Branch {number}", { number: index + 1 })} shared=${shared} />
     </div>`)}
-    <${AddOne} path=${path} label=${t("Add a branch")} full=${branches.length >= node.maxItems} add=${() => form.set(path, [...branches, []])} />`;
+    <${AddButton} path=${path} label=${t("Add a branch")} full=${branches.length >= node.maxItems} add=${() => form.set(path, [...branches, []])} />`;
 }
 
 
@@ -82,13 +82,13 @@ export function Calls({ form, node, path, label, shared }) {
   const { Options } = shared;
   return html`${calls.map((_call, index) => html`<div class="step-branch" key=${index} role="group" aria-label="${item.title} ${index + 1}">
       <div class="group-head"><h3>${item.title} ${index + 1}</h3><${Remove} title=${item.title} index=${index} remove=${() => form.set(path, without(calls, index))} /></div>
-      <div class="step-fields"><${CallFields} form=${form} node=${item} path="${path}.${index}" parts=${shared.parts} asker=${shared.asker} />
-        <${Options} form=${form} node=${item} path="${path}.${index}" only=${Object.keys(item.properties).filter((key) => !OWN.includes(key))} /></div>
+      <div class="step-fields"><${CallFields} form=${form} node=${item} path="${path}.${index}" parts=${shared.parts} caller=${shared.caller} />
+        <${Options} form=${form} node=${item} path="${path}.${index}" only=${Object.keys(item.properties).filter((key) => !DEDICATED_FIELDS.includes(key))} /></div>
     </div>`)}
-    <${AddOne} path=${path} label=${label} full=${calls.length >= node.maxItems} add=${() => form.set(path, [...calls, complete(node.items, form.root, {})])} />`;
+    <${AddButton} path=${path} label=${label} full=${calls.length >= node.maxItems} add=${() => form.set(path, [...calls, complete(node.items, form.root, {})])} />`;
 }
 
 /** The button that appends to a list. Errors about the list itself are focused on it. */
-export function AddOne({ path, label, full, add }) {
+export function AddButton({ path, label, full, add }) {
   return html`<button type="button" class="button small" id=${idOf(path)} disabled=${full} onClick=${add}>${icon("plus")}${label}</button>`;
 }

@@ -3,10 +3,10 @@
 import { batch } from "../../../lib/html.js";
 import { same } from "../../../lib/schema.js";
 
-const STEPS_KEPT = 100;
+const MAX_STEPS = 100;
 
 /** Each step holds the previous values, {path: value}, and the selection at that time. */
-export class History {
+export class UndoHistory {
   constructor(form) {
     this.form = form;
     this.past = [];
@@ -15,31 +15,31 @@ export class History {
   }
 
   /** Applies `values`, {path: value}. `field`: the field being typed in, or null for a separate step. */
-  change(values, chosen, field = null) {
-    const news = Object.fromEntries(Object.entries(values).filter(([path, value]) => !same(value, this.form.get(path))));
-    if (Object.keys(news).length === 0) return;
-    const before = this.#put(news);
+  change(values, selection, field = null) {
+    const changed = Object.fromEntries(Object.entries(values).filter(([path, value]) => !same(value, this.form.get(path))));
+    if (Object.keys(changed).length === 0) return;
+    const before = this.#put(changed);
     if (field !== null && field === this.field) this.past.at(-1).values = { ...before, ...this.past.at(-1).values };
-    else this.past = [...this.past.slice(1 - STEPS_KEPT), { values: before, chosen }];
+    else this.past = [...this.past.slice(1 - MAX_STEPS), { values: before, selection }];
     this.field = field;
     this.future = [];
   }
 
   /** Undoes the last step and returns the selection at that time. */
-  undo(chosen) {
-    return this.#go(this.past, this.future, chosen);
+  undo(selection) {
+    return this.#go(this.past, this.future, selection);
   }
 
-  redo(chosen) {
-    return this.#go(this.future, this.past, chosen);
+  redo(selection) {
+    return this.#go(this.future, this.past, selection);
   }
 
-  #go(from, to, chosen) {
+  #go(from, to, selection) {
     const step = from.pop();
-    if (!step) return chosen;
+    if (!step) return selection;
     this.field = null;
-    to.push({ values: this.#put(step.values), chosen });
-    return step.chosen;
+    to.push({ values: this.#put(step.values), selection });
+    return step.selection;
   }
 
   #put(values) {

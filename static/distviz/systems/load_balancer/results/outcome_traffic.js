@@ -6,7 +6,7 @@ import { FAILED, OUTAGE } from "../../../lib/status.js";
 import { t } from "../../../lib/text.js";
 import { ClassTable, ClosedBalance } from "./request_classes.js";
 import { ReadingNote } from "../../../recordings/reading_note.js";
-import { worstOf, worstWords } from "../../../stage/standing.js";
+import { worstOf, worstWords } from "../../../stage/status_line.js";
 import { Digest } from "../../../results/digest.js";
 import { Figure, time } from "../../../results/figures.js";
 import { Histogram } from "../../../results/histogram.js";

@@ -3,8 +3,8 @@
 import { pageOf } from "../sharing/link.js";
 import { AUTO, MAX } from "../trace/clock.js";
 
-const NODES_AT_MOST = 100;
-const STRETCHES_AT_MOST = 64;
+const MAX_NODES = 100;
+const MAX_STRETCHES = 64;
 
 /** A monotonic clock that continues across reloads. */
 export function now() {
@@ -12,7 +12,7 @@ export function now() {
 }
 
 /** The current state of the stage. A hidden window counts as paused. */
-export function shownBy(desk) {
+export function snapshotOf(desk) {
   const { clock } = desk;
   return {
     runs: desk.lanes.peek().map(({ run }) => run.id),
@@ -23,13 +23,13 @@ export function shownBy(desk) {
     speed: clock.speed === MAX ? "max" : clock.speed,
     stretches: clock.speed === AUTO ? ahead(clock) : [],
     tab: desk.tab.peek(),
-    selection: brief(desk.selection.peek()),
-    why: brief(desk.why.peek()),
+    selection: truncated(desk.selection.peek()),
+    why: truncated(desk.why.peek()),
   };
 }
 
 /** A key of the state without its clock. A change in it triggers an update. */
-export function looks({ runs, comparison, playing, speed, tab, selection, why }) {
+export function viewKey({ runs, comparison, playing, speed, tab, selection, why }) {
   return JSON.stringify([runs, comparison, playing, speed, tab, selection, why]);
 }
 
@@ -39,9 +39,9 @@ export function pathOf({ runs, comparison }) {
 }
 
 function ahead({ stretches, t_ns }) {
-  return stretches.filter(({ until_ns }) => until_ns > t_ns).slice(0, STRETCHES_AT_MOST).map(({ until_ns, pace }) => [until_ns, pace]);
+  return stretches.filter(({ until_ns }) => until_ns > t_ns).slice(0, MAX_STRETCHES).map(({ until_ns, pace }) => [until_ns, pace]);
 }
 
-function brief(pointed) {
-  return pointed?.nodes ? { ...pointed, nodes: pointed.nodes.slice(0, NODES_AT_MOST) } : pointed;
+function truncated(selection) {
+  return selection?.nodes ? { ...selection, nodes: selection.nodes.slice(0, MAX_NODES) } : selection;
 }

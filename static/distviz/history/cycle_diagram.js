@@ -10,14 +10,14 @@ const BEND = 0.28; // fraction of the distance; separates the two arrows between
 const PAIR = { width: 340, reach: 118, above: 82, below: 88, alone: 34 };
 
 /** `transactions`: ids in order; `steps`: [{source, target, kind, key}]. */
-export function CycleDrawing({ transactions, steps }) {
-  const places = placesOf(transactions, steps.length > 1);
-  const { width, height } = places;
+export function CycleDiagram({ transactions, steps }) {
+  const layout = layOut(transactions, steps.length > 1);
+  const { width, height } = layout;
   const names = [...transactions, ...(steps.length > 1 ? [transactions[0]] : [])].map(nameOf).join(" → ");
   return html`<svg class="cycle" viewBox="0 0 ${width} ${height}" role="img" aria-label=${t("Dependency order: {names}", { names })}>
-    ${steps.map((step, number) => html`<${Arrow} key=${number} step=${step} from=${places.of.get(step.source)} to=${places.of.get(step.target)} />`)}
+    ${steps.map((step, number) => html`<${Arrow} key=${number} step=${step} from=${layout.of.get(step.source)} to=${layout.of.get(step.target)} />`)}
     ${transactions.map((id) => {
-      const { x, y } = places.of.get(id);
+      const { x, y } = layout.of.get(id);
       return html`<g key=${id} class="cycle-node"><circle cx=${x} cy=${y} r=${NODE} /><text x=${x} y=${y} dy="0.35em">${nameOf(id)}</text></g>`;
     })}
   </svg>`;
@@ -30,14 +30,14 @@ export function nameOf(id) {
 
 /** {width, height, of: Map from id to position}. Two transactions are side by side, with space for an arrow above and a return arrow
  *  below; more form a ring. */
-function placesOf(ids, back) {
+function layOut(ids, back) {
   const ring = ids.length > 2;
   const reach = ring ? Math.max(92, ids.length * 26) : PAIR.reach;
   const width = ring ? 2 * reach + 140 : PAIR.width;
   const height = ring ? 2 * reach + 2 * NODE + 30 : PAIR.above + (back ? PAIR.below : PAIR.alone);
   const turn = ring ? -Math.PI / 2 : Math.PI;
-  const of = new Map(ids.map((id, place) => {
-    const angle = turn + (2 * Math.PI * place) / ids.length;
+  const of = new Map(ids.map((id, index) => {
+    const angle = turn + (2 * Math.PI * index) / ids.length;
     return [id, { x: width / 2 + reach * Math.cos(angle), y: ring ? height / 2 + reach * Math.sin(angle) : PAIR.above }];
   }));
   return { width, height, of };
@@ -57,7 +57,7 @@ function Arrow({ step, from, to }) {
   return html`<g class="cycle-step ${step.kind}">
     <path d=${`M${start.x},${start.y}Q${bend.x},${bend.y} ${neck.x},${neck.y}`} />
     <polygon points=${`${tip.x},${tip.y} ${wing(1)} ${wing(-1)}`} />
-    <text x=${label.x} y=${label.y} dy="0.35em">${stepWords(step)}</text></g>`;
+    <text x=${label.x} y=${label.y} dy="0.35em">${stepText(step)}</text></g>`;
 }
 
 function towards(from, to, distance) {
@@ -66,6 +66,6 @@ function towards(from, to, distance) {
 }
 
 /** A short label for a dependency. */
-function stepWords({ kind, key }) {
+function stepText({ kind, key }) {
   return { ww: t("{key} overwritten", { key }), wr: t("{key} read", { key }), rw: t("{key} not seen", { key }), rt: t("started later") }[kind];
 }

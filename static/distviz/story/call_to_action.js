@@ -1,6 +1,6 @@
 // Performs the last beat's call to action: an action, a comparison or a switch to another view.
 
-import { compared } from "../stage/trial.js";
+import { createComparison } from "../stage/alternatives.js";
 
 /** Whether the call to action is available on this stage. */
 export function possible(desk, { view }) {
@@ -9,9 +9,9 @@ export function possible(desk, { view }) {
 }
 
 /** Performs the call to action of `beat`. An action is applied at its own time, and playback continues from there. */
-export async function take(desk, acting, beat) {
+export async function perform(desk, acting, beat) {
   const { action, compare, view } = beat.turn;
-  if (compare) return location.assign((await compared(desk, compare)).url);
+  if (compare) return location.assign((await createComparison(desk, compare)).url);
   if (view === "hunt") return location.assign(desk.scenario.hunt_url);
   if (view) return (desk.tab.value = view);
   desk.pause();

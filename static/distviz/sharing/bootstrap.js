@@ -4,7 +4,7 @@
 // names.
 (function () {
     "use strict";
-    const sign = document.currentScript.nonce;
+    const nonce = document.currentScript.nonce;
 
     async function inflated(text) {
         const bytes = Uint8Array.from(atob(text), (letter) => letter.charCodeAt(0));
@@ -13,35 +13,35 @@
     }
 
     /** The language in the URL, else the first available browser language, else the language in which the file was saved. */
-    function chosen({ languages, made_in }) {
-        const asked = new URLSearchParams(location.hash.slice(1)).get("lang");
-        const spoken = navigator.languages.map((code) => (/^zh/i.test(code) ? "zh-hans" : code.slice(0, 2).toLowerCase()));
-        return [asked, ...spoken, made_in].find((code) => Object.hasOwn(languages, code));
+    function chooseLanguage({ languages, made_in }) {
+        const requested = new URLSearchParams(location.hash.slice(1)).get("lang");
+        const preferred = navigator.languages.map((code) => (/^zh/i.test(code) ? "zh-hans" : code.slice(0, 2).toLowerCase()));
+        return [requested, ...preferred, made_in].find((code) => Object.hasOwn(languages, code));
     }
 
     /** Installs the catalogue of one language for lib/text.js. Its plural entries are lists. */
-    function speak(texts) {
+    function installCatalogue(texts) {
         const found = (text) => (Object.hasOwn(texts, text) ? [].concat(texts[text]) : null);
         globalThis.django = {
             gettext: (text) => found(text)?.[0] ?? text,
-            ngettext: (singular, many, count) => found(singular)?.[count === 1 ? 0 : found(singular).length - 1] ?? (count === 1 ? singular : many),
+            ngettext: (singular, plural, count) => found(singular)?.[count === 1 ? 0 : found(singular).length - 1] ?? (count === 1 ? singular : plural),
         };
     }
 
     function script(more) {
-        document.head.append(Object.assign(document.createElement("script"), { nonce: sign }, more));
+        document.head.append(Object.assign(document.createElement("script"), { nonce }, more));
     }
 
     async function open() {
         const [first, ...traces] = [...document.querySelectorAll("script[type='application/octet-stream']")].map((place) => place.textContent);
         const content = JSON.parse(new TextDecoder().decode(await inflated(first)));
-        const language = chosen(content);
+        const language = chooseLanguage(content);
         document.documentElement.lang = language === "zh-hans" ? "zh-Hans" : language;
-        speak(content.languages[language].texts);
-        const addresses = Object.entries(content.modules).map(([name, text]) => [name, URL.createObjectURL(new Blob([text], { type: "text/javascript" }))]);
+        installCatalogue(content.languages[language].texts);
+        const urls = Object.entries(content.modules).map(([name, text]) => [name, URL.createObjectURL(new Blob([text], { type: "text/javascript" }))]);
         globalThis.distvizFile = { ...content.languages[language], language, languages: Object.keys(content.languages), traces: traces.map((text) => () => inflated(text)) };
-        script({ type: "importmap", textContent: JSON.stringify({ imports: Object.fromEntries(addresses) }) });
-        script({ type: "module", src: Object.fromEntries(addresses).opening });
+        script({ type: "importmap", textContent: JSON.stringify({ imports: Object.fromEntries(urls) }) });
+        script({ type: "module", src: Object.fromEntries(urls).opening });
     }
 
     open().catch((error) => {

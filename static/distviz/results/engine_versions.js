@@ -31,12 +31,12 @@ export function enginesOf({ older, outdated, engine_version: version }) {
 
 /** The engine section of the results, if there is anything to report. */
 export function Engines({ run }) {
-  const told = enginesOf(run);
-  if (!told) return null;
+  const engines = enginesOf(run);
+  if (!engines) return null;
   const { older, engine_version: version } = run;
   return html`<section class="results-engines" id="engines" tabindex="-1"><h3>${t("Engines")}</h3>
-    <p>${told.words}</p>
-    ${run.outdated && run.can_act && html`<${Anew} run=${run} />`}
+    <p>${engines.words}</p>
+    ${run.outdated && run.can_act && html`<${Recompute} run=${run} />`}
     ${older?.digest && html`<p class="results-digest"><span>${t("Digest from engine {older}", { older: older.engine_version })}</span> <code>${older.digest}</code></p>`}
     ${older?.measures.length > 0 && html`<${MeasureTable} rows=${older.measures} caption=${t("Results by engine")}
       before=${t("engine {version}", { version: older.engine_version })} after=${t("engine {version}", { version })} />`}
@@ -44,9 +44,9 @@ export function Engines({ run }) {
 }
 
 /** Recomputes a stored run with the current engine. */
-function Anew({ run }) {
-  const [refused, setRefused] = useState("");
-  const anew = () => ask("POST", `/api/runs/${run.id}/anew/`).then((made) => location.assign(made.url), (error) => setRefused(error.message));
-  return html`<p><button type="button" class="button small" onClick=${anew}>${t("Recompute and compare")}</button>
-    ${refused && html`<span class="field-error" role="alert">${refused}</span>`}</p>`;
+function Recompute({ run }) {
+  const [failure, setFailure] = useState("");
+  const recompute = () => ask("POST", `/api/runs/${run.id}/anew/`).then((created) => location.assign(created.url), (error) => setFailure(error.message));
+  return html`<p><button type="button" class="button small" onClick=${recompute}>${t("Recompute and compare")}</button>
+    ${failure && html`<span class="field-error" role="alert">${failure}</span>`}</p>`;
 }

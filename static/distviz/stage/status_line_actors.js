@@ -7,7 +7,7 @@ import { openFlag } from "../history/anomalies.js";
 import { clusterFrame } from "../trace/cluster.js";
 import { operationRows, progressAt } from "../trace/progress.js";
 import { illsOf, usualHealth } from "../trace/usual.js";
-import { fewFailures, serviceFindings } from "./standing.js";
+import { fewFailures, serviceFindings } from "./status_line.js";
 
 /** The default workload; see adapters.js. */
 export const workload = {
@@ -21,19 +21,19 @@ export const workload = {
 };
 
 /** See adapters.js. If an invariant is violated, `besides` is the status without that violation. */
-export function standing(lane, t_ns, { system, kernel }) {
+export function statusLine(lane, t_ns, { system, kernel }) {
   const { run, store } = lane;
   const frame = clusterFrame(store, t_ns);
   if (!frame) return null;
   const faults = faultsOf(frame, usualHealth(store));
-  const own = { ...kernel.workload, ...kernel.workload.of?.(run, store.segment(frame.number)) };
-  const progress = progressAt(lane, own, t_ns);
-  const failing = serviceFindings(store, t_ns, progress, faults.length > 0, own);
-  const late = hanging(frame, progress, faults.length > 0, own);
+  const settings = { ...kernel.workload, ...kernel.workload.of?.(run, store.segment(frame.number)) };
+  const progress = progressAt(lane, settings, t_ns);
+  const failing = serviceFindings(store, t_ns, progress, faults.length > 0, settings);
+  const late = hanging(frame, progress, faults.length > 0, settings);
   const service = failing.length ? failing : late;
-  const found = [...kernel.findings({ frame, run, store, system, progress, service, late, faults }), flagged(run, t_ns, store.duration_ns)].filter(Boolean);
-  const served = !found.length && progress.ok > 0 && own.served(progress.ok, { count: number(progress.ok), time: span(progress.window_ns) });
-  const besides = statusOf([...found, fewFailures(progress, own) || (served && finding(HEALTHY, served)), finding(HEALTHY, t("no invariant violated"), { ifHealthy: true })]);
+  const found = [...kernel.findings({ frame, run, store, system, progress, service, late, faults }), lastAnomaly(run, t_ns, store.duration_ns)].filter(Boolean);
+  const served = !found.length && progress.ok > 0 && settings.served(progress.ok, { count: number(progress.ok), time: span(progress.window_ns) });
+  const besides = statusOf([...found, fewFailures(progress, settings) || (served && finding(HEALTHY, served)), finding(HEALTHY, t("no invariant violated"), { ifHealthy: true })]);
   // later violations are consequences
   const [first] = (run.summary?.breaches ?? frame.breaches).filter(({ at_ns }) => at_ns <= t_ns).sort((a, b) => a.at_ns - b.at_ns);
   if (!first) return { ...besides, leader: found.find((item) => item.leader)?.leader };
@@ -58,7 +58,7 @@ function hanging({ t_ns, open }, { patience_ns, stall }, faulty, { counts }) {
 }
 
 /** The last anomaly that a client has observed. Lost and duplicated writes take precedence, because a design may allow stale reads. */
-function flagged({ summary }, t_ns, duration_ns) {
+function lastAnomaly({ summary }, t_ns, duration_ns) {
   const seen = summary?.flags?.filter(({ at_ns }) => at_ns <= t_ns) ?? [];
   const last = seen.findLast(({ kind }) => kind !== "stale") ?? seen.at(-1);
   if (!last) return null;
@@ -74,18 +74,18 @@ function flagged({ summary }, t_ns, duration_ns) {
 /** The active faults as causes, each with its `kind`. */
 function faultsOf({ nodes, cut, links }, usual) {
   const ills = nodes.map((node) => illsOf(node, usual.get(node.id)));
-  const ill = (kind, words, remedy) => {
-    const those = nodes.filter((_, place) => ills[place].includes(kind));
-    return those.length > 0 && { kind, ...cause(words(those.length, { nodes: named(those) }), remedy?.(those[0].id)) };
+  const fault = (kind, words, remedy) => {
+    const affected = nodes.filter((_, index) => ills[index].includes(kind));
+    return affected.length > 0 && { kind, ...cause(words(affected.length, { nodes: named(affected) }), remedy?.(affected[0].id)) };
   };
   const heal = { title: t("Heal the network"), action: { kind: "heal" } };
   const bad = links.filter(({ extra_ms, loss }) => extra_ms > 0 || loss > 0).length;
   return [
-    ill("down", (count, values) => tn("{nodes} is down", "{nodes} are down", count, values), (node) => ({ title: t("Restart {node}", { node }), action: { kind: "restart", target: node } })),
-    ill("paused", (count, values) => tn("{nodes} is paused", "{nodes} are paused", count, values), (node) => ({ title: t("Resume {node}", { node }), action: { kind: "resume", target: node } })),
+    fault("down", (count, values) => tn("{nodes} is down", "{nodes} are down", count, values), (node) => ({ title: t("Restart {node}", { node }), action: { kind: "restart", target: node } })),
+    fault("paused", (count, values) => tn("{nodes} is paused", "{nodes} are paused", count, values), (node) => ({ title: t("Resume {node}", { node }), action: { kind: "resume", target: node } })),
     cut.length > 0 && { kind: "cut", ...cause(t("there is a network partition"), heal) },
-    ill("slow", (count, values) => tn("{nodes} is slow", "{nodes} are slow", count, values)),
-    ill("slow_disk", (count, values) => tn("{nodes} has a slow disk", "{nodes} have slow disks", count, values)),
+    fault("slow", (count, values) => tn("{nodes} is slow", "{nodes} are slow", count, values)),
+    fault("slow_disk", (count, values) => tn("{nodes} has a slow disk", "{nodes} have slow disks", count, values)),
     bad > 0 && { kind: "link", ...cause(tn("{count} link is slow or lossy", "{count} links are slow or lossy", bad), heal) },
   ].filter(Boolean);
 }

@@ -13,18 +13,18 @@ import { ObjectiveFields } from "./objective.js";
 import { PresetChoice } from "./preset_choice.js";
 
 /** `form`: see form_state.js. `scenario`: the CARD (see pages.py) that the form started from. */
-export function Sheet({ form, system, scenario }) {
+export function ScenarioFields({ form, system, scenario }) {
   return html`<section class="group" aria-label=${t("Time and randomness")}><div class="fields">
       ${Object.entries(FRAME).map(([key, node]) => html`<${Field} key=${key} form=${form} node=${node} path=${key} value=${form.get(key)} />`)}
     </div>${system.objective && html`<${ObjectiveFields} form=${form} />`}</section>
     <${ReadingNote} reading=${scenario.recording} />
-    ${wholeSets(system).length > 0 && html`<${PresetChoice} form=${form} system=${system} presets=${wholeSets(system)} />`}
+    ${setupPresets(system).length > 0 && html`<${PresetChoice} form=${form} system=${system} presets=${setupPresets(system)} />`}
     ${formOf(system).sections(system.schema, form.baseAt("config")).map((section) => html`<${Section} key=${section.title} form=${form} system=${system} ...${section} />`)}
     <${ActionsEditor} form=${form} ...${formOf(system).schedule(system, form.get("config"), scenario.nodes)} />`;
 }
 
 /** Presets for the whole setup, as opposed to those for one component. */
-function wholeSets({ presets = [] }) {
+function setupPresets({ presets = [] }) {
   return presets.filter(({ option }) => !option);
 }
 
@@ -32,13 +32,13 @@ function wholeSets({ presets = [] }) {
 function Section({ form, system, title, keys, about = "", used = false }) {
   const options = html`<${Options} form=${form} node=${system.schema} path="config" only=${keys} />`;
   if (!title) return options;
-  const wanted = keys.some((key) => !same(form.baseAt(`config.${key}`), form.get(`config.${key}`))) || [...form.problems().map(({ path }) => path), ...form.refused.value.keys()].some((path) => keys.some((key) => path.startsWith(`config.${key}`)))
-    || (used && keys.some((key) => !same(usual(system.schema, key), form.baseAt(`config.${key}`))));
-  return html`<details class="setup-section" open=${wanted || undefined}><summary>${title}${about && html` <span class="quiet-text small">${about}</span>`}</summary><div class="setup-sheet-part">${options}</div></details>`;
+  const expanded = keys.some((key) => !same(form.baseAt(`config.${key}`), form.get(`config.${key}`))) || [...form.problems().map(({ path }) => path), ...form.refused.value.keys()].some((path) => keys.some((key) => path.startsWith(`config.${key}`)))
+    || (used && keys.some((key) => !same(defaultOf(system.schema, key), form.baseAt(`config.${key}`))));
+  return html`<details class="setup-section" open=${expanded || undefined}><summary>${title}${about && html` <span class="quiet-text small">${about}</span>`}</summary><div class="setup-sheet-part">${options}</div></details>`;
 }
 
 /** The default value of an option. */
-function usual(schema, key) {
+function defaultOf(schema, key) {
   const value = complete(schema.properties[key], schema, undefined);
   return schema.properties[key].only_set && !value ? undefined : value; // documents omit such an option
 }

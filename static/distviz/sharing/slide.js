@@ -8,7 +8,7 @@ const MARGIN = 16;
 const GAP = 12;
 const HEAD = 54;
 const LANE_HEAD = 28;
-const DOTS_AT_MOST = 2800;
+const MAX_DOTS = 2800;
 const LINGER_S = 0.45; // how long an arrived message stays visible, as on the stage
 
 /** The height for a 16:9 slide. */
@@ -16,12 +16,12 @@ export function heightOf(width) {
   return 2 * Math.round((width * 9) / 32);
 }
 
-export class Sheet {
+export class Slide {
   /** `theme`: see lib/canvas.js. `layer()` creates a canvas-like object. */
   constructor(desk, width, theme, layer) {
     Object.assign(this, { desk, width, height: heightOf(width), theme });
-    this.places = placesOf(desk.lanes.peek().length, this.width, this.height);
-    this.pictures = this.places.map(({ width: across, height }) => {
+    this.boxes = laneBoxes(desk.lanes.peek().length, this.width, this.height);
+    this.pictures = this.boxes.map(({ width: across, height }) => {
       const canvases = [layer(), layer(), layer()];
       const picture = new desk.kernel.Picture(canvases);
       picture.resize(across, height);
@@ -39,16 +39,16 @@ export class Sheet {
     context.fillRect(0, 0, width, height);
     this.#head(context, t_ns);
     lanes.forEach((lane, index) => {
-      const place = this.places[index];
-      roundRect(context, place.x + 0.5, place.y + 0.5, place.width - 1, place.height - 1, 8);
+      const box = this.boxes[index];
+      roundRect(context, box.x + 0.5, box.y + 0.5, box.width - 1, box.height - 1, 8);
       context.fillStyle = theme.surface;
       context.strokeStyle = theme.line;
       context.lineWidth = 1;
       context.fill();
       context.stroke();
-      if (lanes.length > 1) this.#title(context, lane.title, place, theme[`lane${index + 1}`]);
-      if (this.#paint(lane, index, t_ns, pace_ns)) lay(this.pictures[index].canvases, place);
-      else this.#missing(context, place);
+      if (lanes.length > 1) this.#title(context, lane.title, box, theme[`lane${index + 1}`]);
+      if (this.#paint(lane, index, t_ns, pace_ns)) lay(this.pictures[index].canvases, box);
+      else this.#missing(context, box);
     });
   }
 
@@ -56,7 +56,7 @@ export class Sheet {
     const { desk } = this;
     return this.pictures[index].picture.draw({
       store, run, t_ns, linger_ns: LINGER_S * pace_ns, hovered: null, ...desk.kernel.marks(desk.selection.peek(), index),
-      dots_at_most: DOTS_AT_MOST / this.places.length,
+      dots_at_most: MAX_DOTS / this.boxes.length,
     });
   }
 
@@ -91,21 +91,21 @@ export function titleOf(desk) {
 }
 
 /** The boxes of `count` lanes: side by side, or four in two rows. */
-function placesOf(count, width, height) {
+function laneBoxes(count, width, height) {
   const columns = count > 3 ? 2 : count;
   const rows = Math.ceil(count / columns);
   const head = count > 1 ? LANE_HEAD : 0;
   const across = Math.floor((width - 2 * MARGIN - (columns - 1) * GAP) / columns);
   const down = Math.floor((height - HEAD - MARGIN - (rows - 1) * GAP) / rows);
-  return Array.from({ length: count }, (_, place) => ({
-    x: MARGIN + (place % columns) * (across + GAP), y: HEAD + Math.floor(place / columns) * (down + GAP) + head, width: across, height: down - head,
+  return Array.from({ length: count }, (_, box) => ({
+    x: MARGIN + (box % columns) * (across + GAP), y: HEAD + Math.floor(box / columns) * (down + GAP) + head, width: across, height: down - head,
   }));
 }
 
-function write(context, words, x, y, font, colour, align = "left") {
+function write(context, text, x, y, font, colour, align = "left") {
   context.font = font;
   context.textAlign = align;
   context.textBaseline = "middle";
   context.fillStyle = colour;
-  context.fillText(words, x, y);
+  context.fillText(text, x, y);
 }

@@ -1,11 +1,11 @@
 // Keeps this window's lesson in session storage, across reloads and navigation between runs.
 
-const NAME = "distviz-lesson";
+const STORAGE_KEY = "distviz-lesson";
 
 /** {role: "leads" | "follows", lesson, ...}, or null. */
-export function recalled() {
+export function loadLesson() {
   try {
-    return JSON.parse(sessionStorage.getItem(NAME));
+    return JSON.parse(sessionStorage.getItem(STORAGE_KEY));
   } catch (error) {
     if (error instanceof DOMException || error instanceof SyntaxError) return null; // storage is disabled
     throw error;
@@ -13,10 +13,10 @@ export function recalled() {
 }
 
 /** Saves `lesson`; null clears it. */
-export function remember(lesson) {
+export function saveLesson(lesson) {
   try {
-    if (lesson) sessionStorage.setItem(NAME, JSON.stringify(lesson));
-    else sessionStorage.removeItem(NAME);
+    if (lesson) sessionStorage.setItem(STORAGE_KEY, JSON.stringify(lesson));
+    else sessionStorage.removeItem(STORAGE_KEY);
   } catch (error) {
     if (!(error instanceof DOMException)) throw error; // without storage, a reload ends the lesson in this window
   }

@@ -7,29 +7,29 @@ import { decode } from "../../vendor/msgpack.js";
 
 const LENGTH = 4;
 
-export class KeptFeed {
+export class EmbeddedFeed {
   /** `file`: {page_data, traces, explanations, verdicts}, the last three per lane; a trace is a function that returns its bytes. See
    *  bootstrap.js. */
-  constructor({ page_data, traces, explanations, verdicts }, heard) {
-    this.heard = heard;
+  constructor({ page_data, traces, explanations, verdicts }, handlers) {
+    this.handlers = handlers;
     this.connection = signal({ state: "live", failures: 0 });
-    this.kept = new Map(page_data.runs.map(({ id }, lane) => [id, { trace: traces[lane], explanations: explanations[lane], verdicts: verdicts[lane], segments: [] }]));
+    this.embedded = new Map(page_data.runs.map(({ id }, lane) => [id, { trace: traces[lane], explanations: explanations[lane], verdicts: verdicts[lane], segments: [] }]));
   }
 
   async watch(run, store) {
-    const kept = this.kept.get(run);
+    const embedded = this.embedded.get(run);
     store.decode = async (content) => unpack(decode(content));
     try {
-      kept.segments = parts(await kept.trace());
-      for (const [number, content] of kept.segments.entries()) {
+      embedded.segments = splitSegments(await embedded.trace());
+      for (const [number, content] of embedded.segments.entries()) {
         await store.put(number, content);
-        this.heard.stored(run, number);
+        this.handlers.stored(run, number);
       }
     } catch (error) {
-      this.heard.error({ error: t("This file is damaged: {reason}", { reason: error.message }) });
+      this.handlers.error({ error: t("This file is damaged: {reason}", { reason: error.message }) });
       throw error;
     }
-    kept.store = store;
+    embedded.store = store;
   }
 
   unwatch() {}
@@ -40,31 +40,31 @@ export class KeptFeed {
 
   /** Restores segment `number` if it was evicted to save memory. */
   need(run, number) {
-    const { store, segments } = this.kept.get(run);
+    const { store, segments } = this.embedded.get(run);
     if (!store?.lost(number)) return;
     store.restore(number, segments[number]);
     store.requests(number);
   }
 
   explains(run, event) {
-    return event in this.kept.get(run).explanations;
+    return event in this.embedded.get(run).explanations;
   }
 
   async why(run, event) {
-    return this.kept.get(run).explanations[event];
+    return this.embedded.get(run).explanations[event];
   }
 
   judges(run) {
-    return this.kept.get(run).verdicts !== null;
+    return this.embedded.get(run).verdicts !== null;
   }
 
   async verdicts(run) {
-    return this.kept.get(run).verdicts;
+    return this.embedded.get(run).verdicts;
   }
 }
 
 /** Splits a block into its length-prefixed segments (simulator/runs/runs/bundle.py). */
-function parts(bytes) {
+function splitSegments(bytes) {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
   const found = [];
   for (let at = 0; at < bytes.length; ) {

@@ -16,14 +16,14 @@ const BUSY = 0.9;
 const SYN_TIMEOUT_S = 63;
 
 /** A component's display name. */
-export const shown = (name) => name.replaceAll("_", " ");
+export const displayName = (name) => name.replaceAll("_", " ");
 
 /** [{name, kind, asks, places: instance indices, cores}] in diagram order. */
 export function componentsOf(nodes) {
   const found = new Map();
-  nodes.forEach(({ role, fields: { kind, asks, cores } }, place) => {
+  nodes.forEach(({ role, fields: { kind, asks, cores } }, index) => {
     if (!found.has(role)) found.set(role, { name: role, kind, asks, places: [], cores: 0 });
-    found.get(role).places.push(place);
+    found.get(role).places.push(index);
     found.get(role).cores += kind === "function" || kind === "queue" ? 0 : cores ?? 0;
   });
   return [...found.values()];
@@ -32,7 +32,7 @@ export function componentsOf(nodes) {
 /** The sum of the columns `names` of `levels` over a component's instances, in one sample. */
 function levelOf({ samples, levels, row }, { places }, ...names) {
   const width = levels.busy.length / samples.t_ns.length;
-  return places.reduce((sum, place) => names.reduce((all, name) => all + levels[name][row * width + place], sum), 0);
+  return places.reduce((sum, index) => names.reduce((all, name) => all + levels[name][row * width + index], sum), 0);
 }
 
 /** {at: the component with the longest queue, count, depth: its length relative to the threshold for a long queue}. */
@@ -57,7 +57,7 @@ function saturatedAt(store, t_ns, components, queue) {
 }
 
 /** The findings about queues and limits. `failing`: whether clients' requests fail. */
-export function pressure({ frame: { t_ns, nodes }, run, store }, failing) {
+export function bottleneckFindings({ frame: { t_ns, nodes }, run, store }, failing) {
   const components = componentsOf(nodes);
   const queue = longestQueue(lastSample(store, t_ns), components);
   if (!queue) return [];
@@ -79,7 +79,7 @@ function backlog(store, t_ns, { at, count }, saturated, depth) {
     return switched(depth(at_ns) >= 3 && now > before && before > earlier && now > 1.1 * earliest, depth(at_ns) < 1.5 || draining);
   });
   const working = [saturated?.component, saturated?.queuedAt].includes(at) && !["paused", "unreachable", "down", ...FAILING].includes(saturated.resource);
-  const values = { count: number(count), at: shown(at.name), component: saturated && shown(saturated.component.name) };
+  const values = { count: number(count), at: displayName(at.name), component: saturated && displayName(saturated.component.name) };
   const queued = saturated?.resource === "unreachable" && saturated.component === at ? tn("{count} request to {at} is hanging", "{count} requests to {at} are hanging", count, values)
     : at.kind === "queue" ? tn("{count} message is queued at {at}", "{count} messages are queued at {at}", count, values)
     : tn("{count} request is queued at {at}", "{count} requests are queued at {at}", count, values);
@@ -90,7 +90,7 @@ function backlog(store, t_ns, { at, count }, saturated, depth) {
 }
 
 function limit({ component, resource }) {
-  const values = { component: shown(component.name) };
+  const values = { component: displayName(component.name) };
   const facts = {
     concurrency: () => t("{component} is at its concurrency limit and throttles calls", values),
     account: () => t("the account concurrency limit is exhausted, mostly by {component}, and calls are throttled", values),
@@ -112,7 +112,7 @@ function fullGateway(nodes, { config }) {
   const full = nodes.find(({ state, fields }) => fields.kind === "gateway" && state === "up" && fields.taken >= BUSY * fields.threads);
   if (!full) return null;
   const { header_s, cookies } = config.parts.find(({ name }) => name === full.role);
-  const values = { component: shown(full.role), count: number(full.fields.taken), all: number(full.fields.threads) };
+  const values = { component: displayName(full.role), count: number(full.fields.taken), all: number(full.fields.threads) };
   if (cookies) return null;
   return cause(header_s === SYN_TIMEOUT_S && config.parts.some(({ stalls }) => stalls) ? t("the SYN backlog of {component} is full ({count} of {all})", values)
     : t("{component} is out of connections ({count} of {all} in use)", values));

@@ -6,39 +6,39 @@ import { t } from "../lib/text.js";
 
 /** The alternatives to the run on the stage, best first: [{title, config: the differing options}]; [] in a comparison.
  *  `desk.trial`: {scenario, document, lanes, suggested} from the page data (simulator/web/runs/comparison_lanes.py). */
-export function trials(desk) {
+export function alternatives(desk) {
   if (!desk.trial || desk.lanes.value.length > 1 || !desk.who.may_create) return [];
   const { lanes, suggested } = desk.trial;
   const { config } = desk.lanes.value[0].run;
-  const cured = config.faulty && config.faulty !== "none" ? [{ title: t("Without the bug"), config: { faulty: "none" } }] : [];
-  if (!suggested && desk.system.kernel === "actors") return cured; // its first option may be irrelevant
-  const others = lanes.filter((lane) => !within(lane.config, config));
-  return [...cured, ...(suggested ? others.reverse() : others)]; // a scenario lists its best lane last
+  const withoutBug = config.faulty && config.faulty !== "none" ? [{ title: t("Without the bug"), config: { faulty: "none" } }] : [];
+  if (!suggested && desk.system.kernel === "actors") return withoutBug; // its first option may be irrelevant
+  const others = lanes.filter((lane) => !isSubset(lane.config, config));
+  return [...withoutBug, ...(suggested ? others.reverse() : others)]; // a scenario lists its best lane last
 }
 
 /** Starts the comparison and navigates to it. */
-export async function tryOut(desk, other) {
+export async function compareWith(desk, other) {
   const { config } = desk.lanes.peek()[0].run;
-  const own = desk.trial.lanes.find((lane) => within(lane.config, config)) ?? { title: t("Original setup"), config: {} };
+  const own = desk.trial.lanes.find((lane) => isSubset(lane.config, config)) ?? { title: t("Original setup"), config: {} };
   try {
-    const made = await compared(desk, [own, other]);
-    location.assign(`/compare/${made.id}/?t=${urlSeconds(desk.cursor.peek())}&play=1`);
+    const created = await createComparison(desk, [own, other]);
+    location.assign(`/compare/${created.id}/?t=${urlSeconds(desk.cursor.peek())}&play=1`);
   } catch (error) {
     desk.toast(error.message, { bad: true });
   }
 }
 
 /** Creates a comparison of `lanes` with the seed and actions of the run on the stage. */
-export function compared(desk, lanes) {
+export function createComparison(desk, lanes) {
   const [{ run }] = desk.lanes.peek();
   const { scenario, document } = desk.trial;
-  const given = scenario && !run.journal.length ? { scenario, seed: run.seed }
+  const source = scenario && !run.journal.length ? { scenario, seed: run.seed }
     : { document: { ...document, seed: run.seed, actions: [...(document.actions ?? []), ...run.journal].sort((a, b) => a.at_ns - b.at_ns) } };
-  return ask("POST", "/api/comparisons/", { ...given, lanes });
+  return ask("POST", "/api/comparisons/", { ...source, lanes });
 }
 
 /** Whether `part` is a deep subset of `config`. */
-function within(part, config) {
+function isSubset(part, config) {
   if (part === null || typeof part !== "object") return part === config;
-  return config !== null && typeof config === "object" && Object.entries(part).every(([name, value]) => within(value, config[name]));
+  return config !== null && typeof config === "object" && Object.entries(part).every(([name, value]) => isSubset(value, config[name]));
 }
