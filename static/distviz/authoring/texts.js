@@ -1,17 +1,17 @@
-// Texts in both languages, side by side.
+// Side-by-side inputs for a text in both languages.
 
 import { html } from "../lib/html.js";
 import { idOf } from "../controls/fields.js";
 
 const LANGUAGES = [["en", "English"], ["zh-hans", "中文"]];
 
-/** A text of a document as the form holds it: {en, "zh-hans"}, "" where one is missing. */
-export function both(text) {
+/** The form representation of a text: {en, "zh-hans"}, with "" for a missing language. */
+export function toBilingual(text) {
   return typeof text === "string" || !text ? { en: text ?? "", "zh-hans": "" } : text;
 }
 
-/** The same as a document keeps it: one text where there is only one. */
-export function single(text) {
+/** The document representation of a text: a plain string if only one language is filled in. */
+export function toStoredText(text) {
   return text.en && text["zh-hans"] ? text : text.en || text["zh-hans"];
 }
 
@@ -19,8 +19,8 @@ export function isEmpty(text) {
   return !`${text.en}${text["zh-hans"]}`.trim();
 }
 
-/** The text at `path`, an input for each language. `rows`: of a longer one. */
-export function BothTexts({ form, path, title, rows, most }) {
+/** One input per language for the text at `path`. With `rows`, the inputs are textareas. */
+export function BilingualField({ form, path, title, rows, most }) {
   const error = form.errorAt(path);
   const text = form.get(path);
   return html`<div class="both-texts" data-path=${path} role="group" aria-label=${title}>

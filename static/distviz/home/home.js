@@ -1,4 +1,4 @@
-// The home page: the comparison that plays by itself, and the search. All else is written by the server.
+// The home page: the autoplaying comparison and the search. The server renders everything else.
 
 import { number } from "../lib/format.js";
 import { runInPlace } from "../lib/run_form.js";
@@ -8,14 +8,14 @@ import { read } from "../player/playback.js";
 import { show } from "../player/player.js";
 import { keepFiltering } from "./catalogue.js";
 
-const FIRST_GLANCE_NS = 8e9; // by then the difference is plain
+const START_NS = 8e9; // the lanes differ clearly by then
 
 export function start(root) {
   runInPlace(root.querySelector("#run"));
-  runInPlace(root.querySelector("#demonstration"), playOn);
-  // The stage is loaded from the moment at which somebody turns to a scenario: once it is to run, every millisecond is waited for.
-  for (const sign of ["pointerover", "focusin"]) {
-    root.addEventListener(sign, ({ target }) => {
+  runInPlace(root.querySelector("#demonstration"), resumePlayback);
+  // Preload the stage on hover or focus, so that the click does not wait for modules.
+  for (const eventName of ["pointerover", "focusin"]) {
+    root.addEventListener(eventName, ({ target }) => {
       const kernel = target.closest("button[form=run]")?.closest("[data-kernel]").dataset.kernel;
       if (kernel) expect("stage", { system: { kernel } });
     });
@@ -38,7 +38,7 @@ function labelControls(catalogue) {
 async function demonstrate(place, form) {
   const playback = await read(await fetch(place.dataset.playback));
   show(place, playback, {
-    from_ns: FIRST_GLANCE_NS,
+    from_ns: START_NS,
     about: t("Both sides get the same {count} requests. Click a server to crash it.", { count: number(playback.lanes[0].summary.sent) }),
     onServer(id, at_ns) {
       form.elements.server.value = id;
@@ -49,8 +49,8 @@ async function demonstrate(place, form) {
   place.addEventListener("pointerenter", () => expect("stage", { system: { kernel: "traffic" } }), { once: true });
 }
 
-/** A link to a moment stands still there; of a crash one wants to see what follows. */
-function playOn() {
+/** Starts playback: a link to a moment opens paused, but after a crash the user wants to see the consequences. */
+function resumePlayback() {
   if (matchMedia("(prefers-reduced-motion: reduce)").matches) return;
   document.querySelector(`.transport button[aria-label="${CSS.escape(t("Play"))}"]`)?.click();
 }

@@ -1,11 +1,11 @@
-// The picture of an actor system whose nodes keep logs: cards as ever, and the logs side by side below them.
+// The picture of an actor system with logs: the usual cards, with the logs side by side below them.
 
 import { columnsOf, logArea, placed } from "../layouts/logs.js";
 import { drawLogs, entryWords } from "../marks/logs.js";
 import { extentOf, logsOf } from "../trace/logs.js";
 import { Picture as Cards } from "./cards.js";
 
-/** Where the system declares no `logs`, or there is no room for them, it is the picture of cards alone. */
+/** Shows only the cards if the system declares no `logs` or there is no space for them. */
 export class Picture extends Cards {
   draw(view) {
     const shown = super.draw(view);
@@ -13,11 +13,11 @@ export class Picture extends Cards {
     return shown;
   }
 
-  /** The cards need not show what stands below them. */
+  /** Omits the logs from the cards when they are shown below. */
   cardsOf(nodes) {
     const { logs = {}, cards = {} } = this.system;
     this.area = logArea(nodes.filter(({ role }) => logs[role]).length, this.width, this.height);
-    this.sign = this.extent = null;
+    this.cacheKey = this.extent = null;
     this.cells = new Map();
     if (!this.area) return cards;
     return Object.fromEntries(Object.entries(cards).map(([role, names]) => [role, names.filter((name) => name !== logs[role]?.entries)]));
@@ -31,10 +31,10 @@ export class Picture extends Cards {
     const marked = [selection, hovered, ...nodes].filter(Boolean);
     const logs = logsOf(shown.nodes, this.system);
     const held = logs.flatMap(({ list, votes, compacted }) => [list, votes, compacted]);
-    const sign = [...held, marked.join(), ...logs.flatMap(({ node, committed, stored }) => [committed, stored.list, stored.votes, node.state, node.hue, this.#statusOf(node)])];
-    if (same(this.sign, sign)) return;
-    if (!this.extent || !same(this.sign.slice(0, held.length), held)) this.extent = extentOf(logs);
-    this.sign = sign;
+    const cacheKey = [...held, marked.join(), ...logs.flatMap(({ node, committed, stored }) => [committed, stored.list, stored.votes, node.state, node.hue, this.#statusOf(node)])];
+    if (same(this.cacheKey, cacheKey)) return;
+    if (!this.extent || !same(this.cacheKey.slice(0, held.length), held)) this.extent = extentOf(logs);
+    this.cacheKey = cacheKey;
     this.logs = logs;
     this.columns = placed(columnsOf(this.extent, this.area.fitting), this.area);
     drawLogs(this.contexts[1], this.area, logs, this.columns, { hues: this.huesOf(shown), marked, painted: this.cells }, this.theme);
@@ -44,20 +44,20 @@ export class Picture extends Cards {
     return (this.system.status ?? []).map((name) => fields[name]).join();
   }
 
-  /** What is at a point: as `Cards.hit`, or of a log {node, index: of its entry, if there is a column}. */
+  /** Hit test: as `Cards.hit`, or within a log {node, index: of the entry, if the point is in a column}. */
   hit(x, y, shown, reach = 8) {
     if (!this.area || !shown || y < this.area.y) return super.hit(x, y, shown, reach);
     const log = this.logs?.[Math.floor((y - this.area.y - this.area.head) / this.area.row)];
-    const column = this.columns?.find((one) => x >= one.x && x < one.x + one.width);
+    const column = this.columns?.find((column) => x >= column.x && x < column.x + column.width);
     return log ? { node: log.node.id, index: column?.index } : null;
   }
 
   tip({ node, index }) {
-    const log = index === undefined ? undefined : this.logs?.find((one) => one.node.id === node);
+    const log = index === undefined ? undefined : this.logs?.find((log) => log.node.id === node);
     return log ? entryWords(log, index) : null;
   }
 }
 
 function same(before, now) {
-  return before?.length === now.length && now.every((part, place) => part === before[place]);
+  return before?.length === now.length && now.every((part, index) => part === before[index]);
 }

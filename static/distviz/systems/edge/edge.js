@@ -1,27 +1,27 @@
-// The stage of an edge system. Few of its runs have operations of clients: what it speaks of is the age of data.
+// The stage of an edge system. Few of its runs have client operations, so it reports data age instead.
 
 import { number } from "../../lib/format.js";
 import { byLane, sentences } from "../../lib/status.js";
 import { t } from "../../lib/text.js";
-import { drawPlace, drawSign } from "./devices.js";
+import { drawTaskTier, drawSymbol } from "./devices.js";
 import { ageText } from "./format.js";
 import { CanvasPen } from "../../marks/pen.js";
 import { heardOf } from "./ages.js";
 import { refinements } from "../../trace/cluster.js";
 import { fleetOf } from "./fleet.js";
-import { Told } from "./screen_reader_text.js";
+import { ScreenReaderText } from "./screen_reader_text.js";
 import { TASKS, cutWords, figures, findings } from "./status.js";
 
 export { Picture } from "./picture.js";
 
-/** The metrics by which lanes are compared, the most telling first, and whether more (1) or less (-1) is better. */
+/** The metrics that compare lanes, most significant first, and whether higher (1) or lower (-1) is better. */
 const BETTER = { ever_broken: -1, alarms_dropped: -1, changes_lost: -1, false_wills: -1, twice: -1, connected: 1, dropped: -1, age_s: -1, arrived_share: 1, task_ms: -1, uplink_b_s: -1 };
-const COMPARED_AT_MOST = 2;
+const MAX_COMPARED = 2;
 const ALIKE = 0.05;
 
 const writeAge = (seconds) => ageText(seconds * 1e9);
 
-// The oldest age is the one that the map shows: the region's, as it last reported it.
+// The oldest age must match the map, which shows what the region last reported.
 refinements.set("edge", ({ t_ns, nodes, gauges }) => ({
   gauges() {
     const { devices, heard } = fleetOf(nodes);
@@ -30,7 +30,7 @@ refinements.set("edge", ({ t_ns, nodes, gauges }) => ({
   },
 }));
 
-/** How old the data is, and what became of the rest; see stage/adapters.js. */
+/** Mean data age, connected devices and dropped readings; see stage/adapters.js. */
 export function headline({ nodes, gauges }) {
   const { all } = fleetOf(nodes);
   const { connected, dropped } = gauges;
@@ -41,13 +41,13 @@ export function headline({ nodes, gauges }) {
   ];
 }
 
-/** What else of the stage is the system's own; see stage/adapters.js. */
+/** See stage/adapters.js. */
 export function adapt(kernel) {
   return {
     findings,
     figures,
     workload: { ...kernel.workload, ...TASKS },
-    Told,
+    Told: ScreenReaderText,
     cutWords,
     signs: () => [...signs(), ...kernel.signs().slice(1)],
     hands: () => ({ ...kernel.hands(), signs: [
@@ -61,11 +61,11 @@ export function adapt(kernel) {
   };
 }
 
-/** The rows of a Comparison's table: after the broken promises those telling metrics in which the lanes differ. */
+/** Orders the rows of a comparison: violated invariants, then the significant metrics in which the lanes differ, then the rest. */
 function ranked(measures, summaries) {
   const [broken, ...others] = measures.map((measure) => ({ ...measure, better: BETTER[measure.key] ?? measure.better }));
-  const tells = (measure) => measure.key in BETTER && new Set(summaries.map((summary) => summary && measure.say(measure.read(summary)))).size > 1;
-  return [broken, ...others.filter(tells), ...others.filter((measure) => !tells(measure))];
+  const discriminates = (measure) => measure.key in BETTER && new Set(summaries.map((summary) => summary && measure.say(measure.read(summary)))).size > 1;
+  return [broken, ...others.filter(discriminates), ...others.filter((measure) => !discriminates(measure))];
 }
 
 function hasTasks(store) {
@@ -73,24 +73,24 @@ function hasTasks(store) {
 }
 
 function signs() {
-  const sign = (look) => (context, theme) => drawSign(context, 10, 10, 18, look, theme);
+  const sign = (look) => (context, theme) => drawSymbol(context, 10, 10, 18, look, theme);
   return [
     [sign({ grade: 0 }), t("device with fresh data")], [sign({ grade: 1 }), t("slightly stale data")], [sign({ grade: 2 }), t("stale data")],
     [sign({ grade: 3 }), t("very stale data")], [sign({ grade: 0, hollow: true }), t("not connected")], [sign({ grade: 0, update: "installing" }), t("installing")],
     [sign({ grade: 0, update: "updated" }), t("updated")], [sign({ grade: 0, update: "broken" }), t("broken by the update")],
-    [(context, theme) => drawPlace(new CanvasPen(context, theme), 10, 10, 8, "edge"), t("where the last task ran: bar for the device, one chevron for the edge, two for the cloud")],
+    [(context, theme) => drawTaskTier(new CanvasPen(context, theme), 10, 10, 8, "edge"), t("where the last task ran: bar for the device, one chevron for the edge, two for the cloud")],
   ];
 }
 
-/** What is `usual` to say of a Comparison, and the most telling metrics in which its lanes differ. */
+/** The `usual` conclusion of a comparison, followed by the most significant metrics in which its lanes differ. */
 function verdict(usual, lanes, measures) {
   if (!usual) return "";
   const rows = Object.keys(BETTER).map((key) => lanes.map(({ summary }) => summary.metrics.find((metric) => metric.key === key))).filter((row) => {
     const values = row.map((metric) => metric?.value).filter(Number.isFinite);
     return Math.min(...values) < Math.max(...values) * (1 - ALIKE) && !usual.includes(row.find(Boolean).title);
   });
-  const said = (row, metric) => measures.find(({ key }) => key === row.find(Boolean).key).say(metric?.value);
-  return sentences(usual, ...rows.slice(0, COMPARED_AT_MOST).map((row) => byLane(row.find(Boolean).title, lanes, (_, lane) => said(row, row[lane]))));
+  const valueText = (row, metric) => measures.find(({ key }) => key === row.find(Boolean).key).say(metric?.value);
+  return sentences(usual, ...rows.slice(0, MAX_COMPARED).map((row) => byLane(row.find(Boolean).title, lanes, (_, lane) => valueText(row, row[lane]))));
 }
 
 export const fieldLabels = () => ({

@@ -1,7 +1,7 @@
-// MQTT packets on their ways: a reading in the shape and colour of its age, all others as dots; named where there are few.
+// MQTT packets in flight: a reading has the symbol of its age, and other packets are dots. They are labelled if there are few.
 
 import { t } from "../../lib/text.js";
-import { drawSign } from "./devices.js";
+import { drawSymbol } from "./devices.js";
 import { dead, waiting } from "../../marks/letter.js";
 import { CanvasPen } from "../../marks/pen.js";
 import { widthOf } from "./sites.js";
@@ -12,9 +12,10 @@ import { Couriers } from "../../pictures/message_layer.js";
 const NAMED_UP_TO = 10;
 const WILLS_NAMED_UP_TO = 3;
 const LARGE_UP_TO = 60;
-const KEPT_AT_MOST = 20_000;
+const MAX_KEPT = 20_000;
 
-/** What a message is, from `findMessage`: {name, sort: "reading" | "will" | "connect" | "task" | "news" | "answer", made_ns: of a reading}. */
+/** Classifies a result of `findMessage`: {name, sort: "reading" | "will" | "connect" | "task" | "news" | "answer", made_ns: for a
+ *  reading}. */
 export function packetOf({ kind, title, body }) {
   const name = kind.toUpperCase();
   if (name === "TASK" || name === "RESULT") return { name: title, sort: "task" };
@@ -28,13 +29,13 @@ export function packetOf({ kind, title, body }) {
 }
 
 export class Packets extends Couriers {
-  /** Of the ages of readings (see systems/edge/ages.js), and how much larger than usual things are drawn. */
+  /** The age bounds of readings (see ages.js) and the drawing scale. */
   bounds = [];
   scale = 1;
   #known = new Map();
 
   #packet(store, id, t_ns) {
-    if (this.store !== store || this.#known.size > KEPT_AT_MOST) this.#known.clear();
+    if (this.store !== store || this.#known.size > MAX_KEPT) this.#known.clear();
     this.store = store;
     if (!this.#known.has(id)) {
       const found = findMessage(store, id, t_ns);
@@ -63,27 +64,27 @@ export class Packets extends Couriers {
     const colour = { will: theme.ink, connect: theme.hues[3], task: theme.hues[7], news: theme.accent }[sort] ?? theme.ink3;
     if (look === LOOK.DEAD) return dead(context, x, y, Math.max(4.5, size), theme.failed, theme);
     if (look === LOOK.WAITING) return waiting(context, x, y, size, colour);
-    if (sort === "reading") return drawSign(context, x, y, size * 2.7, { grade: gradeOf(sent_ns - made_ns, this.bounds) }, theme);
+    if (sort === "reading") return drawSymbol(context, x, y, size * 2.7, { grade: gradeOf(sent_ns - made_ns, this.bounds) }, theme);
     if (sort === "answer") return pen.ring(x, y, size, colour, 0, colour);
     pen.ring(x, y, size * 1.1, colour, 0, colour);
     return pen.ring(x, y, size * 0.4, colour, 0, theme.surface);
   }
 
-  /** Names beside their packets, where they cover neither a card nor each other. */
+  /** Labels packets where the label covers neither a card nor another label. */
   #name(pen, packets, size, width, boxes) {
     const { theme } = pen;
     const letters = (width >= 820 && packets.length <= 3 ? 15 : 12) * this.scale;
     const taken = [...boxes];
-    const isFree = (one) => one.x >= 0 && one.x + one.width <= width
-      && !taken.some((other) => one.x < other.x + other.width && other.x < one.x + one.width && one.y < other.y + other.height && other.y < one.y + one.height);
+    const isFree = (label) => label.x >= 0 && label.x + label.width <= width
+      && !taken.some((other) => label.x < other.x + other.width && other.x < label.x + label.width && label.y < other.y + other.height && other.y < label.y + label.height);
     for (const { x, y, name, sort, look } of packets) {
-      const words = look === LOOK.DEAD ? t("{packet}, lost", { packet: name }) : name;
-      const length = widthOf(pen, words, letters, 620);
+      const text = look === LOOK.DEAD ? t("{packet}, lost", { packet: name }) : name;
+      const length = widthOf(pen, text, letters, 620);
       const sides = [x + size + 6, x - size - 6 - length];
       const box = (sort === "answer" ? sides.reverse() : sides).map((left) => ({ x: left, y: y - letters / 2, width: length, height: letters })).find(isFree);
       if (!box) continue;
       taken.push(box);
-      pen.text(box.x, y + 0.5, words, { size: letters, weight: 620, colour: look === LOOK.DEAD ? theme.failed : sort === "answer" ? theme.ink2 : theme.ink, halo: theme.surface });
+      pen.text(box.x, y + 0.5, text, { size: letters, weight: 620, colour: look === LOOK.DEAD ? theme.failed : sort === "answer" ? theme.ink2 : theme.ink, halo: theme.surface });
     }
   }
 }

@@ -1,4 +1,4 @@
-// The nodes of a federation: a client as the digits that it holds, the server as the model that it has; and what learning has cost.
+// Draws the nodes of federated learning: a client as its label histogram, the server as its model, and the cost meters.
 
 import { roundRect } from "../../lib/canvas.js";
 import { number, three } from "../../lib/format.js";
@@ -8,7 +8,7 @@ import { mainDigits } from "./federation.js";
 import { SIDE } from "./handwriting.js";
 import { bars, cross } from "../../marks/badge.js";
 import { caption, fits } from "./caption.js";
-import { activityWord, privacyWords, roundShown, serverState, trafficWords } from "./format.js";
+import { activityWord, privacyText, roundShown, serverState, trafficText } from "./format.js";
 import { digitColour, drawArrow, updateColour } from "./learning_charts.js";
 import { badges } from "../../marks/node.js";
 import { CanvasPen } from "../../marks/pen.js";
@@ -18,7 +18,7 @@ import { drawWire } from "../../marks/wire.js";
 const TONES = { down: "stopped", removed: "stopped", paused: "stopped", dropped: "unknown", late: "unknown", keys: "accent", training: "accent", sending: "accent" };
 const DASHED = ["down", "removed", "dropped"];
 
-/** Which parts a client's card of that size has: the heights of its head and of its foot, 0 for none. */
+/** The header and footer heights of a client card of this size; 0 if omitted. */
 function partsOf({ width, height }) {
   return { head: width >= 40 && height >= 44 ? (height >= 80 ? 22 : 15) : 0, foot: width >= 58 && height >= 64 ? (height >= 80 ? 21 : 16) : 0 };
 }
@@ -43,29 +43,29 @@ function drawOutline(context, { x, y, width, height }, selected, hovered, theme)
   context.stroke();
 }
 
-/** `client`: see systems/federated_learning/federation.js; `view`: see marks/node.js. */
+/** `client`: see federation.js; `view`: see marks/node.js. */
 export function drawClient(context, box, client, { ills, selected, hovered }, theme) {
   const { activity, held } = client;
-  const state = client.lies && !(activity in SIGNS) ? "lying" : activity;
-  const tone = client.lies && activity !== "down" ? "failed" : TONES[activity];
-  const loud = state in SIGNS;
+  const state = client.poisoning && !(activity in ICONS) ? "lying" : activity;
+  const tone = client.poisoning && activity !== "down" ? "failed" : TONES[activity];
+  const loud = state in ICONS;
   drawFrame(context, box, { tone, loud, dashed: DASHED.includes(activity) }, theme);
   const { head, foot } = partsOf(box);
   const inset = Math.min(6, box.width / 10);
   const plot = { x: box.x + inset, y: box.y + (head || inset), width: box.width - 2 * inset, height: box.height - (head || inset) - (foot ? foot + 2 : inset) };
   context.globalAlpha = DASHED.includes(activity) ? 0.35 : activity === "idle" ? 0.55 : 1;
-  drawHolding(context, plot, held.labels ?? [], theme);
+  drawHistogram(context, plot, held.labels ?? [], theme);
   context.globalAlpha = 1;
   const signs = [...ills.filter((ill) => ill !== activity), ...(held.pace > 1 ? ["slow"] : [])];
   if (head) drawHead(context, { ...plot, y: box.y + 1, height: head }, loud && !foot ? { ...client, update: null } : client, signs, theme);
-  if (foot) (loud ? drawTrouble : drawActivity)(context, { ...box, y: box.y + box.height - foot, height: foot }, state, theme[tone] ?? theme.ink3, theme);
-  if (activity === "down") SIGNS.down(context, plot.x + plot.width / 2, plot.y + plot.height / 2, Math.min(16, plot.height / 2, plot.width / 2), theme.stopped);
+  if (foot) (loud ? drawProblem : drawActivity)(context, { ...box, y: box.y + box.height - foot, height: foot }, state, theme[tone] ?? theme.ink3, theme);
+  if (activity === "down") ICONS.down(context, plot.x + plot.width / 2, plot.y + plot.height / 2, Math.min(16, plot.height / 2, plot.width / 2), theme.stopped);
   else if (loud && !foot) drawStamp(context, box, state, theme[tone], theme);
   drawOutline(context, box, selected, hovered, theme);
 }
 
-/** A bar for each digit; the digits that make up most are written over theirs. */
-function drawHolding(context, plot, labels, theme) {
+/** The label histogram, with the dominant digits written above their bars. */
+function drawHistogram(context, plot, labels, theme) {
   const size = plot.height >= 50 ? 17 : plot.height >= 24 && plot.width >= 30 ? 12 : 0;
   const main = size ? mainDigits(labels) : [];
   const pitch = plot.width / DIGITS.length;
@@ -79,13 +79,13 @@ function drawHolding(context, plot, labels, theme) {
   });
   const apart = Math.min(size * 0.95, plot.width / main.length);
   let from = plot.x - apart;
-  main.forEach((digit, place) => {
-    from = Math.min(Math.max(plot.x + (digit + 0.5) * pitch, from + apart), plot.x + plot.width - (main.length - place - 0.65) * apart);
+  main.forEach((digit, index) => {
+    from = Math.min(Math.max(plot.x + (digit + 0.5) * pitch, from + apart), plot.x + plot.width - (main.length - index - 0.65) * apart);
     caption(context, String(digit), from, plot.y + size / 2 + 1, theme, { size, weight: 750, colour: digitColour(theme, digit), align: "center" });
   });
 }
 
-/** Its name, what ails it, and where its last update pointed. */
+/** The client's name, its faults and the direction of its last update. */
 function drawHead(context, { x, y, width, height }, client, ills, theme) {
   const middle = y + height / 2;
   const end = x + caption(context, shortId(client.node.id), x, middle, theme, { size: height > 20 ? 12.5 : 11, weight: 620, room: width });
@@ -100,8 +100,8 @@ function drawHead(context, { x, y, width, height }, client, ills, theme) {
 
 const stroke = (context, x, y, size, colour, points) => drawWire(context, points.map((part, at) => (at % 2 ? y : x) + part * size), colour, Math.max(1.5, size / 3));
 
-/** The states that mean trouble, with what tells each where there is no room for its word. */
-const SIGNS = {
+/** Icons for the problem states, used where the label does not fit. */
+const ICONS = {
   down: (context, x, y, size, colour) => cross(context, x, y, size * 0.8, colour, Math.max(1.5, size / 4)),
   removed: (context, x, y, size, colour) => cross(context, x, y, size * 0.7, colour, 1.5),
   paused: (context, x, y, size, colour) => bars(context, x, y, size * 0.7, colour),
@@ -113,15 +113,15 @@ const SIGNS = {
   },
 };
 
-/** The foot of a card in trouble is filled: it is seen from afar. */
-function drawTrouble(context, { x, y, width, height }, state, colour, theme) {
+/** A problem state has a filled footer, so that it stands out. */
+function drawProblem(context, { x, y, width, height }, state, colour, theme) {
   new CanvasPen(context, theme).rect(x, y, width, height, colour, 1, 7);
   context.fillRect(x, y, width, height / 2);
   const word = state === "lying" ? t("poisoning") : activityWord(state);
   const style = [15, 13, 11].map((size) => ({ size, weight: 700, colour: theme.surface, align: "center", room: width - 4 }))
-    .find((one) => one.size < height - 3 && fits(context, word, theme, one));
+    .find((candidate) => candidate.size < height - 3 && fits(context, word, theme, candidate));
   if (style) caption(context, word, x + width / 2, y + height / 2 - 1, theme, style);
-  else SIGNS[state](context, x + width / 2, y + height / 2, height / 3, theme.surface);
+  else ICONS[state](context, x + width / 2, y + height / 2, height / 3, theme.surface);
 }
 
 function drawActivity(context, { x, y, width, height }, activity, colour, theme) {
@@ -133,17 +133,17 @@ function drawActivity(context, { x, y, width, height }, activity, colour, theme)
 function drawStamp(context, { x, y, width, height }, state, colour, theme) {
   const size = Math.min(9, 0.45 * Math.min(width, height));
   new CanvasPen(context, theme).ring(x + width - size, y + size, size, colour, 0, colour);
-  SIGNS[state](context, x + width - size, y + size, size * 0.62, theme.surface);
+  ICONS[state](context, x + width - size, y + size, size * 0.62, theme.surface);
 }
 
-/** How much of a wait or of a piece of work is over, along the lower edge of a card. */
+/** A progress bar along the bottom edge of a card. */
 export function drawProgress(context, { x, y, width, height }, share, colour) {
   const inset = Math.min(7, width / 8);
   context.fillStyle = colour;
   context.fillRect(x + inset, y + height - 4, (width - 2 * inset) * Math.max(0, Math.min(1, share)), 3);
 }
 
-/** The server: its round, its model as the ten patterns that it looks for, and how many have answered. */
+/** The server: its round, the model's weights for each digit, and the number of responses. */
 export function drawServer(context, box, federation, { ills, selected, hovered }, theme) {
   const gone = federation.server.state !== "up";
   const tone = gone ? "stopped" : ills.length ? "unknown" : "accent";
@@ -167,7 +167,7 @@ export function drawServer(context, box, federation, { ills, selected, hovered }
   return drawModel(context, { x: left, y: y + (height - tile - 13) / 2, tile }, federation.held.model, gone ? 0.4 : 1, theme);
 }
 
-/** For each digit the blocks whose ink speaks for it. */
+/** A heat map of the positive weights for each digit. */
 function drawModel(context, { x, y, tile }, model, alpha, theme) {
   const side = tile / SIDE;
   for (const digit of DIGITS) {
@@ -187,22 +187,22 @@ function drawModel(context, { x, y, tile }, model, alpha, theme) {
   }
 }
 
-/** The bytes and the energy that all rounds so far have taken. */
+/** The bytes and energy used by all rounds so far. */
 export function drawTraffic(context, { x, y, width, height }, { traffic, energy }, theme) {
   const style = { align: "right", room: width };
   caption(context, t("sent so far"), x + width, y + 8, theme, { ...style, colour: theme.ink3 });
-  caption(context, trafficWords(traffic), x + width, y + height / 2, theme, { ...style, size: 20, weight: 700, colour: theme.ink });
+  caption(context, trafficText(traffic), x + width, y + height / 2, theme, { ...style, size: 20, weight: 700, colour: theme.ink });
   caption(context, t("{joules} J of energy", { joules: three(energy) }), x + width, y + height - 8, theme, { ...style, colour: theme.ink3 });
 }
 
-/** How much of the privacy budget is spent. `privacy`, `secure`: these parts of the Config. */
+/** The spent privacy budget. `privacy`, `secure`: those sections of the config. */
 export function drawPrivacy(context, { x, y, width, height }, { epsilon = 0, phase }, { privacy, secure } = {}, theme) {
   const counted = privacy?.protection === "noise";
   const colour = phase === "spent" ? theme.unknown : theme.accent;
   caption(context, counted ? t("privacy budget used") : t("privacy"), x, y + 8, theme, { colour: theme.ink3, room: width });
   const masked = { size: 14, weight: 560, colour: secure?.enabled ? theme.accent : theme.ink3, room: width };
   if (!counted) return void caption(context, secure?.enabled ? t("masked") : t("no guarantee"), x, y + height / 2, theme, masked);
-  caption(context, `ε ${privacyWords(epsilon, privacy.budget)}`, x, y + height / 2, theme, { size: 20, weight: 700, colour: theme.ink, room: width });
+  caption(context, `ε ${privacyText(epsilon, privacy.budget)}`, x, y + height / 2, theme, { size: 20, weight: 700, colour: theme.ink, room: width });
   if (!privacy.budget) return undefined;
   const pen = new CanvasPen(context, theme);
   pen.rect(x, y + height - 13, width, 10, theme.line, 1, 5);

@@ -1,5 +1,5 @@
-// Partitions of a replicated log, a row each: who keeps it, its records in the hue of their leader's epoch, full up to the high watermark,
-// the place of each consumer, and what is still to be read as a heap.
+// Draws partitions, one row each: the replicas, the records in the hue of their leader epoch (solid up to the high watermark), each
+// consumer's position, and the consumer lag.
 
 import { fitText, roundRect, textWidth } from "../../lib/canvas.js";
 import { number } from "../../lib/format.js";
@@ -8,22 +8,22 @@ import { hueColour } from "../../marks/hue.js";
 import { queueHeap } from "../../marks/queue.js";
 
 const CHIP = 18;
-const APART = 7; // px of a record that has a gap beside it
-const LONG = 1000; // records to be read that are many
-const READER = 22; // px: a triangle with its number
+const APART = 7; // minimum width in px for drawing records separately
+const HIGH_LAG = 1000; // a consumer lag from which it is highlighted
+const READER = 22; // px for a consumer's triangle and number
 
-/** Draw `partitions` (see systems/replicated_log/partitions.js) into `area` (systems/replicated_log/layout.js); each record is `step` px wide; left: how many are not shown. */
+/** Draws `partitions` (partitions.js) into `area` (layout.js). `step`: px per record; `left`: the number of partitions not shown. */
 export function drawPartitions(context, area, partitions, { step, left }, theme) {
   context.clearRect(area.x - 8, area.y - 2, area.width + 16, area.height + 4);
   context.textBaseline = "middle";
-  partitions.forEach((one, nth) => {
+  partitions.forEach((partition, nth) => {
     const y = area.y + nth * area.row;
-    drawName(context, area, y, one, theme);
-    one.replicas.forEach((broker, place) => drawReplica(context, area.x + area.label + (place + 0.5) * CHIP, y + area.row / 2, broker, one, theme));
-    drawRecords(context, { x: area.x + area.label + area.chips, y: y + 3, width: area.records, height: area.row - 8 }, one, step, theme);
-    drawLag(context, { x: area.x + area.width - area.heap + 8, y: y + 3, width: area.heap - 8, height: area.row - 8 }, one, theme);
+    drawName(context, area, y, partition, theme);
+    partition.replicas.forEach((broker, index) => drawReplica(context, area.x + area.label + (index + 0.5) * CHIP, y + area.row / 2, broker, partition, theme));
+    drawRecords(context, { x: area.x + area.label + area.chips, y: y + 3, width: area.records, height: area.row - 8 }, partition, step, theme);
+    drawLag(context, { x: area.x + area.width - area.heap + 8, y: y + 3, width: area.heap - 8, height: area.row - 8 }, partition, theme);
   });
-  drawMeaning(context, area, left, theme);
+  drawLegend(context, area, left, theme);
 }
 
 function drawName(context, { x, row, label }, y, { name, leader }, theme) {
@@ -33,7 +33,7 @@ function drawName(context, { x, row, label }, y, { name, leader }, theme) {
   context.fillText(fitText(context, name, label - 4), x, y + row / 2);
 }
 
-/** The leader is full, who is in sync has a firm edge, who may lead all the same a broken one; the others are struck out. */
+/** The leader is filled, an ISR member has a solid outline and an eligible leader replica a dashed one. Others are struck out. */
 function drawReplica(context, x, y, broker, { leader, epoch, isr, elr }, theme) {
   const leads = broker === leader;
   const inSync = isr.includes(broker);
@@ -76,17 +76,17 @@ function drawRecords(context, box, { batches, start, end, mark, readers }, step,
   }
   context.globalAlpha = 1;
   if (start > 0) drawOffset(context, x + (readers.some((reader) => at(reader.at) < x + READER) ? READER : 3), y + height / 2, start, theme);
-  if (end > start) drawMark(context, at(mark), y, height, theme);
-  for (const reader of readers) drawReader(context, at(reader.at), y + height, reader, theme);
+  if (end > start) drawHighWatermark(context, at(mark), y, height, theme);
+  for (const reader of readers) drawConsumer(context, at(reader.at), y + height, reader, theme);
 }
 
-/** The high watermark: a line that stands out above and below. */
-function drawMark(context, x, y, height, theme) {
+/** The high watermark, as a line that extends above and below the row. */
+function drawHighWatermark(context, x, y, height, theme) {
   context.fillStyle = theme.ink;
   context.fillRect(x - 1, y - 3, 2.5, height + 5);
 }
 
-function drawReader(context, x, y, { number: reader }, theme) {
+function drawConsumer(context, x, y, { number: reader }, theme) {
   context.beginPath();
   context.moveTo(x, y - 6);
   context.lineTo(x - 6, y + 4);
@@ -99,47 +99,47 @@ function drawReader(context, x, y, { number: reader }, theme) {
   context.fill();
   context.font = `700 11px ${theme.font}`;
   context.textAlign = "left";
-  context.lineWidth = 3; // so that it can be read on records, too
+  context.lineWidth = 3; // a halo, for legibility over records
   context.strokeText(String(reader), x + 8, y - 1);
   context.fillStyle = theme.ink;
   context.fillText(String(reader), x + 8, y - 1);
 }
 
-/** The offset of the first record that is shown, where others were before it. */
+/** The offset of the first record shown, if it is not 0. */
 function drawOffset(context, x, y, start, theme) {
-  const words = `… ${number(start)}`;
+  const text = `… ${number(start)}`;
   context.font = `600 11px ${theme.font}`;
   context.textAlign = "left";
   context.fillStyle = theme.sunken;
-  roundRect(context, x - 1, y - 7, textWidth(context, words) + 6, 14, 3);
+  roundRect(context, x - 1, y - 7, textWidth(context, text) + 6, 14, 3);
   context.fill();
   context.fillStyle = theme.ink2;
-  context.fillText(words, x + 2, y + 0.5);
+  context.fillText(text, x + 2, y + 0.5);
 }
 
 function drawLag(context, box, { readers, lags = readers, lag }, theme) {
   if (!lags.length) return;
   context.font = `600 12px ${theme.font}`;
-  const words = number(lag);
-  const room = textWidth(context, words) + 6;
+  const text = number(lag);
+  const room = textWidth(context, text) + 6;
   context.textAlign = "right";
-  context.fillStyle = lag >= LONG ? theme.failed : theme.ink2;
-  context.fillText(words, box.x + box.width, box.y + box.height / 2);
-  if (box.width - room > 12) queueHeap(context, { ...box, width: box.width - room }, lag, lag >= LONG, theme);
+  context.fillStyle = lag >= HIGH_LAG ? theme.failed : theme.ink2;
+  context.fillText(text, box.x + box.width, box.y + box.height / 2);
+  if (box.width - room > 12) queueHeap(context, { ...box, width: box.width - room }, lag, lag >= HIGH_LAG, theme);
 }
 
-function drawMeaning(context, { x, y, width, height, foot }, left, theme) {
+function drawLegend(context, { x, y, width, height, foot }, left, theme) {
   if (foot < 16) return;
   context.font = `400 11px ${theme.font}`;
   context.textAlign = "left";
   context.fillStyle = theme.ink3;
   const signs = t("Filled: leader; solid ring: ISR; dashed: ELR. Line: high watermark. Triangle: consumer. Pile: consumer lag.");
-  const words = left ? `${t("Partitions not shown: {count}.", { count: number(left) })} ${signs}` : signs;
-  context.fillText(fitText(context, words, width), x, y + height - 7);
+  const text = left ? `${t("Partitions not shown: {count}.", { count: number(left) })} ${signs}` : signs;
+  context.fillText(fitText(context, text, width), x, y + height - 7);
 }
 
-/** A partition in a line, for the pointer. */
-export function partitionWords({ name, leader, epoch, isr, elr, end, mark, lag }) {
+/** The tooltip of a partition. */
+export function partitionText({ name, leader, epoch, isr, elr, end, mark, lag }) {
   const values = { name, leader, epoch: number(epoch), isr: isr.join(t(", ")) || t("none"), elr: elr.join(t(", ")), end: number(end), mark: number(mark), lag: number(lag) };
   const parts = [
     leader === null ? t("{name}: no leader", values) : t("{name}: leader is broker {leader}, epoch {epoch}", values), t("ISR: {isr}", values),

@@ -1,18 +1,19 @@
-// Who asks whom in a drawing: every call of its parts, wherever it stands.
+// The call graph of a diagram: finds and rewrites the calls of its components.
 
-const BEFORE = ["balancer", "gateway", "cache"]; // they offer what the part offers that they stand before
+const PROXIES = ["balancer", "gateway", "cache"]; // these expose the endpoints of their target
 const OFFERED = { store: ["read", "write"], queue: ["put"], function: ["call"] };
-const ASKS_NOBODY = ["store", "clients"];
+const LEAVES = ["store", "clients"];
 
-/** `part` with change(call) in place of each of its calls {part, endpoint, ...}. A call for which that is null goes, and a step that is empty without it. */
-export function withCalls(part, change) {
-  if ("target" in part) {
-    const call = change({ part: part.target, endpoint: part.endpoint ?? "" });
-    return { ...part, target: call?.part ?? "", ...("endpoint" in part && { endpoint: call?.endpoint ?? "" }) };
+/** The component with each call {part, endpoint, ...} replaced by change(call). A null result removes the call, and any step that this
+ *  empties. */
+export function withCalls(component, change) {
+  if ("target" in component) {
+    const call = change({ part: component.target, endpoint: component.endpoint ?? "" });
+    return { ...component, target: call?.part ?? "", ...("endpoint" in component && { endpoint: call?.endpoint ?? "" }) };
   }
-  if (part.kind === "clients") return { ...part, asks: part.asks.map(change).filter(Boolean) };
-  if (part.kind === "service") return { ...part, endpoints: part.endpoints.map((endpoint) => ({ ...endpoint, steps: changedSteps(endpoint.steps, change) })) };
-  return part.kind === "function" ? { ...part, steps: changedSteps(part.steps, change) } : part;
+  if (component.kind === "clients") return { ...component, asks: component.asks.map(change).filter(Boolean) };
+  if (component.kind === "service") return { ...component, endpoints: component.endpoints.map((endpoint) => ({ ...endpoint, steps: changedSteps(endpoint.steps, change) })) };
+  return component.kind === "function" ? { ...component, steps: changedSteps(component.steps, change) } : component;
 }
 
 function changedSteps(steps, change) {
@@ -28,65 +29,65 @@ function changedStep(step, change) {
   return unlessEmptied(step, "branches", branches.filter(({ branch, left }) => left.length || !branch.length).map(({ left }) => left));
 }
 
-/** It needs both: the store that it writes to, and the queue. */
+/** A publish step needs both its database and its queue. */
 function changedPublication(step, change) {
   const [row, message] = [change({ part: step.part, endpoint: "write" }), change({ part: step.queue, endpoint: "put" })];
   return row && message ? { ...step, part: row.part, queue: message.part } : null;
 }
 
-/** What was empty before is being drawn: it stays. */
+/** A step that was already empty is still being edited, so it stays. */
 function unlessEmptied(step, key, left) {
   return left.length || !step[key].length ? { ...step, [key]: left } : null;
 }
 
-/** All calls of a part that name somebody. */
-export function callsOf(part) {
+/** All calls of a component that have a target. */
+export function callsOf(component) {
   const found = [];
-  withCalls(part, (call) => {
+  withCalls(component, (call) => {
     found.push(call);
     return call;
   });
   return found.filter((call) => call.part);
 }
 
-/** Whom clients ask who want nothing in particular: the first part that is no client; undefined where there is none. */
-export function firstAsked(parts) {
-  return parts.find(({ kind }) => kind !== "clients")?.name;
+/** The default target of clients: the first component that is not a client, or undefined. */
+export function defaultTarget(components) {
+  return components.find(({ kind }) => kind !== "clients")?.name;
 }
 
-/** Whether `part` asks the first one only because nothing else is drawn. */
-export function asksTheFirst(part) {
-  return part.kind === "clients" && part.asks.length === 0;
+/** Whether the component is a client without calls, which uses the default target. */
+export function usesDefaultTarget(component) {
+  return component.kind === "clients" && component.asks.length === 0;
 }
 
-/** The names of the parts that `part` asks, each once. */
-export function asked(part, parts) {
-  const names = asksTheFirst(part) ? [firstAsked(parts)] : callsOf(part).map((call) => call.part);
-  return [...new Set(names)].filter((name) => parts.some((other) => other.name === name));
+/** The distinct names of the components that `component` calls. */
+export function calleesOf(component, components) {
+  const names = usesDefaultTarget(component) ? [defaultTarget(components)] : callsOf(component).map((call) => call.part);
+  return [...new Set(names)].filter((name) => components.some((other) => other.name === name));
 }
 
-/** The endpoints that the part called `name` offers. */
-export function offered(name, parts) {
-  const part = parts.find((other) => other.name === name);
-  if (part?.kind === "service") return part.endpoints.map((endpoint) => endpoint.name);
-  if (BEFORE.includes(part?.kind)) return offered(part.target, parts.filter((other) => other !== part));
-  return OFFERED[part?.kind] ?? [];
+/** The endpoints of the component `name`. */
+export function endpointsOf(name, components) {
+  const component = components.find((other) => other.name === name);
+  if (component?.kind === "service") return component.endpoints.map((endpoint) => endpoint.name);
+  if (PROXIES.includes(component?.kind)) return endpointsOf(component.target, components.filter((other) => other !== component));
+  return OFFERED[component?.kind] ?? [];
 }
 
-/** The names of the part called `name` and of all that stand before it. */
-export function fronts(name, parts) {
+/** The names of the component `name` and of all proxies in front of it. */
+export function withProxies(name, components) {
   const found = [name];
-  for (const front of found) found.push(...parts.filter((part) => BEFORE.includes(part.kind) && part.target === front && !found.includes(part.name)).map((part) => part.name));
+  for (const front of found) found.push(...components.filter((component) => PROXIES.includes(component.kind) && component.target === front && !found.includes(component.name)).map((component) => component.name));
   return found;
 }
 
-/** Whether the part called `from` waits, directly or through others, for an answer of the one called `to`. A queue answers at once. */
-export function waitsFor(from, to, parts) {
+/** Whether the component `from` waits, directly or transitively, for a response from `to`. A queue responds at once. */
+export function waitsFor(from, to, components) {
   const seen = [from];
   for (const name of seen) {
-    const part = parts.find((other) => other.name === name);
-    if (!part || part.kind === "queue" || ASKS_NOBODY.includes(part.kind)) continue;
-    const next = asked(part, parts);
+    const component = components.find((other) => other.name === name);
+    if (!component || component.kind === "queue" || LEAVES.includes(component.kind)) continue;
+    const next = calleesOf(component, components);
     if (next.includes(to)) return true;
     seen.push(...next.filter((other) => !seen.includes(other)));
   }

@@ -1,30 +1,30 @@
-// Where a drawing's parts and connections stand: in the layers of the stage, as high as they need it.
+// Layout of the editor's components and connections: the stage's layers, as tall as needed.
 
-import { arrangeParts } from "../layout.js";
+import { arrangeComponents } from "../layout.js";
 import { way } from "../../../layouts/ways.js";
-import { asked, asksTheFirst } from "./calls.js";
+import { calleesOf, usesDefaultTarget } from "./calls.js";
 
 const [ROOMY, LINE, APART, LEAST] = [500, 84, 18, 240];
-const SIDE = 8; // px for the names of the layers
-const BELOW = 9; // px that a part gives up above and below it where all stand in one column: arrows need them
+const SIDE = 8; // px for the layer names
+const BELOW = 9; // px above and below a component for arrows, in the single-column layout
 const HEAD = { long: 8, wide: 4.5 };
 
-/** {height, bands, frames: [{name, x, y, width, height, ...}] in the order of `parts`, links: [{from, to, implied, line, head}]};
- *  line and head are paths of an SVG. */
-export function planOf(parts, width) {
-  const nodes = parts.map((part) => ({ role: part.name, fields: { kind: part.kind, asks: asked(part, parts) } }));
-  const height = heightOf(arrangeParts(nodes, width - SIDE, ROOMY), width - SIDE);
-  const { frames, bands } = arrangeParts(nodes, width - SIDE, height);
+/** {height, bands, frames: [{name, x, y, width, height, ...}] in component order, links: [{from, to, implied, line, head}]}. `line` and
+ *  `head` are SVG paths. */
+export function layOut(components, width) {
+  const nodes = components.map((component) => ({ role: component.name, fields: { kind: component.kind, asks: calleesOf(component, components) } }));
+  const height = heightOf(arrangeComponents(nodes, width - SIDE, ROOMY), width - SIDE);
+  const { frames, bands } = arrangeComponents(nodes, width - SIDE, height);
   const [aside, less] = bands.length ? [SIDE, 0] : [SIDE / 2, BELOW];
-  const placed = parts.map(({ name }) => frames.find((frame) => frame.name === name)).map((frame) => ({ ...frame, x: frame.x + aside, y: frame.y + less, height: frame.height - 2 * less }));
-  const links = parts.flatMap((part, from) => asked(part, parts).map((to) => {
-    const { points } = way(placed, from, parts.findIndex(({ name }) => name === to), [width, height]);
-    return { from: part.name, to, implied: asksTheFirst(part), line: `M${pairs(points).join("L")}`, head: headOf(points) };
+  const placed = components.map(({ name }) => frames.find((frame) => frame.name === name)).map((frame) => ({ ...frame, x: frame.x + aside, y: frame.y + less, height: frame.height - 2 * less }));
+  const links = components.flatMap((component, from) => calleesOf(component, components).map((to) => {
+    const { points } = way(placed, from, components.findIndex(({ name }) => name === to), [width, height]);
+    return { from: component.name, to, implied: usesDefaultTarget(component), line: `M${pairs(points).join("L")}`, head: headOf(points) };
   }));
   return { height, bands, frames: placed, links };
 }
 
-/** So many pixels that each line of parts can be read. */
+/** The height at which every row of components is readable. */
 function heightOf({ frames, bands }, width) {
   if (bands.length === 0) return Math.max(LEAST, new Set(frames.map(({ depth }) => depth)).size * LINE + APART);
   const cells = new Map();
@@ -34,10 +34,10 @@ function heightOf({ frames, bands }, width) {
 }
 
 function pairs(points) {
-  return Array.from({ length: points.length / 2 }, (_, place) => `${points[2 * place].toFixed(1)} ${points[2 * place + 1].toFixed(1)}`);
+  return Array.from({ length: points.length / 2 }, (_, index) => `${points[2 * index].toFixed(1)} ${points[2 * index + 1].toFixed(1)}`);
 }
 
-/** The head of an arrow at the end of a way. */
+/** The arrowhead at the end of a path. */
 function headOf(points) {
   const [x, y] = points.slice(-2);
   const [x0, y0] = points.slice(-6, -4);

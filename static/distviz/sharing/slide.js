@@ -1,4 +1,4 @@
-// A moment of the stage on a sheet: its title and time, how things stand, and the picture of each lane. The same for a file and for a film.
+// Renders one moment as a slide: title, time, status line and the picture of each lane. Used for both SVG and GIF export.
 
 import { fitText, roundRect } from "../lib/canvas.js";
 import { moment } from "../lib/format.js";
@@ -8,20 +8,20 @@ const MARGIN = 16;
 const GAP = 12;
 const HEAD = 54;
 const LANE_HEAD = 28;
-const DOTS_AT_MOST = 2800;
-const LINGER_S = 0.45; // as on the stage: how long what has arrived can still be seen
+const MAX_DOTS = 2800;
+const LINGER_S = 0.45; // how long an arrived message stays visible, as on the stage
 
-/** How high a sheet of that width is: as a slide. */
+/** The height for a 16:9 slide. */
 export function heightOf(width) {
   return 2 * Math.round((width * 9) / 32);
 }
 
-export class Sheet {
-  /** `theme`: see lib/canvas.js. `layer()`: something new like a canvas. */
+export class Slide {
+  /** `theme`: see lib/canvas.js. `layer()` creates a canvas-like object. */
   constructor(desk, width, theme, layer) {
     Object.assign(this, { desk, width, height: heightOf(width), theme });
-    this.places = placesOf(desk.lanes.peek().length, this.width, this.height);
-    this.pictures = this.places.map(({ width: across, height }) => {
+    this.boxes = laneBoxes(desk.lanes.peek().length, this.width, this.height);
+    this.pictures = this.boxes.map(({ width: across, height }) => {
       const canvases = [layer(), layer(), layer()];
       const picture = new desk.kernel.Picture(canvases);
       picture.resize(across, height);
@@ -30,7 +30,8 @@ export class Sheet {
     });
   }
 
-  /** Draw the moment t on `context`. `pace_ns`: simulated ns in a second of the viewer's. `lay(canvases, place)` puts the layers of a lane there. */
+  /** Draws the moment `t_ns` on `context`. `pace_ns`: simulated ns per second of playback. `lay(canvases, box)` composites a lane's
+   *  layers. */
   draw(context, t_ns, pace_ns, lay) {
     const { desk, theme, width, height } = this;
     const lanes = desk.lanes.peek();
@@ -38,16 +39,16 @@ export class Sheet {
     context.fillRect(0, 0, width, height);
     this.#head(context, t_ns);
     lanes.forEach((lane, index) => {
-      const place = this.places[index];
-      roundRect(context, place.x + 0.5, place.y + 0.5, place.width - 1, place.height - 1, 8);
+      const box = this.boxes[index];
+      roundRect(context, box.x + 0.5, box.y + 0.5, box.width - 1, box.height - 1, 8);
       context.fillStyle = theme.surface;
       context.strokeStyle = theme.line;
       context.lineWidth = 1;
       context.fill();
       context.stroke();
-      if (lanes.length > 1) this.#title(context, lane.title, place, theme[`lane${index + 1}`]);
-      if (this.#paint(lane, index, t_ns, pace_ns)) lay(this.pictures[index].canvases, place);
-      else this.#missing(context, place);
+      if (lanes.length > 1) this.#title(context, lane.title, box, theme[`lane${index + 1}`]);
+      if (this.#paint(lane, index, t_ns, pace_ns)) lay(this.pictures[index].canvases, box);
+      else this.#missing(context, box);
     });
   }
 
@@ -55,7 +56,7 @@ export class Sheet {
     const { desk } = this;
     return this.pictures[index].picture.draw({
       store, run, t_ns, linger_ns: LINGER_S * pace_ns, hovered: null, ...desk.kernel.marks(desk.selection.peek(), index),
-      dots_at_most: DOTS_AT_MOST / this.places.length,
+      dots_at_most: MAX_DOTS / this.boxes.length,
     });
   }
 
@@ -84,27 +85,27 @@ export class Sheet {
   }
 }
 
-/** What is on the stage, as its page is called. */
+/** The title of the run or comparison on the stage. */
 export function titleOf(desk) {
   return desk.comparison?.peek()?.title || desk.lanes.peek()[0].run.title;
 }
 
-/** Where the pictures of so many lanes stand: side by side, four in two rows. */
-function placesOf(count, width, height) {
+/** The boxes of `count` lanes: side by side, or four in two rows. */
+function laneBoxes(count, width, height) {
   const columns = count > 3 ? 2 : count;
   const rows = Math.ceil(count / columns);
   const head = count > 1 ? LANE_HEAD : 0;
   const across = Math.floor((width - 2 * MARGIN - (columns - 1) * GAP) / columns);
   const down = Math.floor((height - HEAD - MARGIN - (rows - 1) * GAP) / rows);
-  return Array.from({ length: count }, (_, place) => ({
-    x: MARGIN + (place % columns) * (across + GAP), y: HEAD + Math.floor(place / columns) * (down + GAP) + head, width: across, height: down - head,
+  return Array.from({ length: count }, (_, box) => ({
+    x: MARGIN + (box % columns) * (across + GAP), y: HEAD + Math.floor(box / columns) * (down + GAP) + head, width: across, height: down - head,
   }));
 }
 
-function write(context, words, x, y, font, colour, align = "left") {
+function write(context, text, x, y, font, colour, align = "left") {
   context.font = font;
   context.textAlign = align;
   context.textBaseline = "middle";
   context.fillStyle = colour;
-  context.fillText(words, x, y);
+  context.fillText(text, x, y);
 }
