@@ -32,10 +32,10 @@ LOAD = """async ({ runs, system, adapter, module }) => {
   window.desk = { kernel, system, duration_ns: runs[0].run.duration_ns, lanes };
 }"""
 AT = """async (times) => {
-  const { compared } = await import("/static/distviz/stage/standing.js");
+  const { comparisonStatus } = await import("/static/distviz/stage/status_line.js");
   const { kernel, lanes } = window.desk;
   return times.map((t_ns) => {
-    const status = lanes.length > 1 ? compared(lanes, t_ns, window.desk) : kernel.standing(lanes[0], t_ns, window.desk);
+    const status = lanes.length > 1 ? comparisonStatus(lanes, t_ns, window.desk) : kernel.standing(lanes[0], t_ns, window.desk);
     const { tone, words, more, remedy, leader } = status;
     return { tone, words, more: more ?? "", remedy: remedy?.title ?? null, leader: leader ?? null };
   });

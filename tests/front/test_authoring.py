@@ -14,7 +14,7 @@ def run(page, site):
     """Runs the body of a JavaScript function of `given`, with the form's modules at hand."""
     page.goto(f"{site}/tests/front/charts/blank.html")
     return lambda body, given: page.evaluate(f"""async (text) => {{
-        const {{ opened, closed }} = await import("/static/distviz/authoring/scenario.js");
+        const {{ toForm, toDocument }} = await import("/static/distviz/authoring/scenario.js");
         const {{ StoryWarning, withNewBeat }} = await import("/static/distviz/authoring/beats.js");
         const given = JSON.parse(text);
         {body}
@@ -29,7 +29,7 @@ def schema_of(document):
 def test_every_built_in_scenario_comes_out_of_the_form_as_it_went_in(run):
     for key, document in builtin().items():
         given = [document.document(), schema_of(document)]
-        back = parse(run("return JSON.stringify(closed(opened(...given)));", given))
+        back = parse(run("return JSON.stringify(toDocument(toForm(...given)));", given))
         in_order = sorted(given[0]["actions"], key=lambda action: action["at_ns"])
         assert back.document() | {"watch_for": ""} == given[0] | {"watch_for": "", "actions": in_order}, key
         assert all(back.told(language) == document.told(language) for language in ("en", "zh-hans")), key
@@ -38,7 +38,7 @@ def test_every_built_in_scenario_comes_out_of_the_form_as_it_went_in(run):
 def test_a_new_moment_takes_over_the_button_and_a_changed_setup_names_the_moments_to_check(run):
     document = builtin()["raft-isolated-leader"]
     turns, unchanged, changed = run("""
-        const base = opened(...given);
+        const base = toForm(...given);
         const warning = (now) => StoryWarning({ form: { document: { value: now }, base: { value: base } } })?.props.children ?? null;
         const beats = base.beats.map((beat, index) => (index === 1 ? { ...beat, text: { en: "Mine", "zh-hans": "" } } : beat));
         return [withNewBeat(base.beats.slice(-2), 60).map(({ turn }) => Boolean(turn)), warning({ ...base, title: "Mine" }),

@@ -280,7 +280,7 @@ def test_a_connection_is_made_as_its_part_asks_and_goes_without_a_trace(edit):
     ("shop", "shop", "itself"), ("store", "shop", "asks nobody"), ("shop", "people", "Nobody asks clients"), ("bank", "door", "for ever"),
     ("shop", "store", "^$")])
 def test_what_cannot_be_connected_says_why(edit, source, target, why):
-    assert re.search(why, edit("refusal", source, target))
+    assert re.search(why, edit("connectionError", source, target))
 
 
 @pytest.mark.proof

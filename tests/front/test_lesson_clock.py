@@ -3,15 +3,15 @@
 import pytest
 
 LOAD = """async () => {
-  const { TeachersClock, haste } = await import("/static/distviz/lesson/clock.js");
+  const { LeaderClock, catchUpRate } = await import("/static/distviz/lesson/clock.js");
   const { Clock } = await import("/static/distviz/trace/clock.js");
   const told = { t_ns: 10e9, said_ms: 5000, playing: true, speed: 2, stretches: [] };
   const heard = (changed = {}, age_ms = 0, now_ms = 905000) => {
-    const clock = new TeachersClock(60e9);
+    const clock = new LeaderClock(60e9);
     clock.hear({ ...told, ...changed }, age_ms, now_ms);
     return clock;
   };
-  Object.assign(window, { TeachersClock, Clock, haste, told, heard });
+  Object.assign(window, { LeaderClock, Clock, catchUpRate, told, heard });
 }"""
 
 
@@ -65,7 +65,7 @@ def test_a_small_lag_is_made_up_within_seconds_and_without_a_step(clocks):
       own.playing = true;
       const steps = [];
       for (let now = 905000; now < 911000; now += 16) {
-        own.haste = haste(leads.between(own.t_ns, leads.at(now)));
+        own.haste = catchUpRate(leads.between(own.t_ns, leads.at(now)));
         const before = own.t_ns;
         steps.push((own.advance(16, 60e9) - before) / (16 * 2e6));
       }
@@ -76,4 +76,4 @@ def test_a_small_lag_is_made_up_within_seconds_and_without_a_step(clocks):
 
 
 def test_whoever_is_far_off_jumps(clocks):
-    assert clocks("() => [haste(0), haste(1.5), haste(-1.5)]") == [1, None, None]
+    assert clocks("() => [catchUpRate(0), catchUpRate(1.5), catchUpRate(-1.5)]") == [1, None, None]

@@ -13,9 +13,9 @@ PLACED = """async ([workers, width, height]) => {
   return plan && { boxes: plan.boxes, chart: plan.chart, way: [...ganttWay(plan, 4, 4 + workers - 1, [width, height]).points] };
 }"""
 TOLD = """async ([attempts, t_ns]) => {
-  const { linesOf, nameOf, spanAt } = await import("/static/distviz/systems/map_reduce/tasks.js");
+  const { linesOf, parseAttempt, spanAt } = await import("/static/distviz/systems/map_reduce/tasks.js");
   const { lines, most } = linesOf(attempts);
-  return { lines: Object.fromEntries(lines), most, names: attempts.map(({ attempt }) => nameOf(attempt)), span: spanAt(t_ns) };
+  return { lines: Object.fromEntries(lines), most, names: attempts.map(({ attempt }) => parseAttempt(attempt)), span: spanAt(t_ns) };
 }"""
 BLUE_SHARE = """async () => {
   for (let left = 5; left > 0; left -= 1) await new Promise(requestAnimationFrame);

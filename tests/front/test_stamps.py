@@ -1,8 +1,8 @@
 """Instances that are copied from a stamp, and dots that are sprayed, look as those that are painted."""
 
 COMPARED = """async (ratio) => {
-    const { Stamps } = await import("/static/distviz/systems/architecture/sprite_cache.js");
-    const { drawInstance, lookOf } = await import("/static/distviz/systems/architecture/instance.js");
+    const { SpriteCache } = await import("/static/distviz/systems/architecture/sprite_cache.js");
+    const { drawInstance, spriteKey } = await import("/static/distviz/systems/architecture/instance.js");
     const theme = { surface: "white", sunken: "silver", accent: "teal", line2: "gray", ink3: "black", focus: "blue", unknown: "orange",
         stopped: "red", stoppedSoft: "pink" };
     const views = [{}, { busy: 2 }, { cores: 2 }, { slower: 2 }, { state: "down" }, { selected: true }, { hovered: true }]
@@ -12,14 +12,14 @@ COMPARED = """async (ratio) => {
         context.fillRect(0, 0, 800, 200);
         context.scale(ratio, ratio);
     }
-    const stamps = new Stamps(ratio);
+    const stamps = new SpriteCache(ratio);
     for (const y of [4, 44]) views.forEach((view, place) => {
         const box = { x: 4 + 51 * place, y, width: 44, height: 30 };
         drawInstance(painted, box, view, theme);
-        stamps.draw(copied, box, lookOf(view), (context) => drawInstance(context, box, view, theme));
+        stamps.draw(copied, box, spriteKey(view), (context) => drawInstance(context, box, view, theme));
     });
     const [one, other] = [copied, painted].map((context) => context.getImageData(0, 0, 800, 200).data);
-    return { stamps: stamps.kept.size, unlike: one.filter((value, at) => Math.abs(value - other[at]) > 16).length };
+    return { stamps: stamps.sprites.size, unlike: one.filter((value, at) => Math.abs(value - other[at]) > 16).length };
 }"""
 
 SPRAYED = """async (ratio) => {

@@ -53,11 +53,11 @@ def test_a_part_never_leaves_the_run_and_keeps_the_moment_that_is_looked_at_in_i
     ask = lambda *given: page.evaluate(ASK, list(given))  # noqa: E731
     whole = ask("wholeOf", 1000)
     for at, factor in ((0, 4), (250, 2), (600, 7), (1000, 50), (500, 1e9)):
-        part = ask("closer", whole, factor, at, 1000)
+        part = ask("zoomed", whole, factor, at, 1000)
         assert 0 <= part["from_ns"] < part["until_ns"] <= 1000
         assert length(part) == pytest.approx(max(10, 1000 / factor))
         assert ask("shareOf", part, at) == pytest.approx(at / 1000)
-        assert ask("closer", part, 1e-9, at, 1000) == whole
+        assert ask("zoomed", part, 1e-9, at, 1000) == whole
         for cursor in (0, 333, 1000):
             seen = ask("following", part, cursor, 1000)
             assert 0 <= ask("shareOf", seen, cursor) <= 1 and length(seen) == pytest.approx(length(part))

@@ -1,7 +1,5 @@
 // Searches and filters the list of scenarios. The address holds the state: /?q=lease, /?system=raft, /?bug=1.
 
-import { searcher } from "./search.js";
-
 /** `place`: the part of the page with the form, the section for matches, and a section of lines for each system. */
 export function keepFiltering(place) {
   const form = place.querySelector("form");
@@ -9,13 +7,13 @@ export function keepFiltering(place) {
   const params = new URLSearchParams(location.search);
   const lines = linesOf(place);
   let system = params.get("system") ?? "";
-  let search = searcher({}, lines); // titles and summaries only, until the index has arrived
+  let search = null; // loaded with the first query
   form.elements.q.value = params.get("q") ?? "";
   form.elements.bug.checked = params.has("bug");
   const filter = () => {
     const query = form.elements.q.value.trim();
     const passes = (line) => (!system || line.section.id === `system-${system}`) && (!form.elements.bug.checked || line.bug);
-    show(place, lines, passes, query ? search(query) : null);
+    show(place, lines, passes, query && search ? search(query) : null);
     for (const link of systems) link.setAttribute("aria-current", String(link.dataset.system === system));
   };
   const changed = () => {
@@ -26,7 +24,11 @@ export function keepFiltering(place) {
     filter();
   };
   const loadIndex = async () => {
-    const index = await (await fetch(form.dataset.index)).json();
+    const response = fetch(form.dataset.index);
+    const { searcher } = await import("./search.js");
+    search = searcher({}, lines); // titles and summaries only, until the index has arrived
+    filter();
+    const index = await (await response).json();
     search = searcher(index.concepts, lines.map((line) => ({ ...line, ...index.scenarios[line.address] })));
     filter();
   };
