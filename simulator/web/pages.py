@@ -107,6 +107,7 @@ from django.utils.translation import gettext as _
 
 from simulator.runs import Mistake, access, service
 from simulator.runs.gallery.search_index import tag_titles
+from simulator.runs.runs.reworded import reworded_sentences
 from simulator.runs.models import UNFINISHED, Comparison, Experiment, Recording, Run, Scenario
 from simulator.runs.owners.owner_keys import LOCAL
 from simulator.runs.owners.ownership import has_work
@@ -236,7 +237,7 @@ def _stage(request: HttpRequest, who, rows, comparison: Comparison | None):
         "page_data": data_of(
             request, runs=lanes, comparison=together, system=system, trial=None if comparison else trial(rows[0], system, who),
             loopback=on_loopback(request), system_module=system_module(lanes[0]["system"]), t_ns=t_ns, first=[shown.first_segment(row, t_ns or 0) for row in rows],
-            challenge=None if comparison else played(rows[0], who),
+            challenge=None if comparison else played(rows[0], who), reworded=reworded_sentences(lanes[0]["system"]),
             scenario=next(iter(shown.cards([scenario] if scenario else [], who)), None) if known else shown.told_by(rows[0], who), beats=[] if comparison or lanes[0]["outdated"] else service.discreet(shown.story(rows[0]), rows[0], who)),
     })
 

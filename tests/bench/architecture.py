@@ -46,7 +46,7 @@ def ours(seconds: float) -> tuple[float, int, float]:
     for _segment in record(run, [], cut):
         pass
     took = time.process_time() - began
-    return took, int(run.state.nodes["done"].sum()), run.summary()["latency_ms"]["mean"] / 1000
+    return took, int(run.state.nodes["responses"].sum()), run.summary()["latency_ms"]["mean"] / 1000
 
 
 def theirs(seconds: float) -> tuple[float, int, float]:

@@ -24,7 +24,7 @@ from simulator.judges.delivery.partition import Partition, Read, Send, partition
 
 TITLES = {
     "exactly_once": N_("Exactly once"), "at_least_once": N_("At least once"), "at_most_once": N_("At most once"),
-    "in_order": N_("In order"), "one_log": N_("Consistent log"),
+    "in_order": N_("Ordering"), "one_log": N_("Consistent log"),
 }
 PROMISES = tuple(TITLES)
 SATISFIED = {

@@ -41,7 +41,7 @@ class Ask(Option, title=N_("Request")):
 
     part: str = quantity("", N_("Component"), max_length=40)
     endpoint: str = quantity("", N_("Endpoint"), max_length=80, about=N_("Empty: the first endpoint."))
-    share: float = quantity(1.0, N_("Share"), ge=0, le=1_000_000, about=N_("Weight of this request type relative to the others."))
+    share: float = quantity(1.0, N_("Weight"), ge=0, le=1_000_000, about=N_("Weight of this request type relative to the others."))
 
 
 class Clients(Option, title=N_("Clients")):
@@ -225,7 +225,7 @@ class FunctionPart(Option, title=N_("Function")):
     start_timeout_s: float | None = quantity(None, N_("Init timeout"), "s", ge=0.001, le=86_400, only_set=True, about=N_(
         "A cold start that takes longer is retried, and the retry counts towards the call's duration. Empty: no timeout."))
     burst: int = quantity(1000, N_("Scaling burst"), ge=1, le=100_000, source=f"{LAMBDA}, scaling behavior")
-    growth_per_s: float = quantity(100.0, N_("Growth"), "1/s", ge=0, le=100_000, source=f"{LAMBDA}, scaling behavior", about=N_(
+    growth_per_s: float = quantity(100.0, N_("Scaling rate"), "1/s", ge=0, le=100_000, source=f"{LAMBDA}, scaling behavior", about=N_(
         "New environments allowed per second once the scaling burst is used up."))
     provisioned: int = quantity(0, N_("Provisioned concurrency"), ge=0, le=100_000,
                                 about=N_("Environments that are warm from the start and are never shut down."))

@@ -33,7 +33,7 @@ class Call(Option, title=N_("Call")):
     do: Literal["call"] = "call"
     part: str = quantity("", N_("Component"), max_length=40)
     endpoint: str = quantity("", N_("Endpoint"), max_length=80, about=N_("Empty: the first endpoint."))
-    share: float = quantity(1.0, N_("Share"), ge=0, le=1, about=N_("Probability that the call is made."))
+    share: float = quantity(1.0, N_("Probability"), ge=0, le=1, about=N_("Probability that the call is made."))
     times: int = quantity(1, N_("Repeat count"), ge=1, le=1000, about=N_("Number of sequential calls, for example one per item."))
     needed: bool = quantity(True, N_("Required"), about=N_("If this call fails, the caller fails too. Off: the caller continues without "
                                                          "the response."))

@@ -12,7 +12,7 @@ def _component(title: str) -> str:
 
 
 def _share() -> float:
-    return quantity(0.0, N_("Share"), ge=0, le=1, about=N_("Fraction of the calls on this link that are attacked. 0: none."))
+    return quantity(0.0, N_("Fraction"), ge=0, le=1, about=N_("Fraction of the calls on this link that are attacked. 0: none."))
 
 
 class Forgery(Option, title=N_("Spoofed responses")):

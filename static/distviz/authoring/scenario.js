@@ -18,13 +18,13 @@ import { BilingualField, toBilingual, isEmpty, toStoredText } from "./texts.js";
 
 /** The form representation of a document, with texts in both languages. */
 export function toForm(document, system) {
-  const { title = "", text = "", watch_for, beats, ...rest } = whole(document, system);
-  return { ...rest, title: toBilingual(title), text: toBilingual(text), watch_for: hintsToForm(watch_for), beats: beatsToForm(beats) };
+  const { title = "", summary = "", text = "", watch_for, beats, ...rest } = whole(document, system);
+  return { ...rest, title: toBilingual(title), summary: toBilingual(summary), text: toBilingual(text), watch_for: hintsToForm(watch_for), beats: beatsToForm(beats) };
 }
 
 /** The stored representation of the form's document. */
-export function toDocument({ title, text, watch_for, beats, ...rest }) {
-  return inOrder({ ...rest, title: toStoredText(title), text: toStoredText(text), watch_for: hintsToDocument(watch_for), ...(beats.length && { beats: beatsToDocument(beats) }) });
+export function toDocument({ title, summary, text, watch_for, beats, ...rest }) {
+  return inOrder({ ...rest, title: toStoredText(title), ...(!isEmpty(summary) && { summary: toStoredText(summary) }), text: toStoredText(text), watch_for: hintsToDocument(watch_for), ...(beats.length && { beats: beatsToDocument(beats) }) });
 }
 
 function validate(document, { system, card }) {
@@ -52,6 +52,7 @@ function Editor({ data, form, formElement }) {
   return html`<fieldset class="setup-sheet bare" disabled=${!editable}>
     <section class="group wide" aria-label=${t("Text")}>
       <${BilingualField} form=${form} path="title" title=${t("Title")} most=${200} />
+      <${BilingualField} form=${form} path="summary" title=${t("One-line summary")} most=${200} />
       <${BilingualField} form=${form} path="text" title=${t("Text")} most=${5000} rows=${4} />
       <${BilingualField} form=${form} path="watch_for" title=${t("What to look for (one item per line)")} most=${5000} rows=${3} />
     </section>

@@ -71,9 +71,16 @@ export function partsOf(value) {
   return Object.entries(value);
 }
 
+let reworded = {};
+
+/** Sets {former wording: today's text in the page's language}, for traces that an earlier version stored. */
+export function setRewordedSentences(sentences = {}) {
+  reworded = sentences;
+}
+
 /** A sentence of the Trace, {template, values}, in the page's language. */
 export function say(template, values = {}) {
-  if (template === "truncates {count} entries that are not in the leader's log" && values.count === 1) return t("removes an entry that the leader does not have");
-  const translated = globalThis.django?.gettext ? globalThis.django.gettext(template) : template;
+  if (template === "truncates {count} entries that are not in the leader's log" && values.count === 1) return t("truncates an entry that is not in the leader's log");
+  const translated = Object.hasOwn(reworded, template) ? reworded[template] : globalThis.django?.gettext?.(template) ?? template;
   return fill(translated, Object.fromEntries(Object.entries(values).map(([name, value]) => [name, fullText(value, name)])));
 }

@@ -9,7 +9,7 @@ import { FRAME } from "./scenario_document.js";
 import { focusField } from "../controls/fields.js";
 
 /** What is told of a scenario beside its set-up. */
-const WORDS = { title: t("Title"), text: t("Text"), watch_for: t("What to look for") };
+const WORDS = { title: t("Title"), summary: t("One-line summary"), text: t("Text"), watch_for: t("What to look for") };
 
 /** Where the document `now` differs from the one `before`: [{path, titles, before, after, node}]. */
 export function differences(before, now, system) {

@@ -31,10 +31,11 @@ export function documentProblems(document, system, nodes) {
   return [...frameProblems(document), ...sloProblems(document.objective, "objective"), ...problems(system.schema, system.schema, document.config, "config"), ...actionProblems(document, specs)];
 }
 
-/** `document` without the story that it has from `base`, where something else will happen. */
+/** `document` without the story and the summary that it has from `base`, where something else will happen. */
 export function ownStory(document, base) {
-  const { beats, ...rest } = document;
-  return !beats || !same(beats, base.beats) || sameSetup(document, base) ? document : rest;
+  const borrowed = ["beats", "summary"].filter((key) => document[key] && same(document[key], base[key]));
+  if (!borrowed.length || sameSetup(document, base)) return document;
+  return Object.fromEntries(Object.entries(document).filter(([key]) => !borrowed.includes(key)));
 }
 
 /** Whether the same happens in the runs of two documents. */

@@ -5,6 +5,7 @@ import { icon } from "../lib/icons.js";
 import { listen } from "../lib/keys.js";
 import { urlSeconds } from "../lib/format.js";
 import { t } from "../lib/text.js";
+import { setRewordedSentences } from "../inspector/values.js";
 import { setFieldLabels } from "../marks/field_labels.js";
 import { speedOf } from "../trace/clock.js";
 import { Acting, addressOf, onlooker } from "./branching.js";
@@ -46,6 +47,7 @@ const LessonDialog = new LazyModule(() => import("../lesson/dialog.js")).compone
 /** Build the stage in `root` from the page's data (see simulator/web/pages.py, stage.html); `kernel`: see adapters.js. */
 export function start(root, data, kernel) {
   setFieldLabels(kernel.fieldLabels?.());
+  setRewordedSentences(data.reworded);
   const desk = new Desk(data, kernel);
   desk.story = new Story(desk, data.beats ?? []);
   const asked = data.asked ?? new URLSearchParams(location.search);

@@ -21,7 +21,7 @@ class RequestClass(Option, title=N_("Request classes")):
         None, title=N_("Endpoint"), max_length=200, exclude_if=not_, json_schema_extra={"unit": "", "source": CHOSEN, "input": "endpoint", "only_set": True},
         description=N_("The class receives all recorded requests for this endpoint. Empty: it receives its share of the remaining "
                        "requests."))
-    share: float = quantity(1.0, N_("Share"), ge=0, le=1_000_000,
+    share: float = quantity(1.0, N_("Weight"), ge=0, le=1_000_000,
                             about=N_("This class's share of all requests, relative to the shares of the other classes."))
     demand: float = quantity(1.0, N_("Work multiplier"), ge=0.000_1, le=10_000,
                              about=N_("Multiplies the sampled service time of each request in this class."))
