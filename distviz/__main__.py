@@ -24,7 +24,7 @@ COMMANDS = {
 
 
 def main(arguments: list[str] | None = None) -> None:
-    """Do what the command line asks for."""
+    """Dispatch the command line."""
     words = sys.argv[1:] if arguments is None else arguments
     if asks_for_version(words):
         print(f"distviz {version()}")
@@ -58,7 +58,7 @@ def _run(words: list[str]) -> int:
         os.environ["DISTVIZ_SINGLE_USER"] = "0"
     if said.port:
         os.environ["PORT"] = said.port
-    os.chdir(places.PACKAGE.parent)  # what lies where the command was given must not be taken for a module
+    os.chdir(places.PACKAGE.parent)  # files in the working directory must not shadow modules
     from distviz.supervisor import main as supervise
 
     return supervise()

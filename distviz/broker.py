@@ -1,7 +1,6 @@
-"""Celery's way to Redis, as kombu has it, but that work under way outlives a restart of Redis.
+"""Kombu's Redis transport, changed so that running tasks survive a restart of Redis.
 
-kombu hands out again what a worker is at when the connection breaks. With Redis away, that ends in an
-AttributeError, and the worker with it.
+Kombu restores unacknowledged messages when the connection breaks. While Redis is down, that raises AttributeError and ends the worker.
 """
 
 from contextlib import suppress
@@ -11,7 +10,7 @@ from kombu.transport import redis
 
 
 class Channel(redis.Channel):
-    """A channel that still reaches Redis once its connection was given up: what was delivered through it is acknowledged there."""
+    """A channel that can still acknowledge its deliveries after its connection has been discarded."""
 
     def __init__(self, *arguments: Any, **options: Any) -> None:
         self._known: dict[bool, dict[str, Any]] = {}
@@ -24,13 +23,13 @@ class Channel(redis.Channel):
 
 
 class Transport(redis.Transport):
-    """The transport of such channels."""
+    """The Redis transport with that channel class."""
 
     Channel = Channel
     cycle: Any
 
     def _collect(self, _connection: Any) -> None:
-        """Close the channels of a broken connection, and leave their messages with the tasks that are at work on them."""
+        """Close the channels of a broken connection without restoring the messages of running tasks."""
         for channel in [*self.channels, *self._avail_channels]:
             channel.do_restore = False
             with suppress(*self.connection_errors, *self.channel_errors):

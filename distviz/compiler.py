@@ -1,7 +1,7 @@
-"""Compiles what simulations need as machine code, in a process that each worker has and that leaves the processor to others.
+"""Compiles the Numba kernels in a low-priority background process, one for each worker.
 
-Of several only one compiles at a time (simulator/runs/scheduling/compiler.py). If it is killed, it is started again and resumes
-at the same function.
+Only one process compiles at a time (simulator/runs/scheduling/compiler.py). A killed compiler is restarted and resumes at the same
+function.
 """
 
 import os
@@ -16,13 +16,13 @@ from distviz.parent import die_with_parent
 
 NICE = 10
 PAUSES_S = (1.0, 5.0, 30.0, 300.0)
-"""How long after its death it is started again; the last one holds for all further deaths."""
+"""Restart backoff. The last value applies to all further restarts."""
 WAITED_FOR_DEATHS = 2
-"""Work waits for so many restarts. After that it waits only while a compiler runs, and otherwise compiles what it needs itself."""
+"""Tasks wait through this many restarts. After that they wait only while a compiler runs, and otherwise compile on demand."""
 
 
 def look_after() -> Thread:
-    """Start it, and again whenever it dies before it is done."""
+    """Start the compiler, and restart it until it exits successfully."""
     thread = Thread(target=_look_after, name="compiler", daemon=True)
     thread.start()
     return thread
@@ -43,13 +43,13 @@ def _look_after() -> None:
 
 
 def start() -> subprocess.Popen[bytes]:
-    """One such process. The thread that starts it must live as long as it does."""
+    """Start a compiler process. The calling thread must outlive it."""
     command = [sys.executable, "-c", f"from distviz.compiler import main; main({os.getpid()})"]
     return subprocess.Popen(command, cwd=Path(__file__).resolve().parent.parent, stdin=subprocess.DEVNULL)
 
 
 def main(parent: int) -> None:
-    """Compile what is missing, as long as the process `parent` lives."""
+    """Compile the missing kernels. Exits when the process `parent` does."""
     die_with_parent(parent=parent)
     _stand_back()
     os.environ.setdefault("DJANGO_SETTINGS_MODULE", "distviz.settings")
@@ -62,8 +62,8 @@ def main(parent: int) -> None:
 
 
 def _stand_back() -> None:
-    """Leave the processor to others. Where Linux shares it among sessions first, how nice a process is counts within its own alone."""
+    """Lower the CPU priority. With Linux autogroup scheduling, a process's niceness only counts within its session."""
     os.setsid()
     os.nice(NICE)
-    with suppress(OSError):  # it does not, everywhere
+    with suppress(OSError):  # autogroup is not available everywhere
         Path("/proc/self/autogroup").write_text(str(NICE), encoding="ascii")

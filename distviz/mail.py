@@ -1,4 +1,4 @@
-"""What the settings say of the mail server: one address, like that of the database."""
+"""Django's mail settings, parsed from EMAIL_URL."""
 
 from urllib.parse import unquote, urlsplit
 
@@ -9,7 +9,7 @@ TIMEOUT_S = 10
 
 
 def server(url: str) -> dict[str, str | int | bool]:
-    """Django's settings for smtp://, smtp+tls:// (STARTTLS) or smtp+ssl://user:password@host:port; "" is no server."""
+    """Django's settings for smtp://, smtp+tls:// (STARTTLS) or smtp+ssl://user:password@host:port. An empty URL disables mail."""
     parts = urlsplit(url)
     if url and (parts.scheme not in PORTS or not parts.hostname):
         raise ImproperlyConfigured("EMAIL_URL must be smtp://, smtp+tls:// or smtp+ssl:// with a host.")

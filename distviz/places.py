@@ -1,4 +1,4 @@
-"""Where things lie: templates and static files beside the code in a checkout, inside the package once it is installed."""
+"""File locations. Templates and static files are next to the code in a checkout, and inside the package when installed."""
 
 import os
 from pathlib import Path
@@ -9,11 +9,11 @@ SITE = PACKAGE / "site" if INSTALLED else PACKAGE.parent
 """The folder with `templates` and `static`; pyproject.toml puts them into the package."""
 
 START = "distviz run --port {}" if INSTALLED else "make run PORT={}"
-"""The command that starts everything, on a port."""
+"""The command that starts distviz on a given port."""
 
 
 def data() -> Path:
-    """The folder for the database, the secret key and all else that is written: DISTVIZ_VAR, or the usual one of this platform."""
+    """The directory for the database, the secret key and other state: DISTVIZ_VAR, or the platform's default."""
     if os.environ.get("DISTVIZ_VAR"):
         return Path(os.environ["DISTVIZ_VAR"])
     if not INSTALLED:

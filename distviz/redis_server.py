@@ -11,10 +11,10 @@ from typing import NamedTuple
 from distviz.house import Refused
 
 OLDEST = (7, 0)
-"""Of Redis; every release of Valkey is newer."""
+"""The minimum Redis version. Every release of Valkey is newer."""
 
 UNRECORDED_WRITER = "Valkey 9.1"
-"""The only server of the releases that did not record which one wrote the append-only file."""
+"""The server used by the releases that did not record which server wrote the append-only file."""
 
 
 class Server(NamedTuple):

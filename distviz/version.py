@@ -16,6 +16,6 @@ def version() -> str:
 
 
 def asks_for_version(words: list[str]) -> bool:
-    """Whether the arguments are `version`, or hold `--version` or an abbreviation of it. Django would answer with its own version."""
+    """Whether the arguments are `version`, or contain `--version` or an abbreviation of it. Django would print its own version."""
     options = takewhile(lambda word: word != "--", words)
     return words[:1] == ["version"] or any(word.startswith("--vers") and "--version".startswith(word) for word in options)

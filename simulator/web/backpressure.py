@@ -1,7 +1,7 @@
-"""Daphne with backpressure: a body reaches the application as it arrives, and an answer waits for whoever reads it.
+"""Backpressure for Daphne: request bodies are streamed to the application, and responses wait for slow clients.
 
-Daphne takes in a whole body before it asks the application, and keeps whatever of an answer the client has not read.
-`install` changes that for every Daphne of this process. What it relies on there is held by tests/web/test_backpressure.py.
+Daphne buffers a whole body before calling the application, and buffers unread responses without limit. `install` changes that for every
+server in this process. tests/web/test_backpressure.py pins the internals that this relies on.
 """
 
 import asyncio
@@ -17,16 +17,16 @@ from autobahn.websocket import protocol  # isort: skip
 from simulator.web.access_log import in_configured_format
 
 AHEAD_BYTES = 256 * 1024
-"""How much of a body may have arrived before the application takes it."""
+"""The maximum amount of a body buffered ahead of the application."""
 
 STUCK_S = 60
-"""After so long a client that reads nothing of its answer is given up."""
+"""A client that reads nothing of its response for this long is disconnected."""
 
 BODY = "distviz.body"
 
 
 class Body:
-    """What has arrived of a body and not been taken yet."""
+    """The received part of a request body that the application has not consumed yet."""
 
     def __init__(self, connection: Any):
         self.connection = connection
@@ -35,24 +35,24 @@ class Body:
         self.complete = self.taken = False
 
     def put(self, data: bytes) -> None:
-        """Keep the next part; the client waits where there are too many."""
+        """Buffer a chunk, and pause the connection if the buffer is full."""
         self.parts.append(data)
         self.news.set()
         if sum(map(len, self.parts)) > AHEAD_BYTES:
             self.connection.pauseProducing()
 
     def end(self) -> None:
-        """There is no more."""
+        """Mark the body as complete."""
         self.complete = True
         self.news.set()
 
     def lose(self) -> None:
-        """There is no more, and nobody to answer."""
+        """Abort the body because the client has disconnected."""
         self.taken = True
         self.news.set()
 
     async def message(self) -> dict[str, Any] | None:
-        """What has arrived since the last one, for the application; None after the end."""
+        """The next ASGI message with the buffered data, or None after the end."""
         await self.news.wait()
         if self.taken:
             return None
@@ -66,7 +66,7 @@ class Body:
 
 
 class StreamedRequest(http_protocol.WebRequest):
-    """A request that is handed to the application once its head is there."""
+    """A request that is passed to the application as soon as its headers have arrived."""
 
     body: Body | None = None
 
@@ -75,58 +75,58 @@ class StreamedRequest(http_protocol.WebRequest):
         self.writable = asyncio.Event()
         self.writable.set()
 
-    # What Twisted tells of the request
+    # Twisted's request callbacks
 
     def gotLength(self, length: int | None) -> None:
-        """The head is there; `length` is the declared one of the body, None for a chunked body."""
+        """The headers have arrived. `length` is the Content-Length, or None for a chunked body."""
         super().gotLength(0)
         if length != 0:
             self.body = Body(self.transport)
             super().requestReceived(self.channel._command, self.channel._path, self.channel._version)
 
     def handleContentChunk(self, data: bytes) -> None:
-        """A part of the body."""
+        """A chunk of the body has arrived."""
         if self.body:
             self.body.put(data)
 
     def requestReceived(self, command: bytes, path: bytes, version: bytes) -> None:
-        """The whole request is there."""
+        """The whole request has arrived."""
         if self.body is None:
             super().requestReceived(command, path, version)
         else:
             self.body.end()
 
     def connectionLost(self, reason: Any) -> None:
-        """The client is gone."""
+        """The client has disconnected."""
         if self.body:
             self.body.lose()
         self.writable.set()
         super().connectionLost(reason)
 
-    # What Daphne does with the answer
+    # Daphne's response handling
 
     def handle_reply(self, message: dict[str, Any]) -> None:
-        """The application says something."""
+        """Handle a message from the application."""
         if message["type"] == "http.response.start" and not self.finished and self.channel:
             self.registerProducer(self, True)
         super().handle_reply(message)
 
     def finish(self) -> None:
-        """The answer is written. Where the body is not there yet, the connection is of no further use."""
+        """Finish the response. The connection cannot be reused if the request body is incomplete."""
         self.unregisterProducer()
         if self.body and not self.body.complete:
             self.channel.persistent = False
         super().finish()
 
     def handle_exception(self, exception: Exception) -> None:
-        """The application failed. Half an answer cannot become an error page: the client sees a broken connection."""
+        """Handle an application error. A partly sent response cannot become an error page, so the connection is aborted."""
         if self._response_started:
             self.transport.abortConnection()
         else:
             super().handle_exception(exception)
 
     async def drained(self) -> None:
-        """Wait while the client has more to read than the connection holds."""
+        """Wait until the connection's write buffer has room."""
         if self.writable.is_set():
             return
         try:
@@ -134,38 +134,38 @@ class StreamedRequest(http_protocol.WebRequest):
         except TimeoutError:
             self.transport.abortConnection()
 
-    # What the connection asks of whoever writes to it
+    # Twisted's IPushProducer interface
 
     def pauseProducing(self) -> None:
-        """It is full."""
+        """The write buffer is full."""
         self.writable.clear()
 
     def resumeProducing(self) -> None:
-        """It is empty."""
+        """The write buffer has drained."""
         self.writable.set()
 
     stopProducing = resumeProducing
 
 
 class StreamingServer(Server):
-    """Daphne's server, whose applications get a body as it arrives and wait in `send` for their client."""
+    """A Daphne server that streams request bodies and blocks `send` on slow clients."""
 
     def __init__(self, application: Any, **options: Any):
         super().__init__(_streamed(application), **options | {"action_logger": in_configured_format(options.get("action_logger"))})
 
     def create_application(self, protocol: Any, scope: dict[str, Any]) -> asyncio.Queue[Any] | None:
-        """Call the application for `protocol`, a request or a socket."""
+        """Start the application for `protocol`, a request or a websocket."""
         return super().create_application(protocol, {**scope, BODY: getattr(protocol, "body", None)})
 
     async def handle_reply(self, protocol: Any, message: dict[str, Any]) -> None:
-        """What the application's `send` does."""
+        """The implementation of the application's `send`."""
         await super().handle_reply(protocol, message)
         if isinstance(protocol, StreamedRequest):
             await protocol.drained()
 
 
 def _streamed(application: Any) -> Any:
-    """`application`, which receives the Body in its scope in place of the empty one that Daphne saw."""
+    """Wrap `application` so that it receives the streamed Body instead of the empty one that Daphne saw."""
 
     async def with_body(scope: dict[str, Any], receive: Any, send: Any) -> None:
         body = scope.pop(BODY)
@@ -183,11 +183,11 @@ def _streamed(application: Any) -> Any:
 
 
 def install() -> None:
-    """Whatever Daphne starts from now on, from its command line too, has backpressure."""
+    """Enable backpressure for every Daphne server started from now on, including from its command line."""
     http_protocol.WebRequest = StreamedRequest
     CommandLineInterface.server_class = StreamingServer
     modules: list[Any] = [protocol, transport]
     for module in modules:
-        # Autobahn colours the names of functions for a debug line that nobody reads, twice for every frame. At two hundred
-        # sockets that was a fifth of the server's time.
+        # Autobahn colours function names for a disabled debug message, twice per frame. With 200 sockets that took a fifth of the server's
+        # time.
         module.hltype = module.hlval = lambda *_arguments, **_named: ""

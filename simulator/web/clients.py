@@ -12,7 +12,7 @@ Application = Callable[[Message, Receive, Send], Awaitable[None]]
 
 
 class Clients:
-    """ASGI middleware. Django does not interrupt a view whose client has gone, but it does receive the disconnect, through this."""
+    """ASGI middleware that watches for disconnects. Django receives them, but does not interrupt a running view."""
 
     def __init__(self, application: Application) -> None:
         self.application = application

@@ -1,7 +1,7 @@
-"""The folder of one's own systems on the pages: each is made by the files as they are now.
+"""Web integration of the folder of custom systems. Every request sees the current files.
 
-FOLDER  {"path", "files": [{"file", "title", "about", "kernel": "actors" | "traffic" | "", "run": where its first scenario begins | "",
-                            "url": its sheet | ""}, ...]}
+FOLDER  {"path", "files": [{"file", "title", "about", "kernel": "actors" | "traffic" | "", "run": URL of its first scenario | "",
+                            "url": URL of its fidelity sheet | ""}, ...]}
 """
 
 from collections.abc import Callable
@@ -22,7 +22,7 @@ from simulator.web.errors import answer
 
 
 class OwnSystems:
-    """Middleware: before a page is made the folder is looked at; an error that code of it raises is told in a sentence."""
+    """Middleware that reloads the folder before each request, and reports exceptions from custom code to the user."""
 
     def __init__(self, get_response: Callable[[HttpRequest], HttpResponse]) -> None:
         if not settings.DISTVIZ_SYSTEMS:
@@ -30,7 +30,7 @@ class OwnSystems:
         self.get_response = get_response
 
     def __call__(self, request: HttpRequest) -> HttpResponse:
-        """Use the files as they are now."""
+        """Reload changed files, and store their scenarios."""
         folder.refresh()
         current = folder.current()
         if current is not None and not current.stored:
@@ -39,24 +39,24 @@ class OwnSystems:
         return self.get_response(request)
 
     def process_exception(self, request: HttpRequest, exception: Exception) -> HttpResponse | None:
-        """What somebody's own code raised is theirs to read; all other errors go on."""
+        """Respond with 409 to an exception from custom code. Other exceptions propagate."""
         said = folder.blamed(exception)
         return None if said is None else answer(request, 409, said.say(_))
 
 
 def shown() -> dict[str, Any] | None:
-    """The FOLDER; None where there is none."""
+    """The FOLDER, or None if none is configured."""
     current = folder.current()
     return None if current is None else {"path": str(current.path), "files": [_file(current, name) for name in current.codes]}
 
 
 def file_of(system: str) -> Path | None:
-    """Where a system of the folder lies."""
+    """The source file of a custom system."""
     return folder.file_of(system)
 
 
 def unknown(system: str) -> Phrase:
-    """Why something of a system cannot be shown: its file is broken, or lies in a folder that is not in use."""
+    """The message for a system whose file is broken or whose folder is not loaded."""
     sentence = N_("The system {system} is not available. If it is a custom system, fix its file or start distviz with its folder.")
     return Phrase(sentence, system=system)
 

@@ -1,4 +1,4 @@
-"""Whether the parts that the product needs answer: what a probe asks at /healthz."""
+"""Health probes of the database, the broker and the workers, for /healthz."""
 
 import asyncio
 import logging
@@ -17,19 +17,19 @@ from simulator.runs.scheduling import workers
 T = TypeVar("T")
 
 PATIENCE_S = 2.0
-"""How long anybody waits for an answer."""
+"""The default timeout of a probe."""
 
 FRESH_S = 1.0
-"""An answer so young serves whoever asks."""
+"""The cache lifetime of a result."""
 
 GIVEN_UP_S = 30.0
-"""A look that has not come back for so long is forgotten, and another one begins."""
+"""A check that hangs for this long is abandoned, and a new one is started."""
 
 log = logging.getLogger(__name__)
 
 
 class Look(Generic[T]):
-    """Something that is asked in a thread: once a second, however many want to know, and not again while it is silent."""
+    """A check that runs in a thread at most once a second. Concurrent callers share it, also while it hangs."""
 
     def __init__(self, ask: Callable[[], T], patience_s: float | None = None) -> None:
         self._ask, self._patience_s = ask, patience_s
@@ -38,7 +38,7 @@ class Look(Generic[T]):
         self._coming: asyncio.Task[None] | None = None
 
     async def answer(self) -> T | None:
-        """What it says; None where it is in trouble or silent."""
+        """The result, or None if the check failed or timed out."""
         now = time.monotonic()
         if self._coming is None and now - self._answered < FRESH_S:
             return self._answer
@@ -52,7 +52,7 @@ class Look(Generic[T]):
         try:
             answer = await database_sync_to_async(self._ask, thread_sensitive=False)()
         except (DatabaseTrouble, redis.RedisError) as trouble:
-            if self._answer is not None:  # said once, however long it lasts
+            if self._answer is not None:  # log once per outage
                 log.warning("a part does not answer: %s", trouble)
         finally:
             if mine == self._began:
@@ -66,6 +66,6 @@ def _database() -> bool:
 
 
 def parts() -> dict[str, Look[bool]]:
-    """A Look at each part that can be missing."""
+    """A probe for each dependency."""
     return {"database": Look(_database), "broker": Look(lambda: bool(announce.connection().ping())),
             "worker": Look(lambda: workers.answering() > 0)}

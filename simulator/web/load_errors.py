@@ -1,7 +1,4 @@
-"""What is wrong with the files in the folder of one's own systems: every page says it, until it is mended.
-
-SLIP    {"file", "line", "said": what is wrong there, "text": the line itself, "" where it says nothing}
-"""
+"""Load errors in the folder of custom systems. Every page shows them until they are fixed."""
 
 from typing import Any
 
@@ -11,5 +8,5 @@ from simulator.runs.custom_systems import folder
 
 
 def slips() -> list[dict[str, Any]]:
-    """Every SLIP that there is now."""
-    return [{"file": one.file, "line": one.line, "said": one.said.say(_), "text": one.text} for one in folder.slips()]
+    """The current errors, each as {"file", "line", "said": the message, "text": the source line or ""}."""
+    return [{"file": error.file, "line": error.line, "said": error.said.say(_), "text": error.text} for error in folder.slips()]

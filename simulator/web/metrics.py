@@ -1,4 +1,4 @@
-"""The numbers at /metrics, for Prometheus: those of this web server process, and those that all processes share."""
+"""Prometheus metrics for /metrics: those of this web server process, and those shared by all processes."""
 
 import os
 from collections.abc import Iterator
@@ -15,7 +15,7 @@ from simulator.runs.models import Experiment, Hunt, Run, State
 from simulator.runs.scheduling import task_queue, workers
 
 PATIENCE_S = 8.0
-"""Prometheus waits ten seconds, and a large database is counted slowly."""
+"""Below the default scrape timeout of 10 s. Counting the rows of a large database is slow."""
 
 OWN = CollectorRegistry()
 SOCKETS = Gauge("distviz_sockets", "Open sockets.", registry=OWN, multiprocess_mode="livesum")
@@ -24,10 +24,10 @@ SENT = Counter("distviz_sent_bytes", "Bytes that were handed to clients.", ["ove
 
 
 class Shared(Collector):
-    """What the database and the broker know: the same, whichever process is asked."""
+    """Metrics from the database and the broker, which are the same in every process."""
 
     def collect(self) -> Iterator[Metric]:
-        """Each number, as it is now."""
+        """Query the current values."""
         for kind in (Run, Hunt, Experiment):
             name = kind._meta.model_name
             states = GaugeMetricFamily(f"distviz_{name}s", f"Each {name} in the database, by state.", labels=["state"])
@@ -47,12 +47,12 @@ class Shared(Collector):
 
 
 def text() -> bytes:
-    """All numbers, as Prometheus reads them."""
+    """All metrics in the Prometheus text format."""
     return generate_latest(_own()) + generate_latest(_shared)
 
 
 def _own() -> CollectorRegistry:
-    """The numbers of this process; of all that share its port where PROMETHEUS_MULTIPROC_DIR names a folder for them."""
+    """The metrics of this process, or of all processes on its port if PROMETHEUS_MULTIPROC_DIR is set."""
     if "PROMETHEUS_MULTIPROC_DIR" not in os.environ:
         return OWN
     _forget_dead_processes(Path(os.environ["PROMETHEUS_MULTIPROC_DIR"]))

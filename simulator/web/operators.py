@@ -1,6 +1,6 @@
-"""What is there for those who run a server: /healthz and /metrics.
+"""The monitoring endpoints /healthz and /metrics.
 
-They are answered before anything else, so that a probe may come without TLS and call the machine by any name.
+They are served before all other middleware, so a probe needs neither TLS nor an allowed host name.
 """
 
 import asyncio
@@ -18,7 +18,7 @@ JSON = "application/json"
 
 
 class Operators:
-    """ASGI middleware: answers the two addresses, and counts what goes out at all others."""
+    """ASGI middleware that serves both endpoints and counts the bytes sent by all others."""
 
     def __init__(self, application: Any) -> None:
         self.application = application
@@ -26,7 +26,7 @@ class Operators:
         self.numbers = health.Look(metrics.text, metrics.PATIENCE_S)
 
     async def __call__(self, scope: dict[str, Any], receive: Any, send: Any) -> None:
-        """Answer, or ask the application."""
+        """Serve a monitoring endpoint, or call the application."""
         if scope["type"] == "http" and scope["path"] in ("/healthz", "/metrics"):
             answer = self._health if scope["path"] == "/healthz" else self._metrics
             status, kind, body = await answer(scope) if scope["method"] in ("GET", "HEAD") else (405, JSON, b"{}")
@@ -39,7 +39,7 @@ class Operators:
             await self.application(scope, receive, _counting(send, metrics.SENT.labels("http")))
 
     async def _health(self, scope: dict[str, Any]) -> tuple[int, str, bytes]:
-        """Each part, or those that ?part= names; 503 where one does not answer."""
+        """The health of all dependencies, or of those named by ?part=. The status is 503 if any is down."""
         named = parse_qs(scope["query_string"].decode("latin-1")).get("part") or list(self.parts)
         unknown = [name for name in named if name not in self.parts]
         if unknown:
@@ -49,7 +49,7 @@ class Operators:
         return 200 if all(found.values()) else 503, JSON, json.dumps(found).encode()
 
     async def _metrics(self, scope: dict[str, Any]) -> tuple[int, str, bytes]:
-        """The numbers, for whoever knows the token; in open mode for everybody, which is one person."""
+        """The metrics. They require the bearer token, except in open mode."""
         told, token = dict(scope["headers"]).get(b"authorization", b""), settings.DISTVIZ_METRICS_TOKEN
         if not settings.DISTVIZ_OPEN and not (token and hmac.compare_digest(told, f"Bearer {token}".encode())):
             return (401 if token else 404), JSON, b"{}"

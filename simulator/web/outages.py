@@ -1,4 +1,4 @@
-"""Services that do not answer, and what the log says of them."""
+"""Detection and logging of database and broker outages."""
 
 import logging
 
@@ -7,14 +7,14 @@ from django.db.utils import InterfaceError, OperationalError
 from redis.exceptions import RedisError
 
 AWAY = (OperationalError, InterfaceError, RedisError)
-"""What it looks like when the database or the broker is away."""
+"""The exceptions raised while the database or the broker is down."""
 
 
 class OneLine(logging.Filter):
-    """Gives one line to an error whose cause lies outside, such as a service that is away or a probe that asks for another host."""
+    """Logs errors with an external cause, such as an outage or a disallowed host, as one line."""
 
     def filter(self, record: logging.LogRecord) -> bool:
-        """Put the cause in place of the trace."""
+        """Replace the traceback with the cause."""
         cause = record.exc_info and record.exc_info[1]
         if isinstance(cause, (*AWAY, DisallowedHost)):
             line, reason = record.getMessage(), str(cause).strip().partition("\n")[0]

@@ -14,7 +14,7 @@ from simulator.runs.owners.owner_keys import BROWSER, of_session
 from simulator.runs.owners.ownership import has_work
 
 VISITOR = "visitor"
-"""Where the session keeps the key under which its visitor makes things: signing in changes the session's own."""
+"""The session field that holds the visitor's owner key. Signing in rotates the session key itself."""
 
 RENEWED = "renewed"
 COOKIE_AGE_S = 400 * 24 * 3600

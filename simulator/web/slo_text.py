@@ -1,4 +1,4 @@
-"""What clients are promised, in the language in force."""
+"""Formats an SLO in the active language."""
 
 from collections.abc import Mapping
 from typing import Any
@@ -7,7 +7,7 @@ from django.utils.translation import gettext as _
 
 
 def promise(asked: Mapping[str, Any] | None) -> str:
-    """An objective, or what a sizing asks for: "99 % within 300 ms, at most 0.1 % failed"; "" for none."""
+    """An SLO or a sizing target as text, such as "p99 ≤ 300 ms, at most 0.1 % errors". Empty for None."""
     if not asked:
         return ""
     values = {"share": f"{100 * asked['percentile']:.6g}", "most": f"{100 * (asked.get('failure_share') or 0):.6g}"}

@@ -1,4 +1,4 @@
-"""A Challenge made of a Run: what its maker did is the stored solution, and what it led to can be the goal."""
+"""Creates a challenge from a run: its actions become the stored solution, and its outcomes become candidate goals."""
 
 import json
 from collections.abc import Mapping, Sequence
@@ -23,14 +23,13 @@ from simulator.scenarios.challenges.rules import REPAIRS, faults
 from simulator.scenarios.document import ScenarioDocument, bare, configured, parse
 
 USUAL = ("crash", "isolate", "partition", "pause")
-"""Faults that are offered besides those of the solution: a player should have to choose."""
+"""Faults offered in addition to those of the solution, so that a player has to choose."""
 
 GOALS_AT_MOST = 14
 
 
 def draft(run: Run, who: Who) -> dict[str, Any]:
-    """What a Challenge could be made of, as JSON: {"goals": [{"value": the goal as text, "sentence"}], "actions": [{"kind", "title",
-    "chosen"}], "faults", "options": [{"value": as text, "title"}], "answers"}. Mistake (409) where the Run is not done."""
+    """The candidate goals, actions and options for a challenge. Raises Mistake (409) if the run has not finished."""
     evidence = evidence_of(run)
     document, facts = evidence.document, evidence.document.facts
     base, free = _base(run, document)
@@ -41,18 +40,18 @@ def draft(run: Run, who: Who) -> dict[str, Any]:
         "goals": [{"value": _text(goal.model_dump(exclude_none=True)), "sentence": wanted(goal, facts).say(gettext)} for goal in goals],
         "actions": [{"kind": spec.kind, "title": gettext(spec.title), "chosen": bool(done) and spec.kind in {*done, *USUAL, *REPAIRS}}
                     for spec in facts.actions if spec.role != "message" or spec.kind in done],
-        "faults": faults(facts, evidence.journal), "options": [{"value": _text(one), "title": gettext(one["title"])} for one in free],
+        "faults": faults(facts, evidence.journal), "options": [{"value": _text(option), "title": gettext(option["title"])} for option in free],
         "answers": [{"key": key, "sentence": gettext(sentence)} for key, sentence in missing],
     }
 
 
 def challenge_of(run: Run, who: Who, texts: Mapping[str, Any], goals: Sequence[str], actions: Sequence[str], most: int) -> Challenge:
-    """Keep a Challenge whose solution is `run`; goals: as `draft` gives them. Mistake where the solution does not pass."""
+    """Save a challenge whose solution is `run`. `goals` are values from `draft`. Raises Mistake if the solution does not pass."""
     if not goals:
         raise Mistake("goals", N_("Choose at least one goal."))
     document = evidence_of(run).document
     base, free = _base(run, document)
-    solution = {"journal": run.journal, "options": {one["path"]: value_at(document.config, one["path"]) for one in free}}
+    solution = {"journal": run.journal, "options": {option["path"]: value_at(document.config, option["path"]) for option in free}}
     if document.config.get("faulty", "none") != "none":
         solution["answer"] = document.config["faulty"]
     made = {
@@ -63,14 +62,14 @@ def challenge_of(run: Run, who: Who, texts: Mapping[str, Any], goals: Sequence[s
 
 
 def _base(run: Run, document: ScenarioDocument) -> tuple[ScenarioDocument, list[dict[str, Any]]]:
-    """The set-up that players begin with, and the options that they may change: those in which the Run differs from its Scenario."""
+    """The initial setup, and the options that players may change: those in which the run differs from its scenario."""
     named = Scenario.objects.filter(builtin=True, document__system=document.system, document__title=run.document["title"])
     original = run.scenario or named.first()
     if original is None:
         return document, []
     before = parse(original.document).config
     free = freedoms(document.facts, before, document.config)
-    return (configured(document, before), [one.model_dump(exclude_none=True) for one in free]) if free else (document, [])
+    return (configured(document, before), [option.model_dump(exclude_none=True) for option in free]) if free else (document, [])
 
 
 def _read(goal: str) -> Any:

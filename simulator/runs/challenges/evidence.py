@@ -1,4 +1,4 @@
-"""What a stored Run shows to the judges of a Challenge: only what the server's own workers have computed."""
+"""Evidence for the checkers of a challenge. It only contains results computed by the server's own workers."""
 
 from simulator.engine.action import Action
 from simulator.engine.words import N_
@@ -11,7 +11,7 @@ from simulator.scenarios.document import parse
 
 
 def evidence_of(run: Run, answer: str = "") -> Evidence:
-    """A Run that is done, as evidence; Mistake (409) where it is not."""
+    """The evidence of a finished run. Raises Mistake (409) if it has not finished."""
     if run.state != State.DONE:
         raise Mistake("run", N_("A run can only be checked after it has finished."), status=409)
 

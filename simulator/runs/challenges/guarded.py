@@ -15,7 +15,7 @@ from simulator.runs.runs import creation, explanation
 
 
 def branch(run: Run, at_ns: int, action: dict[str, object], who: Who) -> Run:
-    """A run that shares the past of `run` and has `action` at `at_ns`."""
+    """Branch `run` by applying `action` at `at_ns`."""
     return _inheriting(partial(creation.branch, run, at_ns, action, who), run, who)
 
 
@@ -25,7 +25,7 @@ def compute_anew(run: Run, who: Who) -> Run:
 
 
 def why(run: Run, event: int, who: Who | None = None) -> dict[str, object]:
-    """The explanation of an event for `who`, by default a stranger. It points to the step that violates a rule without naming the rule."""
+    """Explain an event to `who`, by default an anonymous visitor. For a hidden bug it marks the faulty step without naming the rule."""
     found = explanation.why(run, event)
     if not found["broken_rule"] or not hides_bug(run, who or Who()):
         return found
@@ -33,13 +33,13 @@ def why(run: Run, event: int, who: Who | None = None) -> dict[str, object]:
 
 
 def explanations(run: Run, moments_ns: Iterable[int] = ()) -> list[dict[str, object]]:
-    """The explanations that are stored in a file, which anybody may read."""
+    """The explanations to embed in an exported file, which anyone may read."""
     found = explanation.explanations(run, moments_ns)
-    return [one | {"broken_rule": None} for one in found] if secret_of(run) else found
+    return [item | {"broken_rule": None} for item in found] if secret_of(run) else found
 
 
 def draft(run: Run, who: Who) -> dict[str, object]:
-    """What a new challenge could be made of."""
+    """The candidate goals, actions and options for a new challenge."""
     needs_known_bug(run, who)
     return drafts.draft(run, who)
 

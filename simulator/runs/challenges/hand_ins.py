@@ -1,4 +1,4 @@
-"""Assignments, and what students hand in: judged by the server, kept for the teacher, and seen by nobody else."""
+"""Assignments and submissions. A submission is checked by the server, and is visible only to its student and the teacher."""
 
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
@@ -19,14 +19,14 @@ from simulator.runs.told import kept
 
 CHALLENGES_AT_MOST = 50
 HAND_INS_AT_MOST = 50
-"""Of one person for one Challenge of an Assignment."""
+"""Per student, for each challenge of an assignment."""
 
 LONGEST_NAME = 80
 
 
 @dataclass(frozen=True, slots=True)
 class Student:
-    """One line of the teacher's list. best: by the Challenge's id, the hand-in that counts."""
+    """One row of the teacher's results. `best` maps a challenge's id to the submission that counts."""
 
     name: str
     account: str
@@ -34,7 +34,7 @@ class Student:
 
 
 def give(title: str, challenges: Sequence[Challenge], who: Who, due: datetime | None = None) -> Assignment:
-    """A new Assignment: whoever gets its address takes part."""
+    """Create an assignment. Anyone with its link can take part."""
     needs_create(who)
     title = " ".join(title.split())
     if not 1 <= len(title) <= 200:
@@ -48,16 +48,16 @@ def give(title: str, challenges: Sequence[Challenge], who: Who, due: datetime | 
 
 
 def delete_assignment(assignment: Assignment, who: Who) -> None:
-    """Forget an Assignment with everything that was handed in for it. The students keep their runs."""
+    """Delete an assignment and its submissions. The students keep their runs."""
     needs_change(who, assignment)
     assignment.delete()
 
 
 def hand_in(assignment: Assignment, challenge: Challenge, run: Run, who: Who, name: str = "", answer: str = "",
             confirmed: bool = False) -> HandIn:
-    """Judge `run` and give it to the teacher, solved or not. The same one again changes nothing.
+    """Check `run` and submit it, solved or not. Submitting the same run again has no effect.
 
-    Mistake (409) where somebody has handed it in under another name. After the deadline it is marked as late.
+    Raises Mistake (409) if it was already submitted under another name. A submission after the deadline is marked as late.
     """
     needs_create(who)
     if not who.made(run):
@@ -79,7 +79,7 @@ def hand_in(assignment: Assignment, challenge: Challenge, run: Run, who: Who, na
         raise Mistake("run", Phrase(N_("At most {most} runs can be submitted per challenge."), most=HAND_INS_AT_MOST), status=429)
     note(challenge, run, who, answer, assignment, judgement)
     facts = {"met": judgement.met, "faults": judgement.faults, "tries": max(1, count_of(challenge, who)), "late": is_late(assignment),
-             "findings": [{"met": one.met, "sentence": kept(one.sentence)} for one in judgement.findings], "digest": run.digest,
+             "findings": [{"met": finding.met, "sentence": kept(finding.sentence)} for finding in judgement.findings], "digest": run.digest,
              "created": timezone.now()}
     made, _new = HandIn.objects.update_or_create(assignment=assignment, challenge=challenge, run=run,
                                                  defaults=facts, create_defaults=facts | {"name": name, **who.marks()})
@@ -87,7 +87,7 @@ def hand_in(assignment: Assignment, challenge: Challenge, run: Run, who: Who, na
 
 
 def name_of(who: Who, given: str) -> str:
-    """How the list calls a student: an account has a name, a visitor says one."""
+    """The student's display name: that of the account, or the one a visitor entered."""
     if who.signed_in:
         return str(who.user.get_full_name() or who.user.get_username())[:LONGEST_NAME]
     name = " ".join(given.split())
@@ -97,51 +97,51 @@ def name_of(who: Who, given: str) -> str:
 
 
 def is_late(assignment: Assignment) -> bool:
-    """Whether the deadline is over."""
+    """Whether the deadline has passed."""
     return assignment.due is not None and timezone.now() > assignment.due
 
 
 def own(assignment: Assignment, who: Who) -> dict[int, HandIn]:
-    """What counts of this person's own hand-ins, by the Challenge's id."""
+    """The best submissions of `who`, by challenge id."""
     return _best(mine(who, assignment.hand_ins.select_related("run")))
 
 
 def students(assignment: Assignment, who: Who) -> list[Student]:
-    """Everybody who has handed in something, by name; for the teacher alone."""
+    """All students with a submission, sorted by name. Only the teacher may list them."""
     needs_change(who, assignment)
     rows: dict[tuple[int | None, str, str], list[HandIn]] = {}
-    for one in assignment.hand_ins.select_related("owner", "run", "challenge"):
-        rows.setdefault((one.owner_id, of_session(one.session_key), "" if one.owner_id else one.name), []).append(one)
+    for row in assignment.hand_ins.select_related("owner", "run", "challenge"):
+        rows.setdefault((row.owner_id, of_session(row.session_key), "" if row.owner_id else row.name), []).append(row)
     found = [Student(some[-1].name, some[-1].owner.get_username() if some[-1].owner else "", _best(some)) for some in rows.values()]
     return sorted(found, key=lambda student: (student.name.casefold(), student.account))
 
 
 def alike(found: Iterable[Student]) -> dict[int, list[str]]:
-    """Who else handed in exactly the same run, by the hand-in's id."""
+    """The names of other students who submitted an identical run, by submission id."""
     same: dict[tuple[int, str], list[tuple[int, str]]] = {}
     for student in found:
-        for one in student.best.values():
-            if one.digest and one.faults:
-                same.setdefault((one.challenge_id, one.digest), []).append((one.pk, student.name))
+        for submission in student.best.values():
+            if submission.digest and submission.faults:
+                same.setdefault((submission.challenge_id, submission.digest), []).append((submission.pk, student.name))
     return {key: [name for other, name in some if other != key] for some in same.values() if len(some) > 1 for key, _name in some}
 
 
 def with_teachers(run: Run) -> Run:
-    """`run`, knowing to which teachers it was handed in: they may see it, too."""
+    """Annotate `run` with the assignments it was submitted to, whose teachers may then view it."""
     if run.visibility == Visibility.PRIVATE and run.state == State.DONE:
-        run.teachers = [one.assignment for one in run.hand_ins.select_related("assignment")]
+        run.teachers = [submission.assignment for submission in run.hand_ins.select_related("assignment")]
     return run
 
 
 def _best(rows: Iterable[HandIn]) -> dict[int, HandIn]:
-    """One for each Challenge: solved before not, in time before late, with fewer faults, the earliest."""
+    """The best submission for each challenge. Prefers solved, then on time, then fewer faults, then earlier."""
     found: dict[int, HandIn] = {}
-    for one in rows:
-        other = found.get(one.challenge_id)
-        if other is None or _rank(one) < _rank(other):
-            found[one.challenge_id] = one
+    for row in rows:
+        other = found.get(row.challenge_id)
+        if other is None or _rank(row) < _rank(other):
+            found[row.challenge_id] = row
     return found
 
 
-def _rank(one: HandIn) -> tuple[bool, bool, int, datetime]:
-    return not one.met, one.late, one.faults if one.met else 0, one.created
+def _rank(submission: HandIn) -> tuple[bool, bool, int, datetime]:
+    return not submission.met, submission.late, submission.faults if submission.met else 0, submission.created

@@ -1,4 +1,4 @@
-"""Challenges, Assignments of a teacher, and what students do about them."""
+"""Models for challenges, assignments, attempts and submissions."""
 
 import uuid
 
@@ -9,7 +9,7 @@ from simulator.runs.owners.owned import Owned
 
 
 class Challenge(Owned):
-    """A Scenario with a goal that a judge checks. `document` is as scenarios/challenges/document.py describes it."""
+    """A scenario with goals that are checked automatically. scenarios/challenges/document.py defines `document`."""
 
     key = models.SlugField(_("key"), max_length=80, unique=True)
     document = models.JSONField(_("document"))
@@ -25,7 +25,7 @@ class Challenge(Owned):
 
 
 class Assignment(Owned):
-    """Challenges that a teacher, its owner, gives to a class. Whoever has its address takes part. due: the deadline, if there is one."""
+    """Challenges that a teacher, the owner, assigns to a class. Anyone with the link can take part. `due` is an optional deadline."""
 
     id = models.UUIDField(primary_key=True, default=uuid.uuid4, editable=False)
     title = models.CharField(_("title"), max_length=200)
@@ -42,10 +42,10 @@ class Assignment(Owned):
 
 
 class Try(Owned):
-    """A Run that was begun to solve a Challenge, or branched from one; it outlives the Run.
+    """An attempt: a run started for a challenge, or a branch of such a run. It outlives the run.
 
-    assignment: for which it is played, if for any. met: what the judges said last, null before they were asked. count: how often they
-    were asked about something new.
+    `assignment` is optional. `met` is the latest verdict, null before the first check. `count` is the number of checks of new actions or
+    answers.
     """
 
     challenge = models.ForeignKey(Challenge, models.CASCADE, related_name="tries")
@@ -64,10 +64,10 @@ class Try(Owned):
 
 
 class HandIn(Owned):
-    """A Run that a student gave to the teacher, with the verdict of that moment. It outlives the Run.
+    """A submission: a run with its verdict at the time of submitting. It outlives the run.
 
-    name: how the student is called. findings: the sentences of the verdict, as told.py keeps them. digest: of the Run, which tells
-    whether two students handed in the same.
+    `name` is the student's display name. `findings` holds the verdict's messages in the format of told.py. `digest` is the run's, and
+    detects identical submissions.
     """
 
     assignment = models.ForeignKey(Assignment, models.CASCADE, related_name="hand_ins")

@@ -1,4 +1,4 @@
-"""What is shown of Challenges and of verdicts, as JSON; texts in the language in force."""
+"""JSON representations of challenges and verdicts, in the active language."""
 
 from typing import Any
 
@@ -15,7 +15,7 @@ from simulator.scenarios.content import in_language
 
 
 def challenge_json(row: Challenge, who: Who) -> dict[str, Any]:
-    """A CHALLENGE (web/challenges/pages.py)."""
+    """A challenge as players see it."""
     document, language = parsed(row), (get_language() or "en").lower()
     told = {name: text for name, text in document.told(language).items() if name != "lesson"}
     facts = document.facts
@@ -30,16 +30,16 @@ def challenge_json(row: Challenge, who: Who) -> dict[str, Any]:
 
 
 def lesson(row: Challenge) -> str:
-    """What one learns from it."""
+    """The explanation that is shown once the challenge is solved."""
     return str(parsed(row).told((get_language() or "en").lower())["lesson"])
 
 
 def verdict_json(judgement: Judgement, document: ChallengeDocument) -> dict[str, Any]:
-    """A VERDICT (web/challenges/pages.py): what was learned is told once it is solved."""
+    """A verdict. It includes the lesson only if the challenge is solved."""
     language = (get_language() or "en").lower()
     return {
         "met": judgement.met, "faults": judgement.faults, "untouched": judgement.untouched,
-        "findings": [{"about": one.about, "met": one.met, "sentence": one.sentence.say(gettext)} for one in judgement.findings],
+        "findings": [{"about": finding.about, "met": finding.met, "sentence": finding.sentence.say(gettext)} for finding in judgement.findings],
         "lesson": document.told(language)["lesson"] if judgement.met else "",
     }
 
@@ -52,7 +52,7 @@ def _option(freedom: Freedom, document: ChallengeDocument, language: str) -> dic
 
 
 def _answers(document: ChallengeDocument) -> list[dict[str, str]]:
-    """The rules to choose from, where one is missing and must be named."""
+    """The rules to choose from, if the player has to name the missing one."""
     if not any(goal.kind == "bug" for goal in document.goals):
         return []
     return [{"key": key, "sentence": gettext(sentence)} for key, sentence in sorted(document.facts.twins.items())]

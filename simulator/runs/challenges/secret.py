@@ -1,4 +1,4 @@
-"""Which runs belong to a challenge that grades the name of their planted bug, and who may know that name."""
+"""Access control for the planted bug of a challenge that grades its name."""
 
 from dataclasses import dataclass
 
@@ -7,12 +7,12 @@ from simulator.runs.models import Assignment, Challenge, Run, Try
 from simulator.runs.owners.owner_keys import same_owner
 
 BRANCHES_AT_MOST = 20
-"""How many ancestors of a run are searched for the challenge that it belongs to."""
+"""The maximum number of ancestors searched for a run's challenge."""
 
 
 @dataclass(frozen=True, slots=True)
 class Secret:
-    """solved: the run's owner has solved the challenge. passed: the assignments for which the run was handed in as a solution."""
+    """A graded bug. `solved`: the run's owner has solved the challenge. `passed`: the assignments that accepted the run."""
 
     attempt: Try
     solved: bool
@@ -25,7 +25,7 @@ class Secret:
 
 
 def try_of(run: Run) -> Try | None:
-    """What `run`, or what it was branched from, was begun for. Runs of a Scenario are for none."""
+    """The attempt that `run` or one of its ancestors belongs to. Runs of a scenario have none."""
     if run.scenario_id is not None or run.comparison_id is not None:
         return None
     key = run.pk
@@ -42,11 +42,11 @@ def try_of(run: Run) -> Try | None:
 def grades_bug(challenge: Challenge) -> bool:
     """Whether the player has to name a bug that they did not choose themselves."""
     options = challenge.document.get("rules", {}).get("options", ())
-    return any(goal["kind"] == "bug" for goal in challenge.document["goals"]) and all(one["path"] != "faulty" for one in options)
+    return any(goal["kind"] == "bug" for goal in challenge.document["goals"]) and all(option["path"] != "faulty" for option in options)
 
 
 def secret_of(run: Run) -> Secret | None:
-    """None where nobody is graded on the bug of `run`. Cached on `run`: websockets need it where they must not query the database."""
+    """The graded bug of `run`, if any. Cached on `run`, because websockets need it where they must not query the database."""
     if "secret" not in run.__dict__:
         run.__dict__["secret"] = _secret(run)
     secret: Secret | None = run.__dict__["secret"]
@@ -54,7 +54,7 @@ def secret_of(run: Run) -> Secret | None:
 
 
 def hides_bug(run: Run, who: Who) -> bool:
-    """Whether the bug of `run` must be kept from `who`."""
+    """Whether the bug of `run` must be hidden from `who`."""
     secret = secret_of(run)
     return secret is not None and not secret.known_to(who, run)
 

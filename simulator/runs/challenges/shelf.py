@@ -1,4 +1,4 @@
-"""Challenges that people keep, and the built-in ones."""
+"""Storage of custom and built-in challenges."""
 
 from functools import lru_cache
 from typing import Any
@@ -22,11 +22,11 @@ from simulator.scenarios.challenges.library import challenges
 
 KEY_LENGTH = 60
 READ = 64
-"""Checked documents that a process keeps."""
+"""The number of parsed documents cached per process."""
 
 
 def parsed(row: Challenge) -> ChallengeDocument:
-    """The checked document of a Challenge; Mistake where a newer version no longer understands it."""
+    """The validated document of a challenge. Raises Mistake if it is no longer valid in this version."""
     return _parsed(orjson.dumps(row.document))
 
 
@@ -36,7 +36,7 @@ def _parsed(text: bytes) -> ChallengeDocument:
 
 
 def load_builtin() -> int:
-    """Bring the built-in Challenges in the database up to date with the files; how many there are."""
+    """Synchronise the built-in challenges in the database with their files, and return their number."""
     documents = challenges()
     with transaction.atomic():
         Challenge.objects.filter(builtin=True).exclude(key__in=documents).delete()
@@ -47,9 +47,9 @@ def load_builtin() -> int:
 
 
 def save_challenge(document: dict[str, Any], who: Who, key: str | None = None, solved_by: Run | None = None) -> Challenge:
-    """Keep a Challenge of one's own, for whoever has its address. Mistake where its solution does not pass.
+    """Save a custom challenge as unlisted. Raises Mistake if its solution does not pass.
 
-    solved_by: a Run that plays the stored solution, so that nothing needs to be played here.
+    `solved_by` is an existing run of the stored solution, which saves simulating it here.
     """
     needs_create(who)
     checked = _proven(document, solved_by)
@@ -63,7 +63,7 @@ def save_challenge(document: dict[str, Any], who: Who, key: str | None = None, s
 
 
 def change_challenge(challenge: Challenge, who: Who, document: dict[str, Any]) -> Challenge:
-    """Replace the document. What was handed in keeps its verdict."""
+    """Replace the document. Existing submissions keep their verdicts."""
     _needs_own(challenge, who)
     challenge.document = _proven(document, None).document()
     challenge.save(update_fields=["document"])
@@ -71,14 +71,14 @@ def change_challenge(challenge: Challenge, who: Who, document: dict[str, Any]) -
 
 
 def export_challenge(challenge: Challenge, who: Who) -> dict[str, Any]:
-    """The document, for whoever made it and for staff: it holds the solution."""
+    """The document. It contains the solution, so only the author and staff may export it."""
     if not can_change(who, challenge):
         raise Forbidden(N_("Only the author and staff can export a challenge, because the export includes its solution."))
     return dict(challenge.document)
 
 
 def delete_challenge(challenge: Challenge, who: Who) -> None:
-    """Forget a Challenge. Mistake (409) where students have handed in solutions to it: their list would lose a column."""
+    """Delete a challenge. Raises Mistake (409) if it has submissions, which the teacher's results would lose."""
     _needs_own(challenge, who)
     if challenge.hand_ins.exists():
         sentence = N_("This challenge has submissions. Delete the assignments that include it first.")
@@ -93,7 +93,7 @@ def _needs_own(challenge: Challenge, who: Who) -> None:
 
 
 def _proven(document: dict[str, Any], solved_by: Run | None) -> ChallengeDocument:
-    """The checked document of a Challenge whose solution passes."""
+    """Validate a challenge document, and check that its solution passes."""
     checked = parse(document)
     web_jobs.call(_prove, checked, solved_by)
     return checked

@@ -1,4 +1,4 @@
-"""Who plays which Challenge: a Try for each Run, judged as often as somebody asks."""
+"""Attempts at challenges: one `Try` for each run, which can be checked any number of times."""
 
 from typing import Any
 
@@ -20,7 +20,7 @@ from simulator.scenarios.challenges.options import value_at
 
 
 def begin(challenge: Challenge, who: Who, options: dict[str, Any] | None = None, assignment: Assignment | None = None) -> Run:
-    """A new Run of the Challenge's set-up with the player's `options`, queued."""
+    """Queue a run of the challenge's setup with the player's `options`."""
     document = parsed(challenge).with_options(options or {})
     run = create_run(document.document(), who)
     Try.objects.create(challenge=challenge, run=run, assignment=assignment, **who.marks())
@@ -28,7 +28,7 @@ def begin(challenge: Challenge, who: Who, options: dict[str, Any] | None = None,
 
 
 def judged(challenge: Challenge, run: Run, who: Who, answer: str = "") -> dict[str, Any]:
-    """What the judges say of `run`, as JSON; noted where it is one's own."""
+    """Check `run` and return the verdict as JSON. It is recorded as an attempt if `who` owns the run."""
     judgement = verdict(challenge, run, answer)
     if who.made(run):
         begun = try_of(run)
@@ -37,7 +37,7 @@ def judged(challenge: Challenge, run: Run, who: Who, answer: str = "") -> dict[s
 
 
 def verdict(challenge: Challenge, run: Run, answer: str) -> Judgement:
-    """Whether `run` solves `challenge`; Mistake where it is not done, or `answer` is no bug of the system."""
+    """Whether `run` solves `challenge`. Raises Mistake if it has not finished, or if `answer` is not a planted bug of the system."""
     document, secret = parsed(challenge), secret_of(run)
     if secret and secret.attempt.challenge_id != challenge.pk:  # a student's own challenge would confirm guesses without counting them
         raise Mistake("run", N_("This run belongs to another challenge."), status=409)
@@ -51,7 +51,7 @@ def _judge(challenge: ChallengeDocument, run: Run, answer: str) -> Judgement:
 
 
 def note(challenge: Challenge, run: Run, who: Who, answer: str, assignment: Assignment | None, judgement: Judgement) -> None:
-    """Remember the verdict. It counts as a try where something new was done, or said."""
+    """Record the verdict. It counts as an attempt only if the actions or the answer are new."""
     made, _new = Try.objects.get_or_create(run=run, defaults={"challenge": challenge, "assignment": assignment, **who.marks()})
     if made.challenge_id != challenge.pk:
         return
@@ -60,18 +60,18 @@ def note(challenge: Challenge, run: Run, who: Who, answer: str, assignment: Assi
 
 
 def count_of(challenge: Challenge, who: Who) -> int:
-    """How many tries this person needed so far."""
+    """The number of attempts by `who` so far."""
     rows = mine(who, Try.objects.order_by()).filter(challenge=challenge)
     return rows.aggregate(total=Sum("count"))["total"] or 0
 
 
 def solved(who: Who) -> set[str]:
-    """The keys of the Challenges that this person has solved."""
+    """The keys of the challenges that `who` has solved."""
     return set(mine(who, Try.objects.order_by()).filter(met=True).values_list("challenge__key", flat=True))
 
 
 def option_of(run: Run, path: str, otherwise: Any) -> Any:
-    """What `run` has for the option at `path`, or `otherwise`."""
+    """The value of the option at `path` in `run`, or `default` if it is absent or hidden."""
     if path == "faulty" and secret_of(run):
         return otherwise
     try:

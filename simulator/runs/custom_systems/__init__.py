@@ -1,1 +1,1 @@
-"""Systems and strategies in a folder of one's own (`distviz run --systems DIR`), which may change while distviz runs."""
+"""Custom systems and strategies, loaded from a folder (`distviz run --systems DIR`) and reloaded when its files change."""

@@ -1,4 +1,4 @@
-"""What lies in a folder of one's own systems, and which code a module is made of."""
+"""File discovery and content hashes for the folder of custom systems."""
 
 import ast
 from hashlib import sha256
@@ -6,51 +6,51 @@ from pathlib import Path
 
 CODE_DIGITS = 6
 BYTES_AT_MOST = 1_000_000
-"""Of one file: what is larger was not written by hand."""
+"""The number of bytes hashed per file. Hand-written source is smaller."""
 
 
 def modules(folder: Path) -> dict[str, Path]:
-    """The file of each module by its name: `ring.py`, or `ring/__init__.py`. Names with a _ or a . before them are left out."""
+    """The file of each module by name: `ring.py` or `ring/__init__.py`. Names that start with _ or . are skipped."""
     found = [file for file in sorted(folder.glob("*.py")) if _shown(file)]
     found += [file for file in sorted(folder.glob("*/__init__.py")) if _shown(file.parent)]
     return {name_of(file): file for file in found}
 
 
 def lies_in(path: str, folder: Path) -> bool:
-    """Whether `path` is the folder or something in it, as Python names the files of its code."""
+    """Whether `path`, a file name as it appears in a code object, is `folder` or is inside it."""
     return f"{path}/".startswith(f"{folder}/")
 
 
 def name_of(file: Path) -> str:
-    """What the module in `file` is called."""
+    """The name of the module in `file`."""
     return file.parent.name if file.name == "__init__.py" else file.stem
 
 
 def scenarios(folder: Path) -> list[Path]:
-    """The files of Scenarios: beside the modules, or in a folder `scenarios`, there or in a package."""
+    """The scenario files: next to the modules, or in a `scenarios` subfolder of the folder or of a package."""
     patterns = ("*.json", "scenarios/*.json", "*/scenarios/*.json")
     return [file for pattern in patterns for file in sorted(folder.glob(pattern)) if _shown(file)]
 
 
 def parts(file: Path) -> list[Path]:
-    """All files of a module: of a package those below it, too."""
+    """All source files of a module or package."""
     return sorted(file.parent.rglob("*.py")) if file.name == "__init__.py" else [file]
 
 
 def stamp(folder: Path) -> str:
-    """Another one whenever a module or a Scenario has changed, come or gone."""
+    """A hash that changes whenever a module or scenario is added, changed or removed."""
     helpers = [file for file in sorted(folder.glob("_*.py"))]
     files = [*helpers, *(part for file in modules(folder).values() for part in parts(file)), *scenarios(folder)]
     return _digest(folder, files)
 
 
 def code(folder: Path, name: str) -> str:
-    """Some hex digits that stand for the code of a module, with that of all modules of the folder which it imports."""
+    """A short hash of a module's source, including the modules of the folder that it imports transitively."""
     known = {name_of(file): file for file in sorted([*folder.glob("*.py"), *folder.glob("*/__init__.py")])}
     used = [name]
-    for one in used:  # it grows meanwhile
-        used += [other for part in parts(known[one]) for other in _imported(part) if other in known and other not in used]
-    return _digest(folder, [part for one in sorted(set(used)) for part in parts(known[one])])[:CODE_DIGITS]
+    for module in used:  # the list grows during iteration
+        used += [other for part in parts(known[module]) for other in _imported(part) if other in known and other not in used]
+    return _digest(folder, [part for dependency in sorted(set(used)) for part in parts(known[dependency])])[:CODE_DIGITS]
 
 
 def _shown(path: Path) -> bool:
@@ -58,12 +58,12 @@ def _shown(path: Path) -> bool:
 
 
 def _imported(file: Path) -> list[str]:
-    """The modules that a file names in its imports, without the package that it is in; none where it cannot be parsed."""
+    """The top-level modules that a file imports, ignoring relative imports. Empty if it cannot be parsed."""
     try:
         nodes = list(ast.walk(ast.parse(file.read_bytes())))
     except (SyntaxError, ValueError, OSError):
         return []
-    plain = [one.name for node in nodes if isinstance(node, ast.Import) for one in node.names]
+    plain = [alias.name for node in nodes if isinstance(node, ast.Import) for alias in node.names]
     named = [node.module for node in nodes if isinstance(node, ast.ImportFrom) and node.module and not node.level]
     return list(dict.fromkeys(name.partition(".")[0] for name in (*plain, *named)))
 
@@ -74,7 +74,7 @@ def _digest(folder: Path, files: list[Path]) -> str:
         try:
             with file.open("rb") as content:
                 text = content.read(BYTES_AT_MOST)
-        except OSError:  # an editor is just putting another one in its place
+        except OSError:  # an editor may be replacing the file
             text = b""
         found.update(f"{file.relative_to(folder)} {len(text)}\n".encode() + text)
     return found.hexdigest()

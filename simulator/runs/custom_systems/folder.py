@@ -1,4 +1,4 @@
-"""The folder of one's own systems, as this process knows it. Whoever begins something asks for `refresh` first: a page, a task."""
+"""This process's view of the folder of custom systems. Every request and task calls `refresh` first."""
 
 from dataclasses import dataclass, field
 from pathlib import Path
@@ -22,15 +22,15 @@ if TYPE_CHECKING:
 JSON = dict[str, Any]
 LOADED_AT_MOST = 3
 VERSION_AT_MOST = 8
-"""Characters of an engine's version in the database."""
+"""The length of the engine version column in the database."""
 
 
 @dataclass
 class Folder:
-    """What was loaded of the folder `path` when its files had that `stamp`.
+    """The folder `path` as loaded when its files had the hash `stamp`.
 
-    `found` has what can be used; of a module that is broken now, what it was before: pages can still show it. `codes`: see files.code.
-    `stored`: whether the database has its Scenarios.
+    `found` keeps the last working version of a broken module, so that pages can still show it. `codes` holds the hashes from `files.code`.
+    `stored` is true once the scenarios are in the database.
     """
 
     path: Path
@@ -46,12 +46,12 @@ _one_at_a_time = Lock()
 
 
 def refresh(path: Path | None = None) -> bool:
-    """Use the files of the folder as they are now; whether anything has changed. `path`: instead of the one in the settings."""
+    """Reload the folder if its files have changed, and return whether they have. `path` overrides the setting."""
     if path is None and not settings.DISTVIZ_SYSTEMS:
         return False
     folder = (path or Path(settings.DISTVIZ_SYSTEMS)).resolve()
     with _one_at_a_time:
-        for attempt in range(LOADED_AT_MOST):  # again where a file was saved meanwhile: its code must be what its digits stand for
+        for attempt in range(LOADED_AT_MOST):  # retry if a file was saved during loading: the code must match its hash
             before = _known[0] if _known else Folder(folder)
             stamp = files.stamp(folder)
             if (before.path, before.stamp) == (folder, stamp):
@@ -61,14 +61,14 @@ def refresh(path: Path | None = None) -> bool:
 
 
 def _loaded(folder: Path, stamp: str, old: Found) -> Folder:
-    """Offer what the files hold now in the place of what was offered before."""
+    """Load the folder, and replace the previously registered systems and strategies."""
     from simulator.parts.balancing import hot_reload
-    from simulator.runs.custom_systems.loading import load  # with all systems, for which others do not wait
+    from simulator.runs.custom_systems.loading import load  # deferred, because it imports every system
     from simulator.runs.custom_systems.scenarios import scenarios_of
 
     found = load(folder, old)
-    found.systems |= {name: one for name, one in old.systems.items() if name in found.slips}
-    found.strategies |= {name: one for name, one in old.strategies.items() if name in found.slips}
+    found.systems |= {name: system for name, system in old.systems.items() if name in found.slips}
+    found.strategies |= {name: strategy for name, strategy in old.strategies.items() if name in found.slips}
     systems.exchange(old.systems, found.systems)
     if old.strategies or found.strategies:
         hot_reload.exchange(old.strategies, found.strategies)
@@ -80,33 +80,33 @@ def _loaded(folder: Path, stamp: str, old: Found) -> Folder:
 
 
 def current() -> Folder | None:
-    """The folder, as it was at the last `refresh`; None without one."""
+    """The folder as of the last `refresh`, or None if none is configured."""
     return _known[0] if _known else None
 
 
 def scenarios() -> dict[str, "ScenarioDocument"]:
-    """Its Scenarios, by key."""
+    """The folder's scenarios by key."""
     return _known[0].scenarios if _known else {}
 
 
 def slips() -> list[Slip]:
-    """All that is wrong in the folder."""
+    """The folder's load errors."""
     return list(broken(_known[0].found.slips)) if _known else []
 
 
 def file_of(name: str) -> Path | None:
-    """Where the system or the strategy called `name` lies in the folder; None for all others."""
+    """The file of the custom system or strategy `name`, or None if it is not in the folder."""
     return files.modules(_known[0].path).get(name) if _known and name in _known[0].codes else None
 
 
 def engine_of(document: JSON) -> str:
-    """What computes a Scenario now: the engine, and for a system or a strategy of the folder some digits that stand for its code."""
+    """The engine version for a scenario, with a source hash appended if it uses a custom system or strategy."""
     name = _own(document)
     return f"{ENGINE_VERSION}+{_known[0].codes[name]}"[:VERSION_AT_MOST] if name else ENGINE_VERSION
 
 
 def needs_sound(document: JSON) -> None:
-    """Mistake where the system or the strategy that a Scenario asks for cannot be used as its file is now."""
+    """Raise Mistake if the scenario uses a custom system or strategy that failed to load."""
     name = _own(document)
     slip = _known[0].found.slips.get(name) if name else None
     if slip is not None:
@@ -114,12 +114,12 @@ def needs_sound(document: JSON) -> None:
 
 
 def folder_of(document: JSON) -> Path | None:
-    """The folder, where a Scenario runs code of it."""
+    """The folder, if the scenario runs code from it."""
     return _known[0].path if _own(document) else None
 
 
 def blamed(error: BaseException) -> Phrase | None:
-    """What is to be said of an error that code of the folder raised, or of any custom node that breaks a rule; None of all others."""
+    """A message for an error raised by custom code, or for a node that misuses the node API. None for all other errors."""
     slip = slip_of(error, _known[0].path, _known[0].found.sources) if _known else None
     if slip is None and isinstance(error, NodeError):
         return raised(error)
@@ -127,7 +127,7 @@ def blamed(error: BaseException) -> Phrase | None:
 
 
 def _own(document: JSON) -> str:
-    """The module of the folder that decides what a Scenario computes; "" where none does."""
+    """The name of the custom module that the scenario uses, or ""."""
     if not _known:
         return ""
     strategy = document.get("config", {}).get("strategy")

@@ -1,6 +1,6 @@
-"""Stops code of one's own that never ends, at the line where it is: a page or a worker would wait for it forever.
+"""A watchdog that interrupts infinite loops in custom code, which would block a request or a worker forever.
 
-What counts is the time that the processor spends on it: a machine that is busy with other things is no reason to stop anything.
+It measures CPU time, so a busy machine does not trigger it.
 """
 
 import signal
@@ -17,14 +17,14 @@ from simulator.runs.custom_systems.files import lies_in
 
 LOADING_S = 5.0
 SILENT_S = 15.0
-"""How long a simulation may compute without a sign of life before somebody looks whether code of the folder keeps it."""
+"""CPU time without a call of `alive` after which the watchdog checks whether custom code is running."""
 
 AGAIN_S = 1.0
-"""Code that caught what was to stop it is stopped again after so long."""
+"""The watchdog fires again at this interval if the code catches its exception."""
 
 
 class Endless(Exception):
-    """Code of the folder was stopped after so many `seconds`."""
+    """Custom code was interrupted after `seconds` of CPU time."""
 
     def __init__(self, seconds: float) -> None:
         super().__init__(f"stopped after {seconds:g} s")
@@ -33,7 +33,7 @@ class Endless(Exception):
 
 @contextmanager
 def loading(folder: Path, seconds: float = LOADING_S) -> Iterator[None]:
-    """Raise Endless in a line of the folder that is reached after so many seconds."""
+    """Raise WatchdogTimeout in custom code that is still executing after `seconds`."""
     until, before = time.thread_time() + seconds, sys.gettrace()
 
     def look(frame: FrameType, _event: str, _argument: Any) -> Callable[..., Any] | None:
@@ -41,7 +41,7 @@ def loading(folder: Path, seconds: float = LOADING_S) -> Iterator[None]:
             return None
         if time.thread_time() > until:
             raise Endless(seconds)
-        frame.f_trace_opcodes = True  # a loop in one line has no other events
+        frame.f_trace_opcodes = True  # a one-line loop produces no other trace events
         return look
 
     sys.settrace(look)
@@ -53,7 +53,7 @@ def loading(folder: Path, seconds: float = LOADING_S) -> Iterator[None]:
 
 @contextmanager
 def computing(folder: Path | None, seconds: float = SILENT_S) -> Iterator[None]:
-    """Raise Endless where code of the folder runs for so many seconds without a call of `alive`."""
+    """Raise WatchdogTimeout if custom code runs for `seconds` without a call of `alive`."""
     if folder is None or current_thread() is not main_thread():
         yield
         return
@@ -77,7 +77,7 @@ def computing(folder: Path | None, seconds: float = SILENT_S) -> Iterator[None]:
 
 
 def alive() -> None:
-    """What is computed goes on: its time begins anew."""
+    """Reset the watchdog timer."""
     if _patience:
         signal.setitimer(signal.ITIMER_VIRTUAL, _patience[0], AGAIN_S)
 

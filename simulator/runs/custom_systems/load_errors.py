@@ -1,4 +1,4 @@
-"""What is wrong with a file of one's own, and in which line: found in the error that it raised, told in one sentence."""
+"""Maps an exception from custom code to a file, a line and a one-sentence message."""
 
 import re
 from collections.abc import Iterator
@@ -17,11 +17,11 @@ from simulator.runs.custom_systems.limits import Endless
 
 TEXT_AT_MOST = 300
 COMPILED = re.compile(r'File "([^"]+)", line (\d+)')
-"""How Numba says where it stopped."""
+"""The source location in a Numba error message."""
 
 
 class Slip(NamedTuple):
-    """`said` is wrong in `line` of `file`, a name within the folder; `text` is that line. `module`: which one cannot be used."""
+    """An error that makes `module` unusable. `file` is relative to the folder, and `text` is the source line."""
 
     module: str
     file: str
@@ -30,17 +30,17 @@ class Slip(NamedTuple):
     said: Phrase
 
     def sentence(self) -> Phrase:
-        """All of it, for a place that shows one sentence."""
+        """The location and the message as one sentence."""
         facts = {"file": self.file, "line": self.line, "said": self.said, "text": self.text}
         return Phrase(N_("{file}, line {line}: {said} Source line: {text}") if self.text else N_("{file}, line {line}: {said}"), **facts)
 
     def mistake(self) -> Mistake:
-        """For whoever asks for what cannot be."""
+        """The error for a request that needs this module."""
         return Mistake("system", self.sentence(), status=409)
 
 
 def slip_of(error: BaseException, folder: Path, sources: dict[str, list[str]], module: str = "") -> Slip | None:
-    """Where code of the folder raised `error`; None where none did. `sources`: the lines of each file, as they were loaded."""
+    """Locate `error` in the folder, or return None if no custom code raised it. `sources` has each file's lines as loaded."""
     found = _syntax(error, folder) or _frame(error, folder) or _compiled(error, folder)
     if found is None:
         return None
@@ -49,20 +49,20 @@ def slip_of(error: BaseException, folder: Path, sources: dict[str, list[str]], m
 
 
 def slip_at(folder: Path, path: Path, line: int, said: Phrase, source: list[str] | None = None, module: str = "") -> Slip:
-    """A Slip in that line of a file. `source`: its lines, where the file may say something else by now."""
+    """An error at a given line. `source` overrides the file's content, which may have changed since it was loaded."""
     lines = source if source is not None else _lines(path)
     text = lines[line - 1].strip()[:TEXT_AT_MOST] if 0 < line <= len(lines) else ""
     return Slip(module or name_of(path), str(path.relative_to(folder)), line, text, said)
 
 
 def line_of(path: Path, name: str) -> int:
-    """The line in which a file first gives a value to `name`, as Python or as JSON; 1 where none does."""
+    """The first line of a Python or JSON file that defines `name`, or 1."""
     wanted = re.compile(rf'^\s*(class |def )?"?{re.escape(name)}"?\s*[:(=]')
     return next((number for number, line in enumerate(_lines(path), 1) if wanted.match(line)), 1)
 
 
 def raised(error: BaseException) -> Phrase:
-    """The error itself, as Python says it."""
+    """The message of the exception itself, without a location."""
     if isinstance(error, NodeError):
         return Phrase(error.template, **error.values)
     if isinstance(error, Endless):
@@ -85,12 +85,12 @@ def _syntax(error: BaseException, folder: Path) -> tuple[str, int, Phrase] | Non
 
 
 def _frame(error: BaseException, folder: Path) -> tuple[str, int, Phrase] | None:
-    """The innermost line of the folder, and whose handler it was."""
+    """The innermost traceback frame in the folder, with the handler that was running."""
     frames = [(frame, line) for frame, line in walk_tb(error.__traceback__) if lies_in(frame.f_code.co_filename, folder)]
     if not frames:
         return None
     frame, line = frames[-1]
-    return frame.f_code.co_filename, line, _in_handler(error, [one for one, _line in frames])
+    return frame.f_code.co_filename, line, _in_handler(error, [outer for outer, _line in frames])
 
 
 def _in_handler(error: BaseException, frames: list[FrameType]) -> Phrase:
@@ -111,5 +111,5 @@ def _compiled(error: BaseException, folder: Path) -> tuple[str, int, Phrase] | N
 
 
 def broken(slips: dict[str, Slip]) -> Iterator[Slip]:
-    """Each Slip once: a file that others import breaks those as well."""
+    """The errors without duplicates. A broken file also breaks every module that imports it."""
     yield from {(slip.file, slip.line): slip for slip in slips.values()}.values()

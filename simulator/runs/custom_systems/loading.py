@@ -1,4 +1,4 @@
-"""Imports the modules of a folder as they are now, tries what they register, and keeps whatever is wrong with them."""
+"""Imports the modules of a folder, validates what they register, and collects their errors."""
 
 import sys
 from collections.abc import Callable
@@ -32,7 +32,7 @@ SAID = {
 
 
 def load(folder: Path, old: Found) -> Found:
-    """Import every module of `folder` anew, in the place of what is in `old`."""
+    """Reimport every module of `folder`, replacing those in `old`."""
     found = Found()
     _forget(folder)
     _look_in(folder, found.sources)
@@ -45,18 +45,18 @@ def load(folder: Path, old: Found) -> Found:
                 found.slips[name] = slip
     registers: list[tuple[dict[str, Any], dict[str, Any]]] = [(systems, found.systems), (strategies, found.strategies)]
     for new, good in registers:
-        for name, one in new.items():
+        for name, entry in new.items():
             if name not in files.modules(folder):
-                continue  # of a part that others import: it is theirs to register
-            if name not in found.slips and (slip := _tried(folder, name, one, found.sources)):
+                continue  # registered by a helper module, which only its importers may register
+            if name not in found.slips and (slip := _tried(folder, name, entry, found.sources)):
                 found.slips[name] = slip
             if name not in found.slips:
-                good[name] = one
+                good[name] = entry
     return found
 
 
 class _Fresh(SourceFileLoader):
-    """Compiles what the file says now: bytecode on disk is told apart by the second in which its file was saved."""
+    """Always compiles from source. Cached bytecode is validated by a modification time with a resolution of one second."""
 
     sources: dict[str, list[str]]
 
@@ -71,7 +71,7 @@ _hooks: list[Callable[[str], FileFinder]] = []
 
 
 def _look_in(folder: Path, sources: dict[str, list[str]]) -> None:
-    """Have modules found in `folder`, after all others; also those that a handler imports when it runs."""
+    """Append `folder` to the import path. It stays there for imports that handlers make at run time."""
     loader = type("Fresh", (_Fresh,), {"sources": sources})
 
     def hook(path: str) -> FileFinder:
@@ -79,7 +79,7 @@ def _look_in(folder: Path, sources: dict[str, list[str]]) -> None:
             raise ImportError(path)
         return FileFinder(path, (loader, SOURCE_SUFFIXES))
 
-    sys.path_hooks[:] = [hook, *(one for one in sys.path_hooks if one not in _hooks)]
+    sys.path_hooks[:] = [hook, *(path_hook for path_hook in sys.path_hooks if path_hook not in _hooks)]
     _hooks[:] = [hook]
     sys.path[:] = [path for path in sys.path if path != str(folder)] + [str(folder)]
     for path in [path for path in sys.path_importer_cache if files.lies_in(path, folder)]:
@@ -94,7 +94,7 @@ def _forget(folder: Path) -> None:
 
 
 def _misnamed(folder: Path, name: str, file: Path) -> Slip | None:
-    """What is wrong with the name of a module: Python must be able to import it, and find no other."""
+    """An error if the module's name is invalid or is shadowed by another module."""
     if not fullmatch(NAME, name):
         return slip_at(folder, file, 1, Phrase(SAID["name"]), [])
     spec = find_spec(name)
@@ -107,35 +107,35 @@ def _import(folder: Path, name: str, sources: dict[str, list[str]]) -> Slip | No
     return _told(folder, name, sources, lambda: import_module(name))
 
 
-def _tried(folder: Path, name: str, one: System | Strategy, sources: dict[str, list[str]]) -> Slip | None:
-    """What is wrong with the Config of a system or a strategy, or with the nodes that it asks for."""
+def _tried(folder: Path, name: str, entry: System | Strategy, sources: dict[str, list[str]]) -> Slip | None:
+    """An error if the default config of a system or strategy is invalid, or does not produce valid nodes."""
     file = files.modules(folder)[name]
     try:
-        return _told(folder, name, sources, lambda: _begin(one))
+        return _told(folder, name, sources, lambda: _begin(entry))
     except Mistake as slip:
         option = slip.field.rpartition(".")[2]
         return slip_at(folder, file, line_of(file, option), slip.sentence if isinstance(slip.sentence, Phrase) else Phrase(slip.sentence))
 
 
-def _begin(one: System | Strategy) -> None:
-    """Make the usual Config as a form would, and ask for its nodes. Mistake where an option cannot be what it is."""
-    config: Any = one.config
+def _begin(entry: System | Strategy) -> None:
+    """Validate the default config as the form would, and build its cast of nodes. Raises Mistake for an invalid option."""
+    config: Any = entry.config
     config.model_json_schema()
     options = checked(config, config().model_dump(mode="json"), "config")
-    if isinstance(one, System) and one.cast is not None:
-        nodes = one.cast(options)
+    if isinstance(entry, System) and entry.cast is not None:
+        nodes = entry.cast(options)
         kinds = list(nodes.values()) if isinstance(nodes, dict) else []
         if not kinds or not all(isinstance(kind, type) and issubclass(kind, Node) for kind in kinds):
-            raise Mistake(f"config.{one.cast.__name__}", Phrase(SAID["cast"], example='{"node-0": Server}'))
+            raise Mistake(f"config.{entry.cast.__name__}", Phrase(SAID["cast"], example='{"node-0": Server}'))
 
 
 def _told(folder: Path, name: str, sources: dict[str, list[str]], work: Callable[[], Any]) -> Slip | None:
-    """Do it; where code of the folder fails, say where."""
+    """Call `work` under the watchdog, and convert an exception from custom code to a LoadError."""
     try:
         with limits.loading(folder):
             work()
     except Mistake:
         raise
-    except (Exception, SystemExit) as error:  # somebody's own code: whatever it raises is told to them
+    except (Exception, SystemExit) as error:  # user code may raise anything
         return slip_of(error, folder, sources, name) or slip_at(folder, files.modules(folder)[name], 1, raised(error), module=name)
     return None

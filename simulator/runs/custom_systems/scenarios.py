@@ -1,4 +1,4 @@
-"""The Scenarios of a folder of one's own: its JSON files, and one for each system that has none, so that it can be run at once."""
+"""The scenarios in the folder of custom systems. A system without one gets a default, so that it can be run immediately."""
 
 import json
 from collections.abc import Mapping
@@ -17,7 +17,7 @@ KEY_AT_MOST = 80
 
 
 def scenarios_of(folder: Path, systems: Mapping[str, System]) -> tuple[dict[str, ScenarioDocument], dict[str, Slip]]:
-    """By key the Scenarios of the folder, and by the name of its file what is wrong with each of the others."""
+    """The valid scenarios by key, and the errors by file name."""
     found: dict[str, ScenarioDocument] = {}
     slips: dict[str, Slip] = {}
     for file in files.scenarios(folder):
@@ -33,7 +33,7 @@ def scenarios_of(folder: Path, systems: Mapping[str, System]) -> tuple[dict[str,
             continue
         try:
             found[_free(name.replace("_", "-"), found)] = parse(_first(name, system))
-        except Mistake as slip:  # a title that is too long, say
+        except Mistake as slip:  # for example, a title that is too long
             file = files.modules(folder)[name]
             slips[name] = slip_at(folder, file, line_of(file, slip.field), slip.sentence, module=name)
     return found, slips
@@ -48,7 +48,7 @@ def _free(key: str, found: Mapping[str, ScenarioDocument]) -> str:
 
 
 def _line(file: Path, slip: Mistake) -> int:
-    """The line of a JSON file that a Mistake speaks of."""
+    """The line of a JSON file that a validation error refers to."""
     try:
         json.loads(file.read_bytes())
     except json.JSONDecodeError as failure:

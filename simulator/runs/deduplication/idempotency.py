@@ -1,4 +1,4 @@
-"""A request that is sent twice under the same key makes one thing: the header `Idempotency-Key` of REST."""
+"""Support for the `Idempotency-Key` header: a repeated request creates only one object."""
 
 import json
 from dataclasses import dataclass
@@ -17,13 +17,13 @@ LONGEST = 255
 
 @dataclass(frozen=True, slots=True)
 class Attempt:
-    """request_key: who asks under which key; request_body: what for. Both as hashes, for the fields of that name."""
+    """Hashes of the sender with the key (`request_key`) and of the body (`request_body`), stored in the model fields of those names."""
 
     request_key: str
     request_body: str
 
     def earlier(self, things: QuerySet[Any]) -> Any:
-        """Which of `things` an attempt before this one made, or None; Mistake where that one asked for something else."""
+        """The row created by an earlier request with this key, or None. Raises Mistake if that request had another body."""
         made = things.filter(request_key=self.request_key).first()
         if made and made.request_body != self.request_body:
             sentence = N_("This Idempotency-Key was already used for a different request. Use a new key for each request.")
@@ -32,7 +32,7 @@ class Attempt:
 
 
 def attempt(key: str, body: Any, who: Who) -> Attempt | None:
-    """This person's attempt with the JSON `body`; None without a key."""
+    """The attempt for a request with the JSON `body`, or None if it has no key."""
     if not key:
         return None
     if len(key) > LONGEST:

@@ -1,4 +1,4 @@
-"""Answers that many ask for at the same moment: the first one makes it, all others wait for it."""
+"""Single-flight cache: the first caller for a key computes the result, and concurrent callers wait for it."""
 
 from collections.abc import Callable, Hashable, Iterator
 from concurrent.futures import Future
@@ -10,7 +10,7 @@ T = TypeVar("T")
 
 
 class Together(Generic[K, T]):
-    """The last answers of this process, at most `most`. What cannot be answered is asked anew the next time."""
+    """A per-process cache of the `most` latest results. Failures are not cached."""
 
     def __init__(self, most: int):
         self._most = most
@@ -18,11 +18,11 @@ class Together(Generic[K, T]):
         self._lock = Lock()
 
     def __iter__(self) -> Iterator[K]:
-        """What has been asked for, answered or not yet."""
+        """The keys that are cached or in flight."""
         return iter(list(self._answers))
 
     def answer(self, key: K, make: Callable[[], T]) -> T:
-        """What `make` gives, or gave to somebody else who asked for `key`."""
+        """The result for `key`: cached, in flight in another thread, or computed by `make`."""
         with self._lock:
             answer = self._answers.get(key)
             first = answer is None
@@ -37,6 +37,6 @@ class Together(Generic[K, T]):
     def _make(self, key: K, answer: "Future[T]", make: Callable[[], T]) -> None:
         try:
             answer.set_result(make())
-        except BaseException as trouble:  # it is raised to everybody who waits
+        except BaseException as trouble:  # re-raised in every waiting thread
             self._answers.pop(key, None)
             answer.set_exception(trouble)

@@ -1,4 +1,4 @@
-"""The Comparison that the home page plays by itself: how it is recorded, and how the real one is opened from it."""
+"""The comparison that plays on the home page: recording it, and opening it as a real comparison."""
 
 import zlib
 from collections.abc import Iterator
@@ -21,20 +21,20 @@ from simulator.scenarios.library import builtin
 from simulator.scenarios.play import prepare
 
 REQUESTS = 4
-"""Every so many requests are kept: a small picture needs no more."""
+"""Keep one request in this many, which is enough for a small picture."""
 
 SAMPLES = 4
-"""So many samples become one."""
+"""Merge this many samples into one."""
 
 COUNTS = ("sent", "ok", "failed")
-"""Columns of samples that count what happened since the last one."""
+"""Sample columns that count events since the previous sample."""
 
 TOLD = ("sent", "stable", "latency_ms")
-"""What is told of a lane's summary."""
+"""The fields of a lane's summary that are included."""
 
 
 def recorded() -> dict[str, Any]:
-    """The playback (playback.py) of the demonstration, as today's engine computes it."""
+    """The playback (playback.py) of the demonstration, computed by the current engine."""
     chosen = home().demonstration
     document = builtin()[chosen.scenario]
     return {"engine_version": ENGINE_VERSION, "scenario": chosen.scenario, "until_ns": ns_from_s(chosen.until_s),
@@ -42,7 +42,7 @@ def recorded() -> dict[str, Any]:
 
 
 def start(who: Who, at_ns: int = 0, server: str = "") -> Comparison:
-    """The demonstration as a Comparison of one's own; with `server`, a Branch of it in which that one crashes at `at_ns`."""
+    """Create the demonstration as a comparison owned by `who`. With `server`, branch it by crashing that server at `at_ns`."""
     scenario = Scenario.objects.filter(key=home().demonstration.scenario, builtin=True).first()
     if scenario is None:
         raise Mistake("scenario", N_("There is no such scenario."), status=404)
@@ -62,14 +62,14 @@ def _lane(document: ScenarioDocument, lane: Lane, until_ns: int) -> dict[str, An
 
 
 def _payloads(segments: Iterator[Segment], until_ns: int) -> Iterator[bytes]:
-    """All are computed, for the summary is that of the whole Run. Not compressed one by one: the file is, as a whole."""
+    """The payloads up to `until_ns`, uncompressed because the whole file is compressed. Later segments still run, for the summary."""
     for segment in segments:
         if segment.until_ns <= until_ns:
             yield zlib.compress(zlib.decompress(codec.pack(thinned(segment))), 0)
 
 
 def thinned(segment: Segment) -> Segment:
-    """`segment` of a load balancer with a part of its requests and samples."""
+    """Downsample the requests and samples of a load balancer's segment."""
     tables = dict(segment.tables)
     requests, samples, meta = tables["requests"], tables["samples"], tables["meta"]
     kept = np.asarray(requests["k"]) % REQUESTS == 0

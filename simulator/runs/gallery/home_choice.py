@@ -1,4 +1,4 @@
-"""Which Scenarios stand on the home page, and in which order: as they come with the product, or as staff chose."""
+"""The featured scenarios on the home page and their order: the default, or a choice by staff."""
 
 import logging
 from collections.abc import Container
@@ -17,13 +17,13 @@ log = logging.getLogger(__name__)
 
 
 def choice() -> Choice:
-    """The one in force."""
+    """The current choice."""
     newest = Version.objects.filter(scenario=None).first()
     return understood(newest and newest.document)
 
 
 def understood(document: dict[str, Any] | None) -> Choice:
-    """A stored choice; the usual one where it is null, or of another version of the product."""
+    """Parse a stored choice. Falls back to the default if it is null or is not valid in this version."""
     if document is None:
         return usual()
     try:
@@ -34,27 +34,27 @@ def understood(document: dict[str, Any] | None) -> Choice:
 
 
 def usual() -> Choice:
-    """What comes with the product."""
+    """The built-in choice."""
     return Choice(featured=home().featured)
 
 
 def choose(document: dict[str, Any] | None, who: Who) -> None:
-    """Put another choice in force; None is the usual one. Mistake names the field that is wrong."""
+    """Store a new choice. None restores the default. Raises Mistake for an invalid field."""
     if who.role != "staff":
         raise Forbidden(N_("Only staff can change the home page."))
     versions.keep(None if document is None else _parsed(document).model_dump(mode="json", by_alias=True), who)
 
 
 def featured(chosen: Choice, there: Container[str]) -> list[Featured]:
-    """Those that are `there`, in order. In place of each other one stands one of the usual."""
-    taken = {one.scenario for one in chosen.featured}
-    spare = (one for one in home().featured if one.scenario in there and one.scenario not in taken)
-    standing = [one if one.scenario in there else next(spare, None) for one in chosen.featured]
-    return [one for one in (*standing, *spare) if one is not None][:PLACES]
+    """The chosen scenarios in order. Each one that is not `available` is replaced by a default one."""
+    taken = {entry.scenario for entry in chosen.featured}
+    spare = (entry for entry in home().featured if entry.scenario in there and entry.scenario not in taken)
+    standing = [entry if entry.scenario in there else next(spare, None) for entry in chosen.featured]
+    return [entry for entry in (*standing, *spare) if entry is not None][:PLACES]
 
 
 def _parsed(document: dict[str, Any]) -> Choice:
     chosen = cast(Choice, checked(Choice, loaded(document)))
-    if len({one.scenario for one in chosen.featured}) < len(chosen.featured):
+    if len({entry.scenario for entry in chosen.featured}) < len(chosen.featured):
         raise Mistake("featured", N_("A scenario can appear on the home page only once."))
     return chosen

@@ -1,4 +1,4 @@
-"""Finds things by what people call them: the title in either language, the scenario that they came from."""
+"""Text search in titles, in both languages, and in other fields such as the source scenario."""
 
 from typing import Any, TypeVar
 
@@ -10,14 +10,14 @@ WORDS_AT_MOST = 10
 
 
 def called(rows: QuerySet[Row], words: str, *others: str, title: str = "document__title") -> QuerySet[Row]:
-    """Those of `rows` that hold each of the `words` in their title, or in one of the `others`: fields of text."""
+    """The rows that contain each of the `words` in their title or in one of the text fields `others`."""
     for word in words.replace("\0", "").split()[:WORDS_AT_MOST]:
         rows = rows.filter(_titled(title, word) | Q(*(_holds(field, word) for field in others), _connector=Q.OR))
     return rows
 
 
 def _titled(title: str, word: str) -> Q:
-    """A title is a text, or has one for each language: then its JSON has words of its own, which nobody means."""
+    """Match a plain title, or the translations in a bilingual one. The JSON keys of a bilingual title must not match."""
     alone = Q(_holds(title, word), (f"{title}__{LANGUAGES[0]}__isnull", True))
     return Q(*(_holds(f"{title}__{language}", word) for language in LANGUAGES), _connector=Q.OR) | alone
 

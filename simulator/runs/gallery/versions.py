@@ -1,4 +1,4 @@
-"""Documents as they were: who left them so, and the way back. Of Scenarios, and of the choice for the home page."""
+"""Version history of scenario documents and of the home page choice."""
 
 from typing import Any
 
@@ -6,18 +6,18 @@ from simulator.runs.access import Who
 from simulator.runs.models import Scenario, Version
 
 KEPT = 50
-"""So many are kept of each, the newest."""
+"""The number of versions retained for each document."""
 
 
 def keep(document: dict[str, Any] | None, who: Who, scenario: Scenario | None = None) -> None:
-    """Remember that `who` left it as `document`."""
+    """Record `document` as a new version by `who`."""
     Version.objects.create(scenario=scenario, document=document, author=who.user)
     older = Version.objects.filter(scenario=scenario).values_list("pk", flat=True)[KEPT:]
     Version.objects.filter(pk__in=list(older)).delete()
 
 
 def keep_changed(scenario: Scenario, before: dict[str, Any], who: Who) -> None:
-    """Remember a Scenario that `who` has just saved, and with the first change also what it was `before`."""
+    """Record a change to a scenario. The first change also records the original document, `before`."""
     if scenario.document == before:
         return
     if not scenario.versions.exists():

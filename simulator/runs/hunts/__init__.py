@@ -1,1 +1,1 @@
-"""Hunts: how they are made, searched and shown."""
+"""Creation, execution and presentation of hunts."""

@@ -1,7 +1,7 @@
-"""The inside of a job process: it runs one job after another, each under the limits that come with it.
+"""The child side of a job process: it runs jobs one after another, each under its own limits.
 
-Messages to the parent are pairs of a kind and a value. The process exits with OUT_OF_MEMORY as soon as an allocation fails, and the
-kernel ends it by SIGALRM when its time is up and by SIGIO when its parent is gone, even inside a compiled kernel.
+Messages to the parent are (kind, value) pairs. The process exits with OUT_OF_MEMORY as soon as an allocation fails. The kernel ends it
+with SIGALRM at its time limit and with SIGIO when its parent exits, even inside compiled code.
 """
 
 import fcntl
@@ -53,7 +53,7 @@ def notify(note: object) -> None:
 
 
 def ask(question: object) -> object:
-    """Send a question to the parent and wait for its reply; None if this is no job process."""
+    """Send a question to the parent and wait for the reply. Returns None outside a job process."""
     if not _parent:
         return None
     _parent[0].send((QUESTION, question))
@@ -106,7 +106,7 @@ def _run(job: Job) -> None:
 
 def _send_items(items: Iterator[object], seconds: float) -> None:
     for item in items:
-        _alarm(0)  # a slow download is not this job's time
+        _alarm(0)  # time spent waiting for a slow download does not count
         _parent[0].send((ITEM, item))
         _alarm(seconds)
 
@@ -140,4 +140,4 @@ def _end_with_parent(lifeline: int) -> None:
     fcntl.fcntl(lifeline, fcntl.F_SETFL, os.O_ASYNC | os.O_NONBLOCK)
     with suppress(BlockingIOError):
         os.read(lifeline, 1)
-        raise EOFError  # it closed before this
+        raise EOFError  # the pipe was already closed

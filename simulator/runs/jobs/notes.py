@@ -1,4 +1,4 @@
-"""What a worker's job tells its supervisor, so that the supervisor can act for it. Outside a job process these calls do nothing.
+"""Notifications from a worker's job to its supervisor, which acts on its behalf. Outside a job process these calls do nothing.
 
 The callables are pickled: use `functools.partial` with module-level functions.
 """
@@ -42,9 +42,9 @@ class SlotWanted:
 
 @contextmanager
 def holding(lease: Lease) -> Iterator[None]:
-    """Have the lease renewed by the clock during the block, and the job killed if the work is cancelled.
+    """During the block, the supervisor renews the lease periodically and kills the job if the work is cancelled.
 
-    Leave the block before storing the end of the work, and outside a transaction: it waits for a renewal that is under way.
+    Leave the block before storing the final state, and outside a transaction: leaving waits for a renewal in progress.
     """
     child.notify(lease)
     try:
@@ -58,12 +58,12 @@ def holding(lease: Lease) -> Iterator[None]:
 
 
 def on_limit(end: Callable[[Phrase], None], too_long: Phrase) -> None:
-    """Say what is to be done if the job is killed at a limit."""
+    """Register the callback to run if the job is killed at a limit."""
     child.notify(OnLimit(end, too_long))
 
 
 def unsaved(save: Callable[[], object] | None) -> None:
-    """Add something to store if the job is killed, or with None forget all that was added."""
+    """Register a result to store if the job is killed. None clears the registered results."""
     child.notify(Unsaved(save))
 
 

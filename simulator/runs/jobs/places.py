@@ -1,4 +1,4 @@
-"""The job processes of one web server, shared fairly: one client, or all downloads together, can never hold every place."""
+"""The pool of job processes of one web server. Neither one client nor all downloads together can occupy the whole pool."""
 
 import time
 from collections.abc import Callable, Iterator
@@ -11,26 +11,26 @@ from simulator.runs.jobs.process import TICK_S, JobProcess
 PLACES = 4
 
 IDLE_AT_MOST = 1
-"""Processes that are kept between jobs."""
+"""The number of idle processes kept between jobs."""
 
 NICENESS = 10
 """Pages and websockets come first."""
 
 
 class Busy(Exception):
-    """No place became free in time."""
+    """No process became available in time."""
 
 
 @dataclass(eq=False, slots=True)
 class Claim:
-    """A job that holds a place or waits for one. A download holds its place for as long as its client reads."""
+    """A job that holds a process or waits for one. A download holds its process for as long as the client reads."""
 
     client: str
     download: bool
 
 
 class Places:
-    """Thread-safe. Among those who wait, the client that holds the fewest places goes first, then the one who came first."""
+    """A thread-safe pool. The waiting client that holds the fewest processes goes first, and ties go to the earliest arrival."""
 
     def __init__(self, count: int = PLACES, start: Callable[[], JobProcess] = lambda: JobProcess(niceness=NICENESS)) -> None:
         self._count, self._start = count, start
@@ -41,7 +41,7 @@ class Places:
 
     @contextmanager
     def process(self, claim: Claim, watch: Callable[[], None], wait_s: float) -> Iterator[JobProcess]:
-        """A process for one job. `watch` is called while waiting and may raise; Busy after `wait_s`."""
+        """Acquire a process for one job. `watch` is called while waiting and may raise. Raises Busy after `wait_s`."""
         process = self._acquire(claim, watch, time.monotonic() + wait_s)
         try:
             process = process or self._start()
@@ -87,7 +87,7 @@ class Places:
         return min(allowed, key=self._held_by, default=None)
 
     def _may_take_last(self, claim: Claim) -> bool:
-        """Not if all places would then belong to one client, or to downloads."""
+        """False if the whole pool would then belong to one client, or to downloads."""
         return not self._holding or not (
             self._held_by(claim) == len(self._holding) or (claim.download and all(other.download for other in self._holding)))
 

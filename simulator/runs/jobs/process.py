@@ -1,4 +1,4 @@
-"""A job process as its parent sees it: started, given jobs, watched, and replaced when it has grown or reached a limit."""
+"""The parent side of a job process: starts it, sends it jobs, monitors it, and stops it when it has grown or reached a limit."""
 
 import os
 import signal
@@ -20,13 +20,13 @@ from simulator.runs.jobs.limits import LEAST_HEADROOM, MB, Usage, usage
 ROOT = Path(__file__).resolve().parents[3]
 
 TICK_S = 0.1
-"""How often the parent looks at a job."""
+"""The interval at which the parent polls a job."""
 
 KEPT_BYTES = 250 * MB
 """A process that has grown by more is not used again, which returns its memory. Loaded kernels and a few cached runs fit in this."""
 
 START_S = 30
-"""The parent's own deadline is so much later than the child's alarm, which is set only once the child has started."""
+"""Slack in the parent's deadline. The child sets its own alarm only after it has started."""
 
 NEAR_LIMIT = 0.75
 """C libraries abort when an allocation fails. A process that dies above this share of its limit has run out of memory."""
@@ -94,7 +94,7 @@ class JobProcess:
         """
         returned = False
         try:
-            with suppress(ConnectionError):  # the receiving below finds out why
+            with suppress(ConnectionError):  # the receive below determines the cause
                 self._channel.send(job)
             deadline = time.monotonic() + job.limits.seconds + START_S
             while not returned:
@@ -151,7 +151,7 @@ class JobProcess:
         return kind, value
 
     def _check(self, job: Job, deadline: float) -> None:
-        """The second line of defence, and the first where the kernel does not enforce RLIMIT_DATA."""
+        """Enforce the limits from the parent. This is the only memory check where the kernel does not enforce RLIMIT_DATA."""
         now = usage(self.pid)
         self._latest = now if now.resident else self._latest
         if self._start and now.private > max(job.limits.memory_mb * MB, self._start.private + LEAST_HEADROOM):

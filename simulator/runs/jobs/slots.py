@@ -44,7 +44,7 @@ class Slot:
         return False
 
     def free(self) -> None:
-        """Give the slot back."""
+        """Release the slot."""
         if self._byte is not None:
             fcntl.lockf(_file(), fcntl.LOCK_UN, 1, self._byte)
             self._byte = None

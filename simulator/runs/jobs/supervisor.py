@@ -1,7 +1,7 @@
-"""A Celery pool process as the supervisor of its job process.
+"""A Celery pool process that supervises a job process.
 
-It computes nothing itself, so it can keep to the clock: it renews the job's lease, kills a job that was cancelled or that has become
-long without a slot, and records the end of one that reached a limit.
+It computes nothing itself, so its timers are reliable. It renews the job's lease, kills a job that was cancelled or runs long without a
+slot, and records the failure of a job that reached a limit.
 """
 
 import logging
@@ -67,7 +67,7 @@ def _task(function: Callable[..., None], *arguments: object) -> None:
 
 
 class Supervisor:
-    """The state of one job, as far as its notes tell."""
+    """The state of one job, as reported by its notifications."""
 
     def __init__(self, process: JobProcess) -> None:
         self._process, self._slot = process, Slot()
@@ -77,7 +77,7 @@ class Supervisor:
         self._held_since = self._renewed = 0.0
 
     def run(self, job: Job) -> None:
-        """Run `job` to its end, whichever that is. Reject has Celery deliver the task again, as after the death of a pool process."""
+        """Run `job` and handle every outcome. Reject makes Celery redeliver the task, as it does when a pool process dies."""
         try:
             self._follow(job)
         except Unwanted:
@@ -130,7 +130,7 @@ class Supervisor:
         self._renewed = now
         try:
             wanted = self._lease.extend(lease())
-        except DatabaseError:  # it may be restarting; the job fails by itself if it stays away
+        except DatabaseError:  # it may be restarting; the job fails on its own if the outage lasts
             connections.close_all()
             return
         if not wanted:

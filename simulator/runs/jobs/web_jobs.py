@@ -30,7 +30,7 @@ WAIT_S = 600
 
 
 class ClientGone(Mistake):
-    """The client has disconnected, so its job was ended. Nobody reads the response."""
+    """The client has disconnected, so its job was killed. The response is never read."""
 
     def __init__(self) -> None:
         super().__init__("", N_("The request was cancelled."), status=400)
@@ -53,7 +53,7 @@ class Client:
         try:
             yield
         finally:
-            with self._lock:  # it is about to serve somebody else
+            with self._lock:  # the process is about to serve another client
                 self._processes.remove(process)
 
     def leave(self) -> None:
@@ -103,7 +103,7 @@ def call(function: Callable[..., T], *arguments: object, time_factor: int = 1) -
 
 
 def shared(results: Together[K, T], key: K, function: Callable[..., T], *arguments: object) -> T:
-    """`call`, once for all who ask for `key`. If the client whose job it is leaves, another one starts it again."""
+    """Single-flight `call`. If the client that started the job disconnects, another waiting client restarts it."""
     while True:
         try:
             return results.answer(key, lambda: call(function, *arguments))
@@ -114,7 +114,7 @@ def shared(results: Together[K, T], key: K, function: Callable[..., T], *argumen
 
 
 def stream(function: Callable[..., Iterator[T]], *arguments: object) -> Iterator[T]:
-    """The items of `function(*arguments)`, as `call` would return them. The job waits while nobody takes the next item."""
+    """Stream the items of `function(*arguments)` from a job. The job blocks until the next item is consumed."""
     client = current()
     if client is None:
         return function(*arguments)
@@ -124,7 +124,7 @@ def stream(function: Callable[..., Iterator[T]], *arguments: object) -> Iterator
 
 
 def _abandon(items: Generator[object, None, None]) -> None:
-    """Free the place of a download that was not read to its end. One that a thread is reading notices by itself."""
+    """Release the process of an unfinished download. If a thread is still reading it, that thread releases it."""
     with suppress(ValueError):
         items.close()
 

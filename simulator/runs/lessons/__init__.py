@@ -1,1 +1,1 @@
-"""Lessons: what a teacher's stage shows live to whoever has the code."""
+"""Live lessons: a teacher's stage is broadcast to everyone who has the lesson's code."""

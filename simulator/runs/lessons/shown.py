@@ -1,4 +1,4 @@
-"""What a teacher's stage says of itself: the Runs on it, its clock, and where to look. Checked, for others will show it."""
+"""Messages from a teacher's stage: its runs, clock and selection. They are validated because other browsers display them."""
 
 from typing import Annotated, Any, Literal
 from uuid import UUID
@@ -13,11 +13,11 @@ Time = Annotated[FiniteFloat, Field(ge=0, le=MAX_NS)]
 Pace = Annotated[FiniteFloat, Field(gt=0)]
 Pointed = Annotated[dict[Annotated[str, Field(max_length=20)], Name | FiniteFloat | Annotated[list[Name], Field(max_length=100)] | None],
                     Field(max_length=10)]
-"""A thing on the stage, as the browser names it: {"node": "n2"}, {"message": 17, "t_ns": 4210000000, "lane": 0}."""
+"""An item on the stage, as the browser identifies it: {"node": "n2"}, {"message": 17, "t_ns": 4210000000, "lane": 0}."""
 
 
 class Shown(BaseModel):
-    """A stage at one moment of its teacher's clock."""
+    """The state of the teacher's stage at one instant."""
 
     model_config = ConfigDict(extra="forbid")
 
@@ -25,18 +25,18 @@ class Shown(BaseModel):
     comparison: UUID | None = None
     t_ns: Time
     said_ms: FiniteFloat
-    """The teacher's clock at that moment. It is compared with itself alone."""
+    """The teacher's clock at that instant. It is only compared with other readings of the same clock."""
     playing: bool
     speed: Literal["auto", "max"] | Pace
     stretches: Annotated[list[tuple[Time, Pace]], Field(max_length=64)] = []
-    """What "auto" goes by from here on: until when, in simulated ns, and how many simulated seconds pass in one of the viewer's."""
+    """The upcoming schedule of the speed "auto": pairs of an end in simulated ns and simulated seconds per real second."""
     tab: Annotated[str, Field(max_length=40)] = "topology"
     selection: Pointed | None = None
     why: Pointed | None = None
 
 
 class Lead(BaseModel):
-    """The message of a teacher's stage: a new lesson where `lesson` is empty."""
+    """An update from the teacher's stage. An empty `lesson` starts a new lesson."""
 
     model_config = ConfigDict(extra="forbid")
 
@@ -44,16 +44,16 @@ class Lead(BaseModel):
     lesson: Annotated[str, Field(max_length=20)] = ""
     key: Annotated[str, Field(max_length=64)] = ""
     window: Annotated[str, Field(min_length=1, max_length=64)]
-    """Which window of the teacher's it is: one leads at a time."""
+    """Identifies the teacher's browser window. Only one window leads at a time."""
     take: bool = False
     number: Annotated[int, Field(ge=0, le=2**53)]
-    """Grows whenever something else is shown, or the clock goes otherwise than it was said to."""
+    """Incremented whenever the view changes or the clock deviates from its announced course."""
     shown: Shown
     tag: Annotated[str, Field(max_length=100)] = ""
 
 
 def lead(said: dict[str, Any]) -> Lead:
-    """A message as a Lead; Mistake names the field that is wrong."""
+    """Validate a message. Raises Mistake for an invalid field."""
     found = checked(Lead, loaded(said))
     assert isinstance(found, Lead)
     return found

@@ -1,7 +1,7 @@
-"""Lessons in Redis, and nowhere else: none outlives its teacher by more than ten minutes.
+"""Lesson state, stored only in Redis. It expires ten minutes after the teacher's last update.
 
-A lesson has a code, short enough to be read out. Whoever begins it gets a key besides, and nobody leads it without. The key follows
-from the code and the person, so a lesson goes on after Redis has forgotten everything: its teacher says it anew every few seconds.
+A lesson has a code that is short enough to read out, and a key that is needed to lead it. The key is derived from the code and the
+teacher, who resends the state every few seconds, so a lesson survives the loss of all data in Redis.
 """
 
 import json
@@ -21,15 +21,15 @@ from simulator.runs.announce import announce, connection, failed, silent
 from simulator.runs.lessons.shown import Lead
 
 LETTERS = "23456789BCDFGHJKMNPQRTVWXZ"
-"""No vowels, so that codes make no words, and nothing that is taken for something else."""
+"""No vowels, so that codes do not spell words, and no easily confused characters."""
 
 CODE_LENGTH = 6
 KEPT_MS = 600_000
-"""A lesson ends by itself when its teacher has said nothing for so long."""
+"""A lesson expires this long after the teacher's last update."""
 
 FOLLOWERS_AT_MOST = 500
 SEAT_S = 30
-"""A follower of whom nothing is heard for so long is counted no more."""
+"""A follower without a heartbeat for this long is no longer counted."""
 
 
 P = ParamSpec("P")
@@ -37,7 +37,7 @@ T = TypeVar("T")
 
 
 def asks(function: Callable[P, T]) -> Callable[P, T]:
-    """A function that asks Redis: it fails at once where Redis was silent a moment ago, so that nobody waits for it again and again."""
+    """Circuit breaker for a function that uses Redis: it fails immediately after a recent failure."""
     @wraps(function)
     def asking(*arguments: P.args, **named: P.kwargs) -> T:
         if silent():
@@ -53,7 +53,7 @@ def asks(function: Callable[P, T]) -> Callable[P, T]:
 
 @dataclass(frozen=True, slots=True)
 class Lesson:
-    """A lesson as Redis has it. `shown` is None once it is over; `age_ms`: how long ago the teacher said it."""
+    """A stored lesson. `shown` is None once it has ended. `age_ms` is the time since the teacher's last update."""
 
     number: int
     window: str
@@ -62,18 +62,18 @@ class Lesson:
 
 
 def spelled(code: str) -> str:
-    """A code as it is kept, however it was typed."""
+    """The canonical form of a typed code."""
     return "".join(sign for sign in code.upper() if sign.isalnum())
 
 
 def topic(code: str) -> UUID:
-    """The name under which news of a lesson are announced, among those of Runs."""
+    """The id under which updates of a lesson are announced, on the same stream as those of runs."""
     return uuid5(NAMESPACE_URL, f"distviz:lesson:{code}")
 
 
 @asks
 def begin(said: Lead, who: Who) -> tuple[str, str]:
-    """A new lesson: its code and its key."""
+    """Start a lesson, and return its code and key."""
     needs_create(who)
     while True:
         code = get_random_string(CODE_LENGTH, LETTERS)
@@ -83,7 +83,7 @@ def begin(said: Lead, who: Who) -> tuple[str, str]:
 
 @asks
 def lead(said: Lead, who: Who) -> int:
-    """Show what the teacher's stage shows now; how many follow."""
+    """Store the teacher's update, and return the number of followers."""
     code = _led(said.lesson, said.key, who)
     before = look(code)
     if before and before.shown is None:
@@ -98,7 +98,7 @@ def lead(said: Lead, who: Who) -> int:
 
 @asks
 def end(code: str, key: str, who: Who) -> None:
-    """End a lesson. That is remembered for a while: what its teacher said before may still be on its way."""
+    """End a lesson. A tombstone remains for a while, because earlier updates may still be in flight."""
     code = _led(code, key, who)
     connection().set(_name(code), json.dumps({"number": 0, "window": "", "shown": None}), px=KEPT_MS)
     announce(topic(code), 0, "lesson")
@@ -106,7 +106,7 @@ def end(code: str, key: str, who: Who) -> None:
 
 @asks
 def look(code: str) -> Lesson | None:
-    """The lesson with this code; None where there is none, or it has been forgotten."""
+    """The lesson with this code, or None if it does not exist or has expired."""
     with connection().pipeline() as together:
         together.get(_name(code))
         together.pttl(_name(code))
@@ -115,7 +115,7 @@ def look(code: str) -> Lesson | None:
 
 
 def found(code: str) -> Lesson:
-    """The lesson with this code, which may be over; Mistake where there is none."""
+    """The lesson with this code, which may have ended. Raises Mistake if there is none."""
     lesson = look(code)
     if lesson is None:
         raise Mistake("lesson", N_("No lesson has this code. The lesson may have ended, or the code may be mistyped."), status=404)
@@ -124,7 +124,7 @@ def found(code: str) -> Lesson:
 
 @asks
 def sit(code: str, seats: Iterable[str]) -> int:
-    """These followers are there, for the next half minute; how many there are."""
+    """Mark these followers as present for SEAT_S, and return the number of followers."""
     now_s, _micros = connection().time()
     with connection().pipeline() as together:
         together.zadd(_seats(code), dict.fromkeys(seats, now_s + SEAT_S))
@@ -135,7 +135,7 @@ def sit(code: str, seats: Iterable[str]) -> int:
 
 
 def join(code: str, seat: str) -> None:
-    """One more follower; Mistake where there is no room."""
+    """Add a follower. Raises Mistake if the lesson is full."""
     if sit(code, [seat]) > FOLLOWERS_AT_MOST:
         rise(code, seat)
         raise Mistake("seat", Phrase(N_("This lesson is full: the limit is {most} participants."), most=FOLLOWERS_AT_MOST), status=429)
@@ -143,25 +143,25 @@ def join(code: str, seat: str) -> None:
 
 @asks
 def rise(code: str, seat: str) -> None:
-    """A follower has gone."""
+    """Remove a follower."""
     connection().zrem(_seats(code), seat)
 
 
 @asks
 def followers(code: str) -> int:
-    """How many follow, on all web servers."""
+    """The number of followers on all web servers."""
     now_s, _micros = connection().time()
     return int(connection().zcount(_seats(code), now_s, "+inf"))
 
 
 def key_of(code: str, who: Who) -> str:
-    """What nobody but this person can show for this code."""
+    """The key that authorises `who` to lead the lesson with this code."""
     person = f"user {who.user.pk}" if who.signed_in else f"session {who.session_key}"
     return salted_hmac("distviz.lesson", f"{code} {person}", algorithm="sha256").hexdigest()
 
 
 def _led(code: str, key: str, who: Who) -> str:
-    """The code, spelled as it is kept; Mistake where somebody else leads."""
+    """The canonical code. Raises Mistake if `key` does not authorise `who`."""
     code = spelled(code)
     if not constant_time_compare(key, key_of(code, who)):
         raise Mistake("key", N_("Another user is leading this lesson."), status=403)

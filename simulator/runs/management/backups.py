@@ -1,4 +1,4 @@
-"""One file that holds the whole database, and back."""
+"""Backup and restore of the whole database as one file."""
 
 import os
 import sqlite3
@@ -15,7 +15,7 @@ REPLACE = ("--clean", "--if-exists", "--no-owner", "--no-privileges", "--single-
 
 
 def back_up(path: Path) -> None:
-    """Write the database as it is at one moment; everybody may go on working. Only its owner can read the file."""
+    """Write a consistent snapshot while the service keeps running. The file is readable only by its owner."""
     if path.exists():
         raise CommandError(f"{path} is there already.")
     draft = path.with_name(f"{path.name}.part")
@@ -36,7 +36,7 @@ def back_up(path: Path) -> None:
 
 
 def restore(path: Path) -> None:
-    """Put what `path` holds in the place of all that the database holds."""
+    """Replace the content of the database with the backup at `path`."""
     if not path.is_file():
         raise CommandError(f"There is no file {path}.")
     if connection.vendor == "sqlite":
@@ -56,7 +56,7 @@ def _live() -> sqlite3.Connection:
 
 
 def _postgres(program: str, *arguments: str) -> None:
-    """Run one of PostgreSQL's own programs on the database of the settings."""
+    """Run a PostgreSQL client program against the configured database."""
     (_psql, *login, name), secrets = DatabaseClient.settings_to_cmd_args_env(connection.settings_dict, [])
     order = [program, *login, f"--dbname={name}", *arguments]
     try:

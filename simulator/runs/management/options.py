@@ -1,4 +1,4 @@
-"""The option --systems, which several commands have: a folder of one's own systems and strategies."""
+"""The shared option --systems: a folder of custom systems and strategies."""
 
 import sys
 from argparse import ArgumentParser
@@ -22,7 +22,7 @@ def add_own_folder(parser: ArgumentParser) -> None:
 
 
 def how(path: Path | None) -> tuple[str, str, str]:
-    """How commands are given here, what is added to them for a folder of one's own, and how everything is started with it."""
+    """For printed instructions: the program name, the --systems suffix, and the command that starts the server with that folder."""
     if path is None:
         return MANAGE, "", ""
     shown = path.relative_to(Path.cwd()) if path.is_relative_to(Path.cwd()) else path
@@ -32,7 +32,7 @@ def how(path: Path | None) -> tuple[str, str, str]:
 
 
 def use_systems(path: Path | None, complaints: OutputWrapper) -> None:
-    """Offer what the folder holds, and say what is wrong with its files: others of them can be used all the same."""
+    """Load the folder and print its errors. Files without errors remain usable."""
     if path is None:
         return
     if not path.is_dir():

@@ -1,4 +1,4 @@
-"""What every model has that a person makes: an owner, and who else may look."""
+"""The base model of user-created objects: an owner and a visibility."""
 
 from django.conf import settings
 from django.db import models
@@ -7,7 +7,7 @@ from django.utils.translation import gettext_lazy as _
 
 
 class Visibility(models.TextChoices):
-    """Who may look: the maker, whoever has the link, or everybody (and it is listed)."""
+    """Visible to the owner only, to anyone with the link, or to everyone and listed."""
 
     PRIVATE = "private", _("private")
     UNLISTED = "unlisted", _("unlisted (by link)")
@@ -15,7 +15,7 @@ class Visibility(models.TextChoices):
 
 
 class Owned(models.Model):
-    """Something a person made. `session_key` stands for a visitor who has not signed in."""
+    """A user-created object. `session_key` identifies an owner who has not signed in."""
 
     owner = models.ForeignKey(settings.AUTH_USER_MODEL, models.CASCADE, null=True, blank=True, verbose_name=_("owner"))
     session_key = models.CharField(max_length=64, blank=True, default="", editable=False, db_index=True)

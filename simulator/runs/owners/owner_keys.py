@@ -39,12 +39,12 @@ def local_work() -> Q:
 
 
 def same_owner(thing: Owned) -> Q:
-    """The rows of the owner of `thing`."""
+    """The rows with the same owner as `item`."""
     if thing.owner_id is not None:
         return Q(owner=thing.owner_id)
     return local_work() if thing.session_key == LOCAL else Q(owner=None, session_key__in=aliases(thing.session_key))
 
 
 def usable_by_owner(thing: Owned) -> Q:
-    """The same, and for an account the local user's rows: on their own machine they keep using those while signed in."""
+    """Like `same_owner`, plus the local user's rows for an account: they remain usable after signing in on the same machine."""
     return same_owner(thing) | Q(owner=None, session_key=LOCAL) if thing.owner_id is not None else same_owner(thing)

@@ -55,7 +55,7 @@ def visitors() -> list[Visitor]:
 
 
 def transfer(keys: Collection[str], to: Who) -> int:
-    """Give everything that is stored under the owner keys to `to`; the number of objects. A recording that `to` has too is kept once."""
+    """Transfer all objects under the owner keys to `to`, and return their number. Duplicate recordings are kept once."""
     moved = 0
     with transaction.atomic():
         for key in sorted(keys):

@@ -1,4 +1,4 @@
-"""How much one person may store: Runs and Recordings together."""
+"""The per-user storage quota, which covers runs and recordings together."""
 
 from django.conf import settings
 from django.db.models import Sum
@@ -11,19 +11,19 @@ from simulator.runs.models import Recording, Run
 
 
 def stored_bytes(who: Who) -> int:
-    """What the Runs and Recordings of `who` take. A Trace that several Runs show counts for each."""
+    """The size of the runs and recordings of `who`. A shared trace counts once for each run."""
     runs = mine(who, Run.objects.order_by()).aggregate(total=Sum("trace_bytes"))["total"]
     recordings = mine(who, Recording.objects.order_by()).aggregate(total=Sum(Length("arrays")))["total"]
     return (runs or 0) + (recordings or 0)
 
 
 def most_bytes(who: Who) -> int | None:
-    """What `who` may store; None where there is no limit, as for staff."""
+    """The quota of `who`, or None if there is no limit, as for staff."""
     return None if who.role == "staff" or not settings.DISTVIZ_QUOTA_MB else settings.DISTVIZ_QUOTA_MB * MB
 
 
 def needs_quota(who: Who) -> None:
-    """Mistake (413) where `who` has stored as much as one person may."""
+    """Raise Mistake (413) if `who` has used up the quota."""
     most = most_bytes(who)
     if most is not None and stored_bytes(who) >= most:
         sentence = N_("Your runs and recordings have used up your storage quota of {most:,} MB. Delete some first.")

@@ -1,7 +1,4 @@
-"""What is deleted by itself: once the operator has set a time, Runs and Comparisons that nobody keeps, shares or builds upon.
-
-What students have handed in stays.
-"""
+"""Retention: if DISTVIZ_KEEP_DAYS is set, old runs and comparisons are deleted unless they are kept, shared, branched or submitted."""
 
 import logging
 from collections.abc import Iterable
@@ -25,27 +22,27 @@ log = logging.getLogger(__name__)
 
 
 def set_kept(thing: Run | Comparison, kept: bool, who: Who) -> None:
-    """Mark `thing` as one that stays, or take the mark away."""
+    """Exempt `item` from retention, or remove the exemption."""
     needs_change(who, thing)
     thing.kept = timezone.now() if kept else None
     thing.save(update_fields=["kept"])
 
 
 def last_days(kind: type[Run | Comparison], keys: Iterable[UUID]) -> dict[UUID, datetime]:
-    """When each of `keys` goes if nothing is done; those that stay are left out."""
+    """The deletion date of each of `keys`. Exempt objects are omitted."""
     if not settings.DISTVIZ_KEEP_DAYS:
         return {}
     return {key: created + _time() for key, created in _unkept(kind).filter(pk__in=list(keys)).values_list("pk", "created")}
 
 
 def tidy() -> int:
-    """Delete what is over its time, and sessions that have expired; how many Runs and Comparisons went."""
+    """Delete expired sessions, runs and comparisons. Returns the number of runs and comparisons deleted."""
     SessionStore.clear_expired()
     if not settings.DISTVIZ_KEEP_DAYS:
         return 0
     gone = 0
     while went := sum(_forget(kind, timezone.now() - _time()) for kind in (Comparison, Run)):
-        gone += went  # what these were branched from may go next
+        gone += went  # their parents may have become eligible
     if gone:
         log.info("%s runs and comparisons were deleted: nobody had kept them for %s days", gone, settings.DISTVIZ_KEEP_DAYS)
     return gone
@@ -56,7 +53,7 @@ def _time() -> timedelta:
 
 
 def _unkept(kind: type[Run | Comparison]) -> QuerySet[Any]:
-    """What a person made and nothing holds. Runs that distviz computes ahead are nobody's, and stay."""
+    """The objects subject to retention. Precomputed runs have no owner and are exempt."""
     things: QuerySet[Any] = kind.objects.filter(visibility=Visibility.PRIVATE, kept=None)
     things = things.exclude(owner=None, session_key="").exclude(branches__isnull=False)
     if kind is Comparison:

@@ -1,4 +1,4 @@
-"""What a person should know before a thing is deleted or shared: sentences that name what else it touches."""
+"""Confirmation messages that describe the side effects of deleting or sharing an object."""
 
 from collections import Counter
 from collections.abc import Iterable
@@ -20,7 +20,7 @@ WIDTH = [Visibility.PRIVATE, Visibility.UNLISTED, Visibility.PUBLIC]
 
 
 def of_deleting(thing: Owned, who: Who) -> Phrase | None:
-    """What becomes of others when `thing` goes; None where nobody would notice."""
+    """The effect of deleting `item` on other objects, or None if there is none."""
     if isinstance(thing, Run) and thing.hand_ins.exists():
         return Phrase(N_("This run has been submitted. The teacher will keep the result but will no longer be able to view the run."))
     if isinstance(thing, Run | Comparison):
@@ -38,12 +38,12 @@ def of_deleting(thing: Owned, who: Who) -> Phrase | None:
 
 
 def of_leaving(person: AbstractBaseUser, who: Who) -> list[Phrase]:
-    """What goes with an account, and what becomes of others' things."""
+    """The objects deleted with an account, and the effect on other users' objects."""
     counts = {kind._meta.verbose_name_plural: kind.objects.filter(owner=person).count()
               for kind in (Scenario, Recording, Run, Comparison, Hunt, Experiment, Challenge, Assignment, HandIn)}
     branches = Run.objects.filter(parent__owner=person).exclude(owner=person).count()
     recordings = Recording.objects.filter(owner=person).defer("arrays")
-    names = _named([thing for one in recordings for thing in _replaying(one) if thing.owner_id != person.pk], who)
+    names = _named([thing for recording in recordings for thing in _replaying(recording) if thing.owner_id != person.pk], who)
     return [
         *(Phrase(N_("{things}: {count}"), things=capfirst(things), count=count) for things, count in counts.items() if count),
         *([Phrase(N_("Branches created by other users: {count}. They will be kept."), count=branches)] if branches else []),
@@ -52,14 +52,14 @@ def of_leaving(person: AbstractBaseUser, who: Who) -> list[Phrase]:
 
 
 def of_sharing(thing: Owned, visibility: str) -> Phrase | None:
-    """What others get to see with `thing`, of any model, beside itself; None where that is nothing that was kept from them."""
+    """The private data revealed by giving `item`, of any model, this visibility. None if there is none."""
     if WIDTH.index(Visibility(visibility)) <= WIDTH.index(Visibility(thing.visibility)):
         return None
     return of_showing(thing)
 
 
 def of_showing(thing: Owned, already: Iterable[str] = ()) -> Phrase | None:
-    """The same for showing `thing` to somebody new, whatever its visibility. already: keys of recordings that need no confirmation."""
+    """The private data revealed by showing `item` to a new viewer. `already` lists recordings that need no confirmation."""
     names = ", ".join(_private_names(thing, set(already)))
     if not names:
         return None
@@ -72,13 +72,13 @@ def of_showing(thing: Owned, already: Iterable[str] = ()) -> Phrase | None:
 
 
 def needs_consent(sentence: Phrase | None, confirmed: bool) -> None:
-    """Mistake (409) where there is something to know, and nobody has said yes to it."""
+    """Raise Mistake (409) if there is a warning that has not been confirmed."""
     if sentence and not confirmed:
         raise Mistake("confirm", Phrase(N_("{what} Confirm to continue."), what=sentence), status=409)
 
 
 def _replaying(recording: Recording) -> list[Run | Experiment]:
-    """What cannot be computed again without `recording`: others may have kept the same requests for it."""
+    """The objects that cannot be recomputed without `recording`. Another user's copy of the same requests may serve instead."""
     others = Recording.objects.filter(key=recording.key).exclude(pk=recording.pk).defer("arrays")
     if any(other.visibility != Visibility.PRIVATE for other in others):
         return []
@@ -89,7 +89,7 @@ def _replaying(recording: Recording) -> list[Run | Experiment]:
 
 
 def _named(things: Iterable[Run | Experiment], who: Who) -> str:
-    """The titles of those that `who` may see, and how many more there are."""
+    """The titles that `who` may see, and the number of remaining objects."""
     counts = Counter(in_language(thing.document["title"]) if can_see(who, thing) else "" for thing in things)
     hidden = counts.pop("", 0)
     shown = [title if count == 1 else f"{title} × {count}" for title, count in counts.most_common(NAMED_AT_MOST)]
@@ -98,7 +98,7 @@ def _named(things: Iterable[Run | Experiment], who: Who) -> str:
 
 
 def _private_names(thing: Owned, already: set[str]) -> list[str]:
-    """The recordings that `thing` is based on and that nobody has shared, as its maker calls them."""
+    """The unshared recordings that `item` is based on, under the names its owner gave them."""
     rows = Recording.objects.filter(key__in={key for part in with_parts(thing) for key in recording_keys(part)} - already)
     shared = rows.exclude(visibility=Visibility.PRIVATE).values("key")
     names = dict(rows.filter(usable_by_owner(thing)).values_list("key", "name"))

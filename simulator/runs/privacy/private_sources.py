@@ -10,8 +10,9 @@ from simulator.runs.owners.owned import Owned, Visibility
 
 
 def recording_keys(thing: Owned) -> list[str]:
-    """The keys of the recordings that `thing` replays, in any of its lanes or cells."""
-    mentioned = b'recording"' in orjson.dumps([getattr(thing, "document", None), getattr(thing, "plan", None)])  # lists ask for every row
+    """The keys of the recordings that `item` replays, in any of its lanes or cells."""
+    # fast path: lists call this for every row
+    mentioned = b'recording"' in orjson.dumps([getattr(thing, "document", None), getattr(thing, "plan", None)])
     return _values(thing, "recording") if mentioned else []
 
 
@@ -21,9 +22,9 @@ def named_endpoints(thing: Owned) -> list[str]:
 
 
 def recordings_of(thing: Owned) -> list[Recording]:
-    """Everybody's rows of those recordings, each with `listed`: its endpoints, [{"name", ...}] or None.
+    """The rows of those recordings for all owners, annotated with `listed`: their endpoints, [{"name", ...}] or None.
 
-    Cached on `thing`: websockets need it where they must not query the database.
+    Cached on `item`, because websockets need it where they must not query the database.
     """
     cached = thing.__dict__
     if "recordings_of" not in cached:
@@ -34,19 +35,19 @@ def recordings_of(thing: Owned) -> list[Recording]:
 
 
 def private_recordings(thing: Owned) -> list[Recording]:
-    """The private ones among them, whoever owns them."""
+    """The private ones among those recordings, regardless of owner."""
     return [row for row in recordings_of(thing) if row.visibility == Visibility.PRIVATE]
 
 
 def with_parts(thing: Owned) -> list[Owned]:
-    """`thing`, and the objects with a document of their own that are shared together with it."""
+    """`item`, and the objects with their own document that are shared together with it."""
     return [thing, *thing.runs.all()] if isinstance(thing, Comparison) else [thing]
 
 
 def _values(thing: Owned, option: str, within: str = "") -> list[str]:
     """The distinct values of every option called `option`, in order; within: a part that the option's path must have."""
     document, plan = getattr(thing, "document", {}), getattr(thing, "plan", {})
-    found = [*_strings(document, ()), *(one for axis in plan.get("axes", ()) for one in _strings(axis["values"], axis["path"].split(".")))]
+    found = [*_strings(document, ()), *(string for axis in plan.get("axes", ()) for string in _strings(axis["values"], axis["path"].split(".")))]
     return list(dict.fromkeys(value for path, value in found if value and path[-1] == option and (not within or within in path)))
 
 

@@ -1,7 +1,7 @@
-"""The one rule for what a viewer does not get to read in an object that they may see.
+"""Redaction of objects that a viewer may see only in part.
 
-That is the name and the endpoints of a private recording, and the bug that a challenge grades. Everything that presents an object passes
-its JSON through `discreet`. Sharing an object that is based on a private recording also needs a confirmation (consequences.py).
+It hides the name and endpoints of a private recording, and the bug that a challenge grades. Every JSON representation of an object passes
+through this module. Sharing an object based on a private recording also needs a confirmation (confirmations.py).
 """
 
 import re
@@ -21,19 +21,19 @@ from simulator.runs.privacy.private_sources import named_endpoints, private_reco
 from simulator.scenarios.recordings.recording import SEAL, sealed
 
 IN_TITLES = 100
-"""So many letters of a name stand in the title of a scenario that replays it (importers/logs/replay.py)."""
+"""The number of characters of a recording's name used in the title of its replay scenario (importers/logs/replay.py)."""
 
 REPLAY_TITLE = re.compile(r"(.+), as recorded")
 
 TOLD = ("title", "text", "watch_for", "beats", "lane_title")
-"""The keys under which JSON has texts that people wrote."""
+"""The JSON keys that hold user-written text."""
 
 HIDDEN_BUG = "hidden"
 
 
 @dataclass(frozen=True, slots=True)
 class Hidden:
-    """What one viewer must not read in one object."""
+    """The data to hide from one viewer in one object."""
 
     names: tuple[str, ...] = ()
     endpoints: tuple[str, ...] = ()
@@ -41,20 +41,20 @@ class Hidden:
 
 
 def discreet(value: Any, thing: Owned, who: Who) -> Any:
-    """`value`, a text or JSON about `thing`, as `who` may read it."""
+    """Redact `value`, a text or JSON about `item`, for `who`."""
     hidden = hidden_from(thing, who)
     return value if hidden == Hidden() else _without(value, hidden, text=not isinstance(value, dict))
 
 
 def discreet_document(thing: Owned, who: Who) -> dict[str, Any]:
-    """The document of `thing` as `who` may read it, fit to be run again; Mistake (409) where that would take a hidden bug."""
+    """The redacted document of `item`, still runnable. Raises Mistake (409) if running it needs a hidden bug."""
     if isinstance(thing, Run):
         needs_known_bug(thing, who)
     return dict(discreet(thing.document, thing, who))
 
 
 def discreet_run(run: Run, who: Who) -> Run:
-    """A copy of `run` to be exported for `who`, never to be saved. The digest covers the endpoints' names, so it goes with them."""
+    """A redacted copy of `run` for export; never save it. The digest covers endpoint names, so it is removed with them."""
     seen = copy(run)
     seen.document, seen.summary = discreet_document(run, who), discreet(run.summary, run, who)
     if hidden_from(run, who).endpoints:
@@ -63,19 +63,19 @@ def discreet_run(run: Run, who: Who) -> Run:
 
 
 def needs_known_bug(run: Run, who: Who) -> None:
-    """Mistake (409) where the bug of `run` is kept from `who`."""
+    """Raise Mistake (409) if the bug of `run` is hidden from `who`."""
     if hides_bug(run, who):
         raise Mistake("run", N_("This would reveal the challenge's planted bug. Solve the challenge first."), status=409)
 
 
 def known_scenario(thing: Owned, who: Who) -> Scenario | None:
-    """The scenario that `thing` was made from, if `who` may see it. Even the key of a private one is made from its title."""
+    """The scenario that `item` was created from, if `who` may see it. Even the key of a private scenario reveals its title."""
     scenario: Scenario | None = thing.scenario
     return scenario if scenario and can_see(who, scenario) else None
 
 
 def hidden_from(thing: Owned, who: Who) -> Hidden:
-    """What `who` must not read in `thing`; staff may read everything. Queries the database only the first time for each `thing`."""
+    """The data in `item` to hide from `who`. Staff see everything. Only the first call for each `item` queries the database."""
     bug, rows = isinstance(thing, Run) and hides_bug(thing, who), recordings_of(thing)
     if who.role == "staff":
         return Hidden()
@@ -85,15 +85,15 @@ def hidden_from(thing: Owned, who: Who) -> Hidden:
         names = _replay_names(thing)
     if not orphaned and all(can_see(who, row) for row in rows):
         return Hidden(bug=bug)
-    known = {one["name"] for row in rows if can_see(who, row) for one in row.listed or ()}
+    known = {endpoint["name"] for row in rows if can_see(who, row) for endpoint in row.listed or ()}
     endpoints = (name for name in named_endpoints(thing) if name not in known and not name.startswith(SEAL))
     return Hidden(tuple(names), tuple(endpoints), bug)
 
 
 def hidden_names(thing: Owned, who: Who) -> list[str]:
-    """What others call the private recordings that `thing` replays, the longest first; staff may know.
+    """Other users' names for the private recordings that `item` replays, longest first. Empty for staff.
 
-    Whoever has the same requests can branch somebody else's run, and learns no name by it.
+    A user with the same requests can branch another user's run, but does not learn its recording's name.
     """
     named: list[Recording] = [] if who.role == "staff" else private_recordings(thing)
     own = {row.name for row in named if who.made(row)}
@@ -102,7 +102,7 @@ def hidden_names(thing: Owned, who: Who) -> list[str]:
 
 
 def _is_orphaned(thing: Owned, who: Who) -> bool:
-    """Whether `thing` is somebody else's, and its recording was deleted: that must not publish what was private."""
+    """Whether `item` belongs to another user and its recording was deleted. Deletion must not reveal private data."""
     return not (recordings_of(thing) or who.made(thing) or getattr(thing, "builtin", False)) and bool(recording_keys(thing))
 
 
@@ -118,7 +118,7 @@ def _is_scenario_summary(name: str, value: object) -> bool:
 
 
 def _without(value: Any, hidden: Hidden, text: bool, key: str = "") -> Any:
-    """text: whether `value` is, or is inside, a text that people wrote. key: the nearest key above it."""
+    """Redact recursively. `text`: whether `value` is, or is inside, user-written text. `key`: the nearest enclosing key."""
     if isinstance(value, dict):
         if key in ("classes", "requests", "before", "after", "value", "values"):
             value = _anonymous_class(value, hidden)
@@ -132,7 +132,7 @@ def _without(value: Any, hidden: Hidden, text: bool, key: str = "") -> Any:
         return HIDDEN_BUG
     for name in hidden.names if text else ():
         value = re.sub(rf"(?<!\w){re.escape(name)}(?!\w)", _in_place, value)
-    if value.isidentifier() and key not in ("label", "value", "values"):  # a state or an option, even if an endpoint is called the same
+    if value.isidentifier() and key not in ("label", "value", "values"):  # a state or an option, even if an endpoint has the same name
         return value
     for endpoint in sorted(hidden.endpoints, key=len, reverse=True):
         value = re.sub(rf"(?<![\w/]){re.escape(endpoint)}(?![\w/])", _alias(endpoint, hidden), value)

@@ -1,1 +1,1 @@
-"""Runs: how they are made, computed, shown, explained and exported."""
+"""Creation, execution, presentation, explanation and export of runs."""

@@ -1,4 +1,4 @@
-"""A Run that is too large for plain Python goes back to the queue until its machine code is there, and says how far that is."""
+"""Requeues a run that is too large for the interpreter until its kernel is compiled, and reports the compiler's progress."""
 
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -10,12 +10,12 @@ from simulator.runs.scheduling import compiler
 from simulator.runs.scheduling.workers import unattended
 
 MARK = "compiler"
-"""What the row names as its runner, with the percentage that is done."""
+"""Stored in the `runner` column, followed by the percentage compiled."""
 
 
 @contextmanager
 def patience(run: Run) -> Iterator[None]:
-    """Put `run` back where what is inside asks for machine code that is still being made."""
+    """Requeue `run` if the block needs a kernel that is still being compiled."""
     try:
         yield
     except NotCompiled:
@@ -23,13 +23,13 @@ def patience(run: Run) -> Iterator[None]:
 
 
 def standing(run: Run) -> str:
-    """The state of `run`, and what it waits for: whoever follows it is told when that changes."""
+    """The state of `run` with the reason it is waiting. Subscribers are notified when this string changes."""
     if unattended(run):
         return f"{run.state} unattended"
     return f"{run.state} {run.runner}" if compiled_share(run) is not None else str(run.state)
 
 
 def compiled_share(run: Run) -> float | None:
-    """How much is compiled of what `run` waits for, from 0 to 1; None where it waits for nothing of that kind."""
+    """The compiler's progress from 0 to 1, or None if `run` is not waiting for it."""
     mark, _blank, percent = run.runner.partition(" ")
     return int(percent) / 100 if run.state == State.QUEUED and mark == MARK else None

@@ -1,6 +1,7 @@
-"""The Segments of a Run as one block that plays anywhere: for a file that has no server to ask.
+"""Packs the segments of a run into one block, for playback without a server.
 
-zlib over the Segments from the first on, each as codec.py packs it but for the compression, after its length in four bytes (little-endian).
+The block is a zlib stream of all segments in order. Each is in the format of codec.py, uncompressed, and prefixed with its length in four
+bytes (little-endian).
 """
 
 import zlib
@@ -13,27 +14,24 @@ from simulator.runs.models import Run
 from simulator.runs.runs.presentation import segment_payload
 
 STEPS = ((1, 1), (2, 1), (4, 1), (8, 1), (16, 1), (64, 1), (64, 8), (64, 64))
-"""Of so many requests or messages one is kept, and of so many timers: the first of these that makes the block small enough."""
+"""Sampling strides for (requests or messages, timers). The first pair that makes the block small enough is used."""
 
 LONGEST = 12_000_000
-"""Bytes of a block that cannot be made small enough, at most."""
+"""The hard limit in bytes for a block that exceeds the target size at every stride."""
 
 LEVEL = 9
 LENGTH = 4
 
 
 class Carried(NamedTuple):
-    """A block, and of how many requests or messages it has one."""
+    """A block, and the stride at which its requests or messages were sampled."""
 
     block: bytes
     stride: int
 
 
 def carried(run: Run, bytes_at_most: int) -> Carried:
-    """The block of `run`, in `bytes_at_most` if leaving out some of its requests or messages is enough for that.
-
-    Mistake where it is far too long.
-    """
+    """Pack `run`, sampling its requests or messages to fit `bytes_at_most` if possible. Raises Mistake above the hard limit."""
     return web_jobs.call(_carried, run, bytes_at_most)
 
 
@@ -42,7 +40,7 @@ def _carried(run: Run, bytes_at_most: int) -> Carried:
     if whole is not None:
         return Carried(whole, 1)
     found, first, last = None, 1, len(STEPS) - 1
-    while first < last:  # the later the step, the smaller the block
+    while first < last:  # binary search: later steps give smaller blocks
         middle = (first + last) // 2
         block = _packed(run, STEPS[middle], bytes_at_most)
         if block is None:
@@ -57,7 +55,7 @@ def _carried(run: Run, bytes_at_most: int) -> Carried:
 
 
 def _packed(run: Run, step: tuple[int, int], bytes_at_most: int) -> bytes | None:
-    """None where it would be more."""
+    """The block at one sampling step, or None if it exceeds `bytes_at_most`."""
     every = {"requests": step[0], "messages": step[0], "timers": step[1]}
     compressor, block = zlib.compressobj(LEVEL), bytearray()
     for number in range(run.segment_count):

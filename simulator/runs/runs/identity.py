@@ -1,4 +1,4 @@
-"""What decides a Trace and what is told of it: Runs with the same key need be computed only once."""
+"""The cache key of a trace and its summary. Runs with the same key are computed only once."""
 
 import os
 from collections.abc import Iterator
@@ -14,14 +14,14 @@ from simulator.runs.models import Run
 PROGRAM = str(Path(__file__).resolve().parents[2])
 PAGES = f"{PROGRAM}/web"
 SAID = ("title", "summary", "concepts", "text", "watch_for", "beats", "order", "compare", "seed")
-"""Parts of a Scenario that decide nothing: what people read, and the seed, which the Run has."""
+"""Scenario fields that are not part of the key: display text, and the seed, which is taken from the run."""
 
 
 def trace_key(run: Run) -> str:
-    """The same for Runs that this program computes alike, whoever asks for them.
+    """A key that is equal for runs with identical results, regardless of owner.
 
-    A Recording is named after its content. Code in a folder of one's own counts where it computes the Run.
-    What the Action of a Branch changed is measured for Branches only.
+    Recordings are content-addressed. Custom code counts if the run uses it. Branches have different keys, because only they measure the
+    effect of their action.
     """
     document = {name: value for name, value in run.document.items() if name not in SAID}
     code = f"{program()}{engine_of(run.document).partition('+')[2]}"
@@ -30,7 +30,7 @@ def trace_key(run: Run) -> str:
 
 @cache
 def program() -> str:
-    """Stands for the code of this process below the pages: people change systems of their own without a new engine version."""
+    """A hash of the source code outside the web layer. Users edit their systems without changing the engine version."""
     found = sha256()
     for root in (PROGRAM, *map(str, plugins.folders())):
         for path in _sources(root):
@@ -41,7 +41,7 @@ def program() -> str:
 
 
 def _sources(root: str) -> Iterator[str]:
-    """Every source file below a folder in a fixed order, but those of the pages; or the one file that `root` is."""
+    """The source files below `root` in a fixed order, except the web layer's. `root` may also be a single file."""
     if os.path.isfile(root):
         yield root
     for folder, folders, files in os.walk(root):
@@ -49,4 +49,4 @@ def _sources(root: str) -> Iterator[str]:
         yield from (f"{folder}/{name}" for name in sorted(files) if name.endswith(".py"))
 
 
-program()  # now, for this is the code that is being loaded; later the files may say something else
+program()  # hash the code as it is loaded; the files may change later

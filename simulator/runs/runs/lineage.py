@@ -1,4 +1,7 @@
-"""Which Run stores which Segment: [[first number, run id], ...], rising; each entry holds up to the next. Pure."""
+"""Pure functions on lineages, which map segment numbers to the run that stores them.
+
+A lineage is an ascending list of [first number, run id]. Each entry applies until the next.
+"""
 
 from collections.abc import Iterator
 from math import inf
@@ -15,12 +18,12 @@ def spans(lineage: Lineage) -> Iterator[tuple[int, float, str]]:
 
 
 def part(lineage: Lineage, since: float, until: float = inf) -> Lineage:
-    """What `lineage` says of the numbers from `since` on, below `until`."""
+    """The part of `lineage` for the numbers in [since, until)."""
     return [[max(first, since), holder] for first, end, holder in spans(lineage) if first < until and end > since and since < until]
 
 
 def joined(*parts: Lineage) -> Lineage:
-    """The parts as one, without entries that say what the one before says."""
+    """Concatenate lineages, merging adjacent entries for the same run."""
     whole: Lineage = []
     for entry in (entry for part in parts for entry in part):
         if not whole or whole[-1][1] != entry[1]:
@@ -29,5 +32,5 @@ def joined(*parts: Lineage) -> Lineage:
 
 
 def replaced(lineage: Lineage, holder: str, other: Lineage) -> Lineage:
-    """`lineage` with what `other` says wherever it names `holder`."""
+    """`lineage` with the ranges stored by `holder` replaced by the same ranges of `other`."""
     return joined(*(part(other, first, end) if name == holder else [[first, name]] for first, end, name in spans(lineage)))

@@ -40,7 +40,7 @@ def must_wait(run_id: UUID) -> bool:
 
 
 def _next() -> UUID | None:
-    """The oldest waiting run of the person with the fewest runs being computed."""
+    """The oldest waiting run of the user with the fewest running runs."""
     running = Counter(Run.objects.filter(state=State.RUNNING, follows=None).values_list("owner", "session_key"))
     rows = waiting().order_by("created", "lane").values_list("pk", "owner", "session_key")
     return min(rows, key=lambda row: running[row[1:]], default=[None])[0]

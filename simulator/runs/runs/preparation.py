@@ -1,6 +1,6 @@
-"""Computes the built-in Scenarios while nobody waits for the workers, so that they open at once, also after a restart.
+"""Precomputes the built-in scenarios while the workers are idle, so that they open immediately, even after a restart.
 
-These Runs are nobody's: they lend their Segments to whoever asks for the same. When the program changes, they are made anew.
+These runs have no owner, and share their segments with identical runs. They are recomputed when the code changes.
 """
 
 from functools import cache
@@ -27,9 +27,9 @@ NOBODY = Who()
 
 
 def prepare(place: int, runner: str) -> int | None:
-    """Compute the next built-in Scenario, from number `place` on, that is not known; where to go on, None after the last.
+    """Compute the next missing built-in scenario from index `place`. Returns the index to continue at, or None after the last.
 
-    It stops as soon as somebody waits for a worker, and begins again later. Traffic waits until its machine code is there.
+    It yields as soon as a user's task is queued, and starts again later. Traffic scenarios wait for their compiled kernels.
     """
     if place == 0:
         _forget_older()
@@ -43,7 +43,7 @@ def prepare(place: int, runner: str) -> int | None:
         run.refresh_from_db()
         interrupted = run.unfinished
         if run.state != State.DONE or run.trace_key is None:
-            run.delete()  # whoever has begun to follow it gets what there is, and goes on
+            run.delete()  # its followers keep the existing segments and continue
         return number if interrupted else number + 1
     return None
 
@@ -65,7 +65,7 @@ def _begin(document: ScenarioDocument) -> Run | None:
 
 
 def _forget_older() -> None:
-    """Delete what an older program has prepared."""
+    """Delete the runs precomputed by older code."""
     current = {trace_key(unasked(document, NOBODY)) for document in _documents()}
     prepared = Run.objects.filter(owner=None, session_key="", visibility=Visibility.PRIVATE, trace_key__isnull=False)
     for run in prepared.exclude(trace_key__in=current).filter(branches=None):
@@ -73,7 +73,7 @@ def _forget_older() -> None:
 
 
 def _give_way() -> None:
-    """Unwanted where a task waits in the queue of those that somebody has asked for."""
+    """Raise WorkCancelled if a user's task is queued."""
     try:
         waiting = connection().llen(settings.CELERY_TASK_DEFAULT_QUEUE)
     except redis.RedisError:

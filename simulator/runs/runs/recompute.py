@@ -1,4 +1,4 @@
-"""Begins a Run anew that an older engine computed a part of: what two engines compute does not fit together."""
+"""Restarts a run that an older engine partly computed. Segments from different engines are incompatible."""
 
 from typing import Any
 
@@ -11,9 +11,9 @@ JSON = dict[str, Any]
 
 
 def renew(run: Run) -> None:
-    """Make `run`, which is unfinished, today's engine's, and forget what it has. The row is changed, not stored.
+    """Reset the unfinished `run` for the current engine. The row is modified but not saved.
 
-    Whoever shows a part of that keeps it.
+    Runs that share its segments keep them.
     """
     if run.first_segment:
         run.older = came_from(run.engine_version, today=engine_of(run.document))
@@ -27,8 +27,10 @@ def renew(run: Run) -> None:
 def came_from(
         engine_version: str, digest: str | None = None, summary: JSON | None = None, config: JSON | None = None,
         today: str = ENGINE_VERSION) -> JSON | None:
-    """Run.older of what comes from something that `engine_version` computed, where `today` another one would; of the very same Run,
-    with what came out."""
+    """The value of `Run.older` for a run derived from one computed by `engine_version`, or None if that equals `today`.
+
+    The old results are passed only when the same run is recomputed.
+    """
     if engine_version == today:
         return None
     return {"engine_version": engine_version, "digest": digest, "summary": summary, "config": config}

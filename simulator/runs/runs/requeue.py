@@ -7,7 +7,7 @@ from simulator.runs.scheduling.leased_work import lease
 
 
 def requeue(run: Run, reason: str) -> None:
-    """It keeps its stored segments and its followers. `reason` is stored as its runner. Does nothing if another task has it by now."""
+    """Requeue `run` with its segments and followers, storing `reason` as its runner. Does nothing if another task has taken it."""
     ours = Run.objects.filter(pk=run.pk, state=State.RUNNING, runner=run.runner)
     if ours.update(state=State.QUEUED, runner=reason, attempts=0, lease_until=lease()):
         announce(run.pk, Run.objects.values_list("segment_count", flat=True).get(pk=run.pk), str(State.QUEUED))

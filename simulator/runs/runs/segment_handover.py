@@ -1,6 +1,6 @@
-"""Hands the Segments of a Run that goes, or is computed anew, to one that shows them too: nobody loses what they see.
+"""Transfers the segments of a deleted or recomputed run to another run that shares them.
 
-What no Run shows any more goes with the last one that stores it.
+Segments that no other run shares are deleted with their last holder.
 """
 
 from functools import partial
@@ -11,8 +11,8 @@ from simulator.runs.runs.sharing import borrow, release
 
 
 def leave(run: Run) -> None:
-    """Prepare the deletion of `run`, be it by its page, by REST, in the admin or with its owner's account."""
-    Loan.objects.filter(run=run).delete()  # it inherits nothing from those that are deleted with it
+    """Prepare the deletion of `run`, whether from its page, REST, the admin or the deletion of its owner's account."""
+    Loan.objects.filter(run=run).delete()  # it must not inherit segments from runs deleted together with it
     release(run)
     hand_over(run)
 
@@ -23,12 +23,12 @@ def hand_over(run: Run) -> None:
     if not users:
         return
     name = str(run.pk)
-    heir = max(users, key=partial(_shown, name))  # all show the beginning of one Trace, so this one can serve them all
+    heir = max(users, key=partial(_shown, name))  # all share a prefix of one trace, so the longest covers them all
     own = replaced(heir.lineage, name, [[0, str(heir.pk)]])
     for first, end, holder in spans(heir.lineage):
         if holder == name:
             numbers = {"number__gte": first, "number__lt": min(end, heir.segment_count)}
-            Segment.objects.filter(run=heir, **numbers).delete()  # the same bytes, of an attempt that was overtaken
+            Segment.objects.filter(run=heir, **numbers).delete()  # identical bytes from a superseded attempt
             Segment.objects.filter(run=run, **numbers).update(run=heir)
     Loan.objects.filter(holder=run).delete()
     for user in users:
@@ -38,5 +38,5 @@ def hand_over(run: Run) -> None:
 
 
 def _shown(holder: str, run: Run) -> float:
-    """Up to which Segment `run` shows those of `holder`."""
+    """The end of the range of segments that `run` uses from `holder`."""
     return max((min(end, run.segment_count) for _first, end, name in spans(run.lineage) if name == holder), default=0)

@@ -1,7 +1,7 @@
-"""Lets Runs that ask for the same show one Trace: what is known is not computed again, and what is being computed is followed.
+"""Trace sharing: a run identical to a finished one reuses its trace, and one identical to a running one follows it.
 
-Who follows a Run is `running` with it, within the same lease; its worker tells them all how far it is and how it ended. Where it
-is cancelled, deleted, or stopped by a budget smaller than theirs, one of the followers goes on from there, and the others follow that one.
+A follower is `running` under the leader's lease, and the leader's worker updates its progress and final state. If the leader is cancelled,
+deleted or stopped by a lower limit, one follower takes over from there and the others follow that one.
 """
 
 from collections.abc import Iterable
@@ -27,12 +27,12 @@ JSON = dict[str, Any]
 
 
 def share(run: Run) -> bool:
-    """Whether another Run has, or is getting, what `run` asks for: it then shows the same. The row is changed, not stored.
+    """Attach `run` to an identical finished or running run, and return whether there is one. The row is modified but not saved.
 
-    Nobody is given more than their own budget would have let them compute. Call it in a transaction: the other Run must not go meanwhile.
+    A run never gets more than its own limits allow. Call this in a transaction, so that the other run cannot be deleted meanwhile.
     """
     if run.older and run.older["digest"]:
-        return False  # it is computed to be compared with what an older engine had made
+        return False  # it is recomputed for comparison with an older engine's result
     key, now = trace_key(run), timezone.now()
     others = Run.objects.select_for_update(no_key=True).filter(trace_key=key).exclude(pk=run.pk).order_by("created", "pk")
     if settings.DISTVIZ_PRIVATE_TRACES:
@@ -55,31 +55,31 @@ def share(run: Run) -> bool:
 
 
 def borrow(run: Run) -> None:
-    """Note whose Segments `run`, which is stored, shows."""
+    """Record which runs hold the segments of the saved `run`."""
     holders = {UUID(holder) for _first, holder in run.lineage} - {run.pk}
     if holders:
         Loan.objects.bulk_create([Loan(run=run, holder_id=holder) for holder in sorted(holders)], ignore_conflicts=True)
 
 
 def of(run: Run, summary: JSON) -> JSON:
-    """The summary of the same Trace, as it is told of `run`: how a log was read is its owner's own."""
+    """A shared trace's summary, adapted to `run`: the details of how a log was parsed are private to each owner."""
     reading = traffic_of(run.document, run)
     return {name: value for name, value in summary.items() if name != "recording"} | ({"recording": reading} if reading else {})
 
 
 def followers(run: Run) -> QuerySet:
-    """The Runs that this one's worker computes with it."""
+    """The running runs that follow `run`."""
     return Run.objects.filter(follows=run.pk, state=State.RUNNING)
 
 
 def advance(run: Run, **progress: Any) -> list[UUID]:
-    """Bring the followers up to `progress`; their ids."""
+    """Update the followers with `progress`, and return their ids."""
     found = followers(run)
     return list(found.values_list("pk", flat=True)) if found.update(**progress) else []
 
 
 def end(run: Run, state: Ending, facts: JSON) -> list[UUID]:
-    """End the followers as `run` ended; those whom a larger budget takes further go on. The ids of the ended."""
+    """Give the followers the final state of `run`, and return their ids. Followers with higher limits are requeued instead."""
     found = followers(run)
     if state == State.BUDGET:
         _go_on(found.filter(Q(budget_events__gt=run.budget_events) | Q(budget_bytes__gt=run.budget_bytes)))
@@ -91,7 +91,7 @@ def end(run: Run, state: Ending, facts: JSON) -> list[UUID]:
 
 
 def release(run: Run) -> None:
-    """`run` is not computed further: whoever followed it goes on without it."""
+    """Requeue the followers of `run`, which is no longer being computed."""
     _go_on(followers(run))
 
 
@@ -107,7 +107,7 @@ def _queue(found: Iterable[UUID]) -> None:
 
 
 def _show(run: Run, other: Run) -> None:
-    """Let `run` have the Segments that `other` has, and those that it will get."""
+    """Make `run` use the current and future segments of `other`."""
     before = run.segment_count if run.segment_count > other.segment_count else 0
     run.lineage = joined(part(run.lineage, 0, before), part(other.lineage, before))
     if not before:

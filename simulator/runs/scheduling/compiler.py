@@ -1,4 +1,4 @@
-"""What the processes of an installation know of each other's compiling: who is at it, and how much is done."""
+"""File-based coordination of compiler processes: mutual exclusion, liveness and progress."""
 
 import json
 import os
@@ -20,7 +20,7 @@ _announced: list[TextIO] = []
 
 @contextmanager
 def alone() -> Iterator[None]:
-    """Wait until no other process compiles; none will meanwhile."""
+    """Hold the exclusive compiler lock during the block."""
     with _opened("compiler.alive") as alive, _opened("compiler.lock") as lock:
         flock(alive, LOCK_SH)
         flock(lock, LOCK_EX)
@@ -35,7 +35,7 @@ def announce() -> None:
 
 
 def withdraw() -> None:
-    """End what `announce` declared, also for forked processes, which share the lock."""
+    """Undo `announce`, also for forked processes, which share the lock."""
     while _announced:
         with _announced.pop() as alive:
             flock(alive, LOCK_UN)
@@ -54,14 +54,14 @@ def busy() -> bool:
 
 
 def tell(share: float) -> None:
-    """Say how much is done, from 0 to 1, to whoever asks `done`."""
+    """Publish the progress, from 0 to 1."""
     draft = _folder() / f"compiler.{os.getpid()}.new"  # several workers may start at once
     draft.write_text(json.dumps(round(share, 2)))
     os.replace(draft, _folder() / "compiler.json")
 
 
 def done() -> float:
-    """How much is compiled, from 0 to 1; 0 where nobody has begun."""
+    """The published progress from 0 to 1, or 0 if no compiler has started."""
     with suppress(OSError, TypeError, ValueError):
         return float(json.loads((_folder() / "compiler.json").read_text()))
     return 0.0

@@ -1,8 +1,7 @@
-"""Leased work: what keeps Runs, Hunts and Experiments safe from workers that die.
+"""Leases, which let runs, hunts and experiments survive worker crashes.
 
-A row is unfinished until a worker says how it ended. Whoever computes it, or a chunk of it, holds a lease and
-extends it while at work. A lease that runs out frees the work for somebody else, so a dead worker costs time only.
-A chunk that has cost ATTEMPTS_AT_MOST workers their lives is given up.
+A row is unfinished until a worker stores its final state. The worker that computes it, or a chunk of it, holds a lease and keeps renewing
+it. An expired lease frees the work for another worker, so a crash only costs time. A chunk is abandoned after ATTEMPTS_AT_MOST crashes.
 """
 
 import logging
@@ -34,35 +33,35 @@ from simulator.runs.scheduling import task_queue
 from simulator.runs.told import kept
 
 ATTEMPTS_AT_MOST = 5
-"""Starts of one step without an end, after which it is believed to kill its workers."""
+"""The number of unfinished attempts after which a step is assumed to crash its workers."""
 
 STEP_S = 0.5
-"""How long a step of a Hunt or an Experiment should take: Runs of other people come in between."""
+"""The target duration of a step of a hunt or an experiment. Other users' runs are scheduled between steps."""
 
 GROWTH = 4
-"""A chunk is at most so many times as large as all before it: nobody knows yet what a part of it costs."""
+"""A chunk is at most this many times as large as all earlier ones together, because the cost per item is not yet known."""
 
 BEAT_S = 2.0
-"""How often what takes long extends its lease, and looks whether it is still wanted; more often where leases are short."""
+"""The interval of lease renewals and cancellation checks. It is reduced for short leases."""
 
 log = logging.getLogger(__name__)
 
 Ending = Any
-"""A State. mypy takes the members of Django's choices for the pairs that they are written as."""
+"""A member of State. Without Django's stubs, mypy sees the (value, label) pair that it is declared as."""
 
 Search = Hunt | Experiment
-"""Work that goes on in chains of steps, each queued by the one before."""
+"""Work that runs as chains of steps, each queued by its predecessor."""
 
 Chunk = HuntChunk | ExperimentChunk
 """A part of a Search that one task computes."""
 
 
 class Unwanted(Exception):
-    """The work was cancelled, deleted or handed to another task while it was computed."""
+    """The work was cancelled, deleted or reassigned to another task while it was being computed."""
 
 
 class Limit(Exception):
-    """The work cannot go on. It ends in `state`, with a sentence that says why."""
+    """The work cannot continue. It ends in `state`, with `sentence` as the reason."""
 
     def __init__(self, state: Ending, sentence: Phrase) -> None:
         super().__init__(sentence)
@@ -70,18 +69,18 @@ class Limit(Exception):
 
 
 def lease() -> datetime:
-    """Until when whoever begins or extends some work now is believed to be at it."""
+    """The expiry of a lease that is granted or renewed now."""
     return timezone.now() + timedelta(seconds=settings.DISTVIZ_LEASE_S)
 
 
 def wanted(row: Search) -> QuerySet:
-    """The row of a step, as long as it is unfinished and no newer generation of steps has taken over."""
+    """A queryset with `row`, provided that it is unfinished and no newer generation of steps has taken over."""
     return type(row).objects.filter(pk=row.pk, generation=row.generation, state__in=UNFINISHED)
 
 
 @contextmanager
 def endings(row: Run | Search, finish: Callable[[Ending, Phrase], None], too_long: Phrase) -> Iterator[None]:
-    """Ends the row by `finish` where the work inside cannot go on; `too_long` is said where its time is up.
+    """Call `finish` with the final state if the block fails. `too_long` is the message for the time limit.
 
     `finish` must be picklable: if the job is killed at a limit, its supervisor calls it.
     """
@@ -104,8 +103,8 @@ def endings(row: Run | Search, finish: Callable[[Ending, Phrase], None], too_lon
         finish(State.BUDGET, out_of_memory())
     except DatabaseTrouble:
         raise  # the row stays unfinished; the reconciler queues it again
-    except Exception as error:  # our mistake: the log has the trace, the person a sentence, the worker lives on
-        if terminate_handler_fired():  # but where it was told to stop: compiled code can turn its SystemExit into another error
+    except Exception as error:  # a bug: log the traceback, show the user a message, and keep the worker alive
+        if terminate_handler_fired():  # during shutdown, compiled code can turn SystemExit into another error
             raise SystemExit from error
         own = blamed(error)
         if own is None:
@@ -115,9 +114,9 @@ def endings(row: Run | Search, finish: Callable[[Ending, Phrase], None], too_lon
 
 def take_step(kind: type[Search], key: UUID, generation: int, work: Callable[[Search], int],
               queue: Callable[[UUID, int, int], None], too_long: Phrase, begin: Callable[[Search], None]) -> None:
-    """One step of a Hunt or an Experiment: `work` does it and answers how many steps are to follow.
+    """Run one step of a hunt or an experiment. `work` returns the number of steps to queue next.
 
-    What an older engine has found is forgotten: `begin` makes the row as it was before its first step, and that is queued.
+    Results from an older engine are discarded: `begin` resets the row, which is then requeued.
     """
     row = kind.objects.filter(pk=key, generation=generation, state__in=UNFINISHED).first()
     if row is None:
@@ -134,7 +133,7 @@ def take_step(kind: type[Search], key: UUID, generation: int, work: Callable[[Se
 
 
 def _begun_anew(row: Search, begin: Callable[[Search], None]) -> bool:
-    """Whether it was this task that made the row today's engine's."""
+    """Reset the row for the current engine. Returns False if another task got there first."""
     with transaction.atomic():
         if not wanted(row).update(generation=row.generation + 1, lease_until=lease()):
             return False
@@ -146,7 +145,7 @@ def _begun_anew(row: Search, begin: Callable[[Search], None]) -> bool:
 
 
 def finish_search(row: Search, state: Ending, sentence: Phrase | str = "") -> None:
-    """Say how a Hunt or an Experiment ended, unless somebody has."""
+    """Store the final state of a hunt or an experiment, unless it already has one."""
     unfinished = type(row).objects.filter(pk=row.pk, state__in=UNFINISHED)
     if unfinished.update(state=state, finished=timezone.now(), error=kept(sentence)):
         row.refresh_from_db()
@@ -155,9 +154,9 @@ def finish_search(row: Search, state: Ending, sentence: Phrase | str = "") -> No
 
 def claim(row: Search, open_chunks: Callable[[], QuerySet], new_chunk: Callable[[], Chunk | None], left: Callable[[], int],
           given_up: Callable[[Chunk], Phrase]) -> Chunk | None:
-    """A chunk for this task: one whose task is gone, else a new one where something is left; None where all are taken.
+    """Claim a chunk with an expired lease, or else a new one. Returns None if all are taken.
 
-    `open_chunks` are those without a result. `new_chunk` answers None where another task was quicker.
+    `open_chunks` returns those without a result. `new_chunk` returns None if it loses a race with another task.
     """
     while True:
         row.refresh_from_db()
@@ -185,15 +184,15 @@ def _retaken(open_chunks: QuerySet, chunk: Chunk) -> Chunk | None:
 
 
 def chunk_size(seconds_each: float | None, before: int, left: int) -> int:
-    """How many parts make about one step, where one takes `seconds_each` and `before` were given out or done before."""
+    """The number of items that takes about one step. `before` is the number already assigned or completed."""
     fitting = max(1, int(STEP_S / max(seconds_each, 1e-6))) if seconds_each else 1
     return min(fitting, GROWTH * max(1, before), left)
 
 
 class Beat:
-    """Called often while something is computed; now and then it extends the lease. Unwanted where `extend` says no.
+    """Called frequently during a computation to renew the lease. Raises WorkCancelled if `extend` returns a false value.
 
-    Inside `supervised` the job's supervisor extends the lease too, however long the job goes without calling.
+    Inside `supervised`, the job's supervisor also renews the lease, however long the job goes without calling.
     """
 
     def __init__(self, extend: Callable[[datetime], object], defer: Callable[[], None] | None = None) -> None:
@@ -208,7 +207,7 @@ class Beat:
             yield self
 
     def __call__(self) -> None:
-        """Extend the lease if it is time to."""
+        """Renew the lease if that is due."""
         limits.alive()
         if time.monotonic() < self._next:
             return

@@ -27,7 +27,7 @@ def defer_chunk(row: Search, chunk: Chunk) -> None:
 
 
 def defer_turn(hunt: Hunt) -> None:
-    """The same for the turn at minimising a hunt's schedule."""
+    """Like `defer_chunk`, for a step that minimises a hunt's schedule."""
     _defer(hunt, wanted(hunt).filter(attempts__gt=0), "turn_until")
 
 

@@ -1,4 +1,4 @@
-"""Hands Runs, Hunts and Experiments to the workers, by the names of their tasks: whoever queues need not import what computes."""
+"""Queues runs, hunts and experiments by task name, so that callers need not import the simulation code."""
 
 import logging
 import time
@@ -16,29 +16,29 @@ from simulator.runs.models import Experiment, Hunt, Run, State
 
 RUN, HUNT, EXPERIMENT = "simulator.runs.simulate", "simulator.runs.hunt", "simulator.runs.experiment"
 PREPARATION = "simulator.runs.prepare"
-"""Names of tasks. Messages under these names may lie in the broker while distviz is updated."""
+"""Task names. They must stay stable, because messages may remain in the broker during an upgrade."""
 
 RETRIES = {"max_retries": 1, "interval_start": 0, "interval_step": 0.1, "interval_max": 0.1}
-"""A connection from before a restart of Redis fails once; a Redis that is away must not hold up the page."""
+"""A connection from before a Redis restart fails once. A Redis outage must not block the request."""
 
 CHAINS = 4
-"""Steps of one Hunt or Experiment that are under way at a time, at most; each queues the next one."""
+"""The maximum number of concurrent steps of one hunt or experiment. Each step queues the next."""
 
 LOW_PRIORITY = 9
-"""Redis' last: whoever presses Run waits for the steps that are under way, not for those that are queued."""
+"""The lowest priority in Redis. A new run waits only for running steps, not for queued ones."""
 
 AGAIN_S = 2
-"""How long a task waits that cannot be done yet."""
+"""The delay before retrying a task that cannot start yet."""
 
 SILENT_S = 1.0
-"""How long nothing is queued after a failure: whoever queues several things waits for a silent Redis once."""
+"""Sends fail immediately for this long after a failure, so that a batch of sends waits for only one timeout."""
 
 log = logging.getLogger(__name__)
 _silent_until = [0.0]
 
 
 def queue(run_id: UUID) -> None:
-    """Hand a Run to the workers. Where the broker is away, the reconciler does it once it is back."""
+    """Queue a run. If the broker is down, the reconciler queues it after recovery."""
     try:
         _send(RUN, [str(run_id)])
     except OperationalError as trouble:
@@ -47,23 +47,23 @@ def queue(run_id: UUID) -> None:
 
 
 def queue_again(task: str, *arguments: str | int) -> None:
-    """Hand out a task after a while that cannot be done yet. Where the broker is away, the reconciler does it once the lease is over."""
+    """Requeue a task with a delay. If the broker is down, the reconciler queues it once the lease expires."""
     with suppress(OperationalError):
         _send(task, arguments, countdown=AGAIN_S)
 
 
 def queue_hunt(hunt_id: UUID, generation: int, chains: int = CHAINS) -> None:
-    """Hand the next step of a Hunt to the workers, `chains` times. Where the broker is away, the reconciler does it later."""
+    """Queue the next step of a hunt `chains` times. If the broker is down, the reconciler queues it later."""
     _queue_steps(Hunt, HUNT, hunt_id, generation, chains)
 
 
 def queue_experiment(experiment_id: UUID, generation: int, chains: int = CHAINS) -> None:
-    """Hand the next step of an Experiment to the workers, `chains` times. Where the broker is away, the reconciler does it later."""
+    """Queue the next step of an experiment `chains` times. If the broker is down, the reconciler queues it later."""
     _queue_steps(Experiment, EXPERIMENT, experiment_id, generation, chains)
 
 
 def queue_preparation(place: int = 0) -> None:
-    """Have the built-in Scenarios computed, from number `place` on, when the workers have nothing else to do. Nobody waits for it."""
+    """Queue the precomputation of built-in scenarios from index `place`, at low priority and on a best-effort basis."""
     try:
         _send(PREPARATION, [place], priority=LOW_PRIORITY)
     except OperationalError as trouble:
@@ -71,8 +71,8 @@ def queue_preparation(place: int = 0) -> None:
 
 
 def waiting(priority: int) -> int:
-    """Tasks of that priority that no worker has taken yet. RedisError where the broker does not answer."""
-    from kombu.transport.redis import Channel  # whoever only queues need not wait for it
+    """The queue length at this priority. Raises RedisError if the broker is unreachable."""
+    from kombu.transport.redis import Channel  # deferred: producers do not need this import
 
     step = max(step for step in Channel.priority_steps if step <= priority)  # kombu keeps a list for each
     queue = settings.CELERY_TASK_DEFAULT_QUEUE
@@ -89,7 +89,7 @@ def _queue_steps(kind: type[Hunt | Experiment], task: str, key: UUID, generation
 
 
 def _send(task: str, arguments: Sequence[str | int], **options: int) -> None:
-    """Put a task into the queue; OperationalError where the broker does not take it within a few seconds."""
+    """Send a task. Raises OperationalError if the broker does not accept it within a few seconds."""
     if time.monotonic() < _silent_until[0]:
         raise OperationalError("the broker did not answer a moment ago")
     try:

@@ -1,4 +1,4 @@
-"""Which workers are there: each says so every few seconds, from the loop in which it takes its tasks."""
+"""Worker liveness. Each worker sends a heartbeat every few seconds from the loop that consumes its tasks."""
 
 import logging
 import time
@@ -11,24 +11,24 @@ from simulator.runs.announce import connection, failed, silent
 from simulator.runs.models import Experiment, Hunt, Run, State
 
 KEY = "distviz:workers"
-"""Names of workers, by the time at which they were last heard, on Redis' clock."""
+"""A sorted set of worker names, scored by their last heartbeat on the Redis clock."""
 
 EVERY_S = 2.0
 SPENT = "distviz:spent"
-"""Seconds that all workers have spent, by the name of the task."""
+"""Total compute seconds of all workers, by task name."""
 
 GONE_S = 10
-"""After so much silence a worker is believed to be gone."""
+"""A worker without a heartbeat for this long is considered dead."""
 
 KNOWN_S = 1.0
-"""Who asks again so soon gets the same answer: pages and probes may ask often."""
+"""The cache lifetime of the worker count, which pages and probes read often."""
 
 log = logging.getLogger(__name__)
 _known = [(0, float("-inf"))]
 
 
 def here(name: str) -> None:
-    """The worker `name` is there, and takes tasks."""
+    """Record a heartbeat of the worker `name`."""
     try:
         seconds, _micros = connection().time()
         with connection().pipeline() as pipe:
@@ -40,7 +40,7 @@ def here(name: str) -> None:
 
 
 def answering() -> int:
-    """How many workers are there; none where Redis does not answer, for then none can be reached."""
+    """The number of live workers. It is 0 while Redis is down, since none can be reached."""
     count, asked = _known[0]
     if silent():
         return 0
@@ -56,19 +56,19 @@ def answering() -> int:
 
 
 def spend(task: str, seconds: float) -> None:
-    """Some seconds more went into tasks of that name."""
-    with suppress(redis.RedisError):  # it is only counted
+    """Add to the compute time of a task name."""
+    with suppress(redis.RedisError):  # only a metric
         connection().hincrbyfloat(SPENT, task.rpartition(".")[2], seconds)
 
 
 def spent() -> dict[str, float]:
-    """Seconds that went into tasks so far, by name; since the broker was new."""
+    """Compute seconds by task name, since the broker's data was last reset."""
     found: Any = connection().hgetall(SPENT)
     return {task.decode(): float(seconds) for task, seconds in found.items()}
 
 
 def unattended(row: Run | Hunt | Experiment) -> bool:
-    """Whether `row` waits, and no worker answers. Asked once of each row that is read: sockets tell it where nobody may wait."""
+    """Whether `row` is waiting while no worker is alive. Cached on `row`, because websockets need it where they must not block."""
     waits = row.state == State.QUEUED if isinstance(row, Run) else row.unfinished
     if not waits:
         return False

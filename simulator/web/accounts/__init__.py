@@ -1,1 +1,1 @@
-"""Accounts: passwords, tokens, lists of a class, and sign-in through an organisation."""
+"""Accounts: passwords, API tokens, class lists and single sign-on."""

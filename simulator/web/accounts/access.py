@@ -13,10 +13,10 @@ from simulator.web.accounts.models import Scope, Token
 
 
 class TokenAccess(TokenAuthentication):
-    """The user of a token, within the scope of the token."""
+    """Authenticates a bearer token and enforces its scope."""
 
     def authenticate(self, request: Request) -> tuple[AbstractBaseUser, Token] | None:
-        """(user, token); None where the request brings none."""
+        """Return (user, token), or None if the request has no token."""
         try:
             found = super().authenticate(request)
         except (AuthenticationFailed, UnicodeDecodeError) as trouble:
@@ -28,7 +28,7 @@ class TokenAccess(TokenAuthentication):
 
 
 class TokenScheme(OpenApiAuthenticationExtension):
-    """The token, as OpenAPI writes it."""
+    """The OpenAPI security scheme for tokens."""
 
     target_class = "simulator.web.accounts.access.TokenAccess"
     name = "token"

@@ -1,14 +1,13 @@
-"""Accounts for a whole class, and links to set a password, in the administration.
+"""Admin pages for importing a class list and for password setup links.
 
 admin_class.html    GET, POST /admin/auth/user/import/
-    form        the file, and a group for those in it
-    people      [Person, ...] once a file was read; `fresh` of them get an account, `refused` cannot be imported,
-                and `kept` is the form field that holds the others
-    notes       how the file was read, and which lines were skipped
-
-admin_links.html    after accounts were made, and by the action of the list
-    people      [{"person": User, "link"}, ...]; `kept` is the form field that holds them for the download
-    days        how long a link works
+    form        the file, and an optional group
+    people      [Person, ...] after an upload; `fresh` counts the new accounts, `refused` the invalid rows,
+                and `kept` is the signed form field with the valid rows
+    notes       how the file was parsed, and which lines were skipped
+admin_links.html    shown after an import, and by the action in the user list
+    people      [{"person": User, "link"}, ...]; `kept` is the signed form field for the download
+    days        the lifetime of a link
 """
 
 import csv
@@ -33,19 +32,19 @@ from simulator.web.errors import answer
 from simulator.web.spreadsheet import plain
 
 CLASS, LINKS = "people of a class", "people with links"
-"""What the signed form field of each page holds."""
+"""The salts of the two pages' signed form fields."""
 
 KEPT_S = 3600
-"""How long a list that was read, or shown, can be gone on with."""
+"""The lifetime of a signed list."""
 
 KEPT_BYTES = 2 << 20
-"""The signed list must come back in a form, and Django reads 2.5 MB of one."""
+"""The signed list is posted back in a form, which Django limits to 2.5 MB."""
 
 DAY_S = 24 * 3600
 
 
 class ClassForm(forms.Form):
-    """Who is in the class."""
+    """The upload of a class list."""
 
     file = forms.FileField(label=__("A CSV file with a column called username or email"),
                            help_text=__("Up to 5,000 users and 4 MB. Exports from Canvas, Moodle, Blackboard and others work without "
@@ -55,7 +54,7 @@ class ClassForm(forms.Form):
 
 
 def import_class(request: HttpRequest) -> HttpResponse:
-    """Read a list and show who is in it; then make the accounts that are not there yet, and links for all who have no password."""
+    """Preview an uploaded list. On confirmation, create the missing accounts and show links for those without a password."""
     if not request.user.has_perms(("auth.add_user", "auth.change_user")):
         raise PermissionDenied
     if "people" in request.POST:
@@ -108,7 +107,7 @@ def download(request: HttpRequest) -> HttpResponse:
 
 
 def _kept(request: HttpRequest, salt: str) -> Any:
-    """What an earlier page held; None where it is too old."""
+    """The signed data posted by the previous page, or None if it is invalid or has expired."""
     try:
         return signing.loads(request.POST.get("people", ""), salt=salt, max_age=KEPT_S)
     except signing.BadSignature:
@@ -121,4 +120,4 @@ def _make(request: HttpRequest) -> HttpResponse:
         return answer(request, 400, _("This upload has expired. Choose the file again."))
     names = class_list.create_accounts([class_list.Person(*row) for row in kept[0]], kept[1])
     waiting = User.objects.filter(username__in=names, identities=None).order_by("pk")
-    return links(request, [one for one in waiting if not one.has_usable_password()])
+    return links(request, [user for user in waiting if not user.has_usable_password()])

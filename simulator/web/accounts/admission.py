@@ -1,4 +1,4 @@
-"""Which account an OpenID Connect sign-in gets, and who gets none."""
+"""Maps an OpenID Connect sign-in to an account, or refuses it."""
 
 import logging
 from collections.abc import Mapping
@@ -20,7 +20,7 @@ log = logging.getLogger(__name__)
 
 
 class NotAdmitted(Exception):
-    """The provider knows the person, but they get no account. The message is for the log, `sentence` for the person."""
+    """The provider authenticated the user, but they get no account. The message is for the log, and `sentence` is for the user."""
 
     def __init__(self, reason: str, sentence: str = NOT_INVITED) -> None:
         super().__init__(reason)
@@ -64,7 +64,8 @@ def verified_address(token: Claims, userinfo: Claims) -> str:
 
 
 def _address(value: object) -> str:
-    """The principal name of an Entra ID guest (#EXT#) carries the host's domain and is nobody's address."""
+    """`value` if it is an e-mail address, otherwise "". An Entra ID guest's principal name (#EXT#) has the host's domain and is rejected.
+    """
     return value if isinstance(value, str) and value.count("@") == 1 and len(value) <= 254 and "#ext#" not in value.lower() else ""
 
 
@@ -77,7 +78,7 @@ def _holders(address: str) -> list[User]:
 def _check_admission(address: str, claims: Claims, holders: list[User]) -> None:
     allowed = settings.OIDC_ALLOWED_DOMAINS
     domain = address.rpartition("@")[2].encode().lower().decode()
-    if "*" in allowed or ("." in domain and any(domain == one or (one.startswith("*.") and domain.endswith(one[1:])) for one in allowed)):
+    if "*" in allowed or ("." in domain and any(domain == pattern or (pattern.startswith("*.") and domain.endswith(pattern[1:])) for pattern in allowed)):
         return
     if not address:
         who = claims.get("email") or claims.get("preferred_username") or claims["sub"]

@@ -7,7 +7,7 @@ from simulator.web.accounts.checks import admission
 
 
 class AccountsConfig(AppConfig):
-    """Tokens, and who somebody is elsewhere."""
+    """API tokens and external identities."""
 
     name = "simulator.web.accounts"
     label = "accounts"

@@ -5,7 +5,7 @@ from django.core import checks
 
 
 def admission(**_arguments: object) -> list[checks.CheckMessage]:
-    """Tells an administrator who has not chosen that new people are refused."""
+    """Warn that new users are refused if OIDC_ALLOWED_DOMAINS is not set."""
     if not settings.OIDC_ISSUER or settings.OIDC_ALLOWED_DOMAINS:
         return []
     return [checks.Warning(

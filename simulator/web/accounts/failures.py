@@ -1,13 +1,13 @@
-"""Counts failed sign-ins, so that nobody guesses passwords by trying many. A sign-in that succeeds is never counted.
+"""Rate limits for failed sign-ins, against password guessing. Successful sign-ins are never counted.
 
-Each count has a rate in the settings, DISTVIZ_THROTTLES:
+Each counter has a rate in DISTVIZ_THROTTLES:
 
-login-account   for one account from one address: a stranger elsewhere keeps nobody out
-login-anywhere  for one account from all addresses together
-login-address   from one address for all accounts: a whole class may sit behind it
+    login-account   one account from one address, so an attacker elsewhere cannot lock the user out
+    login-anywhere  one account from all addresses
+    login-address   all accounts from one address, which a whole class may share
 
-A browser in which a person has signed in before is told from those of strangers: its failures are counted apart, and theirs do
-not keep it out. Counts are in Redis, for all web servers. While that is away, each server counts in its own memory.
+A browser in which the user has signed in before has its own counter, so guessing cannot lock it out. Counters are shared through Redis.
+While Redis is down, each web server counts in memory.
 """
 
 import logging
@@ -34,7 +34,7 @@ log = logging.getLogger(__name__)
 
 
 class Count(NamedTuple):
-    """Failures within one stretch of time: at most `times`, for `left_s` more seconds."""
+    """A fixed-window counter that allows `times` failures. The window ends in `left_s` seconds."""
 
     key: str
     times: int
@@ -43,25 +43,25 @@ class Count(NamedTuple):
 
 @dataclass(frozen=True, slots=True)
 class Attempt:
-    """One try to sign in. It counts as a failure until it has succeeded, for many may try at the same moment."""
+    """One sign-in attempt. It counts as a failure until it succeeds, so that concurrent attempts cannot exceed the limit."""
 
     username: str
     counts: tuple[Count, ...]
 
     @property
     def wait_s(self) -> int:
-        """Count it; 0, or for how many seconds no password is looked at."""
+        """Count the attempt. Returns the remaining lockout in seconds, or 0."""
         found = zip(self.counts, _add(self.counts, 1), strict=True)
         return max((count.left_s for count, failures in found if failures > count.times), default=0)
 
     def succeed(self, response: HttpResponse) -> None:
-        """Take it back, and remember the browser that gets `response`."""
+        """Uncount the attempt, and mark the browser as known."""
         _add(self.counts, -1)
         remember(self.username, response)
 
 
 def attempt(request: HttpRequest, username: str) -> Attempt:
-    """The try of `request` to sign in as `username`."""
+    """The attempt of `request` to sign in as `username`."""
     account, address = _short(username.casefold()), _network(asker(request))
     known = str(request.get_signed_cookie(KNOWN, "", salt=KNOWN, max_age=KNOWN_S))
     if known.startswith(f"{account}:"):
@@ -72,7 +72,7 @@ def attempt(request: HttpRequest, username: str) -> Attempt:
 
 
 def remember(username: str, response: HttpResponse) -> None:
-    """Tell the browser that gets `response` from those of strangers, from now on."""
+    """Set the cookie that marks a browser as known for this user."""
     known = f"{_short(username.casefold())}:{get_random_string(16)}"
     response.set_signed_cookie(
         KNOWN, known, salt=KNOWN, max_age=KNOWN_S, httponly=True, secure=settings.SESSION_COOKIE_SECURE, samesite="Lax")
@@ -85,7 +85,7 @@ def _count(scope: str, key: str) -> Count:
 
 
 def _network(address: str) -> str:
-    """Whom an address stands for: of IPv6, everybody has 2^64 of them."""
+    """The rate-limit key of an address. For IPv6 it is the /64, since one client controls all of it."""
     try:
         found = IPv6Address(address)
     except ValueError:
@@ -98,7 +98,7 @@ def _short(text: str) -> str:
 
 
 def _add(counts: Iterable[Count], change: int) -> list[int]:
-    """Change all counts; what they are now."""
+    """Add `change` to all counters, and return their new values."""
     try:
         with connection().pipeline() as together:
             for count in counts:

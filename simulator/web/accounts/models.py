@@ -1,4 +1,4 @@
-"""What an account has beside Django's user: tokens for REST, and its identity at an OpenID provider."""
+"""Models that extend Django's user: API tokens and OpenID Connect identities."""
 
 from django.conf import settings
 from django.db import models
@@ -7,14 +7,14 @@ from knox.models import AbstractAuthToken
 
 
 class Scope(models.TextChoices):
-    """What may be done with a token."""
+    """The permissions of a token."""
 
     READ = "read", _("read: view and export")
     WRITE = "write", _("write: also create, edit and delete")
 
 
 class Token(AbstractAuthToken):
-    """Stands for its user over REST. Only its digest is stored."""
+    """An API token. Only its digest is stored."""
 
     name = models.CharField(max_length=80)
     scope = models.CharField(max_length=5, choices=Scope, default=Scope.READ)
@@ -24,7 +24,7 @@ class Token(AbstractAuthToken):
 
 
 class Identity(models.Model):
-    """The user whom an OpenID provider calls `subject`: addresses and names may change there, this does not."""
+    """Links a user to an OpenID provider's `subject`, which stays the same when the name or address changes."""
 
     user = models.ForeignKey(settings.AUTH_USER_MODEL, models.CASCADE, related_name="identities")
     issuer = models.URLField()

@@ -1,6 +1,6 @@
-"""OpenID Connect by mozilla-django-oidc: who somebody is that the provider sends here.
+"""OpenID Connect sign-in, based on mozilla-django-oidc.
 
-The provider's own description names its addresses, so that the issuer, a client id and its secret are all there is to configure.
+Endpoints come from the provider's discovery document, so only the issuer, client id and client secret need to be configured.
 """
 
 from functools import lru_cache
@@ -20,10 +20,10 @@ from simulator.web.accounts.client_auth import request_tokens
 
 TIMEOUT_S = 10
 LEEWAY_S = 120
-"""How far the provider's clock may differ from ours."""
+"""The allowed clock skew between the provider and this server."""
 
 TROUBLE = (requests.RequestException, SuspiciousOperation, jwt.PyJWTError, KeyError)
-"""What comes of a provider that is away, or does not keep to the protocol."""
+"""Exceptions caused by a provider that is unreachable or violates the protocol."""
 
 ADDRESSES = {"OIDC_OP_AUTHORIZATION_ENDPOINT": "authorization_endpoint", "OIDC_OP_TOKEN_ENDPOINT": "token_endpoint",
              "OIDC_OP_USER_ENDPOINT": "userinfo_endpoint", "OIDC_OP_JWKS_ENDPOINT": "jwks_uri"}
@@ -32,7 +32,7 @@ CHOSEN = {"OIDC_RP_SIGN_ALGO": "RS256", "OIDC_RP_SCOPES": "openid email profile"
 
 
 def setting(name: str, *default: Any) -> Any:
-    """What mozilla-django-oidc asks of the settings."""
+    """The settings lookup for mozilla-django-oidc."""
     if name in ADDRESSES:
         return described(settings.OIDC_ISSUER)[ADDRESSES[name]]
     return CHOSEN[name] if name in CHOSEN else getattr(settings, name, *default)
@@ -40,30 +40,30 @@ def setting(name: str, *default: Any) -> Any:
 
 @lru_cache(maxsize=1)
 def described(issuer: str) -> dict[str, Any]:
-    """The provider's description of itself; asked for once, at the first sign-in."""
+    """The provider's discovery document, fetched once at the first sign-in."""
     answer = requests.get(f"{issuer.rstrip('/')}/.well-known/openid-configuration", timeout=TIMEOUT_S)
     answer.raise_for_status()
     return answer.json()
 
 
 class Organisation(OIDCAuthenticationBackend):
-    """Finds the account of somebody whom the provider knows, or makes one."""
+    """The authentication backend: finds or creates the account of a user whom the provider has authenticated."""
 
     get_settings = staticmethod(setting)
 
     def __init__(self) -> None:
-        """The provider is asked when somebody comes from there, not whenever a password is looked at."""
+        """Defer the base initialiser, which triggers discovery: Django also instantiates this backend for password sign-ins."""
         self.UserModel = User
 
     def authenticate(self, request: HttpRequest | None, **credentials: Any) -> User | None:
-        """The user; None where they did not come from the provider, or it does not vouch for them."""
+        """The user, or None if this is not an OpenID callback or the provider rejects it."""
         if "nonce" not in credentials:
             return None
         super().__init__()
         return super().authenticate(request, **credentials)
 
     def verify_token(self, token: str, **expected: Any) -> dict[str, Any]:
-        """What it says, if it was made by this provider for this site."""
+        """The token's claims, after checking its issuer and audience."""
         said = super().verify_token(token, **expected)
         audience = said["aud"] if isinstance(said.get("aud"), list) else [said.get("aud")]
         if said.get("iss") != described(settings.OIDC_ISSUER)["issuer"] or self.OIDC_RP_CLIENT_ID not in audience:
@@ -94,18 +94,18 @@ class Organisation(OIDCAuthenticationBackend):
 
 
 class Asking(OIDCAuthenticationRequestView):
-    """To the provider."""
+    """Redirects to the provider."""
 
     get_settings = staticmethod(setting)
 
 
 class Coming(OIDCAuthenticationCallbackView):
-    """From the provider."""
+    """Handles the redirect back from the provider."""
 
     get_settings = staticmethod(setting)
 
     def get(self, request: HttpRequest) -> HttpResponse:
-        """An error signs nobody out, as it would in the library: any link can lead here."""
+        """Unlike the library, do not sign the user out on an error response: any link can lead here."""
         if not request.GET.get("error"):
             return super().get(request)
         if request.session.get("oidc_states", {}).pop(request.GET.get("state"), None):
@@ -113,5 +113,5 @@ class Coming(OIDCAuthenticationCallbackView):
         raise SuspiciousOperation(f"error {request.GET['error'][:100]}: {request.GET.get('error_description', '')[:300]}")
 
     def login_failure(self) -> NoReturn:
-        """It is told like other trouble."""
+        """Raise, so that the failure is reported like other provider errors."""
         raise SuspiciousOperation("nobody who may sign in came back")

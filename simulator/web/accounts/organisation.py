@@ -1,4 +1,4 @@
-"""Sign-in through an organisation: the way to its OpenID provider and back. Off unless OIDC_ISSUER is set."""
+"""Single sign-on views: the redirect to the OpenID provider and the callback. Disabled unless OIDC_ISSUER is set."""
 
 import logging
 
@@ -17,20 +17,20 @@ log = logging.getLogger(__name__)
 
 @page("GET")
 def ask(request: HttpRequest) -> HttpResponse:
-    """GET /accounts/organisation/?next=: leads to the provider."""
+    """GET /accounts/organisation/?next=: redirects to the provider."""
     return _guarded(request, "Asking")
 
 
 @page("GET")
 def callback(request: HttpRequest) -> HttpResponse:
-    """GET /accounts/organisation/callback/: the provider sends people back here."""
+    """GET /accounts/organisation/callback/: the provider's redirect URI."""
     return _guarded(request, "Coming")
 
 
 def _guarded(request: HttpRequest, view: str) -> HttpResponse:
     if not settings.OIDC_ISSUER:
         raise Http404("no organisation is configured")
-    from simulator.web.accounts import openid  # it loads a library of ciphers, which most sites do not need
+    from simulator.web.accounts import openid  # deferred: it imports a cryptography library that most sites do not need
 
     try:
         return getattr(openid, view).as_view()(request)

@@ -1,14 +1,13 @@
-"""The pages of one's own account.
+"""Account pages.
 
 account.html            GET /accounts/
-    tokens      [Token, ...], the newest first
+    tokens      [Token, ...], newest first
     form        NewToken
-    made        the new token, once: it is stored nowhere
-    POST /accounts/tokens/               name, scope, days     makes one, and shows it on the same page
-    POST /accounts/tokens/<key>/revoke/  ends it
-
+    made        the new token; it is shown once and never stored
+    POST /accounts/tokens/               creates a token from name, scope and days
+    POST /accounts/tokens/<key>/revoke/  revokes it
 account_form.html       GET, POST /accounts/password/, /accounts/forgotten/, /accounts/reset/<uid>/<token>/
-    title, form, button; `invalid` says why there is no form
+    title, form, button; `invalid` is the reason if no form is shown
 """
 
 from datetime import timedelta
@@ -39,7 +38,7 @@ TOKENS_AT_MOST = 50
 
 
 class NewToken(forms.Form):
-    """What a token is for, what it may do, and how long."""
+    """The purpose, scope and lifetime of a new token."""
 
     name = forms.CharField(label=__("Purpose"), max_length=80)
     scope = forms.ChoiceField(label=__("Permissions"), choices=Scope.choices, widget=forms.RadioSelect, initial=Scope.READ)
@@ -96,34 +95,34 @@ class Password(views.PasswordChangeView):
     extra_context = {"title": __("Change password"), "button": __("Change password")}
 
     def form_valid(self, form: Any) -> HttpResponse:
-        """Say so."""
+        """Add a success message."""
         messages.success(self.request, _("Your password has been changed."))
         return super().form_valid(form)
 
 
 class Forgotten(PasswordResetForm):
-    """The address to which a link is sent."""
+    """The e-mail address for a password reset link."""
 
     def get_users(self, email: str) -> list[User]:
-        """Also those who were invited and have no password yet."""
+        """The active users with this address, including invited ones who have no password yet."""
         return list(User.objects.filter(email__iexact=email, is_active=True)) if email else []
 
 
 class ForgottenPassword(views.PasswordResetView):
-    """GET, POST /accounts/forgotten/: a link by mail, where this site can send any."""
+    """GET, POST /accounts/forgotten/: e-mails a reset link, if mail is configured."""
 
     template_name = "account_form.html"
     form_class = Forgotten
     success_url = reverse_lazy("login")
 
     def get_context_data(self, **context: Any) -> dict[str, Any]:
-        """Who can send no mail says who helps."""
+        """Refer the user to the administrator if mail is not configured."""
         invalid = "" if settings.EMAIL_HOST else _("This site does not send e-mail. Contact the administrator for a password reset link.")
         return super().get_context_data(**context) | {
             "title": _("Forgotten password"), "button": _("Send me a link"), "invalid": invalid}
 
     def post(self, request: HttpRequest, *arguments: Any, **named: Any) -> HttpResponse:
-        """Send it; nobody's mailbox is to be filled."""
+        """Send the link, with a rate limit against mail flooding."""
         if not settings.EMAIL_HOST:
             return redirect("forgotten")
         wait = wait_s("mail", who_of(request), asker(request))
@@ -132,13 +131,13 @@ class ForgottenPassword(views.PasswordResetView):
         return super().post(request, *arguments, **named)
 
     def form_valid(self, form: Any) -> HttpResponse:
-        """The same sentence whether there is such an account or not."""
+        """Show the same message whether or not the account exists."""
         messages.success(self.request, _("If an account with this address exists, a password reset link has been sent to it."))
         return super().form_valid(form)
 
 
 class NewPassword(views.PasswordResetConfirmView):
-    """GET, POST /accounts/reset/<uid>/<token>/: what such a link leads to. Whoever sets a password there is signed in."""
+    """GET, POST /accounts/reset/<uid>/<token>/: sets the password and signs the user in."""
 
     template_name = "account_form.html"
     post_reset_login = True
@@ -146,13 +145,13 @@ class NewPassword(views.PasswordResetConfirmView):
     success_url = reverse_lazy("gallery")
 
     def form_valid(self, form: Any) -> HttpResponse:
-        """From then on, nobody who guesses the password keeps this browser out."""
+        """Mark this browser as known, so that password guessing cannot lock it out."""
         response = super().form_valid(form)
         failures.remember(self.user.get_username(), response)
         return response
 
     def get_context_data(self, **context: Any) -> dict[str, Any]:
-        """A link works once, and for some days."""
+        """Show an error if the link has expired or has been used."""
         invalid = "" if self.validlink else _("This link has expired or has already been used. Request a new one.")
         return super().get_context_data(**context) | {
             "title": _("Set your password"), "button": _("Set password and sign in"), "invalid": invalid,

@@ -1,4 +1,4 @@
-"""Challenges and assignments in the administration: found, looked at, and removed. They are written on the site itself."""
+"""The admin for challenges and assignments: search, view and delete. They are created and edited on the main site."""
 
 from typing import Any
 
@@ -14,48 +14,48 @@ from simulator.web.admin.lists import maker, titled
 
 
 class Listed(admin.ModelAdmin):
-    """A list with a link to the page of each."""
+    """A read-only admin that links to each object's page."""
 
     address = ""
     show_facets = admin.ShowFacets.NEVER
     list_select_related = ("owner",)
 
     def get_fields(self, request: HttpRequest, obj: Any = None) -> Any:
-        """What the list shows."""
+        """The same fields as the list."""
         return self.list_display
 
     def get_readonly_fields(self, request: HttpRequest, obj: Any = None) -> Any:
-        """All of them."""
+        """All fields are read-only."""
         return self.list_display
 
     def has_add_permission(self, request: HttpRequest) -> bool:
-        """Made on the site."""
+        """Objects are created on the main site."""
         return False
 
     def has_change_permission(self, request: HttpRequest, obj: Any = None) -> bool:
-        """Changed there, too."""
+        """Objects are edited on the main site."""
         return False
 
     @admin.display(description=__("title"))
     def titled(self, thing: Any) -> str:
-        """The title in the language in force."""
+        """The title in the active language."""
         return titled(thing)
 
     @admin.display(description=__("creator"))
     def maker(self, thing: Any) -> str:
-        """Who made it."""
+        """The creator's name."""
         return maker(thing)
 
     @admin.display(description=__("page"))
     def link(self, thing: Any) -> str:
-        """Where it is shown."""
+        """A link to the object's page."""
         key = thing.key if isinstance(thing, Challenge) else thing.pk
         return format_html('<a href="{}">{}</a>', reverse(self.address, args=[key]), _("open"))
 
 
 @admin.register(Challenge)
 class ChallengeAdmin(Listed):
-    """Built-in ones come back with the next start; what students have handed in for one keeps it."""
+    """Built-in challenges, which are restored at startup, and challenges with submissions cannot be deleted."""
 
     address = "challenge"
     list_display = ("titled", "link", "key", "builtin", "maker", "created")
@@ -63,13 +63,13 @@ class ChallengeAdmin(Listed):
     search_fields = ("key", "owner__username")
 
     def has_delete_permission(self, request: HttpRequest, obj: Any = None) -> bool:
-        """One at a time, where nothing hangs on it."""
+        """Allow deleting only a single custom challenge without submissions."""
         return super().has_delete_permission(request, obj) and obj is not None and not obj.builtin and not obj.hand_ins.exists()
 
 
 @admin.register(Assignment)
 class AssignmentAdmin(Listed):
-    """The page of each has the teacher's list."""
+    """Links to each assignment's page, which shows the results."""
 
     address = "assignment"
     list_display = ("titled", "link", "maker", "due", "handed_in", "created")
@@ -77,5 +77,5 @@ class AssignmentAdmin(Listed):
 
     @admin.display(description=__("submissions"))
     def handed_in(self, assignment: Assignment) -> int:
-        """How many there are."""
+        """The number of submissions."""
         return assignment.hand_ins.count()

@@ -1,15 +1,15 @@
-"""What the admin's form for a Scenario is given: the document as the set-up form reads it, and what it is compared with.
+"""The template context of the admin's scenario editor.
 
 admin_scenario.html
-    text        the document as JSON; the form's field, which the script fills
-    system      SYSTEM (see pages.py) | null where the text names none
-    card        CARD, its texts as they are kept
-    fields      what else can be said of it, as Django's form has them
-    document_errors     what is wrong with the text
-    editable    whether this person may save it
-    starts      [{"title", "scenarios": [{"key", "title"}, ...]}, ...] to begin a new one with, by system; empty for a kept one
-    versions    whether there are earlier ones
-    page_data   {"who", "socket", "urls", "system", "card", "recordings", "editable", "lanes": those that a comparison would have,
+    text        the document as JSON, in the form field that the script fills
+    system      SYSTEM (see pages.py) | null if the text names none
+    card        CARD, with its texts as stored
+    fields      the other Django form fields
+    document_errors     validation errors of the text
+    editable    whether the user may save it
+    starts      [{"title", "scenarios": [{"key", "title"}, ...]}, ...] to copy from, by system; empty for a saved scenario
+    versions    whether earlier versions exist
+    page_data   {"who", "socket", "urls", "system", "card", "recordings", "editable", "lanes": the proposed comparison,
                  "origin": {"title", "document"} | null}
 """
 
@@ -35,7 +35,7 @@ EMPTY = {"format": "distviz-scenario/1", "config": {}}
 
 
 def context(request: HttpRequest, scenario: Scenario | None, form: BaseForm, editable: bool) -> dict[str, Any]:
-    """All of the above. `scenario` is None for a new one."""
+    """The context described above. `scenario` is None for a new one."""
     who = who_of(request)
     held = form["document"].value() if editable or scenario is None else scenario.document
     text = held if isinstance(held, str) else written(held)
@@ -57,12 +57,12 @@ def context(request: HttpRequest, scenario: Scenario | None, form: BaseForm, edi
 
 
 def begun_with(request: HttpRequest) -> Scenario | None:
-    """The Scenario that a new one begins as a copy of: ?from=<key>."""
+    """The scenario to copy from: ?from=<key>."""
     return Scenario.objects.filter(key=request.GET.get("from", "")).first()
 
 
 def first_text(request: HttpRequest) -> str:
-    """The document of a new Scenario: a copy (?from=<key>), an empty one (?system=<key>), or nothing yet."""
+    """The initial document of a new scenario: a copy (?from=<key>), an empty one (?system=<key>), or ""."""
     origin = begun_with(request)
     if origin:
         return written(origin.document)
@@ -71,19 +71,19 @@ def first_text(request: HttpRequest) -> str:
 
 
 def free_key(document: dict[str, Any]) -> str:
-    """A key made from the English title; with a number where another Scenario has it."""
+    """An unused key derived from the English title, with a numeric suffix if needed."""
     stem = slugify(service.parsed(document).told("en")["title"])[:KEY_LENGTH] or "scenario"
     taken = set(Scenario.objects.filter(key__startswith=stem).values_list("key", flat=True))
     return next(key for key in chain([stem], (f"{stem}-{number}" for number in count(2))) if key not in taken)
 
 
 def written(document: dict[str, Any]) -> str:
-    """Readable JSON."""
+    """Indented JSON."""
     return json.dumps(document, ensure_ascii=False, indent=2)
 
 
 def _card(text: str, scenario: Scenario | None, who: access.Who) -> dict[str, Any] | None:
-    """None where the text is no document: then it is mended as text."""
+    """The scenario's card, or None if the text is invalid and has to be fixed in the text editor."""
     try:
         document = service.parsed(json.loads(text)).document()
         row = Scenario(key=scenario.key if scenario else "new", document=document, owner=who.user)
@@ -93,7 +93,7 @@ def _card(text: str, scenario: Scenario | None, who: access.Who) -> dict[str, An
 
 
 def _styled(field: BoundField, empty: str) -> BoundField:
-    """A field as the site has them, without the admin's links around it. `empty`: what an input without a text stands for."""
+    """Apply the site's styles to a field and remove the admin's related-object links. `empty` is the placeholder."""
     widget = field.field.widget
     field.field.widget = widget = getattr(widget, "widget", widget)
     widget.attrs |= {"class": "select"} if isinstance(widget, Select) else {"class": "input", "placeholder": empty}
@@ -106,7 +106,7 @@ def _origin(origin: Scenario | None) -> dict[str, Any] | None:
     try:
         return origin and {"title": service.parsed(origin).told(shown.language())["title"], "document": service.parsed(origin).document()}
     except Mistake:
-        return None  # a newer version no longer understands it
+        return None  # it is no longer valid in this version
 
 
 def _starts(who: access.Who) -> list[dict[str, Any]]:

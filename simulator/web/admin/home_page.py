@@ -1,10 +1,10 @@
-"""The admin's page for the home page: which Scenarios stand there with a question, the order of the others, and who chose them.
+"""The admin's editor for the home page: featured scenarios, the order of the others, and the version history.
 
 admin_home.html
-    versions    [{"id" ("" for the usual choice), "author", "created", "usual": whether it is that one,
-                 "titles": of the Scenarios, "now": whether it is in force}, ...]
+    versions    [{"id" ("" for the default), "author", "created", "usual": whether it is the default,
+                 "titles": of the scenarios, "now": whether it is current}, ...]
     page_data   {"who", "socket", "urls", "choice": {"featured", "order"}, "pictures": [name, ...], "moments": their file,
-                 "groups": [{"title", "lines": [{"key", "title", "about", "public"}, ...]}, ...], "put": key of one to be added | ""}
+                 "groups": [{"title", "lines": [{"key", "title", "about", "public"}, ...]}, ...], "put": a key to add | ""}
 """
 
 import json
@@ -27,11 +27,11 @@ from simulator.web.pages import data_of
 from simulator.web.who import who_of
 
 DIGITS = 19
-"""A number with fewer is one that a database can look for."""
+"""A number with fewer digits fits a 64-bit primary key."""
 
 
 def view(request: HttpRequest) -> HttpResponse:
-    """The page; a POST has a new choice ("choice", JSON), or the earlier one to go back to ("version", empty for the usual one)."""
+    """Show the editor. A POST has a new "choice" as JSON, or a "version" to restore (empty for the default)."""
     if not request.user.has_perm("runs.change_scenario"):
         raise PermissionDenied
     if request.method == "POST":
@@ -64,12 +64,12 @@ def _wanted(request: HttpRequest) -> dict[str, Any] | None:
 
 
 def version_of(rows: QuerySet[Version], wanted: str) -> Version:
-    """The one of `rows` that a form names; 404 where there is none."""
+    """The version with the posted id. Raises Http404 if it is not in `rows`."""
     return get_object_or_404(rows, pk=int(wanted) if wanted.isdecimal() and len(wanted) < DIGITS else 0)
 
 
 def _groups(lines: list[catalogue.Line]) -> list[dict[str, Any]]:
-    """All Scenarios that can stand there, by system, in the order of the files."""
+    """All eligible scenarios, grouped by system, in file order."""
     lines = sorted(lines, key=lambda line: (not line.builtin, line.place))
     groups = [(system["title"], [line for line in lines if line.system == system["key"]]) for system in shown.systems()]
     return [{"title": title, "lines": [{"key": line.key, "title": line.title, "about": line.about, "public": line.public} for line in some]}
@@ -77,10 +77,10 @@ def _groups(lines: list[catalogue.Line]) -> list[dict[str, Any]]:
 
 
 def _versions(titles: dict[str, str]) -> list[dict[str, Any]]:
-    """The newest first, and at the end the usual choice."""
+    """The versions, newest first, followed by the default."""
     rows = Version.objects.filter(scenario=None).select_related("author")
     made = [{"id": row.pk, "author": row.author and row.author.get_username(), "created": row.created, "usual": row.document is None,
              "choice": home_choice.understood(row.document)} for row in rows]
     made.append({"id": "", "author": None, "created": None, "usual": True, "choice": home_choice.usual()})
-    return [{**one, "now": not number, "titles": [titles.get(each.scenario, each.scenario) for each in one["choice"].featured]}
-            for number, one in enumerate(made)]
+    return [{**version, "now": not number, "titles": [titles.get(each.scenario, each.scenario) for each in version["choice"].featured]}
+            for number, version in enumerate(made)]

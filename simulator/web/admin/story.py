@@ -10,20 +10,20 @@ from simulator.runs import service
 
 
 def with_story(document: dict[str, object]) -> dict[str, object]:
-    """`document`, with `keep_beats` where parsing would drop its beats. Mistake where it is not a valid scenario."""
+    """`document`, with `keep_beats` set if parsing would drop its beats. Raises Mistake if it is not a valid scenario."""
     if isinstance(document, dict) and document.get("beats") and not service.parsed(document).beats:
         return {**document, "keep_beats": True}
     return document
 
 
 def warn_of_story(request: HttpRequest, document: Mapping[str, object], before: Mapping[str, object]) -> None:
-    """Warn where `document` has the story of `before`, but another setup."""
+    """Warn if `document` has the story of `before` but a different setup."""
     if document.get("beats") and document["beats"] == before.get("beats") and _setup(document) != _setup(before):
         messages.warning(request, _("The story was kept, but it was written for a different setup. Watch the run and check each beat."))
 
 
 def _setup(document: Mapping[str, object]) -> list[object]:
-    """What decides the run; the form sorts actions by time, which changes nothing."""
+    """The fields that determine the run. Actions are sorted by time, because the form reorders them."""
     actions = document.get("actions")
     in_order = sorted(actions, key=lambda action: action["at_ns"]) if isinstance(actions, list) else []
     return [in_order, *(document.get(key) for key in ("system", "config", "seed", "duration_s"))]

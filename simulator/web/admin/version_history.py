@@ -1,9 +1,9 @@
-"""The admin's history of a Scenario: who left it how, and the way back.
+"""The admin's version history of a scenario.
 
 admin_versions.html
-    scenario    the Scenario
-    versions    [{"id", "author", "created", "now": whether it is in force}, ...], the newest first
-    page_data   {"who", "socket", "urls", "system": SYSTEM, "documents": of the versions, in their order}
+    scenario    the scenario
+    versions    [{"id", "author", "created", "now": whether it is current}, ...], newest first
+    page_data   {"who", "socket", "urls", "system": SYSTEM, "documents": of the versions, in the same order}
 """
 
 from typing import Any
@@ -24,7 +24,7 @@ from simulator.web.who import who_of
 
 
 def view(request: HttpRequest, scenario: Scenario, context: dict[str, Any]) -> HttpResponse:
-    """The list; a POST has the "version" to go back to, as a whole."""
+    """List the versions. A POST restores the whole document of "version"."""
     if request.method == "POST":
         version = version_of(scenario.versions.all(), request.POST.get("version", ""))
         try:

@@ -1,4 +1,4 @@
-"""What staff do in the admin with things that workers compute: stop them, and remove them with what is theirs."""
+"""Admin actions that cancel and delete runs, comparisons, hunts and experiments."""
 
 from collections.abc import Iterable
 from typing import Any
@@ -17,23 +17,23 @@ Work = Run | Comparison | Hunt | Experiment
 
 
 def stop(thing: Work, who: Who) -> bool:
-    """Stop computing `thing`; whether there was anything to stop."""
+    """Cancel `item`, and return whether anything was unfinished."""
     runs = list(thing.runs.all()) if isinstance(thing, Comparison) else [thing]
-    going = [one for one in runs if one.unfinished]
-    for one in going:
-        if isinstance(one, Run):
-            service.cancel(one, who)
-        elif isinstance(one, Hunt):
-            service.cancel_hunt(one, who)
+    going = [run for run in runs if run.unfinished]
+    for work in going:
+        if isinstance(work, Run):
+            service.cancel(work, who)
+        elif isinstance(work, Hunt):
+            service.cancel_hunt(work, who)
         else:
-            service.cancel_experiment(one, who)
+            service.cancel_experiment(work, who)
     return bool(going)
 
 
 def remove(things: Iterable[Work], who: Who) -> list[Mistake]:
-    """Stop and forget all of `things`, branches before what they branch from; what could not be."""
+    """Cancel and delete `items`, branches before their parents. Returns the errors."""
     slips = []
-    for thing in sorted(things, key=lambda one: one.created, reverse=True):
+    for thing in sorted(things, key=lambda work: work.created, reverse=True):
         stop(thing, who)
         try:
             service.delete(thing, who, confirmed=True)
@@ -43,7 +43,7 @@ def remove(things: Iterable[Work], who: Who) -> list[Mistake]:
 
 
 def going(things: Iterable[Owned], who: Who) -> list[Any]:
-    """The titles of `things`, each followed by what becomes of others when it goes."""
+    """The titles of `items`, each followed by the side effects of deleting it."""
     found: list[Any] = []
     for thing in things:
         sentence = service.of_deleting(thing, who)
@@ -52,13 +52,13 @@ def going(things: Iterable[Owned], who: Who) -> list[Any]:
 
 
 def in_the_way(things: Iterable[Any]) -> list[str]:
-    """Links to what must be removed in place of `things`: the Comparison whose lane one is."""
+    """Links to the comparisons that block the deletion: a lane can only be deleted with its comparison."""
     found = {thing.comparison_id: thing.comparison for thing in things if isinstance(thing, Run) and thing.comparison_id}
-    return [format_html("{}: {}", one._meta.verbose_name, linked(one)) for one in found.values()]
+    return [format_html("{}: {}", comparison._meta.verbose_name, linked(comparison)) for comparison in found.values()]
 
 
 def linked(thing: Work | Scenario | None) -> str:
-    """Its title, which leads to its page here; nothing where there is none."""
+    """The title as a link to the admin page, or "-" for None."""
     if thing is None:
         return "-"
     address = reverse(f"{admin.site.name}:{thing._meta.app_label}_{thing._meta.model_name}_change", args=[thing.pk])

@@ -1,16 +1,16 @@
-"""The shapes of what tells two runs apart: what an action changed, and what it cost each kind of request."""
+"""Serializers for the effect of a branch's action, overall and by request type."""
 
 from django.utils.translation import gettext_noop as N_
 from rest_framework import serializers as s
 
 LONGEST_NS = 90 * 24 * 3600 * 10**9
-"""90 simulated days: the longest Run."""
+"""The maximum duration of a run: 90 simulated days."""
 
 NANOSECONDS = {"min_value": 0, "max_value": LONGEST_NS}
 
 
 class MeasureShape(s.Serializer):
-    """A number of two runs that share all but one thing."""
+    """A metric of two runs that differ in one action or option."""
 
     key = s.CharField()
     title = s.CharField()
@@ -21,7 +21,7 @@ class MeasureShape(s.Serializer):
 
 
 class EndedShape(s.Serializer):
-    """What became of the requests of one kind."""
+    """The outcomes of the requests of one type."""
 
     name = s.CharField()
     ok = s.IntegerField()
@@ -30,7 +30,7 @@ class EndedShape(s.Serializer):
 
 
 class KindShape(s.Serializer):
-    """One kind of request, without the action (before) and with it (after)."""
+    """One request type, without the action (before) and with it (after)."""
 
     name = s.CharField()
     before = EndedShape()
@@ -38,7 +38,7 @@ class KindShape(s.Serializer):
 
 
 class ChangeShape(s.Serializer):
-    """What the Action of a branch changed: numbers of the time from then on, without it (before) and with it (after)."""
+    """The effect of a branch's action: metrics from that time on, without it (before) and with it (after)."""
 
     from_ns = s.IntegerField(**NANOSECONDS)
     disturbed = s.BooleanField(help_text=N_("Whether the number of waiting or failed requests ever exceeded its peak without the action."))

@@ -1,1 +1,1 @@
-"""Challenges and assignments: pages, REST, and the table that a teacher takes along."""
+"""Challenges and assignments: pages, REST endpoints and the CSV export of results."""

@@ -1,4 +1,4 @@
-"""Challenges over REST: read, write, begin, judge; assignments, and what is handed in for them."""
+"""REST endpoints for challenges, assignments and submissions."""
 
 import csv
 from typing import Any
@@ -24,15 +24,15 @@ from simulator.web.spreadsheet import cell
 
 
 class Played(Api):
-    """The base of what plays a solution here."""
+    """Base class of the views that simulate a challenge's solution."""
 
     def get_throttles(self) -> list[Any]:
-        """That takes seconds."""
+        """Add the heavy throttle to writes, which take seconds."""
         return [*super().get_throttles(), *([] if self.request.method in ("GET", "DELETE") else [Heavy()])]
 
 
 class Challenges(Played):
-    """All that may be listed to the asker."""
+    """The challenges visible to the caller."""
 
     @operation(
         N_("List challenges, sorted by key. Filter with `?system=`."), shapes.page_of(challenge_shapes.ChallengeShape), 400,
@@ -74,7 +74,7 @@ class OneChallenge(Played):
 
 
 class ChallengeFile(Api):
-    """A challenge to take along."""
+    """The export of a challenge."""
 
     @operation(N_("Export the document with its solution, for import on another server. Author and staff only."), OpenApiTypes.OBJECT)
     def get(self, request: Request, key: str) -> JsonResponse:
@@ -85,7 +85,7 @@ class ChallengeFile(Api):
 
 
 class Beginning(Api):
-    """A run that is to solve it."""
+    """Starts an attempt."""
 
     @operation(N_("Start a run with the challenge's setup."), shapes.RunShape, 400, 413, 415, status=201, body=challenge_shapes.Begin)
     def post(self, request: Request, key: str) -> Response:
@@ -96,7 +96,7 @@ class Beginning(Api):
 
 
 class Judge(Api):
-    """Whether a run solves it."""
+    """Checks whether a run solves the challenge."""
 
     @operation(
         N_("Check a finished run. Checking your own run counts as an attempt."),
@@ -108,7 +108,7 @@ class Judge(Api):
 
 
 class Assignments(Api):
-    """What one has given to classes."""
+    """The caller's assignments."""
 
     @operation(N_("List your assignments, newest first."), shapes.page_of(challenge_shapes.AssignmentShape), 400,
                operation_id="assignments_list", parameters=PAGING)
@@ -135,8 +135,8 @@ class OneAssignment(Api):
         brief = presentation.brief(row, self.who)
         rows = row.hand_ins.select_related("challenge")
         seen = rows if brief["mine"] else access.mine(self.who, rows)
-        keys = [one.key for one in row.challenges.all()]
-        return Response(brief | {"challenges": keys, "hand_ins": [presentation.hand_in(one) for one in seen]})
+        keys = [challenge.key for challenge in row.challenges.all()]
+        return Response(brief | {"challenges": keys, "hand_ins": [presentation.hand_in(submission) for submission in seen]})
 
     @operation(N_("Delete one of your assignments and all its submissions. The runs are kept."), None, status=204)
     def delete(self, request: Request, id: UUID) -> Response:
@@ -145,7 +145,7 @@ class OneAssignment(Api):
 
 
 class HandIns(Api):
-    """What students give to the teacher."""
+    """The submissions for an assignment."""
 
     @operation(
         N_("Submit one of your runs. The server checks it."),
@@ -162,7 +162,7 @@ class HandIns(Api):
 
 
 class ResultsCSV(Api):
-    """The teacher's list."""
+    """The results of an assignment as CSV."""
 
     @operation(N_("Results, with one row per student and challenge. Teacher only."), OpenApiTypes.STR, media="text/csv")
     def get(self, request: Request, id: UUID) -> HttpResponse:
@@ -173,8 +173,8 @@ class ResultsCSV(Api):
         lines = csv.writer(answer)
         lines.writerow(["name", "account", "challenge", "solved", "handed_in", "late", "faults", "tries", "run", "same_run_as"])
         for student in students:
-            for key, one in sorted(student["hand_ins"].items()):
-                address = request.build_absolute_uri(one["url"]) if one["url"] else ""
-                lines.writerow(map(cell, [student["name"], student["account"], key, "yes" if one["met"] else "no", one["created"],
-                                          "yes" if one["late"] else "no", one["faults"], one["tries"], address, ", ".join(one["alike"])]))
+            for key, entry in sorted(student["hand_ins"].items()):
+                address = request.build_absolute_uri(entry["url"]) if entry["url"] else ""
+                lines.writerow(map(cell, [student["name"], student["account"], key, "yes" if entry["met"] else "no", entry["created"],
+                                          "yes" if entry["late"] else "no", entry["faults"], entry["tries"], address, ", ".join(entry["alike"])]))
         return answer

@@ -1,4 +1,4 @@
-"""What the forms of Challenges and Assignments hold."""
+"""Parsing of the challenge and assignment forms."""
 
 from datetime import datetime, timedelta
 from typing import Any
@@ -24,25 +24,25 @@ Option = dict[str, Any]
 
 
 def chosen(posted: QueryDict, options: list[Option]) -> dict[str, Any]:
-    """path -> value of each option that differs from what the challenge begins with."""
+    """The options that differ from the challenge's initial values, by path."""
     found = {option["path"]: _typed(posted.get(option["path"], ""), option) for option in options}
     return {option["path"]: found[option["path"]] for option in options if found[option["path"]] != option["value"]}
 
 
 def keep(posted: QueryDict, options: list[Option]) -> None:
-    """Show the form again as it was sent."""
+    """Fill the options with the posted values, to show the form again."""
     for option in options:
         option["value"] = posted.get(option["path"], option["value"])
 
 
 def begin_with(run: Run, options: list[Option]) -> None:
-    """Show the options of a run that is there."""
+    """Fill the options with the values of an existing run."""
     for option in options:
         option["value"] = service.option_of(run, option["path"], option["value"])
 
 
 def deadline(posted: QueryDict) -> datetime | None:
-    """When an assignment is due: the field holds the teacher's own time, and beside it how many minutes that is behind UTC."""
+    """The deadline of an assignment. The form sends the teacher's local time and its offset behind UTC in minutes."""
     text, behind = posted.get("due", ""), posted.get("behind_min", "0")
     if not text:
         return None
@@ -54,7 +54,7 @@ def deadline(posted: QueryDict) -> datetime | None:
 
 
 def made(request: HttpRequest, run: Run | None, who: Who) -> Challenge:
-    """The challenge that the form asks for: read from its file, or made of `run`."""
+    """Create a challenge from the uploaded file, or from `run`."""
     file = request.FILES.get("file")
     if file is not None:
         return service.save_challenge(_read(file), who)
@@ -68,24 +68,24 @@ def made(request: HttpRequest, run: Run | None, who: Who) -> Challenge:
 
 
 def texts(posted: QueryDict) -> dict[str, Any]:
-    """What a teacher writes of a challenge, as its document has it."""
+    """The posted texts and level, in the format of a challenge document."""
     level = posted.get("level", "1")
     return {name: _text(posted, name) for name in TEXTS} | {"level": int(level) if level in LEVELS else 1}
 
 
 def typed(document: dict[str, Any]) -> dict[str, str]:
-    """The fields of the form for `document`: what is written once stands under English."""
+    """The form fields for `document`. A text in a single language goes into the English field."""
     found = {"level": str(document.get("level", 1))}
     for name in TEXTS:
         value = document.get(name, "")
         for field, language in LANGUAGES:
-            rows = [_written(one, language) for one in (value if isinstance(value, list) else [value])]
+            rows = [_written(item, language) for item in (value if isinstance(value, list) else [value])]
             found[f"{name}_{field}"] = "\n".join(rows).strip()
     return found
 
 
 def uuid_of(text: str, field: str) -> UUID:
-    """`text` as the id that it should be."""
+    """Parse an id from a URL. Raises Mistake (404) if it is malformed."""
     try:
         return UUID(text)
     except ValueError:
@@ -93,7 +93,7 @@ def uuid_of(text: str, field: str) -> UUID:
 
 
 def _typed(text: str, option: Option) -> Any:
-    """What was typed, as the kind of value that the option has; the floor below says what is wrong with it."""
+    """Convert posted text to the option's type. The layer below validates it."""
     for choice in option["choices"]:
         if str(choice["value"]) == text:
             return choice["value"]
@@ -109,7 +109,7 @@ def _written(text: Any, language: str) -> str:
 
 
 def _text(posted: QueryDict, name: str) -> Any:
-    """A text in the languages in which it was written; hints are a line each."""
+    """A text in the languages that were filled in. Hints are one per line."""
     found = {language: posted.get(f"{name}_{field}", "").strip() for field, language in LANGUAGES}
     written = {language: text for language, text in found.items() if text}
     if name not in LINES:

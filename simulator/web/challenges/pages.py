@@ -1,33 +1,25 @@
-"""The pages of Challenges and Assignments. What each template is given, beside what every page has (web/pages.py):
+"""Challenge and assignment pages. Each template gets the common context (web/pages.py) and the following.
 
 challenges.html     GET /challenges/?system=<key>    all challenges, by level
     levels      [{"title", "challenges": [CHALLENGE + "solved", ...]}, ...]
-    own         [CHALLENGE + "solved", ...] that one has written
-    systems     [{"key", "title"}, ...] to narrow the list; `system` is the one that is chosen
-    count, solved   how many there are, and how many of them one has solved
-    assignments [ASSIGNMENT, ...] that one has given
-
-challenge.html      GET /challenges/<key>/?assignment=<uuid>&run=<uuid>     one challenge; `run`: whose options the form begins with
-    challenge   CHALLENGE + "solved", "lesson" ("" until then), "exported": whether one may have it with its solution
+    own         [CHALLENGE + "solved", ...]: the user's custom challenges
+    systems     [{"key", "title"}, ...] for the filter; `system` is the selected one
+    count, solved   the number of built-in challenges, and of those solved
+    assignments [ASSIGNMENT, ...] created by the user
+challenge.html      GET /challenges/<key>/?assignment=<uuid>&run=<uuid>     `run` supplies the form's initial options
+    challenge   CHALLENGE + "solved", "lesson" ("" until solved), "exported": whether the user may export it
     assignment  ASSIGNMENT | null
-    POST        starts a run with the options of the form, and opens its stage
-
-challenge_edit.html GET, POST /challenges/<key>/edit/    the texts of one's own: title, text, hints, lesson, level
-challenge_new.html  GET /challenges/new/?run=<uuid>      made of a run (form.py), or of a file
-assignment_new.html GET, POST /assignments/new/?challenge=<key>      title, deadline, and which challenges
-assignment.html     GET /assignments/<uuid>/         what is to be solved; for the teacher also who has solved what
-    rows        [{"challenge": CHALLENGE + "solved", "hand_in": one's own HANDIN | null}, ...]
-    students    the teacher's list (presentation.py), each with "cells", one for each of the rows | null
-    loopback    whether no other machine can open its address
+    POST        starts a run with the form's options, and opens its stage
+challenge_edit.html GET, POST /challenges/<key>/edit/    title, text, hints, lesson and level of a custom challenge
+challenge_new.html  GET /challenges/new/?run=<uuid>      creates a challenge from a run (form.py) or a file
+assignment_new.html GET, POST /assignments/new/?challenge=<key>      title, deadline and challenges
+assignment.html     GET /assignments/<uuid>/         the challenges, and for the teacher the results
+    rows        [{"challenge": CHALLENGE + "solved", "hand_in": the user's SUBMISSION | null}, ...]
+    students    the results, each with "cells", one for each of the rows | null
+    loopback    whether its URL only works on this machine
     POST        deletes it
 
-Shapes (texts in the page's language):
-    CHALLENGE   {"key", "title", "text", "hints", "level": 1 to 3, "system", "system_title", "goals": [sentence, ...],
-                 "actions": [title, ...] that are allowed, "faults", "until_s", "options": [{"path", "title", "choices": [{"value",
-                 "title"}, ...], "least", "most", "value"}, ...], "answers": [{"key", "sentence"}, ...], "builtin", "mine", "url"}
-    VERDICT     {"met", "faults", "untouched", "findings": [{"about": "goal" | "rule", "met", "sentence"}, ...], "lesson"}
-    ASSIGNMENT  {"id", "title", "due", "url", "mine", "name": how one was called last, "created"}
-    HANDIN      {"challenge", "name", "met", "faults", "tries", "late", "created", "run", "url", "missing": [sentence, ...]}
+presentation.py defines CHALLENGE, ASSIGNMENT and SUBMISSION. Texts are in the page's language.
 """
 
 from typing import Any
@@ -57,24 +49,24 @@ def challenges(request: HttpRequest) -> HttpResponse:
     who = remembered(request)
     found = presentation.challenges(access.visible(who, Challenge.objects.all()), who)
     system = request.GET.get("system", "")
-    shown = [one for one in found if system in ("", one["system"])]
+    shown = [item for item in found if system in ("", item["system"])]
     titles = [(1, _("Beginner")), (2, _("Intermediate")), (3, _("Advanced"))]
-    built_in = [one for one in found if one["builtin"]]
+    built_in = [item for item in found if item["builtin"]]
     given = access.mine(who, Assignment.objects.order_by("-created"))[:ASSIGNMENTS_SHOWN]
-    by_level = {level: [one for one in shown if one["builtin"] and one["level"] == level] for level, _title in titles}
+    by_level = {level: [item for item in shown if item["builtin"] and item["level"] == level] for level, _title in titles}
     name = presentation.last_name(who)
     return render(request, "challenges.html", {
         "levels": [{"title": title, "challenges": by_level[level]} for level, title in titles if by_level[level]],
-        "own": [one for one in shown if not one["builtin"]], "system": system,
-        "systems": [{"key": key, "title": title} for key, title in dict.fromkeys((one["system"], one["system_title"]) for one in found)],
-        "count": len(built_in), "solved": sum(one["solved"] for one in built_in),
+        "own": [item for item in shown if not item["builtin"]], "system": system,
+        "systems": [{"key": key, "title": title} for key, title in dict.fromkeys((item["system"], item["system_title"]) for item in found)],
+        "count": len(built_in), "solved": sum(item["solved"] for item in built_in),
         "assignments": [presentation.brief(row, who, name) for row in given], "page_data": data_of(request),
     })
 
 
 @page("GET", "POST")
 def challenge(request: HttpRequest, key: str) -> HttpResponse:
-    """One challenge; a POST begins it."""
+    """One challenge. A POST starts an attempt."""
     who = remembered(request)
     row = lookup.challenge(key, who)
     assignment = _assignment(request, who)
@@ -101,7 +93,7 @@ def challenge(request: HttpRequest, key: str) -> HttpResponse:
 
 @page("GET", "POST")
 def new(request: HttpRequest) -> HttpResponse:
-    """Make a challenge of a run, or read one from a file."""
+    """Create a challenge from a run or from a file."""
     who = remembered(request)
     if not who.may_create:
         return redirect(f"{reverse('login')}?next={request.get_full_path()}")
@@ -122,7 +114,7 @@ def new(request: HttpRequest) -> HttpResponse:
 
 @page("GET", "POST")
 def assignment_new(request: HttpRequest) -> HttpResponse:
-    """Give challenges to a class."""
+    """Create an assignment."""
     who = remembered(request)
     if not who.may_create:
         return redirect(f"{reverse('login')}?next={request.get_full_path()}")
@@ -143,7 +135,7 @@ def assignment_new(request: HttpRequest) -> HttpResponse:
 
 @page("GET", "POST")
 def assignment(request: HttpRequest, id: str) -> HttpResponse:
-    """One assignment: for students what is to be done, for its teacher what was handed in. A POST deletes it."""
+    """One assignment: its challenges for students, and the results for the teacher. A POST deletes it."""
     who = remembered(request)
     row = lookup.assignment(id, who)
     if request.method == "POST":
@@ -151,24 +143,24 @@ def assignment(request: HttpRequest, id: str) -> HttpResponse:
         messages.success(request, _("The assignment has been deleted."))
         return redirect("challenges")
     brief = presentation.brief(row, who)
-    own = {one.challenge.key: presentation.hand_in(one) for one in service.own(row, who).values()}
+    own = {submission.challenge.key: presentation.hand_in(submission) for submission in service.own(row, who).values()}
     shown = presentation.challenges(row.challenges.all(), who, row)
     return render(request, "assignment.html", {
         "assignment": brief | {"due_at": row.due, "address": request.build_absolute_uri(brief["url"])},
-        "rows": [{"challenge": one, "hand_in": own.get(one["key"])} for one in shown],
+        "rows": [{"challenge": item, "hand_in": own.get(item["key"])} for item in shown],
         "students": _listed(presentation.students(row, who), shown) if brief["mine"] else None, "loopback": on_loopback(request),
         "page_data": data_of(request),
     })
 
 
 def _listed(students: list[dict[str, Any]], challenges: list[dict[str, Any]]) -> list[dict[str, Any]]:
-    """Each student with "cells": a hand-in or null for each challenge, in the order of the table."""
-    return [student | {"cells": [student["hand_ins"].get(one["key"]) for one in challenges]} for student in students]
+    """Add "cells" to each student: a submission or null for each challenge, in column order."""
+    return [student | {"cells": [student["hand_ins"].get(challenge["key"]) for challenge in challenges]} for student in students]
 
 
 @page("GET", "POST")
 def edit(request: HttpRequest, key: str) -> HttpResponse:
-    """Change the texts of a challenge of one's own."""
+    """Edit the texts of a custom challenge."""
     who = remembered(request)
     row = lookup.challenge(key, who)
     if request.method != "POST":
@@ -187,7 +179,7 @@ def edit(request: HttpRequest, key: str) -> HttpResponse:
 
 @page("POST")
 def delete(request: HttpRequest, key: str) -> HttpResponse:
-    """Forget a challenge of one's own."""
+    """Delete a custom challenge."""
     who = remembered(request)
     service.delete_challenge(lookup.challenge(key, who), who)
     messages.success(request, _("The challenge has been deleted."))

@@ -1,4 +1,4 @@
-"""What pages, REST and the stage show of Challenges, Assignments and hand-ins: JSON, texts in the language in force."""
+"""JSON representations of challenges, assignments and submissions for pages, REST and the stage, in the active language."""
 
 import logging
 from collections.abc import Iterable
@@ -14,24 +14,24 @@ log = logging.getLogger(__name__)
 
 
 def challenge(row: Challenge, who: Who, assignment: Assignment | None = None) -> dict[str, Any]:
-    """A CHALLENGE (see pages.py)."""
+    """A challenge with its URL."""
     address = reverse("challenge", args=[row.key])
     return {**service.challenge_json(row, who), "url": f"{address}?assignment={assignment.pk}" if assignment else address}
 
 
 def challenges(rows: Iterable[Challenge], who: Who, assignment: Assignment | None = None) -> list[dict[str, Any]]:
-    """CHALLENGEs, the easy ones first, each with "solved". One that a newer version no longer understands is left out, and logged."""
+    """The challenges, easiest first. One that is no longer valid in this version is logged and skipped."""
     done, made = service.solved(who), []
     for row in rows:
         try:
             made.append(challenge(row, who, assignment) | {"solved": row.key in done, "id": row.pk, "order": row.document.get("order", 0)})
         except Mistake as slip:
             log.warning("challenge %s is not understood: %s", row.key, slip)
-    return sorted(made, key=lambda one: (one["level"], one["order"], one["key"]))
+    return sorted(made, key=lambda item: (item["level"], item["order"], item["key"]))
 
 
 def played(run: Run, who: Who) -> dict[str, Any] | None:
-    """What the stage shows of the Challenge that `run` was begun for; None where it was begun for none."""
+    """The stage's data about the challenge that `run` belongs to, or None."""
     attempt = service.try_of(run)
     if attempt is None or not access.can_see(who, attempt.challenge):
         return None
@@ -45,12 +45,12 @@ def played(run: Run, who: Who) -> dict[str, Any] | None:
 
 
 def last_name(who: Who) -> str:
-    """The name of this person's latest hand-in, "" before the first."""
+    """The name on the user's latest submission, or ""."""
     return access.mine(who, HandIn.objects.order_by("-created")).values_list("name", flat=True).first() or ""
 
 
 def brief(row: Assignment, who: Who, name: str | None = None) -> dict[str, Any]:
-    """An ASSIGNMENT (see pages.py). name: the `last_name`, where a list has asked for it once."""
+    """An assignment. Lists pass the result of `last_name` as `name`, to query it only once."""
     return {
         "id": str(row.pk), "title": row.title, "due": row.due and row.due.isoformat(), "url": reverse("assignment", args=[row.pk]),
         "mine": access.can_change(who, row), "name": last_name(who) if name is None else name, "created": row.created.isoformat(),
@@ -58,19 +58,19 @@ def brief(row: Assignment, who: Who, name: str | None = None) -> dict[str, Any]:
 
 
 def hand_in(row: HandIn) -> dict[str, Any]:
-    """A HANDIN (see pages.py)."""
+    """A submission."""
     return {
         "challenge": row.challenge.key, "name": row.name, "met": row.met, "faults": row.faults, "tries": row.tries, "late": row.late,
         "created": row.created.isoformat(), "run": row.run_id and str(row.run_id), "url": row.run_id and reverse("run", args=[row.run_id]),
-        "missing": [told.told(one["sentence"]) for one in row.findings if not one["met"]],
+        "missing": [told.told(finding["sentence"]) for finding in row.findings if not finding["met"]],
     }
 
 
 def students(row: Assignment, who: Who) -> list[dict[str, Any]]:
-    """The teacher's list: [{"name", "account", "solved", "hand_ins": {key of a challenge: HANDIN + "alike": names}}]."""
+    """The teacher's results, one row for each student."""
     found = service.students(row, who)
     alike = service.alike(found)
     return [{
-        "name": student.name, "account": student.account, "solved": sum(one.met for one in student.best.values()),
-        "hand_ins": {one.challenge.key: hand_in(one) | {"alike": alike.get(one.pk, [])} for one in student.best.values()},
+        "name": student.name, "account": student.account, "solved": sum(best.met for best in student.best.values()),
+        "hand_ins": {best.challenge.key: hand_in(best) | {"alike": alike.get(best.pk, [])} for best in student.best.values()},
     } for student in found]

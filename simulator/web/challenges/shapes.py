@@ -1,4 +1,4 @@
-"""The shapes of Challenges and Assignments over REST."""
+"""Serializers for challenges and assignments."""
 
 
 from django.utils.translation import gettext_noop as N_
@@ -26,14 +26,14 @@ class ChallengeOption(s.Serializer):
 
 
 class MissingRule(s.Serializer):
-    """A rule that may be the one that is missing."""
+    """A candidate for the missing rule."""
 
     key = s.CharField()
     sentence = s.CharField()
 
 
 class ChallengeShape(s.Serializer):
-    """A Challenge: a set-up, what may be done to it, and what must come of it."""
+    """A challenge: a setup, the allowed actions and options, and the goals."""
 
     key = s.CharField()
     title = s.CharField()
@@ -54,34 +54,34 @@ class ChallengeShape(s.Serializer):
 
 
 class NewChallenge(s.Serializer):
-    """A Challenge as a document; its solution must pass."""
+    """A challenge document. Its solution must pass."""
 
     key = s.SlugField(max_length=80, required=False, help_text=N_("Derived from the title if absent."))
     document = Document()
 
 
 class ChallengeDocumentOnly(s.Serializer):
-    """Another document for a Challenge."""
+    """A replacement document for a challenge."""
 
     document = Document()
 
 
 class Begin(s.Serializer):
-    """What a player chooses before the run begins."""
+    """The player's options for a new run."""
 
     options = Free(required=False, help_text=N_("Option values, keyed by the paths that the challenge lists."))
     assignment = s.UUIDField(required=False)
 
 
 class Judging(s.Serializer):
-    """A Run to be judged."""
+    """A run to check."""
 
     run = s.UUIDField()
     answer = s.CharField(max_length=80, required=False, allow_blank=True, default="", help_text=N_("The key of the missing rule."))
 
 
 class ChallengeFinding(s.Serializer):
-    """One goal, or one rule."""
+    """The result for one goal or rule."""
 
     about = s.ChoiceField(choices=("goal", "rule"))
     met = s.BooleanField()
@@ -89,7 +89,7 @@ class ChallengeFinding(s.Serializer):
 
 
 class ChallengeVerdict(s.Serializer):
-    """What the judges say of a Run."""
+    """The result of checking a run."""
 
     met = s.BooleanField(help_text=N_("Whether the challenge is solved."))
     faults = s.IntegerField()
@@ -107,7 +107,7 @@ class NewAssignment(s.Serializer):
 
 
 class AssignmentShape(s.Serializer):
-    """An Assignment; whoever has its address takes part."""
+    """An assignment. Anyone with its link can take part."""
 
     id = s.UUIDField()
     title = s.CharField()
@@ -119,7 +119,7 @@ class AssignmentShape(s.Serializer):
 
 
 class HandInShape(s.Serializer):
-    """A Run that was handed in."""
+    """A submitted run."""
 
     challenge = s.CharField()
     name = s.CharField()
@@ -134,14 +134,14 @@ class HandInShape(s.Serializer):
 
 
 class WholeAssignment(AssignmentShape):
-    """An Assignment with what one has handed in oneself; for its teacher, with what everybody has."""
+    """An assignment with your own submissions. The teacher gets all submissions."""
 
     challenges = s.ListField(child=s.CharField())
     hand_ins = HandInShape(many=True)
 
 
 class NewHandIn(Judging):
-    """A Run for the teacher."""
+    """A run to submit."""
 
     challenge = s.SlugField(max_length=80)
     name = s.CharField(max_length=80, required=False, allow_blank=True, default="", help_text=N_(

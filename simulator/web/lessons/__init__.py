@@ -1,1 +1,1 @@
-"""Lessons on the web: the page that a code leads to, and what sockets do for those who lead and follow."""
+"""Live lessons: the join page, and the websocket handling for teachers and followers."""

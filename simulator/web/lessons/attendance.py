@@ -1,12 +1,11 @@
-"""What one socket does for lessons: it leads one, or follows one.
+"""The lesson protocol of one websocket, which either leads or follows a lesson.
 
 From the browser:
-{"do": "lead", "lesson": code, "" for a new one, "key", "window", "take", "number", "shown", "tag"}: see runs/lessons/shown.py
-{"do": "end", "lesson", "key"}
-{"do": "follow", "lesson"}, {"do": "leave"}
-
-To whoever leads: {"is": "led", "lesson": code, "key", "followers": how many}, and after the end {"is": "ended"}.
-To whoever follows: {"is": "lesson", "lesson", "state": "led" | "away" | "silent" | "over", "age_ms", "shown"}, as often as it changes.
+    {"do": "lead", "lesson": code or "" for a new one, "key", "window", "take", "number", "shown", "tag"}: see runs/lessons/shown.py
+    {"do": "end", "lesson", "key"}
+    {"do": "follow", "lesson"}, {"do": "leave"}
+To the teacher: {"is": "led", "lesson": code, "key", "followers": count}, and finally {"is": "ended"}.
+To followers, on every change: {"is": "lesson", "lesson", "state": "led" | "away" | "silent" | "over", "age_ms", "shown"}.
 """
 
 import asyncio
@@ -28,7 +27,7 @@ Work = Callable[[Coroutine[Any, Any, None]], Coroutine[Any, Any, None]]
 
 
 class Attendance:
-    """One socket's part in lessons. `work` runs a task so that it does not fail unseen."""
+    """The lesson state of one websocket. `work` wraps a task so that its failure is reported."""
 
     def __init__(self, say: Say, work: Work, who: Who, address: str):
         self._say, self._work, self._who, self._address = say, work, who, address
@@ -36,11 +35,11 @@ class Attendance:
         self._telling: asyncio.Task[None] | None = None
 
     async def hear(self, said: dict[str, Any]) -> None:
-        """One message about a lesson."""
+        """Handle one message."""
         await {"lead": self._lead, "end": self._end, "follow": self._follow, "leave": self._leave}[said["do"]](said)
 
     async def over(self) -> None:
-        """The socket is closed."""
+        """Clean up after the socket has closed."""
         await self._leave({})
 
     async def _lead(self, said: dict[str, Any]) -> None:
@@ -60,7 +59,7 @@ class Attendance:
 
     async def _follow(self, said: dict[str, Any]) -> None:
         await self._leave({})
-        throttle("read", self._who, self._address)  # codes are short: nobody tries them all
+        throttle("read", self._who, self._address)  # codes are short, so prevent enumeration
         self._seat = await take_seat(_text(said, "lesson"))
         self._telling = asyncio.create_task(self._work(self._tell(self._seat)))
 

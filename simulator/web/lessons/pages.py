@@ -1,10 +1,9 @@
-"""Where the code of a lesson leads. What the template is given, beside what every page has (pages.py):
+"""Pages for joining a lesson. The template gets the common context (pages.py) and the following.
 
-follow.html     GET /follow/?code=K7P2QX        a field for the code, and for who has none, what it is
-    code        what was typed
-    refused     why it leads nowhere | ""
-
-GET /follow/<code>/ leads on to the stage that the teacher shows now.
+follow.html     GET /follow/?code=K7P2QX        the code field, with an explanation
+    code        the entered code
+    refused     an error message | ""
+GET /follow/<code>/ redirects to the teacher's current stage.
 """
 
 from django.http import HttpRequest, HttpResponse, HttpResponseRedirect
@@ -21,15 +20,15 @@ from simulator.web.who import who_of
 
 @page("GET")
 def code(request: HttpRequest) -> HttpResponse:
-    """A field for the code that was read out."""
+    """The form for entering a lesson's code."""
     typed = storage.spelled(request.GET.get("code", ""))[:20]
     return redirect("follow-lesson", code=typed) if typed else _field(request)
 
 
 @page("GET")
 def lesson(request: HttpRequest, code: str) -> HttpResponse:
-    """On to the stage that the teacher shows."""
-    throttle("read", who_of(request), asker(request))  # codes are short: nobody tries them all
+    """Redirect to the teacher's current stage."""
+    throttle("read", who_of(request), asker(request))  # codes are short, so prevent enumeration
     typed = storage.spelled(code)[:20]
     try:
         shown = storage.found(typed).shown

@@ -1,4 +1,4 @@
-"""One lesson in one server process: it is read once for all who follow it here, and each is told the latest, at their own pace."""
+"""Fan-out of a lesson within one server process. It is read once, and each follower gets the latest state at its own pace."""
 
 import asyncio
 import logging
@@ -15,19 +15,19 @@ from simulator.runs.lessons.storage import Lesson
 from simulator.runs.reader import subscribe
 
 LOOK_S = 5.0
-"""How often a lesson is read of which nothing is announced."""
+"""The polling interval when no update is announced."""
 
 AWAY_MS = 90_000
-"""A teacher of whom nothing is heard for so long is away. A browser gives a window that nobody sees one moment a minute."""
+"""The teacher counts as away after this long without an update. Browsers throttle hidden windows to one timer a minute."""
 
 FORGOTTEN_S = 20.0
-"""For so long a lesson may be missing: a Redis that lost everything hears of it again from its teacher."""
+"""The grace period for a missing lesson. After Redis loses its data, the teacher's next update restores it."""
 
 log = logging.getLogger(__name__)
 
 
 class Seat:
-    """One follower. It holds no news, but knows that there are some: whoever is slow gets the latest, never a row of them."""
+    """One follower. Updates are coalesced, so a slow follower gets the latest state and never a backlog."""
 
     def __init__(self, room: "Room"):
         self.id = str(uuid4())
@@ -36,7 +36,7 @@ class Seat:
         self._told: tuple[str, int] | None = None
 
     async def next(self) -> dict[str, Any]:
-        """What to tell this follower; waits until it differs from what was told last."""
+        """Wait until the state differs from the last one sent, and return the message."""
         while self._told == self.room.standing:
             self.news.clear()
             await self.news.wait()
@@ -44,12 +44,12 @@ class Seat:
         return self.room.told()
 
     async def leave(self) -> None:
-        """Stand up; the last one closes the room."""
+        """Leave the room. The last follower closes it."""
         await self.room.let_go(self)
 
 
 class Room:
-    """See the module's text. `state`: "led", "away" (the teacher), "silent" (Redis) or "over"."""
+    """The local followers of one lesson. `state` is "led", "away" (the teacher), "silent" (Redis) or "over"."""
 
     def __init__(self, code: str):
         self.code = code
@@ -61,17 +61,17 @@ class Room:
 
     @property
     def standing(self) -> tuple[str, int]:
-        """Changes whenever followers are to be told something."""
+        """Changes whenever followers need an update."""
         return self.state, self.lesson.number if self.lesson else 0
 
     def told(self) -> dict[str, Any]:
-        """The message for followers; the clock in it is as old as `age_ms` says."""
+        """The message for followers. `age_ms` is the age of the clock reading in it."""
         shown = self.lesson and self.lesson.shown
         age_ms = self.lesson.age_ms + round(1000 * (time.monotonic() - self._read)) if self.lesson else 0
         return {"is": "lesson", "lesson": self.code, "state": self.state, "age_ms": age_ms, "shown": shown}
 
     async def take(self) -> Seat:
-        """A seat in it; Mistake where there is no such lesson, or all seats are taken."""
+        """Add a follower. Raises Mistake if the lesson does not exist or is full."""
         seat = Seat(self)
         self.seats[seat.id] = seat
         try:
@@ -86,9 +86,9 @@ class Room:
         return seat
 
     async def let_go(self, seat: Seat) -> None:
-        """One follower less."""
+        """Remove a follower."""
         self._close_without(seat)
-        with suppress(RedisError):  # it is counted no more after half a minute
+        with suppress(RedisError):  # the entry expires after 30 s anyway
             await asyncio.to_thread(storage.rise, self.code, seat.id)
 
     def _close_without(self, seat: Seat) -> None:
@@ -102,10 +102,10 @@ class Room:
             self._keeper = None
 
     async def _keep(self) -> None:
-        """Read the lesson when there are news of it, and now and then without."""
+        """Reload the lesson on every announcement, and periodically without one."""
         counted = time.monotonic()
         async with subscribe([storage.topic(self.code)]) as queue:
-            while True:  # the first look comes after subscribing, so that nothing falls between
+            while True:  # read after subscribing, so that no update is missed
                 try:
                     self._take_in(await asyncio.to_thread(storage.look, self.code))
                     if time.monotonic() - counted >= storage.SEAT_S / 3:
@@ -137,6 +137,6 @@ def _rooms() -> dict[str, Room]:
 
 
 async def take_seat(code: str) -> Seat:
-    """A seat in the lesson with this code; Mistake or RedisError where there is none."""
+    """Join the lesson with this code. Raises Mistake or RedisError on failure."""
     code = storage.spelled(code)
     return await _rooms().setdefault(code, Room(code)).take()

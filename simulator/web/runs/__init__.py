@@ -1,1 +1,1 @@
-"""Runs and Comparisons over REST. Their pages are in pages.py beside this folder."""
+"""REST endpoints for runs and comparisons. Their pages are in web/pages.py."""

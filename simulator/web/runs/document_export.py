@@ -1,4 +1,4 @@
-"""Writes a run's document piece by piece: a recording may have twenty million rows."""
+"""Streams a run's document as JSON, because a recording may have twenty million rows."""
 
 import json
 from collections.abc import Iterator

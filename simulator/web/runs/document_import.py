@@ -1,7 +1,7 @@
-"""Reads an exported run from a file, in memory that follows its recordings' size as arrays, not as Python objects.
+"""Reads an exported run from a file. Memory use is proportional to its recordings' size as arrays, not as Python objects.
 
-The long parts of a document are the columns of its recordings, and `series`, which an import ignores. They are cut out of the text
-and replaced by markers; the JSON parser reads the rest.
+The long parts of a document are the columns of its recordings, and `series`, which an import ignores. They are cut out of the text and
+replaced by markers; the JSON parser reads the rest.
 """
 
 import mmap
@@ -35,7 +35,7 @@ Column = NDArray[np.int64]
 
 
 def import_file(path: str, who: Who) -> UUID:
-    """Start a run of the document in the file; its id."""
+    """Start a run from the document in the file, and return its id."""
     return UUID(str(service.import_document(read(Path(path)), who).pk))
 
 

@@ -1,1 +1,1 @@
-"""What is shown of a Run or a Comparison elsewhere: in a frame on another page, and as one HTML file."""
+"""Read-only views of a run or a comparison: embedded in an iframe, or exported as one HTML file."""

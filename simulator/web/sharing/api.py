@@ -1,4 +1,4 @@
-"""A Run or a Comparison as one HTML file, over REST."""
+"""REST endpoints that export a run or a comparison as one HTML file."""
 
 from collections.abc import Sequence
 from typing import Any
@@ -25,14 +25,14 @@ NAME_AT_MOST = 60
 
 
 class HTMLFile(Api):
-    """The base of both files."""
+    """Base class of both exports."""
 
     def get_throttles(self) -> Sequence[Any]:
-        """What is explained in it is computed again."""
+        """Add the heavy throttle, because the embedded explanations are recomputed."""
         return [*super().get_throttles(), Heavy()]
 
     def file(self, thing: Run | Comparison, address: str) -> HttpResponse:
-        """The file as a download; `address`: of the same here. Whoever takes one out of here shares what is in it."""
+        """The file as a download. `address` is the item's path on this server. Exporting counts as sharing, so it may need confirmation."""
         service.needs_consent(service.of_sharing(thing, str(Visibility.UNLISTED)), confirmed(self.request))
         reachable = thing.visibility != Visibility.PRIVATE and not on_loopback(self.request)
         page = html_file.page(thing, self.request.build_absolute_uri(address) if reachable else "")
@@ -45,19 +45,19 @@ class HTMLFile(Api):
 
 
 class RunFile(HTMLFile):
-    """Of a Run."""
+    """A run as an HTML file."""
 
     @operation(N_("The run as one HTML file that plays without a server."), OpenApiTypes.STR, 409, 413, media=HTML, parameters=CONFIRM)
     def get(self, request: HttpRequest, id: UUID) -> HttpResponse:
-        """See above."""
+        """Download the file."""
         return self.file(lookup.run(id, self.who), reverse("run", args=[id]))
 
 
 class ComparisonFile(HTMLFile):
-    """Of a Comparison."""
+    """A comparison as an HTML file."""
 
     @operation(
         N_("The comparison as one HTML file that plays without a server."), OpenApiTypes.STR, 409, 413, media=HTML, parameters=CONFIRM)
     def get(self, request: HttpRequest, id: UUID) -> HttpResponse:
-        """See above."""
+        """Download the file."""
         return self.file(lookup.comparison(id, self.who), reverse("compare", args=[id]))

@@ -1,4 +1,4 @@
-"""What a stage is given that only shows: as a stranger sees the Run or the Comparison, without anything that leads to a change."""
+"""Page data for a read-only stage: a run or a comparison as an anonymous viewer sees it."""
 
 from collections.abc import Sequence
 from typing import Any
@@ -12,19 +12,19 @@ from simulator.web.system_modules import system_module
 from simulator.web.words import in_language
 
 STRANGE = Who()
-"""Somebody without a name, a session and the right to make anything."""
+"""A viewer without an account, a session or the right to create objects."""
 
 UNSEEN = ("schema", "sources", "modelled", "left_out")
-"""Parts of a SYSTEM that its own page shows, and the stage does not."""
+"""Fields of a SYSTEM that only its own page needs."""
 
 
 def lanes_of(thing: Run | Comparison) -> list[Run]:
-    """The Runs that its stage shows, in their order."""
+    """The runs on the stage, in lane order."""
     return list(thing.runs.select_related("scenario").order_by("lane")) if isinstance(thing, Comparison) else [thing]
 
 
 def data(thing: Run | Comparison, lanes: Sequence[Run]) -> dict[str, Any]:
-    """`page_data` (see pages.py) of a stage that only shows `lanes` of `thing`, in the language in force."""
+    """`page_data` (see pages.py) of a read-only stage with `lanes` of `item`, in the active language."""
     runs = [shown.run(lane, STRANGE) for lane in lanes]
     system = shown.system(runs[0]["system"])
     comparison = shown.brief_comparison(thing, STRANGE) if isinstance(thing, Comparison) else None
@@ -37,6 +37,6 @@ def data(thing: Run | Comparison, lanes: Sequence[Run]) -> dict[str, Any]:
 
 
 def title_of(thing: Run | Comparison) -> str:
-    """What is written over the stage, in the language in force."""
+    """The stage's title in the active language."""
     whole = thing.title if isinstance(thing, Comparison) else thing.document["title"]
     return str(service.discreet(in_language(whole), thing, STRANGE))

@@ -1,6 +1,6 @@
-"""The stage in a frame on somebody else's page: it shows, and changes nothing.
+"""The read-only stage for embedding in an iframe.
 
-It asks for no session and sets no cookie, so whoever frames it sees what everybody with the link may see.
+It uses no session and sets no cookie, so the embedding page gets only what anyone with the link may see.
 """
 
 from collections.abc import Callable
@@ -23,7 +23,7 @@ METHODS = ("GET", "HEAD")
 
 
 def framed(view: Callable[..., HttpResponse]) -> Callable[..., HttpResponse]:
-    """A view that any page may frame, be it on the web or on a disk; what is not there is said in the frame."""
+    """Allow any page, including a local file, to frame the view. A 404 is rendered inside the frame."""
     @xframe_options_exempt
     @csp_replace({"frame-ancestors": None})
     @wraps(view)
@@ -41,13 +41,13 @@ def framed(view: Callable[..., HttpResponse]) -> Callable[..., HttpResponse]:
 
 @framed
 def run(request: HttpRequest, id: UUID) -> HttpResponse:
-    """A Run."""
+    """Embed a run."""
     return _stage(request, lookup.run(id, display.STRANGE), reverse("run", args=[id]))
 
 
 @framed
 def compare(request: HttpRequest, id: UUID) -> HttpResponse:
-    """A Comparison."""
+    """Embed a comparison."""
     return _stage(request, lookup.comparison(id, display.STRANGE), reverse("compare", args=[id]))
 
 

@@ -7,5 +7,5 @@ from simulator.web.single_user import is_loopback
 
 
 def on_loopback(request: HttpRequest) -> bool:
-    """Whether the visitor has an address of this server that holds on its own machine alone."""
+    """Whether the request's host name only works on the server's own machine."""
     return is_loopback(split_domain_port(request.get_host())[0])

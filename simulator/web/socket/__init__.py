@@ -1,1 +1,1 @@
-"""The socket: Segments to the browser, Actions from it."""
+"""The websocket: it streams segments to the browser and receives actions."""

@@ -13,7 +13,7 @@ log = logging.getLogger(__name__)
 
 
 def active_among(ids: set[int]) -> set[int]:
-    """Those of the accounts that exist and are active."""
+    """The ids of the accounts that exist and are active."""
     return set(User.objects.filter(pk__in=ids, is_active=True).values_list("pk", flat=True))
 
 
@@ -26,7 +26,7 @@ class ActiveAccounts:
         self._query: asyncio.Future[set[int]] | None = None
 
     async def is_active(self, account: int) -> bool:
-        """Asks the database now."""
+        """Query the database immediately."""
         return account in await self._read(active_among, {account})
 
     async def deactivation(self, account: int) -> None:

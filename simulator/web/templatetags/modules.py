@@ -1,4 +1,4 @@
-"""Tags for a page's head. They name all modules of the page, so that the browser needs one round trip instead of one per import level."""
+"""Template tags that preload all modules of a page, so that the browser needs one round trip instead of one per import level."""
 
 from collections.abc import Iterable
 from functools import cache

@@ -10,15 +10,15 @@ from simulator.runs.management.backups import back_up
 
 
 class Command(BaseCommand):
-    """Nobody has to stop for it."""
+    """Online backup."""
 
     help = "Write the whole database into one file, while everybody goes on working."
 
     def add_arguments(self, parser: ArgumentParser) -> None:
-        """Where to."""
+        """See --help."""
         parser.add_argument("file", type=Path, help="a new file")
 
     def handle(self, *args: Any, file: Path, **options: Any) -> None:
-        """Say how large it became."""
+        """Write the backup and print its size."""
         back_up(file)
         self.stdout.write(f"{file}: {file.stat().st_size / 1e6:.1f} MB")

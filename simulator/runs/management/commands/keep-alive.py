@@ -1,4 +1,4 @@
-"""Compares how long idle environments of functions are kept, on recorded calls. Needs no service or database."""
+"""Compares serverless keep-alive policies on recorded invocations. Needs no service or database."""
 
 import json
 from argparse import ArgumentParser
@@ -11,7 +11,7 @@ from simulator.runs import Mistake
 
 
 class Command(BaseCommand):
-    """From a log of calls to a line for each policy."""
+    """Prints one line for each policy."""
 
     help = ("Replay a log of calls of functions, such as the Azure Functions trace, and tell for each policy of keeping idle environments "
             "how many calls started one, and how much memory the idle ones held.")
@@ -25,7 +25,7 @@ class Command(BaseCommand):
         parser.add_argument("--json", action="store_true", help="print the figures as JSON")
 
     def handle(self, *args: Any, file: str, mapping: str | None = None, start_ms: float | None = None, **options: Any) -> None:
-        """Print the figures; CommandError with one sentence where something is wrong."""
+        """Print the results. Raises CommandError for invalid input."""
         from simulator.importers import logs  # not for --help: these load every system
         from simulator.importers.logs.keep_alive import compared
         from simulator.scenarios.checked import loaded

@@ -1,4 +1,4 @@
-"""Writes a new balancing strategy that runs at once: one module, to be changed into a strategy of one's own."""
+"""Generates a runnable skeleton of a load-balancing strategy."""
 
 from pathlib import Path
 from typing import Any
@@ -9,7 +9,7 @@ from simulator.runs.management.options import add_own_folder, how
 
 
 class Command(BaseCommand):
-    """From a name to a module."""
+    """Writes one module."""
 
     help = "Write a new strategy of the load balancer. It runs at once."
     requires_system_checks: tuple[str, ...] = ()
@@ -20,7 +20,7 @@ class Command(BaseCommand):
         add_own_folder(parser)
 
     def handle(self, *args: Any, name: str, systems: Path | None = None, **options: Any) -> None:
-        """Say what was written and what to try; CommandError with one sentence where the name will not do."""
+        """Print the new file and the next steps. Raises CommandError for an invalid name."""
         from simulator.runs.management.skeletons import new_strategy  # not for --help: it loads every system
 
         key, files = new_strategy(name, systems)

@@ -1,4 +1,4 @@
-"""Writes a new system that runs at once: one module and its first scenario, to be changed into a protocol of one's own."""
+"""Generates a runnable skeleton of a system."""
 
 from pathlib import Path
 from typing import Any
@@ -9,7 +9,7 @@ from simulator.runs.management.options import add_own_folder, how
 
 
 class Command(BaseCommand):
-    """From a name to a module and a scenario."""
+    """Writes one module and its first scenario."""
 
     help = "Write a new system of actors, with a property, a bug to find and a scenario. It runs at once."
     requires_system_checks: tuple[str, ...] = ()
@@ -20,7 +20,7 @@ class Command(BaseCommand):
         add_own_folder(parser)
 
     def handle(self, *args: Any, name: str, systems: Path | None = None, **options: Any) -> None:
-        """Say what was written and what to try; CommandError with one sentence where the name will not do."""
+        """Print the new files and the next steps. Raises CommandError for an invalid name."""
         from simulator.runs.management.skeletons import new_system  # not for --help: it loads every system
 
         scenario, files = new_system(name, systems)

@@ -10,13 +10,13 @@ FILE = Path(settings.STATICFILES_DIRS[0]) / "distviz" / "home" / "demonstration.
 
 
 class Command(BaseCommand):
-    """From simulator/scenarios/home.json to a static file."""
+    """Writes the demonstration in simulator/scenarios/home.json to a static file."""
 
     help = "Record the comparison that the home page plays, after a change of the engine or of its scenario."
     requires_system_checks: tuple[str, ...] = ()
 
     def handle(self, *args: Any, **options: Any) -> None:
-        """Write the file and say how large it is."""
+        """Write the file and print its size."""
         from simulator.runs.gallery.demonstration import recorded
         from simulator.runs.runs import playback  # not for --help: these load every system
 

@@ -1,4 +1,4 @@
-"""Puts a backup in the place of the database."""
+"""Restores the database from a backup."""
 
 from argparse import ArgumentParser
 from pathlib import Path
@@ -11,12 +11,12 @@ from simulator.runs.management.backups import restore
 
 
 class Command(BaseCommand):
-    """What the database held is lost, so it asks."""
+    """Asks for confirmation, because the current content is lost."""
 
     help = "Put a backup in the place of the database, and bring it up to date. Stop all other processes first."
 
     def add_arguments(self, parser: ArgumentParser) -> None:
-        """What, and whether to ask."""
+        """See --help."""
         parser.add_argument("file", type=Path, help="what `backup` wrote")
         parser.add_argument("--yes", action="store_true", help="do not ask")
 

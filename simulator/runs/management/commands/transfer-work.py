@@ -1,4 +1,4 @@
-"""Lists the owners without an account, and gives the work of one of them to somebody else."""
+"""Lists the owners without an account, and transfers the work of one of them to another owner."""
 
 from argparse import ArgumentParser
 

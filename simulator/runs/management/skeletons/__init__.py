@@ -1,4 +1,4 @@
-"""Writes what a new system or a new strategy begins with: files that run, from the templates in this folder."""
+"""Generates new systems and strategies from the templates in this folder."""
 
 import re
 from keyword import iskeyword
@@ -18,9 +18,9 @@ NAME_AT_MOST = 40
 
 
 def new_system(name: str, own: Path | None = None) -> tuple[str, list[Path]]:
-    """Write a system and its first scenario, here or into a folder of one's `own`; the scenario's key and the files.
+    """Write a system and its first scenario into the package, or into the folder `own`. Returns the scenario's key and the files.
 
-    CommandError where the name will not do.
+    Raises CommandError if the name is invalid or taken.
     """
     key = checked(name)
     scenario = f"{key.replace('_', '-')}-first"
@@ -33,7 +33,7 @@ def new_system(name: str, own: Path | None = None) -> tuple[str, list[Path]]:
 
 
 def new_strategy(name: str, own: Path | None = None) -> tuple[str, list[Path]]:
-    """Write a strategy, here or into a folder of one's `own`; its key and the file. CommandError where the name will not do."""
+    """Write a strategy into the package, or into `own`. Returns its key and file. Raises CommandError for an unusable name."""
     key = checked(name)
     module = (own or ROOT / "parts/balancing/strategies") / f"{key}.py"
     if key in strategies() or module.exists():
@@ -43,7 +43,7 @@ def new_strategy(name: str, own: Path | None = None) -> tuple[str, list[Path]]:
 
 
 def checked(name: str) -> str:
-    """`name` as modules are called, with _ for each hyphen; CommandError where that is no module's name."""
+    """`name` as a module name, with hyphens replaced by underscores. Raises CommandError if it is invalid."""
     key = name.replace("-", "_")
     if not re.fullmatch(r"[a-z][a-z0-9]*(_[a-z0-9]+)*", key) or len(key) > NAME_AT_MOST:
         raise CommandError(f"{name!r} cannot be the name of a module: take lower-case letters, digits and hyphens, "
@@ -54,12 +54,12 @@ def checked(name: str) -> str:
 
 
 def title_of(key: str) -> str:
-    """What people read: "my_system" -> "My system"."""
+    """The display title: "my_system" -> "My system"."""
     return key.replace("_", " ").capitalize()
 
 
 def written(file: Path, template: str, facts: dict[str, str]) -> Path:
-    """Write a new file from a template; FileExistsError where there is one."""
+    """Write a new file from a template. Raises FileExistsError if it exists."""
     text = Template((TEMPLATES / template).read_text(encoding="utf-8")).substitute(facts)
     file.parent.mkdir(parents=True, exist_ok=True)
     with file.open("x", encoding="utf-8") as new:
