@@ -50,14 +50,14 @@ def _run(words: list[str]) -> int:
     parser.add_argument("--data", metavar="DIR", help="where to keep the database and all else")
     parser.add_argument("--systems", metavar="DIR", help="a folder of systems and strategies of your own, which may change meanwhile")
     parser.add_argument("--shared", action="store_true", help="several people use it: each browser owns its own work")
-    said = parser.parse_args(words)
-    if said.systems:
-        os.environ["DISTVIZ_SYSTEMS"] = os.path.abspath(said.systems)
-    os.environ |= {"DISTVIZ_OPEN": "1", "DISTVIZ_VAR": os.path.abspath(said.data or places.data())}
-    if said.shared:
+    options = parser.parse_args(words)
+    if options.systems:
+        os.environ["DISTVIZ_SYSTEMS"] = os.path.abspath(options.systems)
+    os.environ |= {"DISTVIZ_OPEN": "1", "DISTVIZ_VAR": os.path.abspath(options.data or places.data())}
+    if options.shared:
         os.environ["DISTVIZ_SINGLE_USER"] = "0"
-    if said.port:
-        os.environ["PORT"] = said.port
+    if options.port:
+        os.environ["PORT"] = options.port
     os.chdir(places.PACKAGE.parent)  # files in the working directory must not shadow modules
     from distviz.supervisor import main as supervise
 

@@ -37,8 +37,8 @@ class Presence(bootsteps.StartStopStep):
         from simulator.runs.scheduling import workers
 
         name = f"{consumer.hostname}/{os.getpid()}"
-        workers.here(name)
-        consumer.timer.call_repeatedly(workers.EVERY_S, workers.here, (name,))
+        workers.heartbeat(name)
+        consumer.timer.call_repeatedly(workers.EVERY_S, workers.heartbeat, (name,))
 
 
 app.steps["consumer"].add(Presence)
@@ -55,9 +55,9 @@ def _warm(**_):
     from simulator.runs import warm
     from simulator.scenarios.play import GARBAGE_AFTER
 
-    log.info("ready after %.1f s", warm.ready())
+    log.info("ready in %.1f s", warm.ready())
     if not compiled.POSSIBLE:
-        log.warning("there is no compiler (Numba) for this platform: traffic runs in plain Python, which takes far longer")
+        log.warning("Numba is not available on this platform: traffic simulations run in plain Python, which is much slower")
     gc.set_threshold(GARBAGE_AFTER, *gc.get_threshold()[1:])  # as in `simulate`: the search takes a sixth of a large run
     gc.freeze()  # what is there now stays: no pool child looks through it for garbage, nor gets a copy of its own by doing so
 
@@ -76,7 +76,7 @@ def _add_a_process_for_short_jobs(sender, **_):
 @worker_ready.connect
 def _compile(**_):
     # After the fork, so that no child has a copy of its thread.
-    compiler.look_after()
+    compiler.supervise()
 
 
 @task_prerun.connect

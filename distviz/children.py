@@ -47,7 +47,7 @@ class Child:
         self._pause = FIRST_PAUSE_S if now - self._started > STEADY_S else min(self._pause * 2, LONGEST_PAUSE_S)
         self._not_before = now + self._pause
         self.process = None
-        print(f"distviz: {self.name} stopped ({_why(code)}); it starts again in {self._pause:g} s", flush=True)
+        print(f"distviz: {self.name} stopped ({_why(code)}); restarting in {self._pause:g} s", flush=True)
         return True
 
     def rest(self, seconds: float) -> None:

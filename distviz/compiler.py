@@ -15,29 +15,29 @@ from threading import Thread
 from distviz.parent import die_with_parent
 
 NICE = 10
-PAUSES_S = (1.0, 5.0, 30.0, 300.0)
+BACKOFF_S = (1.0, 5.0, 30.0, 300.0)
 """Restart backoff. The last value applies to all further restarts."""
-WAITED_FOR_DEATHS = 2
+AWAITED_RESTARTS = 2
 """Tasks wait through this many restarts. After that they wait only while a compiler runs, and otherwise compile on demand."""
 
 
-def look_after() -> Thread:
+def supervise() -> Thread:
     """Start the compiler, and restart it until it exits successfully."""
-    thread = Thread(target=_look_after, name="compiler", daemon=True)
+    thread = Thread(target=_supervise, name="compiler", daemon=True)
     thread.start()
     return thread
 
 
-def _look_after() -> None:
+def _supervise() -> None:
     from simulator.runs.scheduling.compiler import withdraw
 
-    deaths = 0
+    crashes = 0
     try:
         while start().wait() != 0:
-            if deaths >= WAITED_FOR_DEATHS:
+            if crashes >= AWAITED_RESTARTS:
                 withdraw()
-            time.sleep(PAUSES_S[min(deaths, len(PAUSES_S) - 1)])
-            deaths += 1
+            time.sleep(BACKOFF_S[min(crashes, len(BACKOFF_S) - 1)])
+            crashes += 1
     finally:
         withdraw()
 
@@ -51,7 +51,7 @@ def start() -> subprocess.Popen[bytes]:
 def main(parent: int) -> None:
     """Compile the missing kernels. Exits when the process `parent` does."""
     die_with_parent(parent=parent)
-    _stand_back()
+    _lower_priority()
     os.environ.setdefault("DJANGO_SETTINGS_MODULE", "distviz.settings")
     import django
 
@@ -61,7 +61,7 @@ def main(parent: int) -> None:
     warm.compile_all()
 
 
-def _stand_back() -> None:
+def _lower_priority() -> None:
     """Lower the CPU priority. With Linux autogroup scheduling, a process's niceness only counts within its session."""
     os.setsid()
     os.nice(NICE)

@@ -23,7 +23,7 @@ def number(name: str, default: int) -> int:
     """The variable `name` as a whole number above 0, or `default` where it is not set."""
     value = os.environ.get(name, "") or str(default)
     if not value.isdigit() or int(value) == 0:
-        raise ImproperlyConfigured(f"{name} must be a whole number above 0, not {value!r}.")
+        raise ImproperlyConfigured(f"{name} must be a positive integer, not {value!r}.")
     return int(value)
 
 

@@ -25,7 +25,7 @@ def alone(var: Path) -> Iterator[None]:
         var.mkdir(parents=True, exist_ok=True)
         lock = open(var / "lock", "a+")
     except OSError as trouble:
-        raise Refused(f"{var} must be a folder that can be written to: {trouble}.") from trouble
+        raise Refused(f"{var} must be a writable folder: {trouble}.") from trouble
     with lock:
         try:
             fcntl.flock(lock, fcntl.LOCK_EX | fcntl.LOCK_NB)
@@ -41,15 +41,15 @@ def needs_free(port: int) -> None:
         try:
             probe.bind(("127.0.0.1", port))
         except PermissionError:
-            raise Refused(f"port {port} needs special rights; choose one above 1023: {START.format(8001)}.") from None
+            raise Refused(f"port {port} requires root privileges; choose one above 1023: {START.format(8001)}.") from None
         except OSError:
-            raise Refused(f"port {port} is taken by another program; choose another: {START.format(port + 1)}.") from None
+            raise Refused(f"port {port} is already in use; choose another: {START.format(port + 1)}.") from None
 
 
 def needs_folder(path: str) -> None:
     """Refused where `path` names no folder; "" names none that is needed."""
     if path and not os.path.isdir(path):
-        raise Refused(f"there is no folder {path}, where your own systems should be.")
+        raise Refused(f"the folder of custom systems, {path}, does not exist.")
 
 
 def free_port() -> int:
@@ -68,7 +68,7 @@ def wait_for_port(port: int) -> None:
             return
         except OSError:
             time.sleep(0.01)
-    raise Refused("Valkey did not start; see var/valkey/valkey.log, or name a server with REDIS_URL.")
+    raise Refused("Valkey did not start; see var/valkey/valkey.log, or set REDIS_URL to use a running server.")
 
 
 def write_pids(var: Path, pids: dict[str, int | None]) -> None:

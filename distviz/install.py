@@ -39,11 +39,11 @@ def main(files):
         return
     if not works("pip"):
         make_venv(choose_python())
-    print("Installing %s into .venv (half a minute the first time) ..." % " and ".join(missing or files), flush=True)
+    print("Installing %s into .venv (about 30 s the first time) ..." % " and ".join(missing or files), flush=True)
     arguments = WHEELS + [part for name in files for part in ("-r", os.path.join(ROOT, name))]
     if not quickly(arguments) and subprocess.call(PIP + ["install"] + QUIET + arguments) != 0:
-        sys.exit("The packages could not be installed; pip says why above. Only wheels are used: they exist for Linux with glibc 2.28 or "
-                 "newer and for macOS 13 or newer, on x86-64 and ARM64 (docs/install.md). `make run` may be tried again at any time.")
+        sys.exit("The packages could not be installed; see pip's output above. Only wheels are used: they exist for Linux with glibc 2.28 or "
+                 "newer and for macOS 13 or newer, on x86-64 and ARM64 (docs/install.md). It is safe to retry `make run`.")
     for name in files:
         open(stamp(name), "w").close()
 
@@ -56,9 +56,9 @@ def choose_python():
         for python in candidates:
             if passes(python, check):
                 return python
-    sys.exit("distviz needs Python %d.%d to %d.%d (64-bit CPython, not free-threaded), because its packages have wheels for these; %s. "
-             "Install one, or name it: `make run PYTHON=/path/to/python3.13`."
-             % (FLOOR + CEILING + ("%s is not one of them" % named if named else "there is none on the PATH",)))
+    sys.exit("distviz needs Python %d.%d to %d.%d (64-bit CPython, not free-threaded), the versions its packages have wheels for; %s. "
+             "Install one, or specify its path: `make run PYTHON=/path/to/python3.13`."
+             % (FLOOR + CEILING + ("%s is not supported" % named if named else "none was found on the PATH",)))
 
 
 def pip_settings():

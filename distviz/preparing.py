@@ -23,7 +23,7 @@ def prepare(root: Path, var: Path, environment: dict) -> str:
         [sys.executable, "-m", "distviz", "prepare"], cwd=root, env=environment, stdout=subprocess.PIPE, text=True,
         start_new_session=True, preexec_fn=lambda: die_with_parent(parent=parent))
     if done.returncode != 0:
-        raise Refused("the database could not be prepared; the reason is above.")
+        raise Refused("the database could not be prepared; see the error above.")
     stamp.write_text(now)
     return done.stdout.strip()
 

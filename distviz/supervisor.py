@@ -82,8 +82,8 @@ def _look_after(children: list[Child], page: FirstPage, var: Path, welcome: str)
             if welcome:
                 say(welcome)
             if os.environ.get("DISTVIZ_SYSTEMS"):
-                say(f"your own systems are in {os.environ['DISTVIZ_SYSTEMS']}")
-            say("Ctrl-C stops it")
+                say(f"custom systems are loaded from {os.environ['DISTVIZ_SYSTEMS']}")
+            say("press Ctrl-C to stop")
         time.sleep(TICK_S)
 
 
@@ -124,7 +124,7 @@ def _environment(var: Path) -> dict:
 def _port() -> int:
     text = os.environ.get("PORT") or "8000"
     if not text.isdigit() or not 0 < int(text) < 65536:
-        raise Refused(f"PORT must be a whole number from 1 to 65535, not {text}.")
+        raise Refused(f"PORT must be an integer from 1 to 65535, not {text}.")
     return int(text)
 
 

@@ -32,7 +32,7 @@ def announce(run_id: UUID, segments: int, state: str) -> None:
         _redis().xadd(STREAM, fields, maxlen=KEPT, approximate=True)
     except redis.RedisError as trouble:
         failed()
-        log.warning("not announced: run %s: %s", run_id, trouble)
+        log.warning("could not announce an update of run %s: %s", run_id, trouble)
 
 
 def silent() -> bool:

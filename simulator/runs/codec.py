@@ -134,7 +134,7 @@ def _pieces(found: dict[str, Any], whole: dict[str, Iterator[Row]]) -> Iterator[
 def _read(payload: bytes) -> dict[str, Any]:
     found = msgpack.unpackb(zlib.decompress(payload))
     if found["v"] not in (WHOLE, EDITS):
-        raise ValueError(f"a Segment of version {found['v']}; this code reads versions up to {EDITS}")
+        raise ValueError(f"segment format version {found['v']} is not supported; the latest supported version is {EDITS}")
     return found
 
 

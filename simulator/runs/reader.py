@@ -122,7 +122,7 @@ class Reader:
                     position = await self._read(connection, position)
             except (redis.RedisError, OSError, TimeoutError) as trouble:
                 if not failures:
-                    log.warning("announcements are not heard: %s; trying again", trouble)
+                    log.warning("cannot read announcements: %s; retrying", trouble)
                 await asyncio.sleep(BACK_OFF_S[min(failures, len(BACK_OFF_S) - 1)])
                 failures += 1
             finally:

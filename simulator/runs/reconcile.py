@@ -23,7 +23,7 @@ def reconcile() -> int:
     """
     now = timezone.now()
     runs, steps = ((State.RUNNING,) if task_queue.waiting(priority) else UNFINISHED for priority in (0, task_queue.LOW_PRIORITY))
-    if steps != UNFINISHED and not workers.answering():
+    if steps != UNFINISHED and not workers.live_count():
         steps = ()  # they stay RUNNING, and would be queued again after every lease until a worker comes
     return _runs(runs, now) + _searches(Hunt, task_queue.queue_hunt, steps, now) + _searches(Experiment, task_queue.queue_experiment, steps, now)
 
@@ -35,7 +35,7 @@ def _runs(states: tuple, now: datetime) -> int:
         # Whoever is still at work on it, stuck or slow, loses it here and stops at its next Segment.
         mine = Run.objects.filter(pk=run_id, state=state, lease_until__lt=now)
         if mine.update(state=State.QUEUED, runner="", lease_until=lease()):
-            log.info("run %s was %s and nobody was at work on it: queued again", run_id, state)
+            log.info("run %s was %s with an expired lease: requeued", run_id, state)
             task_queue.queue(run_id)
             queued += 1
     return queued
@@ -49,7 +49,7 @@ def _searches(kind: type[Hunt | Experiment], queue: Callable, states: tuple, now
         # A step of the old generation that was only slow stops after it has stored what it found.
         mine = kind.objects.filter(pk=key, generation=generation, state__in=states, lease_until__lt=now)
         if mine.update(generation=generation + 1, lease_until=lease()):
-            log.info("%s %s is unfinished and nobody was at work on it: queued again", kind._meta.model_name, key)
+            log.info("%s %s is unfinished with an expired lease: requeued", kind._meta.model_name, key)
             queue(key, generation + 1)
             queued += 1
     return queued

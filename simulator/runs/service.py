@@ -5,14 +5,14 @@ Mistake (field, sentence, HTTP status) is the user's slip; Forbidden is what the
 
 from simulator.runs import Forbidden, Mistake
 from simulator.runs.challenges.guarded import branch, challenge_of, compute_anew, draft, explanations, why
-from simulator.runs.challenges.hand_ins import alike, delete_assignment, give, hand_in, own, students, with_teachers
+from simulator.runs.challenges.hand_ins import identical_submissions, delete_assignment, create_assignment, submit, own_submissions, students, with_teachers
 from simulator.runs.challenges.presentation import challenge_json, lesson
 from simulator.runs.challenges.secret import hides_bug
 from simulator.runs.challenges.shelf import change_challenge, delete_challenge, export_challenge, save_challenge
-from simulator.runs.challenges.tries import begin, judged, option_of, solved, try_of
+from simulator.runs.challenges.tries import start_attempt, check_run, option_of, solved, try_of
 from simulator.runs.codec import version as version_of_segment
 from simulator.runs.codec import written_out
-from simulator.runs.privacy.confirmations import needs_consent, of_deleting, of_leaving, of_sharing
+from simulator.runs.privacy.confirmations import needs_consent, deletion_warning, account_deletion_warnings, of_sharing
 from simulator.runs.privacy.redaction import discreet, discreet_document, hidden_from, hidden_names, known_scenario
 from simulator.runs.experiments.creation import cancel_experiment, create_experiment, proposed_experiment, run_cell
 from simulator.runs.experiments.exports import export_cells, export_parquet, export_replications, export_results, like_replications, replication_rows
@@ -33,22 +33,22 @@ from simulator.runs.runs.exports import (
     document_parts, engine_of_export, export_document, export_history, export_messages, export_requests, export_series, export_text,
     import_document,
 )
-from simulator.runs.runs.await_compiler import standing
+from simulator.runs.runs.await_compiler import status_key
 from simulator.runs.runs.presentation import run_json, segment_payload, summary
 from simulator.runs.shelf import change_scenario, delete, load_builtin, parsed, save_scenario, set_visibility
 from simulator.runs.systems import systems
 
 __all__ = [
-    "Forbidden", "Mistake", "Said", "adopt", "alike", "begin", "branch", "branch_comparison", "cancel", "cancel_experiment",
+    "Forbidden", "Mistake", "Said", "adopt", "identical_submissions", "start_attempt", "branch", "branch_comparison", "cancel", "cancel_experiment",
     "cancel_hunt", "carried", "cell_json", "challenge_json", "challenge_of", "change_challenge", "change_scenario", "compute_anew",
     "create_comparison", "create_experiment", "create_hunt", "create_run", "delete", "delete_assignment", "delete_challenge", "described",
     "discreet", "discreet_document", "draft", "endpoints_of", "engine_of_export", "experiment_entry", "experiment_json", "explained",
     "explanations", "export_cells", "export_challenge", "export_document", "export_history", "export_messages", "export_parquet",
-    "export_replications", "export_requests", "export_results", "export_series", "export_text", "formats_of_logs", "give", "hand_in",
-    "hidden_names", "hunt_json", "import_document", "in_words", "judge_file", "judge_text", "judged", "last_days", "lesson",
-    "like_replications", "load_builtin", "most_bytes", "needs_consent", "of_deleting", "of_leaving", "of_sharing", "option_of", "own",
+    "export_replications", "export_requests", "export_results", "export_series", "export_text", "formats_of_logs", "create_assignment", "submit",
+    "hidden_names", "hunt_json", "import_document", "in_words", "judge_file", "judge_text", "check_run", "last_days", "lesson",
+    "like_replications", "load_builtin", "most_bytes", "needs_consent", "deletion_warning", "account_deletion_warnings", "of_sharing", "option_of", "own_submissions",
     "parsed", "preview_recording", "private_recordings", "save_challenge", "solved", "students", "try_of", "with_teachers",
     "proposed_experiment", "proposed_hunt", "run_cell", "run_json", "save_scenario", "segment_payload",
-    "set_kept", "set_visibility", "standing", "store_architecture", "store_recording", "stored_bytes", "summary", "systems", "traffic_of", "typed", "verdicts", "version_of_segment", "why",
+    "set_kept", "set_visibility", "status_key", "store_architecture", "store_recording", "stored_bytes", "summary", "systems", "traffic_of", "typed", "verdicts", "version_of_segment", "why",
     "document_parts", "replication_rows", "written_out", "hidden_from", "hides_bug", "known_scenario",
 ]

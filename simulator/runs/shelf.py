@@ -8,7 +8,7 @@ from simulator.engine.words import N_
 from simulator.runs import Mistake, Phrase
 from simulator.runs.gallery import versions
 from simulator.runs.access import Who, needs_change, needs_create
-from simulator.runs.privacy.confirmations import needs_consent, of_deleting, of_sharing, of_showing
+from simulator.runs.privacy.confirmations import needs_consent, deletion_warning, of_sharing, disclosure_warning
 from simulator.runs.models import UNFINISHED, Comparison, Experiment, Hunt, Recording, Run, Scenario
 from simulator.runs.owners.owned import Owned, Visibility
 from simulator.runs.privacy.private_sources import recording_keys
@@ -55,7 +55,7 @@ def save_scenario(document: dict, who: Who, key: str | None = None, visibility: 
     checked = parse(document)
     made = Scenario(key=key or _key(checked), document=checked.document(), visibility=_visibility(visibility), origin=origin, **who.marks())
     if visibility != Visibility.PRIVATE:
-        needs_consent(of_showing(made), confirmed)
+        needs_consent(disclosure_warning(made), confirmed)
     try:
         with transaction.atomic():
             made.save(force_insert=True)
@@ -77,10 +77,10 @@ def change_scenario(scenario: Scenario, who: Who, document: dict | None = None, 
         needs_consent(of_sharing(scenario, _visibility(visibility)), confirmed)
         scenario.visibility = visibility
     if scenario.visibility != Visibility.PRIVATE:
-        needs_consent(of_showing(scenario, already=replayed), confirmed)
+        needs_consent(disclosure_warning(scenario, already=replayed), confirmed)
     with transaction.atomic():
         scenario.save()
-        versions.keep_changed(scenario, before, who)
+        versions.record_change(scenario, before, who)
     return scenario
 
 
@@ -112,7 +112,7 @@ def delete(thing: Scenario | Recording | Run | Comparison | Hunt | Experiment, w
         raise Mistake("hunt", N_("This is still being computed: cancel it first."), status=409)
     if isinstance(thing, Experiment) and thing.unfinished:
         raise Mistake("experiment", N_("This is still being computed: cancel it first."), status=409)
-    needs_consent(of_deleting(thing, who), confirmed)
+    needs_consent(deletion_warning(thing, who), confirmed)
     thing.delete()
 
 

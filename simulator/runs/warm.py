@@ -28,19 +28,19 @@ def ready() -> float:
     """Import code and begin one Run of each system, without compiling anything; seconds it took."""
     compiled.elsewhere[0] = True
     compiler.announce()
-    compiler.tell(0.0)  # nobody has looked whether it is the machine code of today's program
+    compiler.report_progress(0.0)  # nobody has looked whether it is the machine code of today's program
     return begin()
 
 
 def compile_all() -> None:
     """Compile all that is missing, what plain Scenarios need first; then find out how fast experiments are here."""
-    with compiler.alone():
+    with compiler.exclusive():
         compiled.begun = _Told()
         try:
             warm()
         finally:
             compiled.begun = None  # or the strategies below would report progress again, and never completion
-        compiler.tell(1.0)  # a strategy that cannot be compiled must hold up nobody but its author
+        compiler.report_progress(1.0)  # a strategy that cannot be compiled must hold up nobody but its author
         for document in _choices():
             try:
                 play.prepare(document)
@@ -70,7 +70,7 @@ class _Told:
 
     def __call__(self, _name: str) -> None:
         self._count += 1
-        compiler.tell(min(self._count / FUNCTIONS, 0.99))
+        compiler.report_progress(min(self._count / FUNCTIONS, 0.99))
 
 
 def begin() -> float:

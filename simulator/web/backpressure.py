@@ -31,36 +31,36 @@ class Body:
     def __init__(self, connection: Any):
         self.connection = connection
         self.parts: list[bytes] = []
-        self.news = asyncio.Event()
+        self.arrived = asyncio.Event()
         self.complete = self.taken = False
 
     def put(self, data: bytes) -> None:
         """Buffer a chunk, and pause the connection if the buffer is full."""
         self.parts.append(data)
-        self.news.set()
+        self.arrived.set()
         if sum(map(len, self.parts)) > AHEAD_BYTES:
             self.connection.pauseProducing()
 
     def end(self) -> None:
         """Mark the body as complete."""
         self.complete = True
-        self.news.set()
+        self.arrived.set()
 
     def lose(self) -> None:
         """Abort the body because the client has disconnected."""
         self.taken = True
-        self.news.set()
+        self.arrived.set()
 
     async def message(self) -> dict[str, Any] | None:
         """The next ASGI message with the buffered data, or None after the end."""
-        await self.news.wait()
+        await self.arrived.wait()
         if self.taken:
             return None
         data = b"".join(self.parts)
         self.parts.clear()
         self.taken = self.complete
         if not self.complete:
-            self.news.clear()
+            self.arrived.clear()
             self.connection.resumeProducing()
         return {"type": "http.request", "body": data, "more_body": not self.complete}
 

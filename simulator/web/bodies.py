@@ -28,7 +28,7 @@ ADMIN_BYTES = 32 * 1024 * 1024
 UPLOAD_PATH = "/api/recordings/"
 IMPORT_PATH = "/api/runs/import/"
 JUDGE_PATH = "/api/judge/"
-SENTENCE = "What was sent is larger than this address accepts ({limit:,} bytes)."
+SENTENCE = "The request body exceeds this endpoint's limit of {limit:,} bytes."
 
 
 class BodyLimit:

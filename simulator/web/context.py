@@ -2,7 +2,7 @@
 
 from django.http import HttpRequest
 
-from simulator.web.load_errors import slips
+from simulator.web.load_errors import current_errors
 from simulator.web.who import who_of
 
 
@@ -11,7 +11,7 @@ def site(request: HttpRequest) -> dict:
 
     A request that was refused before it had a session (a host that is not ours, say) has a stranger's page.
     """
-    return {"site": describe(request) if hasattr(request, "user") else STRANGER, "slips": slips()}
+    return {"site": describe(request) if hasattr(request, "user") else STRANGER, "slips": current_errors()}
 
 
 def describe(request: HttpRequest) -> dict:

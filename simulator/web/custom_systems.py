@@ -21,7 +21,7 @@ from simulator.runs.shelf import load_own
 from simulator.web.errors import answer
 
 
-class OwnSystems:
+class CustomSystemsMiddleware:
     """Middleware that reloads the folder before each request, and reports exceptions from custom code to the user."""
 
     def __init__(self, get_response: Callable[[HttpRequest], HttpResponse]) -> None:
@@ -40,8 +40,8 @@ class OwnSystems:
 
     def process_exception(self, request: HttpRequest, exception: Exception) -> HttpResponse | None:
         """Respond with 409 to an exception from custom code. Other exceptions propagate."""
-        said = folder.blamed(exception)
-        return None if said is None else answer(request, 409, said.say(_))
+        message = folder.custom_error_message(exception)
+        return None if message is None else answer(request, 409, message.say(_))
 
 
 def shown() -> dict[str, Any] | None:
@@ -64,7 +64,7 @@ def unknown(system: str) -> Phrase:
 def _file(current: folder.Folder, name: str) -> dict[str, str]:
     file = str((folder.file_of(name) or Path(name)).relative_to(current.path))
     system, strategy = current.found.systems.get(name), current.found.strategies.get(name)
-    if name in current.found.slips:
+    if name in current.found.errors:
         return {"file": file, "title": file, "about": _("It cannot be used yet: see above."), "kernel": "", "run": "", "url": ""}
     if system is not None:
         first = next(key for key, document in current.scenarios.items() if document.system == name)

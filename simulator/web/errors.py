@@ -9,7 +9,7 @@ from django.template.loader import render_to_string
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy as __
 
-from simulator.web.outages import AWAY
+from simulator.web.outages import OUTAGE_ERRORS
 from simulator.web.context import STRANGER
 
 SENTENCES = {
@@ -67,7 +67,7 @@ def not_found(request, exception=None):
 
 def server_error(request):
     """handler500. Where the database or the broker is away, that is no fault of ours."""
-    return answer(request, 503 if isinstance(sys.exc_info()[1], AWAY) else 500)
+    return answer(request, 503 if isinstance(sys.exc_info()[1], OUTAGE_ERRORS) else 500)
 
 
 def csrf(request, reason=""):

@@ -7,6 +7,6 @@ from django.utils.translation import gettext as _
 from simulator.runs.custom_systems import folder
 
 
-def slips() -> list[dict[str, Any]]:
+def current_errors() -> list[dict[str, Any]]:
     """The current errors, each as {"file", "line", "said": the message, "text": the source line or ""}."""
-    return [{"file": error.file, "line": error.line, "said": error.said.say(_), "text": error.text} for error in folder.slips()]
+    return [{"file": error.file, "line": error.line, "said": error.message.say(_), "text": error.text} for error in folder.slips()]

@@ -11,7 +11,7 @@ def found(queryset, who, **key):
     for thing in queryset.filter(**key):
         if access.can_see(who, thing):
             return thing
-    raise Http404(f"no {queryset.model.__name__} that may be seen")
+    raise Http404(f"no visible {queryset.model.__name__}")
 
 
 def scenario(key: str, who) -> Scenario:
@@ -23,7 +23,7 @@ def run(key, who) -> Run:
     """The Run with this uuid, its Comparison with it. A teacher finds what was handed in to them."""
     row = Run.objects.select_related("scenario", "comparison").filter(pk=key).first()
     if row is None or not (access.can_see(who, row) or access.can_see(who, service.with_teachers(row))):
-        raise Http404("no Run that may be seen")
+        raise Http404("no visible Run")
     return row
 
 
@@ -56,7 +56,7 @@ def recording(key: str, who) -> Recording:
     """One's own Recording with this key before anybody else's."""
     rows = found_all(Recording.objects.defer("arrays").filter(key=key), who)
     if not rows:
-        raise Http404("no Recording that may be seen")
+        raise Http404("no visible Recording")
     return rows[0]
 
 

@@ -14,7 +14,7 @@ from prometheus_client.registry import Collector
 from simulator.runs.models import Experiment, Hunt, Run, State
 from simulator.runs.scheduling import task_queue, workers
 
-PATIENCE_S = 8.0
+TIMEOUT_S = 8.0
 """Below the default scrape timeout of 10 s. Counting the rows of a large database is slow."""
 
 OWN = CollectorRegistry()
@@ -39,7 +39,7 @@ class Shared(Collector):
         for title, priority in (("runs", 0), ("others", task_queue.LOW_PRIORITY)):
             queue.add_metric([title], task_queue.waiting(priority))
         yield queue
-        yield GaugeMetricFamily("distviz_workers", "Workers that answer.", workers.answering())
+        yield GaugeMetricFamily("distviz_workers", "Workers that answer.", workers.live_count())
         spent = CounterMetricFamily("distviz_computing_seconds", "Seconds that workers spent, by kind of task.", labels=["task"])
         for task, seconds in workers.spent().items():
             spent.add_metric([task], seconds)
@@ -56,9 +56,9 @@ def _own() -> CollectorRegistry:
     if "PROMETHEUS_MULTIPROC_DIR" not in os.environ:
         return OWN
     _forget_dead_processes(Path(os.environ["PROMETHEUS_MULTIPROC_DIR"]))
-    together = CollectorRegistry()
-    MultiProcessCollector(together)
-    return together
+    registry = CollectorRegistry()
+    MultiProcessCollector(registry)
+    return registry
 
 
 def _forget_dead_processes(folder: Path) -> None:

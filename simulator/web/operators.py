@@ -22,8 +22,8 @@ class Operators:
 
     def __init__(self, application: Any) -> None:
         self.application = application
-        self.parts = health.parts()
-        self.numbers = health.Look(metrics.text, metrics.PATIENCE_S)
+        self.parts = health.probes()
+        self.numbers = health.Probe(metrics.text, metrics.TIMEOUT_S)
 
     async def __call__(self, scope: dict[str, Any], receive: Any, send: Any) -> None:
         """Serve a monitoring endpoint, or call the application."""
@@ -50,8 +50,8 @@ class Operators:
 
     async def _metrics(self, scope: dict[str, Any]) -> tuple[int, str, bytes]:
         """The metrics. They require the bearer token, except in open mode."""
-        told, token = dict(scope["headers"]).get(b"authorization", b""), settings.DISTVIZ_METRICS_TOKEN
-        if not settings.DISTVIZ_OPEN and not (token and hmac.compare_digest(told, f"Bearer {token}".encode())):
+        authorization, token = dict(scope["headers"]).get(b"authorization", b""), settings.DISTVIZ_METRICS_TOKEN
+        if not settings.DISTVIZ_OPEN and not (token and hmac.compare_digest(authorization, f"Bearer {token}".encode())):
             return (401 if token else 404), JSON, b"{}"
         found = await self.numbers.answer()
         return (503, JSON, b"{}") if found is None else (200, CONTENT_TYPE_LATEST, found)

@@ -6,7 +6,7 @@ from django.core.exceptions import DisallowedHost
 from django.db.utils import InterfaceError, OperationalError
 from redis.exceptions import RedisError
 
-AWAY = (OperationalError, InterfaceError, RedisError)
+OUTAGE_ERRORS = (OperationalError, InterfaceError, RedisError)
 """The exceptions raised while the database or the broker is down."""
 
 
@@ -16,7 +16,7 @@ class OneLine(logging.Filter):
     def filter(self, record: logging.LogRecord) -> bool:
         """Replace the traceback with the cause."""
         cause = record.exc_info and record.exc_info[1]
-        if isinstance(cause, (*AWAY, DisallowedHost)):
+        if isinstance(cause, (*OUTAGE_ERRORS, DisallowedHost)):
             line, reason = record.getMessage(), str(cause).strip().partition("\n")[0]
             record.msg, record.args = line if reason in line else f"{line}: {reason}", ()
             record.exc_info = record.exc_text = None

@@ -14,7 +14,7 @@ from django.utils import timezone
 from distviz.celery import app
 from simulator.runs.models import Run
 from simulator.runs.runs import worker
-from simulator.runs.scheduling.leased_work import Unwanted
+from simulator.runs.scheduling.leased_work import WorkCancelled
 from simulator.scenarios.document import parse
 from simulator.scenarios.play import simulate
 from simulator.web.accounts.models import Token
@@ -125,7 +125,7 @@ def _unfinished(student: Client) -> dict:
 
     def stop() -> None:
         if Run.objects.get(pk=ids[0]).segment_count >= 10:
-            raise Unwanted
+            raise WorkCancelled
 
     with patch.object(worker, "BATCH_S", -1):
         worker.execute(ids[0], "a-worker-that-was-stopped", alone=False, between=stop)

@@ -186,5 +186,5 @@ def test_every_page_opens_and_all_that_it_links_to(server):
 
 @copies(quick=[], large=False)
 def test_the_home_page_has_the_usual_questions(server):
-    assert home_choice.choice() == home_choice.usual()
-    assert len(server.client().get("/").context["home"]["featured"]) == len(home_choice.usual().featured)
+    assert home_choice.choice() == home_choice.default_choice()
+    assert len(server.client().get("/").context["home"]["featured"]) == len(home_choice.default_choice().featured)

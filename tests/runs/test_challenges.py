@@ -9,9 +9,9 @@ from django.utils import timezone
 from simulator.runs import Forbidden, Mistake, service
 from simulator.runs.access import can_see
 from simulator.runs.challenges import shelf
-from simulator.runs.challenges.tries import count_of
+from simulator.runs.challenges.tries import attempt_count
 from simulator.runs.models import Challenge, HandIn, Run, Try
-from simulator.runs.owners.retention import tidy
+from simulator.runs.owners.retention import delete_expired
 from simulator.runs.runs import worker
 
 pytestmark = pytest.mark.django_db
@@ -36,7 +36,7 @@ def challenge():
 @pytest.fixture
 def assignment(challenge, other):
     """What `other`, the teacher, has given."""
-    return service.give("Week 3", [challenge], other)
+    return service.create_assignment("Week 3", [challenge], other)
 
 
 def computed(run: Run) -> Run:
@@ -49,57 +49,57 @@ def computed(run: Run) -> Run:
 
 def played(challenge, who, action=SOLVES, assignment=None) -> Run:
     """A run of somebody who did this at two seconds."""
-    return computed(service.branch(computed(service.begin(challenge, who, None, assignment)), 2 * S, action, who))
+    return computed(service.branch(computed(service.start_attempt(challenge, who, None, assignment)), 2 * S, action, who))
 
 
 @pytest.mark.proof
 def test_tries_count_what_was_done_and_not_how_often_somebody_asks(challenge, who, other):
-    first = computed(service.begin(challenge, who))
-    assert service.judged(challenge, first, who)["untouched"] and count_of(challenge, who) == 0
+    first = computed(service.start_attempt(challenge, who))
+    assert service.check_run(challenge, first, who)["untouched"] and attempt_count(challenge, who) == 0
     failed = computed(service.branch(first, 2 * S, FAILS, who))
-    assert [service.judged(challenge, failed, who)["met"] for _ in range(3)] == [False] * 3
-    assert count_of(challenge, who) == 1 and service.solved(who) == set()
-    verdict = service.judged(challenge, computed(service.branch(first, 2 * S, SOLVES, who)), who)
+    assert [service.check_run(challenge, failed, who)["met"] for _ in range(3)] == [False] * 3
+    assert attempt_count(challenge, who) == 1 and service.solved(who) == set()
+    verdict = service.check_run(challenge, computed(service.branch(first, 2 * S, SOLVES, who)), who)
     assert verdict["met"] and verdict["lesson"] and verdict["faults"] == 1
-    assert count_of(challenge, who) == 2 and service.solved(who) == {"commit-in-doubt"} and service.solved(other) == set()
+    assert attempt_count(challenge, who) == 2 and service.solved(who) == {"commit-in-doubt"} and service.solved(other) == set()
     first.delete()
     assert service.solved(who) == {"commit-in-doubt"}
 
 
 def test_a_branch_knows_what_it_is_played_for(challenge, assignment, who):
-    begun = service.begin(challenge, who, None, assignment)
+    begun = service.start_attempt(challenge, who, None, assignment)
     branch = service.branch(service.branch(begun, S, FAILS, who), 2 * S, SOLVES, who)
     assert service.try_of(branch).assignment == assignment
-    service.judged(challenge, computed(branch), who)
+    service.check_run(challenge, computed(branch), who)
     assert Try.objects.get(run=branch).assignment == assignment
 
 
 @pytest.mark.proof
 def test_the_server_judges_a_hand_in_and_a_run_that_is_not_done_is_none(challenge, assignment, who):
     with pytest.raises(Mistake, match="once it is done"):
-        service.hand_in(assignment, challenge, service.begin(challenge, who), who, "Ada")
-    missed = service.hand_in(assignment, challenge, played(challenge, who, FAILS), who, "Ada")
+        service.submit(assignment, challenge, service.start_attempt(challenge, who), who, "Ada")
+    missed = service.submit(assignment, challenge, played(challenge, who, FAILS), who, "Ada")
     assert not missed.met and not missed.late and [one["met"] for one in missed.findings] == [False, True]
 
 
 def test_one_run_is_handed_in_once_and_under_one_name(challenge, assignment, who, other):
     run = played(challenge, who)
-    first = service.hand_in(assignment, challenge, run, who, " Ada  Lovelace ")
-    assert first.name == "Ada Lovelace" and service.hand_in(assignment, challenge, run, who, "Ada Lovelace") == first
+    first = service.submit(assignment, challenge, run, who, " Ada  Lovelace ")
+    assert first.name == "Ada Lovelace" and service.submit(assignment, challenge, run, who, "Ada Lovelace") == first
     with pytest.raises(Mistake, match="Ada Lovelace has handed in this run"):
-        service.hand_in(assignment, challenge, run, who, "Bob")
+        service.submit(assignment, challenge, run, who, "Bob")
     with pytest.raises(Forbidden, match="Only your own runs"):
-        service.hand_in(assignment, challenge, run, other, "Bob")
+        service.submit(assignment, challenge, run, other, "Bob")
     with pytest.raises(Mistake, match="Your name"):
-        service.hand_in(assignment, challenge, run, who, " ")
+        service.submit(assignment, challenge, run, who, " ")
     assert HandIn.objects.count() == 1
 
 
 @pytest.mark.proof
 def test_the_best_hand_in_counts_and_the_first_solution_stays_when_a_later_one_fails(challenge, assignment, who, other):
-    service.hand_in(assignment, challenge, played(challenge, who, FAILS), who, "Ada")
-    solved = service.hand_in(assignment, challenge, played(challenge, who), who, "Ada")
-    service.hand_in(assignment, challenge, played(challenge, who, FAILS), who, "Ada")
+    service.submit(assignment, challenge, played(challenge, who, FAILS), who, "Ada")
+    solved = service.submit(assignment, challenge, played(challenge, who), who, "Ada")
+    service.submit(assignment, challenge, played(challenge, who, FAILS), who, "Ada")
     student, = service.students(assignment, other)
     assert student.best == {challenge.pk: solved} and solved.tries == 2
 
@@ -107,26 +107,26 @@ def test_the_best_hand_in_counts_and_the_first_solution_stays_when_a_later_one_f
 @pytest.mark.proof
 def test_after_the_deadline_a_hand_in_is_late_and_an_early_one_comes_before_it(challenge, assignment, who, other):
     assignment.due = timezone.now() + timedelta(hours=1)
-    early = service.hand_in(assignment, challenge, played(challenge, who), who, "Ada")
+    early = service.submit(assignment, challenge, played(challenge, who), who, "Ada")
     assignment.due = timezone.now() - timedelta(hours=1)
-    late = service.hand_in(assignment, challenge, played(challenge, who), who, "Ada")
+    late = service.submit(assignment, challenge, played(challenge, who), who, "Ada")
     assert late.late and service.students(assignment, other)[0].best[challenge.pk] == early
 
 
 @pytest.mark.proof
 def test_two_students_with_the_same_run_are_named(challenge, assignment, who, member, other):
-    one = service.hand_in(assignment, challenge, played(challenge, who), who, "Ada")
-    service.hand_in(assignment, challenge, played(challenge, member), member)
+    one = service.submit(assignment, challenge, played(challenge, who), who, "Ada")
+    service.submit(assignment, challenge, played(challenge, member), member)
     found = service.students(assignment, other)
     assert [(student.name, student.account) for student in found] == [("Ada", ""), ("member", "member")]
-    assert service.alike(found)[one.pk] == ["member"]
+    assert service.identical_submissions(found)[one.pk] == ["member"]
 
 
 @pytest.mark.proof
 def test_a_teacher_sees_what_was_handed_in_and_nothing_else_of_a_student(challenge, assignment, who, other, member):
     run, private = played(challenge, who), played(challenge, who)
     assert not can_see(other, service.with_teachers(run))
-    service.hand_in(assignment, challenge, run, who, "Ada")
+    service.submit(assignment, challenge, run, who, "Ada")
     assert can_see(other, service.with_teachers(run)) and not can_see(member, service.with_teachers(run))
     assert not can_see(other, service.with_teachers(private)) and not can_see(other, service.with_teachers(run.parent))
     with pytest.raises(Forbidden):
@@ -136,9 +136,9 @@ def test_a_teacher_sees_what_was_handed_in_and_nothing_else_of_a_student(challen
 def test_a_run_that_was_handed_in_stays_and_its_maker_may_delete_it_all_the_same(challenge, assignment, who, other, settings):
     settings.DISTVIZ_KEEP_DAYS = 30
     run = played(challenge, who)
-    service.hand_in(assignment, challenge, run, who, "Ada")
+    service.submit(assignment, challenge, run, who, "Ada")
     Run.objects.update(created=timezone.now() - timedelta(days=40))
-    assert tidy() == 0
+    assert delete_expired() == 0
     with pytest.raises(Mistake, match="This run was handed in"):
         service.delete(run, who)
     service.delete(run, who, confirmed=True)
@@ -148,9 +148,9 @@ def test_a_run_that_was_handed_in_stays_and_its_maker_may_delete_it_all_the_same
 
 @pytest.mark.proof
 def test_who_signs_in_keeps_what_was_solved_and_handed_in(challenge, assignment, who, member):
-    service.hand_in(assignment, challenge, played(challenge, who), who, "Ada")
+    service.submit(assignment, challenge, played(challenge, who), who, "Ada")
     service.adopt(who.session_key, member.user)
-    assert service.solved(member) == {"commit-in-doubt"} and list(service.own(assignment, member)) == [challenge.pk]
+    assert service.solved(member) == {"commit-in-doubt"} and list(service.own_submissions(assignment, member)) == [challenge.pk]
 
 
 @pytest.mark.proof
@@ -160,7 +160,7 @@ def test_a_challenge_is_made_of_a_run_and_refused_where_its_solution_fails(chall
     goal = next(one for one in draft["goals"] if one["sentence"].startswith("In doubt at the end"))
     assert draft["faults"] == 1 and {"crash", "restart"} <= {one["kind"] for one in draft["actions"] if one["chosen"]}
     made = service.challenge_of(run, who, {"title": "Mine"}, [goal["value"]], ["crash"], 1)
-    assert service.judged(made, run, who)["met"] and made.visibility == "unlisted"
+    assert service.check_run(made, run, who)["met"] and made.visibility == "unlisted"
     with pytest.raises(Mistake, match="Faults used: 1; allowed: 0"):
         service.challenge_of(run, who, {"title": "Mine"}, [goal["value"]], ["crash"], 0)
     service.delete_challenge(made, who)

@@ -68,8 +68,8 @@ def test_nobody_waits_for_a_compiler_that_was_killed():
     pid = os.fork()
     if not pid:
         try:
-            with compiler.alone():
-                compiler.tell(0.5)
+            with compiler.exclusive():
+                compiler.report_progress(0.5)
                 os.write(writing, b".")
                 signal.pause()
         finally:
@@ -87,10 +87,10 @@ def test_nobody_waits_for_a_compiler_that_was_killed():
 @pytest.mark.parametrize(("codes", "expected"), [([0], [True]), ([1, 1, 1, 1, 0], [True, True, True, False, False])])
 def test_work_waits_for_two_restarts_of_the_compiler_and_no_longer(monkeypatch, codes, expected):
     waited, left = [], iter(codes)
-    monkeypatch.setattr(process, "PAUSES_S", (0.0,))
+    monkeypatch.setattr(process, "BACKOFF_S", (0.0,))
     monkeypatch.setattr(process, "start", lambda: SimpleNamespace(wait=lambda: waited.append(waits()) or next(left)))
     warm.ready()
-    process.look_after().join(60)
+    process.supervise().join(60)
     assert waited == expected and not waits()
 
 
@@ -111,7 +111,7 @@ def test_a_sizing_that_has_begun_reports_the_wait_and_goes_on_when_the_compiler_
     begun = step()
     assert begun["done"] and begun["compiled"] is None
     warm.ready()
-    compiler.tell(0.4)
+    compiler.report_progress(0.4)
     waiting = step()
     assert (waiting["done"], waiting["compiled"], waiting["remaining_s"]) == (begun["done"], 0.4, None)
     compiler.withdraw()

@@ -298,12 +298,12 @@ def test_cancel_stops_it_and_keeps_what_was_measured(start, who, experiment_step
 
 
 def test_a_step_that_is_no_longer_wanted_ends_while_it_computes(start, who, monkeypatch):
-    monkeypatch.setattr(leased_work, "BEAT_S", -1.0)
+    monkeypatch.setattr(leased_work, "HEARTBEAT_S", -1.0)
     experiment = start()
     beat = experiment_worker.chunk_beat(experiment, experiment_worker.claim(experiment))
     beat()
     service.cancel_experiment(experiment, who)
-    with pytest.raises(leased_work.Unwanted):
+    with pytest.raises(leased_work.WorkCancelled):
         beat()
 
 

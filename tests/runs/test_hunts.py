@@ -231,11 +231,11 @@ def test_cancel_stops_it_and_keeps_what_was_found(hunt, who, steps, announced, w
 
 
 def test_a_step_that_is_no_longer_wanted_ends_while_it_computes(hunt, who, monkeypatch):
-    monkeypatch.setattr(leased_work, "BEAT_S", -1.0)
+    monkeypatch.setattr(leased_work, "HEARTBEAT_S", -1.0)
     beat = hunt_worker.turn_beat(hunt)
     beat()
     service.cancel_hunt(hunt, who)
-    with pytest.raises(leased_work.Unwanted):
+    with pytest.raises(leased_work.WorkCancelled):
         beat()
 
 

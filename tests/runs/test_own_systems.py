@@ -12,7 +12,7 @@ from simulator.runs.models import Run, State
 from simulator.runs.runs.identity import trace_key
 from simulator.runs.runs.worker import execute
 from simulator.runs.scheduling import leased_work
-from simulator.runs.scheduling.leased_work import Unwanted
+from simulator.runs.scheduling.leased_work import WorkCancelled
 from simulator.scenarios import play
 from simulator.scenarios.document import parse
 from tests.own_folder import example, opened
@@ -145,7 +145,7 @@ def test_a_half_finished_run_begins_anew_with_new_code(own, who):
 
 def stopped():
     """What stops a worker after the first Segments."""
-    raise Unwanted
+    raise WorkCancelled
 
 
 @pytest.mark.django_db

@@ -34,12 +34,12 @@ def test_a_run_goes_back_to_the_queue_and_says_how_much_is_compiled(db, who, aga
     run.refresh_from_db()
     assert (run.state, run.attempts, again) == ("queued", 0, [(task_queue.RUN, str(run.pk))])
     assert service.run_json(run, who)["compiled"] == 0.4
-    seen = service.standing(run)
+    seen = service.status_key(run)
     monkeypatch.undo()
     run_worker.execute(run.pk, "another task")
     run.refresh_from_db()
     assert (run.state, service.run_json(run, who)["compiled"]) == ("done", None)
-    assert seen not in ("queued", service.standing(run))
+    assert seen not in ("queued", service.status_key(run))
 
 
 def test_a_step_of_an_experiment_gives_its_chunk_back(db, who, again, monkeypatch):
@@ -59,5 +59,5 @@ def test_a_step_of_an_experiment_gives_its_chunk_back(db, who, again, monkeypatc
 def test_what_is_told_of_the_compiler_is_heard_by_others(tmp_path, settings):
     settings.VAR = tmp_path
     assert compiler.done() == 0.0
-    compiler.tell(0.256)
+    compiler.report_progress(0.256)
     assert compiler.done() == 0.26

@@ -51,8 +51,8 @@ def test_whoever_asks_for_something_goes_first(who, other, queued, waiting, monk
         waiting[0] = 1
         followers.append(service.create_run(DOCUMENTS[0], who))
 
-    followers, give_way = [], preparation._give_way
-    monkeypatch.setattr(preparation, "_give_way", lambda: (followers or asked(), give_way()))
+    followers, give_way = [], preparation._yield_to_users
+    monkeypatch.setattr(preparation, "_yield_to_users", lambda: (followers or asked(), give_way()))
     assert preparation.prepare(0, "task") == 0
     assert Run.objects.get() == followers[0] and queued == [followers[0].pk]
     work(queued)

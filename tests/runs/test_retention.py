@@ -10,7 +10,7 @@ from django.utils import timezone
 from distviz import environment
 from simulator.runs import Forbidden, Mistake, service
 from simulator.runs.models import Comparison, Hunt, Run, Segment
-from simulator.runs.owners.retention import tidy
+from simulator.runs.owners.retention import delete_expired
 from tests.runs.conftest import CRASH, DOCUMENT
 
 LANES = [{"title": name, "config": {"strategy": {"name": name}}} for name in ("random", "round_robin")]
@@ -35,14 +35,14 @@ def test_old_work_goes_with_its_traces(run, who):
     comparison = service.create_comparison(DOCUMENT, LANES, who)
     age(run, comparison)
     assert service.last_days(Run, [run.pk]) == {run.pk: Run.objects.get(pk=run.pk).created + timedelta(days=30)}
-    assert tidy() == 2
+    assert delete_expired() == 2
     assert not Run.objects.exists() and not Comparison.objects.exists() and not Segment.objects.exists()
 
 
 def test_without_a_time_nothing_goes(run, settings):
     age(run, days=5000)
     settings.DISTVIZ_KEEP_DAYS = None
-    assert tidy() == 0 and Run.objects.exists() and not service.last_days(Run, [run.pk])
+    assert delete_expired() == 0 and Run.objects.exists() and not service.last_days(Run, [run.pk])
 
 
 @pytest.mark.parametrize("reason", ["young", "shared by link", "public", "kept", "still computed", "computed ahead", "found by a hunt"])
@@ -56,15 +56,15 @@ def test_what_somebody_needs_stays(run, who, reason):
         Run.objects.update(session_key="")
     if reason == "found by a hunt":
         Hunt.objects.create(document=run.document, first_seed=1, seeds=1, tally={}, budget_events=1, worst_run=run)
-    assert tidy() == 0 and Run.objects.exists()
+    assert delete_expired() == 0 and Run.objects.exists()
 
 
 def test_the_past_of_a_branch_goes_only_after_it(run, who):
     branch = service.branch(run, 1_000_000_000, CRASH, who)
     age(run)
-    assert tidy() == 0
+    assert delete_expired() == 0
     age(branch)
-    assert tidy() == 2
+    assert delete_expired() == 2
 
 
 def test_only_its_maker_keeps_a_run(run, who, other):

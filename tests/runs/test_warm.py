@@ -39,8 +39,8 @@ def test_only_one_process_compiles_at_a_time(tmp_path, settings, monkeypatch):
     monkeypatch.setattr(warm.play, "prepare", lambda _document: None)
     monkeypatch.setattr(speed, "measure", lambda: None)
     monkeypatch.setattr(compiled, "elsewhere", [False])
-    compiler.tell(0.5)
-    with compiler.alone():
+    compiler.report_progress(0.5)
+    with compiler.exclusive():
         warm.before_task()
     assert compiled.elsewhere == [True]
     warm.compile_all()
@@ -62,9 +62,9 @@ def test_what_is_compiled_quickly_comes_first(monkeypatch):
 
 def test_a_compiler_that_was_killed_is_started_again_until_it_is_done(monkeypatch):
     codes = [-9, -9, 0, 1]
-    monkeypatch.setattr(process, "PAUSES_S", (0.0,))
+    monkeypatch.setattr(process, "BACKOFF_S", (0.0,))
     monkeypatch.setattr(process, "start", lambda: SimpleNamespace(wait=lambda: codes.pop(0)))
-    process.look_after().join(60)
+    process.supervise().join(60)
     assert codes == [1]
 
 

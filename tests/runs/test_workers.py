@@ -12,18 +12,18 @@ from tests.runs.test_experiments import WANTED
 @pytest.fixture(autouse=True)
 def _asked_anew(monkeypatch):
     """No answer is remembered."""
-    monkeypatch.setattr(workers, "KNOWN_S", 0)
+    monkeypatch.setattr(workers, "CACHE_S", 0)
 
 
 def test_each_worker_is_counted_once_and_for_as_long_as_it_is_heard(valkey, monkeypatch):
-    assert workers.answering() == 0
+    assert workers.live_count() == 0
     for name in ("one", "other", "one"):
-        workers.here(name)
-    assert workers.answering() == 2
+        workers.heartbeat(name)
+    assert workers.live_count() == 2
     seconds, _micros = announce.connection().time()
-    announce.connection().zadd(workers.KEY, {"one": seconds - workers.GONE_S - 1})
-    assert workers.answering() == 1
-    workers.here("other")
+    announce.connection().zadd(workers.KEY, {"one": seconds - workers.TIMEOUT_S - 1})
+    assert workers.live_count() == 1
+    workers.heartbeat("other")
     assert announce.connection().zcard(workers.KEY) == 1, "whoever is gone is forgotten"
 
 
@@ -37,11 +37,11 @@ def test_whatever_waits_says_whether_a_worker_answers(valkey, who, db):
 
     assert told() == [True, True, True]
     run = Run.objects.get(pk=made[0].pk)
-    before = service.standing(run)
-    workers.here("one")
+    before = service.status_key(run)
+    workers.heartbeat("one")
     assert told() == [False, False, False]
-    assert service.standing(run) == before, "a row that was read is not asked about again: that could take a while"
-    assert service.standing(Run.objects.get(pk=run.pk)) != before, "who follows the run is told"
+    assert service.status_key(run) == before, "a row that was read is not asked about again: that could take a while"
+    assert service.status_key(Run.objects.get(pk=run.pk)) != before, "who follows the run is told"
 
 
 def test_what_is_over_or_under_way_is_not_unattended(run):

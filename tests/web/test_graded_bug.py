@@ -34,7 +34,7 @@ def bug_in(client, run: Run | str) -> str:
 
 def violating(challenge: Challenge, who: Who) -> Run:
     """A finished run with the faults of the stored solution."""
-    run = service.begin(challenge, who)
+    run = service.start_attempt(challenge, who)
     worker.execute(run.pk, "here")
     for action in challenges()[challenge.key].solution.journal:
         run = service.branch(Run.objects.get(pk=run.pk), action.at_ns, action.model_dump(), who)
@@ -49,8 +49,8 @@ def test_no_route_singles_out_the_bug(visitor, key):
     challenge, document = stored(key), challenges()[key]
     run = violating(challenge, who_of(visitor))
     service.set_visibility(run, "unlisted", who_of(visitor))
-    assignment = service.give("My own", [challenge], who_of(visitor))
-    service.hand_in(assignment, challenge, run, who_of(visitor), "Me")
+    assignment = service.create_assignment("My own", [challenge], who_of(visitor))
+    service.submit(assignment, challenge, run, who_of(visitor), "Me")
     objects = {name: [] for name in ("scenarios", "comparisons", "hunts", "experiments", "recordings")}
     objects |= {"runs": [str(run.pk)], "challenges": [key], "assignments": [str(assignment.pk)]}
     breaches = tuple(row["event"] for row in prepare(run).story().breaches[:1])
@@ -76,7 +76,7 @@ def test_branches_and_recomputed_runs_keep_the_secret_after_the_original_is_dele
 
 
 def test_a_challenge_of_the_students_own_does_not_extract_it(visitor):
-    run = service.begin(stored(), who_of(visitor))
+    run = service.start_attempt(stored(), who_of(visitor))
     own = stored("commit-bug", **who_of(visitor).marks())
     assert "another challenge" in post(visitor, f"/api/challenges/{own.key}/judge/", {"run": str(run.pk), "answer": BUG}).json()["error"]
     refused = visitor.post(f"/challenges/new/?run={run.pk}", {"goal": '{"kind":"bug"}'})
@@ -86,7 +86,7 @@ def test_a_challenge_of_the_students_own_does_not_extract_it(visitor):
 
 def test_the_author_and_staff_read_it_and_an_ordinary_run_shows_its_bug(visitor, boss, person, client_of):
     author = person()
-    run = service.begin(stored(owner=author), who_of(visitor))
+    run = service.start_attempt(stored(owner=author), who_of(visitor))
     service.set_visibility(run, "unlisted", who_of(visitor))
     assert [bug_in(client, run) for client in (client_of(author), boss, visitor)] == [BUG, BUG, "hidden"]
     assert bug_in(visitor, service.create_run(run.document, who_of(visitor))) == BUG
@@ -95,12 +95,12 @@ def test_the_author_and_staff_read_it_and_an_ordinary_run_shows_its_bug(visitor,
 @pytest.mark.proof
 def test_solving_reveals_it_to_the_student_and_the_teacher_but_not_to_a_classmate(visitor, person, client_of):
     challenge, teacher, who = stored(), person(), who_of(visitor)
-    assignment, run = service.give("Week 3", [challenge], Who(teacher)), violating(challenge, who)
+    assignment, run = service.create_assignment("Week 3", [challenge], Who(teacher)), violating(challenge, who)
     service.set_visibility(run, "unlisted", who)
     viewers = (visitor, client_of(teacher), client_of())
-    assert not service.hand_in(assignment, challenge, run, who, "Ada", "lease_is_too_long").met
+    assert not service.submit(assignment, challenge, run, who, "Ada", "lease_is_too_long").met
     assert [bug_in(client, run) for client in viewers] == ["hidden"] * 3
-    assert service.hand_in(assignment, challenge, run, who, "Ada", BUG).met
+    assert service.submit(assignment, challenge, run, who, "Ada", BUG).met
     assert [bug_in(client, run) for client in viewers] == [BUG, BUG, "hidden"]
     assert [client.get(f"/api/runs/{run.pk}/document.json").status_code for client in viewers] == [200, 200, 409]
     assert [client.get(f"/runs/{run.pk}/").context["page_data"]["challenge"]["answer"] for client in viewers] == [BUG, BUG, ""]
@@ -109,12 +109,12 @@ def test_solving_reveals_it_to_the_student_and_the_teacher_but_not_to_a_classmat
 @pytest.mark.proof
 @pytest.mark.django_db(transaction=True)
 def test_the_websocket_hides_it(visitor):
-    run = service.begin(stored(), who_of(visitor))
+    run = service.start_attempt(stored(), who_of(visitor))
     assert asyncio.run(_watched(visitor, run))["run"]["config"]["faulty"] == "hidden"
 
 
 def test_a_run_that_violates_nothing_confirms_no_guess(visitor):
-    run = service.begin(stored(), who_of(visitor))
+    run = service.start_attempt(stored(), who_of(visitor))
     worker.execute(run.pk, "here")
     wrong = next(bug for bug in challenges()[KEY].facts.twins if bug != BUG)
     right, other = (post(visitor, f"/api/challenges/{KEY}/judge/", {"run": str(run.pk), "answer": bug}).json() for bug in (BUG, wrong))

@@ -112,7 +112,7 @@ def test_only_the_teachers_own_session_leads(visitor, client_of):
             assert told["is"] == "error" and told["tag"] == "lead"
             await intrudes.say(do="end", lesson=teacher.lesson, key=key)
             assert (await intrudes.hear())["is"] == "error"
-        assert storage.look(teacher.lesson).shown["tab"] == "topology"
+        assert storage.find(teacher.lesson).shown["tab"] == "topology"
 
 
 def test_who_may_create_nothing_leads_nothing(client_of, settings, db):
@@ -173,7 +173,7 @@ def test_the_end_is_told_and_nothing_revives_the_lesson(visitor, client_of):
 
 
 def test_a_lesson_ends_by_itself_once_its_teacher_has_gone(visitor, client_of, monkeypatch):
-    monkeypatch.setattr(storage, "KEPT_MS", 300)
+    monkeypatch.setattr(storage, "TTL_MS", 300)
     monkeypatch.setattr(room, "LOOK_S", 0.05)
     monkeypatch.setattr(room, "FORGOTTEN_S", 0.1)
 
@@ -220,8 +220,8 @@ def test_a_lesson_has_room_for_so_many(visitor, client_of, monkeypatch):
 
 def test_a_class_of_forty_reads_each_change_once(visitor, client_of, monkeypatch):
     looks = []
-    original = storage.look
-    monkeypatch.setattr(storage, "look", lambda code: looks.append(code) or original(code))
+    original = storage.find
+    monkeypatch.setattr(storage, "find", lambda code: looks.append(code) or original(code))
 
     @class_of(visitor, *[client_of() for _ in range(40)])
     async def story(leads, *follow):

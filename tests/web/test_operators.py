@@ -40,14 +40,14 @@ def health_of(*arguments, **options) -> tuple[int, dict]:
 @pytest.fixture(autouse=True)
 def _asked_anew(monkeypatch):
     """No answer about workers is remembered."""
-    monkeypatch.setattr(workers, "KNOWN_S", 0)
+    monkeypatch.setattr(workers, "CACHE_S", 0)
 
 
 @pytest.fixture
 def healthy():
     """Operators whose parts all answer; each can be given another answer."""
     operators = Operators(_page)
-    operators.parts = {name: health.Look(lambda: True) for name in operators.parts}
+    operators.parts = {name: health.Probe(lambda: True) for name in operators.parts}
     return operators
 
 
@@ -57,33 +57,33 @@ def test_each_part_is_named_and_one_that_is_missing_makes_it_503(healthy):
     def away():
         raise OperationalError("no such host: db.secret.example")
 
-    healthy.parts["database"] = health.Look(away)
+    healthy.parts["database"] = health.Probe(away)
     assert health_of("/healthz", healthy) == (503, {"database": False, "broker": True, "worker": True})
 
 
 def test_a_balancer_in_front_of_web_servers_may_leave_the_workers_out(healthy):
-    healthy.parts["worker"] = health.Look(lambda: False)
+    healthy.parts["worker"] = health.Probe(lambda: False)
     assert health_of("/healthz?part=database&part=broker", healthy) == (200, {"database": True, "broker": True})
     assert health_of("/healthz?part=disk", healthy)[0] == 400
 
 
 def test_the_real_parts_are_looked_at(transactional_db, valkey):  # noqa: F811
     assert health_of("/healthz") == (503, {"database": True, "broker": True, "worker": False})
-    workers.here("one")
+    workers.heartbeat("one")
     assert health_of("/healthz")[0] == 200
     valkey.kill_group()
     assert health_of("/healthz") == (503, {"database": True, "broker": False, "worker": False})
 
 
 def test_a_silent_part_is_waited_for_once_and_not_for_long(healthy, monkeypatch):
-    monkeypatch.setattr(health, "PATIENCE_S", 0.05)
+    monkeypatch.setattr(health, "TIMEOUT_S", 0.05)
     speaks, asked_times = threading.Event(), []
 
     def silent():
         asked_times.append(1)
         return speaks.wait(60)
 
-    healthy.parts["database"] = health.Look(silent)
+    healthy.parts["database"] = health.Probe(silent)
 
     @async_to_sync
     async def probed():
@@ -99,21 +99,21 @@ def test_a_silent_part_is_waited_for_once_and_not_for_long(healthy, monkeypatch)
 def test_who_asks_again_within_a_second_costs_nothing(monkeypatch):
     looks, now = [], [100.0]
     monkeypatch.setattr(health.time, "monotonic", lambda: now[0])
-    look = health.Look(lambda: looks.append(1) or True)
+    look = health.Probe(lambda: looks.append(1) or True)
 
     @async_to_sync
     async def answers():
         return await look.answer()
 
     assert all(answers() for _probe in range(20)) and len(looks) == 1
-    now[0] += health.FRESH_S
+    now[0] += health.CACHE_S
     assert answers() and len(looks) == 2
 
 
 def test_numbers_are_those_of_the_database_the_queue_and_the_workers(client_of, transactional_db, valkey):  # noqa: F811
     runs = [service.create_run(DOCUMENT, who_of(client_of())) for _number in range(3)]
     Run.objects.filter(pk=runs[0].pk).update(state="done")
-    workers.here("one")
+    workers.heartbeat("one")
     workers.spend("simulator.runs.simulate", 1.5)
     workers.spend("simulator.runs.simulate", 2)
     before = metrics.SENT.labels("http")._value.get()
@@ -132,7 +132,7 @@ def test_numbers_are_those_of_the_database_the_queue_and_the_workers(client_of, 
     ("", "Bearer ", 404), ("secret", "", 401), ("secret", "Bearer other", 401), ("secret", "Bearer secret", 200)])
 def test_a_deployed_server_tells_its_numbers_to_whoever_knows_the_token(token, said, status):
     operators = Operators(_page)
-    operators.numbers = health.Look(lambda: b"numbers")
+    operators.numbers = health.Probe(lambda: b"numbers")
     with override_settings(DISTVIZ_OPEN=False, DISTVIZ_METRICS_TOKEN=token):
         answered, body = asked("/metrics", operators, headers=[(b"authorization", said.encode())])
     assert (answered, body == b"numbers") == (status, status == 200)

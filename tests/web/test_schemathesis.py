@@ -63,7 +63,7 @@ def known(visitor, scenario_of, run_of, recording_of, monkeypatch, settings, pat
         return Challenge.objects.create(key="commit-in-doubt", document=challenges()["commit-in-doubt"].document(), **who.marks())
 
     make = {
-        "runs": run, "challenges": lambda: challenge().key, "assignments": lambda: str(service.give("Week 3", [challenge()], who).pk),
+        "runs": run, "challenges": lambda: challenge().key, "assignments": lambda: str(service.create_assignment("Week 3", [challenge()], who).pk),
         "comparisons": lambda: str(service.create_comparison(DOCUMENT, [{"title": "a", "config": {}}, {"title": "b", "config": {}}], who).pk),
         "hunts": lambda: str(service.create_hunt(PROTOCOL, who, 10).pk),
         "experiments": lambda: str(service.create_experiment(DOCUMENT, who, {"axes": [{"path": "servers.0.count", "values": [1, 2]}], "seeds": 2}).pk),

@@ -155,6 +155,6 @@ def test_a_challenge_cannot_replay_a_recording_and_a_hand_in_asks_first(owner):
     document = challenges()["slow-server"].document()
     with pytest.raises(Mistake, match="cannot replay a recording"):
         service.save_challenge(document | {"scenario": owner.replay.document}, owner.who)
-    assignment = service.give("Week 1", [Challenge.objects.create(key="slow", document=document)], owner.who)
+    assignment = service.create_assignment("Week 1", [Challenge.objects.create(key="slow", document=document)], owner.who)
     body = {"challenge": "slow", "run": str(service.create_run(owner.replay.document, owner.who).pk), "name": "Ada"}
     assert owner.post(f"/api/assignments/{assignment.pk}/hand-ins/", body, "application/json").json()["field"] == "confirm"

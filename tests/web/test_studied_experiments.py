@@ -125,7 +125,7 @@ def test_too_many_events_are_refused(visitor):
 
 
 def test_the_lease_is_kept_during_a_replication_and_a_cancelled_one_stops(visitor, begun, monkeypatch):
-    monkeypatch.setattr(leased_work, "BEAT_S", 0)
+    monkeypatch.setattr(leased_work, "HEARTBEAT_S", 0)
     experiment, record, kept = Experiment.objects.get(), studied.record, []
 
     def slowly(document, seed, beat):

@@ -22,7 +22,7 @@ from simulator.scenarios.challenges.proposals import bug_goal, freedoms, propose
 from simulator.scenarios.challenges.rules import REPAIRS, faults
 from simulator.scenarios.document import ScenarioDocument, bare, configured, parse
 
-USUAL = ("crash", "isolate", "partition", "pause")
+DEFAULT_FAULTS = ("crash", "isolate", "partition", "pause")
 """Faults offered in addition to those of the solution, so that a player has to choose."""
 
 GOALS_AT_MOST = 14
@@ -34,14 +34,14 @@ def draft(run: Run, who: Who) -> dict[str, Any]:
     document, facts = evidence.document, evidence.document.facts
     base, free = _base(run, document)
     goals: list[Goal] = [*bug_goal(document.config), *web_jobs.call(proposed, document, evidence.journal, base)][:GOALS_AT_MOST]
-    done = {action.kind for action in evidence.journal}
-    missing = sorted(facts.twins.items()) if bug_goal(document.config) else []
+    applied = {action.kind for action in evidence.journal}
+    bugs = sorted(facts.twins.items()) if bug_goal(document.config) else []
     return {
         "goals": [{"value": _text(goal.model_dump(exclude_none=True)), "sentence": wanted(goal, facts).say(gettext)} for goal in goals],
-        "actions": [{"kind": spec.kind, "title": gettext(spec.title), "chosen": bool(done) and spec.kind in {*done, *USUAL, *REPAIRS}}
-                    for spec in facts.actions if spec.role != "message" or spec.kind in done],
+        "actions": [{"kind": spec.kind, "title": gettext(spec.title), "chosen": bool(applied) and spec.kind in {*applied, *DEFAULT_FAULTS, *REPAIRS}}
+                    for spec in facts.actions if spec.role != "message" or spec.kind in applied],
         "faults": faults(facts, evidence.journal), "options": [{"value": _text(option), "title": gettext(option["title"])} for option in free],
-        "answers": [{"key": key, "sentence": gettext(sentence)} for key, sentence in missing],
+        "answers": [{"key": key, "sentence": gettext(sentence)} for key, sentence in bugs],
     }
 
 
@@ -54,11 +54,11 @@ def challenge_of(run: Run, who: Who, texts: Mapping[str, Any], goals: Sequence[s
     solution = {"journal": run.journal, "options": {option["path"]: value_at(document.config, option["path"]) for option in free}}
     if document.config.get("faulty", "none") != "none":
         solution["answer"] = document.config["faulty"]
-    made = {
+    content = {
         "format": FORMAT, **texts, "scenario": bare(base.document()) | {"seed": run.seed}, "goals": [_read(goal) for goal in goals],
         "rules": {"actions": list(actions), "faults": most, "options": free}, "solution": solution,
     }
-    return save_challenge(made, who, solved_by=run)
+    return save_challenge(content, who, solved_by=run)
 
 
 def _base(run: Run, document: ScenarioDocument) -> tuple[ScenarioDocument, list[dict[str, Any]]]:

@@ -56,8 +56,8 @@ def _inheriting(create: Callable[[], Run], source: Run, who: Who) -> Run:
     if secret is None:
         return create()
     with transaction.atomic():
-        made = create()
+        run = create()
         before = secret.attempt
         answer = before.answer if who.made(before) else ""
-        Try.objects.create(run=made, challenge=before.challenge, assignment=before.assignment, answer=answer, **who.marks())
-    return made
+        Try.objects.create(run=run, challenge=before.challenge, assignment=before.assignment, answer=answer, **who.marks())
+    return run

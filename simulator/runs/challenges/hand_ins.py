@@ -10,7 +10,7 @@ from django.utils import timezone
 from simulator.engine.words import N_
 from simulator.runs import Forbidden, Mistake, Phrase
 from simulator.runs.access import Who, mine, needs_change, needs_create
-from simulator.runs.challenges.tries import count_of, note, verdict
+from simulator.runs.challenges.tries import attempt_count, record_verdict, verdict
 from simulator.runs.models import Assignment, Challenge, HandIn, Run, State
 from simulator.runs.owners.owned import Visibility
 from simulator.runs.owners.owner_keys import of_session
@@ -18,7 +18,7 @@ from simulator.runs.privacy.confirmations import needs_consent, of_sharing
 from simulator.runs.told import kept
 
 CHALLENGES_AT_MOST = 50
-HAND_INS_AT_MOST = 50
+MAX_SUBMISSIONS = 50
 """Per student, for each challenge of an assignment."""
 
 LONGEST_NAME = 80
@@ -33,7 +33,7 @@ class Student:
     best: dict[int, HandIn]
 
 
-def give(title: str, challenges: Sequence[Challenge], who: Who, due: datetime | None = None) -> Assignment:
+def create_assignment(title: str, challenges: Sequence[Challenge], who: Who, due: datetime | None = None) -> Assignment:
     """Create an assignment. Anyone with its link can take part."""
     needs_create(who)
     title = " ".join(title.split())
@@ -42,9 +42,9 @@ def give(title: str, challenges: Sequence[Challenge], who: Who, due: datetime | 
     if not 1 <= len(challenges) <= CHALLENGES_AT_MOST:
         raise Mistake("challenges", Phrase(N_("challenges must be a list of 1 to {most} challenges."), most=CHALLENGES_AT_MOST))
     with transaction.atomic():
-        made = Assignment.objects.create(title=title, due=due, visibility=Visibility.UNLISTED, **who.marks())
-        made.challenges.set(challenges)
-    return made
+        created_row = Assignment.objects.create(title=title, due=due, visibility=Visibility.UNLISTED, **who.marks())
+        created_row.challenges.set(challenges)
+    return created_row
 
 
 def delete_assignment(assignment: Assignment, who: Who) -> None:
@@ -53,7 +53,7 @@ def delete_assignment(assignment: Assignment, who: Who) -> None:
     assignment.delete()
 
 
-def hand_in(assignment: Assignment, challenge: Challenge, run: Run, who: Who, name: str = "", answer: str = "",
+def submit(assignment: Assignment, challenge: Challenge, run: Run, who: Who, name: str = "", answer: str = "",
             confirmed: bool = False) -> HandIn:
     """Check `run` and submit it, solved or not. Submitting the same run again has no effect.
 
@@ -75,22 +75,22 @@ def hand_in(assignment: Assignment, challenge: Challenge, run: Run, who: Who, na
     judgement = verdict(challenge, run, answer)
     if earlier and (earlier.met or not judgement.met):
         return earlier
-    if mine(who, assignment.hand_ins.all()).filter(challenge=challenge).count() >= HAND_INS_AT_MOST:
-        raise Mistake("run", Phrase(N_("At most {most} runs can be submitted per challenge."), most=HAND_INS_AT_MOST), status=429)
-    note(challenge, run, who, answer, assignment, judgement)
-    facts = {"met": judgement.met, "faults": judgement.faults, "tries": max(1, count_of(challenge, who)), "late": is_late(assignment),
+    if mine(who, assignment.hand_ins.all()).filter(challenge=challenge).count() >= MAX_SUBMISSIONS:
+        raise Mistake("run", Phrase(N_("At most {most} runs can be submitted per challenge."), most=MAX_SUBMISSIONS), status=429)
+    record_verdict(challenge, run, who, answer, assignment, judgement)
+    fields = {"met": judgement.met, "faults": judgement.faults, "tries": max(1, attempt_count(challenge, who)), "late": is_late(assignment),
              "findings": [{"met": finding.met, "sentence": kept(finding.sentence)} for finding in judgement.findings], "digest": run.digest,
              "created": timezone.now()}
-    made, _new = HandIn.objects.update_or_create(assignment=assignment, challenge=challenge, run=run,
-                                                 defaults=facts, create_defaults=facts | {"name": name, **who.marks()})
-    return made
+    created_row, _new = HandIn.objects.update_or_create(assignment=assignment, challenge=challenge, run=run,
+                                                 defaults=fields, create_defaults=fields | {"name": name, **who.marks()})
+    return created_row
 
 
-def name_of(who: Who, given: str) -> str:
+def name_of(who: Who, entered: str) -> str:
     """The student's display name: that of the account, or the one a visitor entered."""
     if who.signed_in:
         return str(who.user.get_full_name() or who.user.get_username())[:LONGEST_NAME]
-    name = " ".join(given.split())
+    name = " ".join(entered.split())
     if not 1 <= len(name) <= LONGEST_NAME:
         raise Mistake("name", Phrase(N_("Your name must be 1 to {most} characters long."), most=LONGEST_NAME))
     return name
@@ -101,7 +101,7 @@ def is_late(assignment: Assignment) -> bool:
     return assignment.due is not None and timezone.now() > assignment.due
 
 
-def own(assignment: Assignment, who: Who) -> dict[int, HandIn]:
+def own_submissions(assignment: Assignment, who: Who) -> dict[int, HandIn]:
     """The best submissions of `who`, by challenge id."""
     return _best(mine(who, assignment.hand_ins.select_related("run")))
 
@@ -112,18 +112,18 @@ def students(assignment: Assignment, who: Who) -> list[Student]:
     rows: dict[tuple[int | None, str, str], list[HandIn]] = {}
     for row in assignment.hand_ins.select_related("owner", "run", "challenge"):
         rows.setdefault((row.owner_id, of_session(row.session_key), "" if row.owner_id else row.name), []).append(row)
-    found = [Student(some[-1].name, some[-1].owner.get_username() if some[-1].owner else "", _best(some)) for some in rows.values()]
+    found = [Student(group[-1].name, group[-1].owner.get_username() if group[-1].owner else "", _best(group)) for group in rows.values()]
     return sorted(found, key=lambda student: (student.name.casefold(), student.account))
 
 
-def alike(found: Iterable[Student]) -> dict[int, list[str]]:
+def identical_submissions(found: Iterable[Student]) -> dict[int, list[str]]:
     """The names of other students who submitted an identical run, by submission id."""
     same: dict[tuple[int, str], list[tuple[int, str]]] = {}
     for student in found:
         for submission in student.best.values():
             if submission.digest and submission.faults:
                 same.setdefault((submission.challenge_id, submission.digest), []).append((submission.pk, student.name))
-    return {key: [name for other, name in some if other != key] for some in same.values() if len(some) > 1 for key, _name in some}
+    return {key: [name for other, name in group if other != key] for group in same.values() if len(group) > 1 for key, _name in group}
 
 
 def with_teachers(run: Run) -> Run:

@@ -17,11 +17,11 @@ from simulator.scenarios.content import in_language
 def challenge_json(row: Challenge, who: Who) -> dict[str, Any]:
     """A challenge as players see it."""
     document, language = parsed(row), (get_language() or "en").lower()
-    told = {name: text for name, text in document.told(language).items() if name != "lesson"}
+    texts = {name: text for name, text in document.told(language).items() if name != "lesson"}
     facts = document.facts
     titles = {spec.kind: gettext(spec.title) for spec in facts.actions}
     return {
-        "key": row.key, **told, "level": document.level, "system": facts.key, "system_title": gettext(facts.title),
+        "key": row.key, **texts, "level": document.level, "system": facts.key, "system_title": gettext(facts.title),
         "goals": [wanted(goal, facts).say(gettext) for goal in document.goals],
         "actions": [titles[kind] for kind in document.rules.actions], "faults": document.rules.faults, "until_s": document.rules.until_s,
         "options": [_option(freedom, document, language) for freedom in document.rules.options],

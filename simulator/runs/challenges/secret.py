@@ -24,7 +24,7 @@ class Secret:
         return author or (self.solved and who.made(run)) or any(map(who.made, self.passed))
 
 
-def try_of(run: Run) -> Try | None:
+def attempt_of(run: Run) -> Try | None:
     """The attempt that `run` or one of its ancestors belongs to. Runs of a scenario have none."""
     if run.scenario_id is not None or run.comparison_id is not None:
         return None
@@ -60,7 +60,7 @@ def hides_bug(run: Run, who: Who) -> bool:
 
 
 def _secret(run: Run) -> Secret | None:
-    attempt = try_of(run) if run.document["config"].get("faulty", "none") != "none" else None
+    attempt = attempt_of(run) if run.document["config"].get("faulty", "none") != "none" else None
     if attempt is None or not grades_bug(attempt.challenge):
         return None
     solved = Try.objects.filter(same_owner(run), challenge=attempt.challenge, met=True).exists()

@@ -21,7 +21,7 @@ from simulator.scenarios.challenges.judging import judge, needs_met, prove
 from simulator.scenarios.challenges.library import challenges
 
 KEY_LENGTH = 60
-READ = 64
+CACHE_SIZE = 64
 """The number of parsed documents cached per process."""
 
 
@@ -30,7 +30,7 @@ def parsed(row: Challenge) -> ChallengeDocument:
     return _parsed(orjson.dumps(row.document))
 
 
-@lru_cache(maxsize=READ)
+@lru_cache(maxsize=CACHE_SIZE)
 def _parsed(text: bytes) -> ChallengeDocument:
     return parse(text)
 
@@ -52,20 +52,20 @@ def save_challenge(document: dict[str, Any], who: Who, key: str | None = None, s
     `solved_by` is an existing run of the stored solution, which saves simulating it here.
     """
     needs_create(who)
-    checked = _proven(document, solved_by)
-    made = Challenge(key=key or _key(checked), document=checked.document(), visibility=Visibility.UNLISTED, **who.marks())
+    checked = _validated(document, solved_by)
+    challenge = Challenge(key=key or _key(checked), document=checked.document(), visibility=Visibility.UNLISTED, **who.marks())
     try:
         with transaction.atomic():
-            made.save(force_insert=True)
+            challenge.save(force_insert=True)
     except IntegrityError:
-        raise Mistake("key", Phrase(N_("key must be unique: {key} is already in use."), key=made.key), status=409) from None
-    return made
+        raise Mistake("key", Phrase(N_("key must be unique: {key} is already in use."), key=challenge.key), status=409) from None
+    return challenge
 
 
 def change_challenge(challenge: Challenge, who: Who, document: dict[str, Any]) -> Challenge:
     """Replace the document. Existing submissions keep their verdicts."""
     _needs_own(challenge, who)
-    challenge.document = _proven(document, None).document()
+    challenge.document = _validated(document, None).document()
     challenge.save(update_fields=["document"])
     return challenge
 
@@ -92,7 +92,7 @@ def _needs_own(challenge: Challenge, who: Who) -> None:
     needs_change(who, challenge)
 
 
-def _proven(document: dict[str, Any], solved_by: Run | None) -> ChallengeDocument:
+def _validated(document: dict[str, Any], solved_by: Run | None) -> ChallengeDocument:
     """Validate a challenge document, and check that its solution passes."""
     checked = parse(document)
     web_jobs.call(_prove, checked, solved_by)

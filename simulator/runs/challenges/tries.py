@@ -9,7 +9,7 @@ from simulator.runs import Mistake
 from simulator.runs.access import Who, mine
 from simulator.runs.challenges.evidence import evidence_of
 from simulator.runs.challenges.presentation import verdict_json
-from simulator.runs.challenges.secret import secret_of, try_of
+from simulator.runs.challenges.secret import secret_of, attempt_of
 from simulator.runs.challenges.shelf import parsed
 from simulator.runs.jobs import web_jobs
 from simulator.runs.models import Assignment, Challenge, Run, Try
@@ -19,7 +19,7 @@ from simulator.scenarios.challenges.judging import Judgement, judge
 from simulator.scenarios.challenges.options import value_at
 
 
-def begin(challenge: Challenge, who: Who, options: dict[str, Any] | None = None, assignment: Assignment | None = None) -> Run:
+def start_attempt(challenge: Challenge, who: Who, options: dict[str, Any] | None = None, assignment: Assignment | None = None) -> Run:
     """Queue a run of the challenge's setup with the player's `options`."""
     document = parsed(challenge).with_options(options or {})
     run = create_run(document.document(), who)
@@ -27,12 +27,12 @@ def begin(challenge: Challenge, who: Who, options: dict[str, Any] | None = None,
     return run
 
 
-def judged(challenge: Challenge, run: Run, who: Who, answer: str = "") -> dict[str, Any]:
+def check_run(challenge: Challenge, run: Run, who: Who, answer: str = "") -> dict[str, Any]:
     """Check `run` and return the verdict as JSON. It is recorded as an attempt if `who` owns the run."""
     judgement = verdict(challenge, run, answer)
     if who.made(run):
-        begun = try_of(run)
-        note(challenge, run, who, answer, begun.assignment if begun and begun.challenge_id == challenge.pk else None, judgement)
+        earlier = attempt_of(run)
+        record_verdict(challenge, run, who, answer, earlier.assignment if earlier and earlier.challenge_id == challenge.pk else None, judgement)
     return verdict_json(judgement, parsed(challenge))
 
 
@@ -50,16 +50,16 @@ def _judge(challenge: ChallengeDocument, run: Run, answer: str) -> Judgement:
     return judge(challenge, evidence_of(run, answer))
 
 
-def note(challenge: Challenge, run: Run, who: Who, answer: str, assignment: Assignment | None, judgement: Judgement) -> None:
+def record_verdict(challenge: Challenge, run: Run, who: Who, answer: str, assignment: Assignment | None, judgement: Judgement) -> None:
     """Record the verdict. It counts as an attempt only if the actions or the answer are new."""
-    made, _new = Try.objects.get_or_create(run=run, defaults={"challenge": challenge, "assignment": assignment, **who.marks()})
-    if made.challenge_id != challenge.pk:
+    attempt, _new = Try.objects.get_or_create(run=run, defaults={"challenge": challenge, "assignment": assignment, **who.marks()})
+    if attempt.challenge_id != challenge.pk:
         return
-    new = not judgement.untouched and (made.met is None or answer != made.answer)
-    Try.objects.filter(pk=made.pk).update(answer=answer, met=judgement.met, count=F("count") + int(new))
+    new = not judgement.untouched and (attempt.met is None or answer != attempt.answer)
+    Try.objects.filter(pk=attempt.pk).update(answer=answer, met=judgement.met, count=F("count") + int(new))
 
 
-def count_of(challenge: Challenge, who: Who) -> int:
+def attempt_count(challenge: Challenge, who: Who) -> int:
     """The number of attempts by `who` so far."""
     rows = mine(who, Try.objects.order_by()).filter(challenge=challenge)
     return rows.aggregate(total=Sum("count"))["total"] or 0
@@ -70,11 +70,11 @@ def solved(who: Who) -> set[str]:
     return set(mine(who, Try.objects.order_by()).filter(met=True).values_list("challenge__key", flat=True))
 
 
-def option_of(run: Run, path: str, otherwise: Any) -> Any:
+def option_of(run: Run, path: str, default: Any) -> Any:
     """The value of the option at `path` in `run`, or `default` if it is absent or hidden."""
     if path == "faulty" and secret_of(run):
-        return otherwise
+        return default
     try:
         return value_at(run.document["config"], path)
     except KeyError:
-        return otherwise
+        return default

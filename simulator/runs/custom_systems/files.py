@@ -11,12 +11,12 @@ BYTES_AT_MOST = 1_000_000
 
 def modules(folder: Path) -> dict[str, Path]:
     """The file of each module by name: `ring.py` or `ring/__init__.py`. Names that start with _ or . are skipped."""
-    found = [file for file in sorted(folder.glob("*.py")) if _shown(file)]
-    found += [file for file in sorted(folder.glob("*/__init__.py")) if _shown(file.parent)]
+    found = [file for file in sorted(folder.glob("*.py")) if _is_public(file)]
+    found += [file for file in sorted(folder.glob("*/__init__.py")) if _is_public(file.parent)]
     return {name_of(file): file for file in found}
 
 
-def lies_in(path: str, folder: Path) -> bool:
+def is_inside(path: str, folder: Path) -> bool:
     """Whether `path`, a file name as it appears in a code object, is `folder` or is inside it."""
     return f"{path}/".startswith(f"{folder}/")
 
@@ -29,7 +29,7 @@ def name_of(file: Path) -> str:
 def scenarios(folder: Path) -> list[Path]:
     """The scenario files: next to the modules, or in a `scenarios` subfolder of the folder or of a package."""
     patterns = ("*.json", "scenarios/*.json", "*/scenarios/*.json")
-    return [file for pattern in patterns for file in sorted(folder.glob(pattern)) if _shown(file)]
+    return [file for pattern in patterns for file in sorted(folder.glob(pattern)) if _is_public(file)]
 
 
 def parts(file: Path) -> list[Path]:
@@ -53,7 +53,7 @@ def code(folder: Path, name: str) -> str:
     return _digest(folder, [part for dependency in sorted(set(used)) for part in parts(known[dependency])])[:CODE_DIGITS]
 
 
-def _shown(path: Path) -> bool:
+def _is_public(path: Path) -> bool:
     return path.name[0] not in "_."
 
 

@@ -13,8 +13,8 @@ from simulator.engine.checked_node import NodeError
 from simulator.engine.hot_reload import clear_derived
 from simulator.runs import Phrase
 from simulator.runs.custom_systems import files
-from simulator.runs.custom_systems.found import Found
-from simulator.runs.custom_systems.load_errors import Slip, broken, raised, slip_of
+from simulator.runs.custom_systems.found import FolderContents
+from simulator.runs.custom_systems.load_errors import LoadError, distinct_errors, error_message, locate_error
 
 if TYPE_CHECKING:
     from simulator.scenarios.document import ScenarioDocument
@@ -35,14 +35,14 @@ class Folder:
 
     path: Path
     stamp: str = ""
-    found: Found = field(default_factory=Found)
+    found: FolderContents = field(default_factory=FolderContents)
     codes: dict[str, str] = field(default_factory=dict)
     scenarios: dict[str, "ScenarioDocument"] = field(default_factory=dict)
     stored: bool = False
 
 
 _known: list[Folder] = []
-_one_at_a_time = Lock()
+_lock = Lock()
 
 
 def refresh(path: Path | None = None) -> bool:
@@ -50,7 +50,7 @@ def refresh(path: Path | None = None) -> bool:
     if path is None and not settings.DISTVIZ_SYSTEMS:
         return False
     folder = (path or Path(settings.DISTVIZ_SYSTEMS)).resolve()
-    with _one_at_a_time:
+    with _lock:
         for attempt in range(LOADED_AT_MOST):  # retry if a file was saved during loading: the code must match its hash
             before = _known[0] if _known else Folder(folder)
             stamp = files.stamp(folder)
@@ -60,23 +60,23 @@ def refresh(path: Path | None = None) -> bool:
     return True
 
 
-def _loaded(folder: Path, stamp: str, old: Found) -> Folder:
+def _loaded(folder: Path, stamp: str, old: FolderContents) -> Folder:
     """Load the folder, and replace the previously registered systems and strategies."""
     from simulator.parts.balancing import hot_reload
     from simulator.runs.custom_systems.loading import load  # deferred, because it imports every system
     from simulator.runs.custom_systems.scenarios import scenarios_of
 
     found = load(folder, old)
-    found.systems |= {name: system for name, system in old.systems.items() if name in found.slips}
-    found.strategies |= {name: strategy for name, strategy in old.strategies.items() if name in found.slips}
+    found.systems |= {name: system for name, system in old.systems.items() if name in found.errors}
+    found.strategies |= {name: strategy for name, strategy in old.strategies.items() if name in found.errors}
     systems.exchange(old.systems, found.systems)
     if old.strategies or found.strategies:
         hot_reload.exchange(old.strategies, found.strategies)
-    clear_derived()
-    made = Folder(folder, stamp, found, {name: files.code(folder, name) for name in files.modules(folder)})
-    made.scenarios, slips = scenarios_of(folder, found.systems)
-    found.slips |= slips
-    return made
+    forget()
+    loaded = Folder(folder, stamp, found, {name: files.code(folder, name) for name in files.modules(folder)})
+    loaded.scenarios, errors = scenarios_of(folder, found.systems)
+    found.errors |= errors
+    return loaded
 
 
 def current() -> Folder | None:
@@ -89,9 +89,9 @@ def scenarios() -> dict[str, "ScenarioDocument"]:
     return _known[0].scenarios if _known else {}
 
 
-def slips() -> list[Slip]:
+def slips() -> list[LoadError]:
     """The folder's load errors."""
-    return list(broken(_known[0].found.slips)) if _known else []
+    return list(distinct_errors(_known[0].found.errors)) if _known else []
 
 
 def file_of(name: str) -> Path | None:
@@ -101,32 +101,32 @@ def file_of(name: str) -> Path | None:
 
 def engine_of(document: JSON) -> str:
     """The engine version for a scenario, with a source hash appended if it uses a custom system or strategy."""
-    name = _own(document)
+    name = _custom_module(document)
     return f"{ENGINE_VERSION}+{_known[0].codes[name]}"[:VERSION_AT_MOST] if name else ENGINE_VERSION
 
 
 def needs_sound(document: JSON) -> None:
     """Raise Mistake if the scenario uses a custom system or strategy that failed to load."""
-    name = _own(document)
-    slip = _known[0].found.slips.get(name) if name else None
-    if slip is not None:
-        raise slip.mistake()
+    name = _custom_module(document)
+    problem = _known[0].found.errors.get(name) if name else None
+    if problem is not None:
+        raise problem.mistake()
 
 
 def folder_of(document: JSON) -> Path | None:
     """The folder, if the scenario runs code from it."""
-    return _known[0].path if _own(document) else None
+    return _known[0].path if _custom_module(document) else None
 
 
-def blamed(error: BaseException) -> Phrase | None:
+def custom_error_message(error: BaseException) -> Phrase | None:
     """A message for an error raised by custom code, or for a node that misuses the node API. None for all other errors."""
-    slip = slip_of(error, _known[0].path, _known[0].found.sources) if _known else None
-    if slip is None and isinstance(error, NodeError):
-        return raised(error)
-    return slip.sentence() if slip else None
+    problem = locate_error(error, _known[0].path, _known[0].found.sources) if _known else None
+    if problem is None and isinstance(error, NodeError):
+        return error_message(error)
+    return problem.sentence() if problem else None
 
 
-def _own(document: JSON) -> str:
+def _custom_module(document: JSON) -> str:
     """The name of the custom module that the scenario uses, or ""."""
     if not _known:
         return ""

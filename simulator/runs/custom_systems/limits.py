@@ -13,17 +13,17 @@ from threading import current_thread, main_thread
 from types import FrameType
 from typing import Any
 
-from simulator.runs.custom_systems.files import lies_in
+from simulator.runs.custom_systems.files import is_inside
 
 LOADING_S = 5.0
-SILENT_S = 15.0
+WATCHDOG_S = 15.0
 """CPU time without a call of `alive` after which the watchdog checks whether custom code is running."""
 
-AGAIN_S = 1.0
+REPEAT_S = 1.0
 """The watchdog fires again at this interval if the code catches its exception."""
 
 
-class Endless(Exception):
+class WatchdogTimeout(Exception):
     """Custom code was interrupted after `seconds` of CPU time."""
 
     def __init__(self, seconds: float) -> None:
@@ -36,15 +36,15 @@ def loading(folder: Path, seconds: float = LOADING_S) -> Iterator[None]:
     """Raise WatchdogTimeout in custom code that is still executing after `seconds`."""
     until, before = time.thread_time() + seconds, sys.gettrace()
 
-    def look(frame: FrameType, _event: str, _argument: Any) -> Callable[..., Any] | None:
-        if not lies_in(frame.f_code.co_filename, folder):
+    def trace(frame: FrameType, _event: str, _argument: Any) -> Callable[..., Any] | None:
+        if not is_inside(frame.f_code.co_filename, folder):
             return None
         if time.thread_time() > until:
-            raise Endless(seconds)
+            raise WatchdogTimeout(seconds)
         frame.f_trace_opcodes = True  # a one-line loop produces no other trace events
-        return look
+        return trace
 
-    sys.settrace(look)
+    sys.settrace(trace)
     try:
         yield
     finally:
@@ -52,34 +52,34 @@ def loading(folder: Path, seconds: float = LOADING_S) -> Iterator[None]:
 
 
 @contextmanager
-def computing(folder: Path | None, seconds: float = SILENT_S) -> Iterator[None]:
+def computing(folder: Path | None, seconds: float = WATCHDOG_S) -> Iterator[None]:
     """Raise WatchdogTimeout if custom code runs for `seconds` without a call of `alive`."""
     if folder is None or current_thread() is not main_thread():
         yield
         return
 
-    def ring(_number: int, frame: FrameType | None) -> None:
-        while frame is not None and not lies_in(frame.f_code.co_filename, folder):
+    def on_alarm(_number: int, frame: FrameType | None) -> None:
+        while frame is not None and not is_inside(frame.f_code.co_filename, folder):
             frame = frame.f_back
         if frame is not None:
-            raise Endless(seconds)
+            raise WatchdogTimeout(seconds)
         alive()
 
-    before = signal.signal(signal.SIGVTALRM, ring)
-    _patience[:] = [seconds]
+    before = signal.signal(signal.SIGVTALRM, on_alarm)
+    _timeout_s[:] = [seconds]
     try:
         alive()
         yield
     finally:
-        _patience.clear()
+        _timeout_s.clear()
         signal.setitimer(signal.ITIMER_VIRTUAL, 0)
         signal.signal(signal.SIGVTALRM, before)
 
 
 def alive() -> None:
     """Reset the watchdog timer."""
-    if _patience:
-        signal.setitimer(signal.ITIMER_VIRTUAL, _patience[0], AGAIN_S)
+    if _timeout_s:
+        signal.setitimer(signal.ITIMER_VIRTUAL, _timeout_s[0], REPEAT_S)
 
 
-_patience: list[float] = []
+_timeout_s: list[float] = []

@@ -12,26 +12,26 @@ from simulator.engine.checked_node import NodeError
 from simulator.engine.clock import text_s
 from simulator.engine.words import N_
 from simulator.runs import Mistake, Phrase
-from simulator.runs.custom_systems.files import lies_in, name_of
-from simulator.runs.custom_systems.limits import Endless
+from simulator.runs.custom_systems.files import is_inside, name_of
+from simulator.runs.custom_systems.limits import WatchdogTimeout
 
 TEXT_AT_MOST = 300
 COMPILED = re.compile(r'File "([^"]+)", line (\d+)')
 """The source location in a Numba error message."""
 
 
-class Slip(NamedTuple):
+class LoadError(NamedTuple):
     """An error that makes `module` unusable. `file` is relative to the folder, and `text` is the source line."""
 
     module: str
     file: str
     line: int
     text: str
-    said: Phrase
+    message: Phrase
 
     def sentence(self) -> Phrase:
         """The location and the message as one sentence."""
-        facts = {"file": self.file, "line": self.line, "said": self.said, "text": self.text}
+        facts = {"file": self.file, "line": self.line, "said": self.message, "text": self.text}
         return Phrase(N_("{file}, line {line}: {said} Source line: {text}") if self.text else N_("{file}, line {line}: {said}"), **facts)
 
     def mistake(self) -> Mistake:
@@ -39,33 +39,33 @@ class Slip(NamedTuple):
         return Mistake("system", self.sentence(), status=409)
 
 
-def slip_of(error: BaseException, folder: Path, sources: dict[str, list[str]], module: str = "") -> Slip | None:
+def locate_error(error: BaseException, folder: Path, sources: dict[str, list[str]], module: str = "") -> LoadError | None:
     """Locate `error` in the folder, or return None if no custom code raised it. `sources` has each file's lines as loaded."""
     found = _syntax(error, folder) or _frame(error, folder) or _compiled(error, folder)
     if found is None:
         return None
-    path, line, said = found
-    return slip_at(folder, Path(path), line, said, sources.get(path), module)
+    path, line, message = found
+    return error_at(folder, Path(path), line, message, sources.get(path), module)
 
 
-def slip_at(folder: Path, path: Path, line: int, said: Phrase, source: list[str] | None = None, module: str = "") -> Slip:
+def error_at(folder: Path, path: Path, line: int, message: Phrase, source: list[str] | None = None, module: str = "") -> LoadError:
     """An error at a given line. `source` overrides the file's content, which may have changed since it was loaded."""
     lines = source if source is not None else _lines(path)
     text = lines[line - 1].strip()[:TEXT_AT_MOST] if 0 < line <= len(lines) else ""
-    return Slip(module or name_of(path), str(path.relative_to(folder)), line, text, said)
+    return LoadError(module or name_of(path), str(path.relative_to(folder)), line, text, message)
 
 
 def line_of(path: Path, name: str) -> int:
     """The first line of a Python or JSON file that defines `name`, or 1."""
-    wanted = re.compile(rf'^\s*(class |def )?"?{re.escape(name)}"?\s*[:(=]')
-    return next((number for number, line in enumerate(_lines(path), 1) if wanted.match(line)), 1)
+    definition = re.compile(rf'^\s*(class |def )?"?{re.escape(name)}"?\s*[:(=]')
+    return next((number for number, line in enumerate(_lines(path), 1) if definition.match(line)), 1)
 
 
-def raised(error: BaseException) -> Phrase:
+def error_message(error: BaseException) -> Phrase:
     """The message of the exception itself, without a location."""
     if isinstance(error, NodeError):
         return Phrase(error.template, **error.values)
-    if isinstance(error, Endless):
+    if isinstance(error, WatchdogTimeout):
         return Phrase(N_("Stopped after {seconds} s. Check for an infinite loop."), seconds=f"{error.seconds:g}")
     text = " ".join(str(error).split())[:TEXT_AT_MOST]
     return Phrase("{error}.", error=f"{type(error).__name__}: {text}".rstrip(".: "))
@@ -79,14 +79,14 @@ def _lines(path: Path) -> list[str]:
 
 
 def _syntax(error: BaseException, folder: Path) -> tuple[str, int, Phrase] | None:
-    if not isinstance(error, SyntaxError) or not lies_in(error.filename or "", folder):
+    if not isinstance(error, SyntaxError) or not is_inside(error.filename or "", folder):
         return None
     return str(error.filename), error.lineno or 1, Phrase("{error}.", error=f"{type(error).__name__}: {error.msg}")
 
 
 def _frame(error: BaseException, folder: Path) -> tuple[str, int, Phrase] | None:
     """The innermost traceback frame in the folder, with the handler that was running."""
-    frames = [(frame, line) for frame, line in walk_tb(error.__traceback__) if lies_in(frame.f_code.co_filename, folder)]
+    frames = [(frame, line) for frame, line in walk_tb(error.__traceback__) if is_inside(frame.f_code.co_filename, folder)]
     if not frames:
         return None
     frame, line = frames[-1]
@@ -98,18 +98,18 @@ def _in_handler(error: BaseException, frames: list[FrameType]) -> Phrase:
         first = frame.f_code.co_varnames[:1]
         node = frame.f_locals.get(first[0]) if first else None
         if isinstance(node, Node) and hasattr(node, "cluster"):
-            return Phrase(N_("{error} Raised in {handler} on {node} at {time}."), error=raised(error), handler=frame.f_code.co_name,
+            return Phrase(N_("{error} Raised in {handler} on {node} at {time}."), error=error_message(error), handler=frame.f_code.co_name,
                           node=node.id, time=text_s(node.cluster.now_ns))
-    return raised(error)
+    return error_message(error)
 
 
 def _compiled(error: BaseException, folder: Path) -> tuple[str, int, Phrase] | None:
     for path, line in COMPILED.findall(str(error)):
-        if lies_in(path, folder):
-            return path, int(line), raised(error)
+        if is_inside(path, folder):
+            return path, int(line), error_message(error)
     return None
 
 
-def broken(slips: dict[str, Slip]) -> Iterator[Slip]:
+def distinct_errors(errors: dict[str, LoadError]) -> Iterator[LoadError]:
     """The errors without duplicates. A broken file also breaks every module that imports it."""
-    yield from {(slip.file, slip.line): slip for slip in slips.values()}.values()
+    yield from {(problem.file, problem.line): problem for problem in errors.values()}.values()

@@ -18,12 +18,12 @@ from simulator.parts.balancing import hot_reload
 from simulator.parts.balancing.strategies import Strategy
 from simulator.runs import Mistake, Phrase
 from simulator.runs.custom_systems import files, limits
-from simulator.runs.custom_systems.found import Found
-from simulator.runs.custom_systems.load_errors import Slip, line_of, raised, slip_at, slip_of
+from simulator.runs.custom_systems.found import FolderContents
+from simulator.runs.custom_systems.load_errors import LoadError, line_of, error_message, error_at, locate_error
 from simulator.scenarios.checked import checked
 
 NAME = r"[a-z][a-z0-9_]{0,39}"
-SAID = {
+MESSAGES = {
     "name": N_("A module name must start with a letter and contain only lower-case letters, digits and _, up to 40 characters."),
     "taken": N_("{name} is already the name of a Python module or an installed package. Rename the file."),
     "known": N_("{name} conflicts with a built-in name in distviz. Rename the file."),
@@ -31,31 +31,31 @@ SAID = {
 }
 
 
-def load(folder: Path, old: Found) -> Found:
+def load(folder: Path, old: FolderContents) -> FolderContents:
     """Reimport every module of `folder`, replacing those in `old`."""
-    found = Found()
-    _forget(folder)
-    _look_in(folder, found.sources)
-    with staging() as systems, hot_reload.apart(old.strategies) as strategies:
+    found = FolderContents()
+    _unload(folder)
+    _add_to_path(folder, found.sources)
+    with apart() as systems, hot_reload.apart(old.strategies) as strategies:
         for name, file in files.modules(folder).items():
-            slip = _misnamed(folder, name, file) or _import(folder, name, found.sources)
-            if slip is None and name in systems and name in registered().keys() - old.systems.keys():
-                slip = slip_at(folder, file, 1, Phrase(SAID["known"], name=name), [])
-            if slip is not None:
-                found.slips[name] = slip
+            problem = _misnamed(folder, name, file) or _import(folder, name, found.sources)
+            if problem is None and name in systems and name in registered().keys() - old.systems.keys():
+                problem = error_at(folder, file, 1, Phrase(MESSAGES["known"], name=name), [])
+            if problem is not None:
+                found.errors[name] = problem
     registers: list[tuple[dict[str, Any], dict[str, Any]]] = [(systems, found.systems), (strategies, found.strategies)]
     for new, good in registers:
         for name, entry in new.items():
             if name not in files.modules(folder):
                 continue  # registered by a helper module, which only its importers may register
-            if name not in found.slips and (slip := _tried(folder, name, entry, found.sources)):
-                found.slips[name] = slip
-            if name not in found.slips:
+            if name not in found.errors and (problem := _validate(folder, name, entry, found.sources)):
+                found.errors[name] = problem
+            if name not in found.errors:
                 good[name] = entry
     return found
 
 
-class _Fresh(SourceFileLoader):
+class _SourceOnlyLoader(SourceFileLoader):
     """Always compiles from source. Cached bytecode is validated by a modification time with a resolution of one second."""
 
     sources: dict[str, list[str]]
@@ -70,54 +70,54 @@ class _Fresh(SourceFileLoader):
 _hooks: list[Callable[[str], FileFinder]] = []
 
 
-def _look_in(folder: Path, sources: dict[str, list[str]]) -> None:
+def _add_to_path(folder: Path, sources: dict[str, list[str]]) -> None:
     """Append `folder` to the import path. It stays there for imports that handlers make at run time."""
-    loader = type("Fresh", (_Fresh,), {"sources": sources})
+    loader = type("Fresh", (_SourceOnlyLoader,), {"sources": sources})
 
     def hook(path: str) -> FileFinder:
-        if not files.lies_in(path, folder):
+        if not files.is_inside(path, folder):
             raise ImportError(path)
         return FileFinder(path, (loader, SOURCE_SUFFIXES))
 
     sys.path_hooks[:] = [hook, *(path_hook for path_hook in sys.path_hooks if path_hook not in _hooks)]
     _hooks[:] = [hook]
     sys.path[:] = [path for path in sys.path if path != str(folder)] + [str(folder)]
-    for path in [path for path in sys.path_importer_cache if files.lies_in(path, folder)]:
+    for path in [path for path in sys.path_importer_cache if files.is_inside(path, folder)]:
         del sys.path_importer_cache[path]
     invalidate_caches()
 
 
-def _forget(folder: Path) -> None:
+def _unload(folder: Path) -> None:
     for name, module in list(sys.modules.items()):
-        if files.lies_in(getattr(module, "__file__", None) or "", folder):
+        if files.is_inside(getattr(module, "__file__", None) or "", folder):
             del sys.modules[name]
 
 
-def _misnamed(folder: Path, name: str, file: Path) -> Slip | None:
+def _misnamed(folder: Path, name: str, file: Path) -> LoadError | None:
     """An error if the module's name is invalid or is shadowed by another module."""
     if not fullmatch(NAME, name):
-        return slip_at(folder, file, 1, Phrase(SAID["name"]), [])
+        return error_at(folder, file, 1, Phrase(MESSAGES["name"]), [])
     spec = find_spec(name)
     if spec is None or spec.origin != str(file):
-        return slip_at(folder, file, 1, Phrase(SAID["taken"], name=name), [])
+        return error_at(folder, file, 1, Phrase(MESSAGES["taken"], name=name), [])
     return None
 
 
-def _import(folder: Path, name: str, sources: dict[str, list[str]]) -> Slip | None:
-    return _told(folder, name, sources, lambda: import_module(name))
+def _import(folder: Path, name: str, sources: dict[str, list[str]]) -> LoadError | None:
+    return _guarded(folder, name, sources, lambda: import_module(name))
 
 
-def _tried(folder: Path, name: str, entry: System | Strategy, sources: dict[str, list[str]]) -> Slip | None:
+def _validate(folder: Path, name: str, entry: System | Strategy, sources: dict[str, list[str]]) -> LoadError | None:
     """An error if the default config of a system or strategy is invalid, or does not produce valid nodes."""
     file = files.modules(folder)[name]
     try:
-        return _told(folder, name, sources, lambda: _begin(entry))
-    except Mistake as slip:
-        option = slip.field.rpartition(".")[2]
-        return slip_at(folder, file, line_of(file, option), slip.sentence if isinstance(slip.sentence, Phrase) else Phrase(slip.sentence))
+        return _guarded(folder, name, sources, lambda: _instantiate(entry))
+    except Mistake as problem:
+        option = problem.field.rpartition(".")[2]
+        return error_at(folder, file, line_of(file, option), problem.sentence if isinstance(problem.sentence, Phrase) else Phrase(problem.sentence))
 
 
-def _begin(entry: System | Strategy) -> None:
+def _instantiate(entry: System | Strategy) -> None:
     """Validate the default config as the form would, and build its cast of nodes. Raises Mistake for an invalid option."""
     config: Any = entry.config
     config.model_json_schema()
@@ -126,10 +126,10 @@ def _begin(entry: System | Strategy) -> None:
         nodes = entry.cast(options)
         kinds = list(nodes.values()) if isinstance(nodes, dict) else []
         if not kinds or not all(isinstance(kind, type) and issubclass(kind, Node) for kind in kinds):
-            raise Mistake(f"config.{entry.cast.__name__}", Phrase(SAID["cast"], example='{"node-0": Server}'))
+            raise Mistake(f"config.{entry.cast.__name__}", Phrase(MESSAGES["cast"], example='{"node-0": Server}'))
 
 
-def _told(folder: Path, name: str, sources: dict[str, list[str]], work: Callable[[], Any]) -> Slip | None:
+def _guarded(folder: Path, name: str, sources: dict[str, list[str]], work: Callable[[], Any]) -> LoadError | None:
     """Call `work` under the watchdog, and convert an exception from custom code to a LoadError."""
     try:
         with limits.loading(folder):
@@ -137,5 +137,5 @@ def _told(folder: Path, name: str, sources: dict[str, list[str]], work: Callable
     except Mistake:
         raise
     except (Exception, SystemExit) as error:  # user code may raise anything
-        return slip_of(error, folder, sources, name) or slip_at(folder, files.modules(folder)[name], 1, raised(error), module=name)
+        return locate_error(error, folder, sources, name) or error_at(folder, files.modules(folder)[name], 1, error_message(error), module=name)
     return None

@@ -8,7 +8,7 @@ from simulator.engine.system import System
 from simulator.engine.words import N_
 from simulator.runs import Mistake, Phrase
 from simulator.runs.custom_systems import files
-from simulator.runs.custom_systems.load_errors import Slip, line_of, slip_at
+from simulator.runs.custom_systems.load_errors import LoadError, line_of, error_at
 from simulator.scenarios.document import FORMAT, ScenarioDocument, parse
 from simulator.scenarios.library import builtin
 
@@ -16,27 +16,27 @@ DURATION_S = 10
 KEY_AT_MOST = 80
 
 
-def scenarios_of(folder: Path, systems: Mapping[str, System]) -> tuple[dict[str, ScenarioDocument], dict[str, Slip]]:
+def scenarios_of(folder: Path, systems: Mapping[str, System]) -> tuple[dict[str, ScenarioDocument], dict[str, LoadError]]:
     """The valid scenarios by key, and the errors by file name."""
     found: dict[str, ScenarioDocument] = {}
-    slips: dict[str, Slip] = {}
+    errors: dict[str, LoadError] = {}
     for file in files.scenarios(folder):
         try:
             if file.stem in builtin():
                 raise Mistake("", Phrase(N_("{name} conflicts with a built-in name in distviz. Rename the file."), name=file.stem))
             found[file.stem] = parse(file.read_bytes())
-        except Mistake as slip:
-            slips[file.name] = slip_at(folder, file, _line(file, slip), slip.sentence, module=file.name)
-    told = {document.system for document in found.values()}
+        except Mistake as problem:
+            errors[file.name] = error_at(folder, file, _line(file, problem), problem.sentence, module=file.name)
+    covered = {document.system for document in found.values()}
     for name, system in systems.items():
-        if name in told:
+        if name in covered:
             continue
         try:
             found[_free(name.replace("_", "-"), found)] = parse(_first(name, system))
-        except Mistake as slip:  # for example, a title that is too long
+        except Mistake as problem:  # for example, a title that is too long
             file = files.modules(folder)[name]
-            slips[name] = slip_at(folder, file, line_of(file, slip.field), slip.sentence, module=name)
-    return found, slips
+            errors[name] = error_at(folder, file, line_of(file, problem.field), problem.sentence, module=name)
+    return found, errors
 
 
 def _first(name: str, system: System) -> dict[str, object]:
@@ -47,7 +47,7 @@ def _free(key: str, found: Mapping[str, ScenarioDocument]) -> str:
     return f"{key}-first" if key in found or key in builtin() else key
 
 
-def _line(file: Path, slip: Mistake) -> int:
+def _line(file: Path, problem: Mistake) -> int:
     """The line of a JSON file that a validation error refers to."""
     try:
         json.loads(file.read_bytes())
@@ -55,5 +55,5 @@ def _line(file: Path, slip: Mistake) -> int:
         return failure.lineno
     except UnicodeDecodeError:
         return 1
-    names = [part for part in slip.field.split(".") if not part.isdecimal()]
+    names = [part for part in problem.field.split(".") if not part.isdecimal()]
     return line_of(file, names[-1]) if names else 1

@@ -22,13 +22,13 @@ class Attempt:
     request_key: str
     request_body: str
 
-    def earlier(self, things: QuerySet[Any]) -> Any:
+    def earlier(self, rows: QuerySet[Any]) -> Any:
         """The row created by an earlier request with this key, or None. Raises Mistake if that request had another body."""
-        made = things.filter(request_key=self.request_key).first()
-        if made and made.request_body != self.request_body:
+        row = rows.filter(request_key=self.request_key).first()
+        if row and row.request_body != self.request_body:
             sentence = N_("This Idempotency-Key was already used for a different request. Use a new key for each request.")
             raise Mistake("Idempotency-Key", sentence, status=422)
-        return made
+        return row
 
 
 def attempt(key: str, body: Any, who: Who) -> Attempt | None:
@@ -37,8 +37,8 @@ def attempt(key: str, body: Any, who: Who) -> Attempt | None:
         return None
     if len(key) > LONGEST:
         raise Mistake("Idempotency-Key", N_("An Idempotency-Key must have at most 255 characters."))
-    person = f"user {who.user.pk}" if who.signed_in else f"visitor {who.session_key.removeprefix(BROWSER)}"
-    return Attempt(_hash([person, key]), _hash(body))
+    sender = f"user {who.user.pk}" if who.signed_in else f"visitor {who.session_key.removeprefix(BROWSER)}"
+    return Attempt(_hash([sender, key]), _hash(body))
 
 
 def _hash(value: Any) -> str:

@@ -14,22 +14,22 @@ class Together(Generic[K, T]):
 
     def __init__(self, most: int):
         self._most = most
-        self._answers: dict[K, Future[T]] = {}
+        self._results: dict[K, Future[T]] = {}
         self._lock = Lock()
 
     def __iter__(self) -> Iterator[K]:
         """The keys that are cached or in flight."""
-        return iter(list(self._answers))
+        return iter(list(self._results))
 
     def answer(self, key: K, make: Callable[[], T]) -> T:
         """The result for `key`: cached, in flight in another thread, or computed by `make`."""
         with self._lock:
-            answer = self._answers.get(key)
+            answer = self._results.get(key)
             first = answer is None
             if answer is None:
-                answer = self._answers[key] = Future()
-                if len(self._answers) > self._most:
-                    del self._answers[next(iter(self._answers))]
+                answer = self._results[key] = Future()
+                if len(self._results) > self._most:
+                    del self._results[next(iter(self._results))]
         if first:
             self._make(key, answer, make)
         return answer.result()
@@ -37,6 +37,6 @@ class Together(Generic[K, T]):
     def _make(self, key: K, answer: "Future[T]", make: Callable[[], T]) -> None:
         try:
             answer.set_result(make())
-        except BaseException as trouble:  # re-raised in every waiting thread
-            self._answers.pop(key, None)
-            answer.set_exception(trouble)
+        except BaseException as error:  # re-raised in every waiting thread
+            self._results.pop(key, None)
+            answer.set_exception(error)

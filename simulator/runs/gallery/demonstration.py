@@ -29,7 +29,7 @@ SAMPLES = 4
 COUNTS = ("sent", "ok", "failed")
 """Sample columns that count events since the previous sample."""
 
-TOLD = ("sent", "stable", "latency_ms")
+SUMMARY_FIELDS = ("sent", "stable", "latency_ms")
 """The fields of a lane's summary that are included."""
 
 
@@ -48,8 +48,8 @@ def start(who: Who, at_ns: int = 0, server: str = "") -> Comparison:
         raise Mistake("scenario", N_("There is no such scenario."), status=404)
     suggested = parse(scenario.document).lanes(get_language() or "en")
     lanes = [suggested[place] for place in home().demonstration.lanes]
-    made = service.create_comparison(scenario.document, lanes, who, scenario)
-    return service.branch_comparison(made, at_ns, {"kind": "crash", "target": server}, who) if server else made
+    comparison = service.create_comparison(scenario.document, lanes, who, scenario)
+    return service.branch_comparison(comparison, at_ns, {"kind": "crash", "target": server}, who) if server else comparison
 
 
 def _lane(document: ScenarioDocument, lane: Lane, until_ns: int) -> dict[str, Any]:
@@ -58,7 +58,7 @@ def _lane(document: ScenarioDocument, lane: Lane, until_ns: int) -> dict[str, An
     summary = playing.summary()
     return {"title": lane.model_dump(mode="json", by_alias=True)["title"], "system": document.system,
             "duration_ns": playing.plan.duration_ns, "window_ns": playing.plan.window_ns, "sample_ns": playing.plan.sample_ns * SAMPLES,
-            "summary": {name: summary[name] for name in TOLD}, "segments": payloads}
+            "summary": {name: summary[name] for name in SUMMARY_FIELDS}, "segments": payloads}
 
 
 def _payloads(segments: Iterator[Segment], until_ns: int) -> Iterator[bytes]:

@@ -12,28 +12,28 @@ from simulator.runs.models import Version
 from simulator.scenarios.checked import checked, loaded
 from simulator.scenarios.home import PLACES, Choice, Featured, Picture, home
 
-__all__ = ["Choice", "Picture", "choice", "choose", "featured", "understood", "usual"]
+__all__ = ["Choice", "Picture", "choice", "choose", "featured", "parse_choice", "default_choice"]
 log = logging.getLogger(__name__)
 
 
 def choice() -> Choice:
     """The current choice."""
     newest = Version.objects.filter(scenario=None).first()
-    return understood(newest and newest.document)
+    return parse_choice(newest and newest.document)
 
 
-def understood(document: dict[str, Any] | None) -> Choice:
+def parse_choice(document: dict[str, Any] | None) -> Choice:
     """Parse a stored choice. Falls back to the default if it is null or is not valid in this version."""
     if document is None:
-        return usual()
+        return default_choice()
     try:
         return _parsed(document)
-    except Mistake as slip:
-        log.warning("a choice for the home page is not understood: %s", slip)
-        return usual()
+    except Mistake as error:
+        log.warning("a choice for the home page is not understood: %s", error)
+        return default_choice()
 
 
-def usual() -> Choice:
+def default_choice() -> Choice:
     """The built-in choice."""
     return Choice(featured=home().featured)
 
@@ -42,15 +42,15 @@ def choose(document: dict[str, Any] | None, who: Who) -> None:
     """Store a new choice. None restores the default. Raises Mistake for an invalid field."""
     if who.role != "staff":
         raise Forbidden(N_("Only staff can change the home page."))
-    versions.keep(None if document is None else _parsed(document).model_dump(mode="json", by_alias=True), who)
+    versions.record(None if document is None else _parsed(document).model_dump(mode="json", by_alias=True), who)
 
 
-def featured(chosen: Choice, there: Container[str]) -> list[Featured]:
+def featured(chosen: Choice, available: Container[str]) -> list[Featured]:
     """The chosen scenarios in order. Each one that is not `available` is replaced by a default one."""
     taken = {entry.scenario for entry in chosen.featured}
-    spare = (entry for entry in home().featured if entry.scenario in there and entry.scenario not in taken)
-    standing = [entry if entry.scenario in there else next(spare, None) for entry in chosen.featured]
-    return [entry for entry in (*standing, *spare) if entry is not None][:PLACES]
+    spare = (entry for entry in home().featured if entry.scenario in available and entry.scenario not in taken)
+    entries = [entry if entry.scenario in available else next(spare, None) for entry in chosen.featured]
+    return [entry for entry in (*entries, *spare) if entry is not None][:PLACES]
 
 
 def _parsed(document: dict[str, Any]) -> Choice:

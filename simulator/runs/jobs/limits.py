@@ -63,9 +63,9 @@ def limit_memory(memory_mb: int, start: Usage) -> None:
     """
     if sys.platform != "linux":
         return
-    wanted = start.mapped + max(memory_mb * MB - start.resident, LEAST_HEADROOM)
+    limit = start.mapped + max(memory_mb * MB - start.resident, LEAST_HEADROOM)
     _soft, hard = resource.getrlimit(resource.RLIMIT_DATA)
-    resource.setrlimit(resource.RLIMIT_DATA, (wanted if hard == resource.RLIM_INFINITY else min(wanted, hard), hard))
+    resource.setrlimit(resource.RLIMIT_DATA, (limit if hard == resource.RLIM_INFINITY else min(limit, hard), hard))
 
 
 def out_of_memory() -> Phrase:

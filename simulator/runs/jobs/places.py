@@ -8,7 +8,7 @@ from threading import Condition
 
 from simulator.runs.jobs.process import TICK_S, JobProcess
 
-PLACES = 4
+POOL_SIZE = 4
 
 IDLE_AT_MOST = 1
 """The number of idle processes kept between jobs."""
@@ -29,10 +29,10 @@ class Claim:
     download: bool
 
 
-class Places:
+class ProcessPool:
     """A thread-safe pool. The waiting client that holds the fewest processes goes first, and ties go to the earliest arrival."""
 
-    def __init__(self, count: int = PLACES, start: Callable[[], JobProcess] = lambda: JobProcess(niceness=NICENESS)) -> None:
+    def __init__(self, count: int = POOL_SIZE, start: Callable[[], JobProcess] = lambda: JobProcess(niceness=NICENESS)) -> None:
         self._count, self._start = count, start
         self._changed = Condition()
         self._holding: list[Claim] = []

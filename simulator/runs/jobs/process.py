@@ -22,7 +22,7 @@ ROOT = Path(__file__).resolve().parents[3]
 TICK_S = 0.1
 """The interval at which the parent polls a job."""
 
-KEPT_BYTES = 250 * MB
+MAX_GROWTH_BYTES = 250 * MB
 """A process that has grown by more is not used again, which returns its memory. Loaded kernels and a few cached runs fit in this."""
 
 START_S = 30
@@ -161,7 +161,7 @@ class JobProcess:
 
     def _has_grown(self) -> bool:
         self._latest = usage(self.pid)
-        return self._start is not None and self._latest.private - self._start.private > KEPT_BYTES
+        return self._start is not None and self._latest.private - self._start.private > MAX_GROWTH_BYTES
 
     def _cause_of_death(self, job: Job) -> Exception:
         code = self.stop()

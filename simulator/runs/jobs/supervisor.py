@@ -25,7 +25,7 @@ from simulator.runs.jobs.notes import Lease, OnLimit, SlotWanted, Unsaved
 from simulator.runs.jobs.process import Died, JobProcess, OutOfMemory, OutOfTime
 from simulator.runs.jobs.slots import SHORT_S, Slot
 from simulator.runs.scheduling import task_queue
-from simulator.runs.scheduling.leased_work import Unwanted, lease
+from simulator.runs.scheduling.leased_work import WorkCancelled, lease
 
 RENEW_S = 0.5
 """How often the lease is renewed, which is also how a cancellation is noticed."""
@@ -80,7 +80,7 @@ class Supervisor:
         """Run `job` and handle every outcome. Reject makes Celery redeliver the task, as it does when a pool process dies."""
         try:
             self._follow(job)
-        except Unwanted:
+        except WorkCancelled:
             log.info("a job was ended: its work was cancelled or handed to another task")
         except Deferred:
             self._save()
@@ -119,7 +119,7 @@ class Supervisor:
                 self._unsaved = [*self._unsaved, save] if save else []
 
     def _save(self) -> None:
-        with suppress(Unwanted):
+        with suppress(WorkCancelled):
             for save in self._unsaved:
                 save()
 
@@ -129,12 +129,12 @@ class Supervisor:
             return
         self._renewed = now
         try:
-            wanted = self._lease.extend(lease())
+            renewed = self._lease.extend(lease())
         except DatabaseError:  # it may be restarting; the job fails on its own if the outage lasts
             connections.close_all()
             return
-        if not wanted:
-            raise Unwanted
+        if not renewed:
+            raise WorkCancelled
         held_s = now - self._held_since
         if self._lease.defer and held_s > SHORT_S and not self._slot.take() and (held_s > 5 * SHORT_S or _others_queued()):
             raise Deferred

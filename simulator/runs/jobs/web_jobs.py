@@ -19,7 +19,7 @@ from simulator.runs.custom_systems import folder
 from simulator.runs.deduplication.single_flight import Together
 from simulator.runs.jobs import child, limits
 from simulator.runs.jobs.child import Job
-from simulator.runs.jobs.places import Busy, Claim, Places
+from simulator.runs.jobs.places import Busy, Claim, ProcessPool
 from simulator.runs.jobs.process import Died, JobProcess, OutOfMemory, OutOfTime
 
 T = TypeVar("T")
@@ -69,7 +69,7 @@ class Client:
             raise ClientGone
 
 
-places = Places()
+places = ProcessPool()
 _client: ContextVar[Client | None] = ContextVar("client", default=None)
 
 
@@ -167,7 +167,7 @@ def _blaming() -> Iterator[None]:
     except (Mistake, MemoryError):
         raise
     except Exception as error:
-        sentence = folder.blamed(error)
+        sentence = folder.custom_error_message(error)
         if sentence is None:
             raise
         raise Mistake("", sentence, status=409) from None

@@ -11,12 +11,12 @@ from simulator.scenarios.checked import checked, loaded
 Name = Annotated[str, Field(max_length=200)]
 Time = Annotated[FiniteFloat, Field(ge=0, le=MAX_NS)]
 Pace = Annotated[FiniteFloat, Field(gt=0)]
-Pointed = Annotated[dict[Annotated[str, Field(max_length=20)], Name | FiniteFloat | Annotated[list[Name], Field(max_length=100)] | None],
+Selection = Annotated[dict[Annotated[str, Field(max_length=20)], Name | FiniteFloat | Annotated[list[Name], Field(max_length=100)] | None],
                     Field(max_length=10)]
 """An item on the stage, as the browser identifies it: {"node": "n2"}, {"message": 17, "t_ns": 4210000000, "lane": 0}."""
 
 
-class Shown(BaseModel):
+class StageState(BaseModel):
     """The state of the teacher's stage at one instant."""
 
     model_config = ConfigDict(extra="forbid")
@@ -31,8 +31,8 @@ class Shown(BaseModel):
     stretches: Annotated[list[tuple[Time, Pace]], Field(max_length=64)] = []
     """The upcoming schedule of the speed "auto": pairs of an end in simulated ns and simulated seconds per real second."""
     tab: Annotated[str, Field(max_length=40)] = "topology"
-    selection: Pointed | None = None
-    why: Pointed | None = None
+    selection: Selection | None = None
+    why: Selection | None = None
 
 
 class Lead(BaseModel):
@@ -48,12 +48,12 @@ class Lead(BaseModel):
     take: bool = False
     number: Annotated[int, Field(ge=0, le=2**53)]
     """Incremented whenever the view changes or the clock deviates from its announced course."""
-    shown: Shown
+    shown: StageState
     tag: Annotated[str, Field(max_length=100)] = ""
 
 
-def lead(said: dict[str, Any]) -> Lead:
+def parse_lead(update: dict[str, Any]) -> Lead:
     """Validate a message. Raises Mistake for an invalid field."""
-    found = checked(Lead, loaded(said))
+    found = checked(Lead, loaded(update))
     assert isinstance(found, Lead)
     return found

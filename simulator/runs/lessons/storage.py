@@ -24,7 +24,7 @@ LETTERS = "23456789BCDFGHJKMNPQRTVWXZ"
 """No vowels, so that codes do not spell words, and no easily confused characters."""
 
 CODE_LENGTH = 6
-KEPT_MS = 600_000
+TTL_MS = 600_000
 """A lesson expires this long after the teacher's last update."""
 
 FOLLOWERS_AT_MOST = 500
@@ -36,10 +36,10 @@ P = ParamSpec("P")
 T = TypeVar("T")
 
 
-def asks(function: Callable[P, T]) -> Callable[P, T]:
+def fail_fast(function: Callable[P, T]) -> Callable[P, T]:
     """Circuit breaker for a function that uses Redis: it fails immediately after a recent failure."""
     @wraps(function)
-    def asking(*arguments: P.args, **named: P.kwargs) -> T:
+    def guarded(*arguments: P.args, **named: P.kwargs) -> T:
         if silent():
             raise redis.ConnectionError("Redis did not answer a moment ago")
         try:
@@ -48,7 +48,7 @@ def asks(function: Callable[P, T]) -> Callable[P, T]:
             failed()
             raise
 
-    return asking
+    return guarded
 
 
 @dataclass(frozen=True, slots=True)
@@ -61,7 +61,7 @@ class Lesson:
     age_ms: int
 
 
-def spelled(code: str) -> str:
+def normalized(code: str) -> str:
     """The canonical form of a typed code."""
     return "".join(sign for sign in code.upper() if sign.isalnum())
 
@@ -71,83 +71,83 @@ def topic(code: str) -> UUID:
     return uuid5(NAMESPACE_URL, f"distviz:lesson:{code}")
 
 
-@asks
-def begin(said: Lead, who: Who) -> tuple[str, str]:
+@fail_fast
+def begin(update: Lead, who: Who) -> tuple[str, str]:
     """Start a lesson, and return its code and key."""
     needs_create(who)
     while True:
         code = get_random_string(CODE_LENGTH, LETTERS)
-        if connection().set(_name(code), _record(said), nx=True, px=KEPT_MS):
+        if connection().set(_name(code), _record(update), nx=True, px=TTL_MS):
             return code, key_of(code, who)
 
 
-@asks
-def lead(said: Lead, who: Who) -> int:
+@fail_fast
+def lead(update: Lead, who: Who) -> int:
     """Store the teacher's update, and return the number of followers."""
-    code = _led(said.lesson, said.key, who)
-    before = look(code)
+    code = _authorized(update.lesson, update.key, who)
+    before = find(code)
     if before and before.shown is None:
         raise Mistake("lesson", N_("This lesson has ended."), status=409)
-    if before and before.window != said.window and not said.take:
+    if before and before.window != update.window and not update.take:
         raise Mistake("window", N_("You are now leading this lesson from another window."), status=409)
-    connection().set(_name(code), _record(said), px=KEPT_MS)
-    if before is None or before.number != said.number:
-        announce(topic(code), said.number, "lesson")
+    connection().set(_name(code), _record(update), px=TTL_MS)
+    if before is None or before.number != update.number:
+        announce(topic(code), update.number, "lesson")
     return followers(code)
 
 
-@asks
+@fail_fast
 def end(code: str, key: str, who: Who) -> None:
     """End a lesson. A tombstone remains for a while, because earlier updates may still be in flight."""
-    code = _led(code, key, who)
-    connection().set(_name(code), json.dumps({"number": 0, "window": "", "shown": None}), px=KEPT_MS)
+    code = _authorized(code, key, who)
+    connection().set(_name(code), json.dumps({"number": 0, "window": "", "shown": None}), px=TTL_MS)
     announce(topic(code), 0, "lesson")
 
 
-@asks
-def look(code: str) -> Lesson | None:
+@fail_fast
+def find(code: str) -> Lesson | None:
     """The lesson with this code, or None if it does not exist or has expired."""
-    with connection().pipeline() as together:
-        together.get(_name(code))
-        together.pttl(_name(code))
-        record, left_ms = together.execute()
-    return Lesson(**json.loads(record), age_ms=max(0, KEPT_MS - left_ms)) if record else None
+    with connection().pipeline() as pipeline:
+        pipeline.get(_name(code))
+        pipeline.pttl(_name(code))
+        record, left_ms = pipeline.execute()
+    return Lesson(**json.loads(record), age_ms=max(0, TTL_MS - left_ms)) if record else None
 
 
-def found(code: str) -> Lesson:
+def get(code: str) -> Lesson:
     """The lesson with this code, which may have ended. Raises Mistake if there is none."""
-    lesson = look(code)
+    lesson = find(code)
     if lesson is None:
         raise Mistake("lesson", N_("No lesson has this code. The lesson may have ended, or the code may be mistyped."), status=404)
     return lesson
 
 
-@asks
-def sit(code: str, seats: Iterable[str]) -> int:
+@fail_fast
+def mark_present(code: str, seats: Iterable[str]) -> int:
     """Mark these followers as present for SEAT_S, and return the number of followers."""
     now_s, _micros = connection().time()
-    with connection().pipeline() as together:
-        together.zadd(_seats(code), dict.fromkeys(seats, now_s + SEAT_S))
-        together.zremrangebyscore(_seats(code), "-inf", now_s)
-        together.expire(_seats(code), SEAT_S)
-        together.zcard(_seats(code))
-        return int(together.execute()[-1])
+    with connection().pipeline() as pipeline:
+        pipeline.zadd(_seats(code), dict.fromkeys(seats, now_s + SEAT_S))
+        pipeline.zremrangebyscore(_seats(code), "-inf", now_s)
+        pipeline.expire(_seats(code), SEAT_S)
+        pipeline.zcard(_seats(code))
+        return int(pipeline.execute()[-1])
 
 
 def join(code: str, seat: str) -> None:
     """Add a follower. Raises Mistake if the lesson is full."""
-    if sit(code, [seat]) > FOLLOWERS_AT_MOST:
-        rise(code, seat)
+    if mark_present(code, [seat]) > FOLLOWERS_AT_MOST:
+        leave(code, seat)
         raise Mistake("seat", Phrase(N_("This lesson is full: the limit is {most} participants."), most=FOLLOWERS_AT_MOST), status=429)
 
 
-@asks
-def rise(code: str, seat: str) -> None:
+@fail_fast
+def leave(code: str, seat: str) -> None:
     """Remove a follower."""
     connection().zrem(_seats(code), seat)
 
 
-@asks
+@fail_fast
 def followers(code: str) -> int:
     """The number of followers on all web servers."""
     now_s, _micros = connection().time()
@@ -156,20 +156,20 @@ def followers(code: str) -> int:
 
 def key_of(code: str, who: Who) -> str:
     """The key that authorises `who` to lead the lesson with this code."""
-    person = f"user {who.user.pk}" if who.signed_in else f"session {who.session_key}"
-    return salted_hmac("distviz.lesson", f"{code} {person}", algorithm="sha256").hexdigest()
+    user = f"user {who.user.pk}" if who.signed_in else f"session {who.session_key}"
+    return salted_hmac("distviz.lesson", f"{code} {user}", algorithm="sha256").hexdigest()
 
 
-def _led(code: str, key: str, who: Who) -> str:
+def _authorized(code: str, key: str, who: Who) -> str:
     """The canonical code. Raises Mistake if `key` does not authorise `who`."""
-    code = spelled(code)
+    code = normalized(code)
     if not constant_time_compare(key, key_of(code, who)):
         raise Mistake("key", N_("Another user is leading this lesson."), status=403)
     return code
 
 
-def _record(said: Lead) -> str:
-    return json.dumps({"number": said.number, "window": said.window, "shown": said.shown.model_dump(mode="json")})
+def _record(update: Lead) -> str:
+    return json.dumps({"number": update.number, "window": update.window, "shown": update.shown.model_dump(mode="json")})
 
 
 def _name(code: str) -> str:

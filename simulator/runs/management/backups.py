@@ -58,9 +58,9 @@ def _live() -> sqlite3.Connection:
 def _postgres(program: str, *arguments: str) -> None:
     """Run a PostgreSQL client program against the configured database."""
     (_psql, *login, name), secrets = DatabaseClient.settings_to_cmd_args_env(connection.settings_dict, [])
-    order = [program, *login, f"--dbname={name}", *arguments]
+    command = [program, *login, f"--dbname={name}", *arguments]
     try:
-        done = subprocess.run(order, check=False, env=os.environ | (secrets or {}), stderr=subprocess.PIPE, text=True)
+        done = subprocess.run(command, check=False, env=os.environ | (secrets or {}), stderr=subprocess.PIPE, text=True)
     except FileNotFoundError:
         raise CommandError(f"{program} is missing: install the client programs of PostgreSQL.") from None
     if done.returncode:

@@ -21,7 +21,7 @@ def add_own_folder(parser: ArgumentParser) -> None:
                         help="write into a folder of your own, which is made if it is missing")
 
 
-def how(path: Path | None) -> tuple[str, str, str]:
+def command_hints(path: Path | None) -> tuple[str, str, str]:
     """For printed instructions: the program name, the --systems suffix, and the command that starts the server with that folder."""
     if path is None:
         return MANAGE, "", ""
@@ -31,7 +31,7 @@ def how(path: Path | None) -> tuple[str, str, str]:
     return "distviz" if installed else MANAGE, f" --systems {shown}", start
 
 
-def use_systems(path: Path | None, complaints: OutputWrapper) -> None:
+def use_systems(path: Path | None, stderr: OutputWrapper) -> None:
     """Load the folder and print its errors. Files without errors remain usable."""
     if path is None:
         return
@@ -41,5 +41,5 @@ def use_systems(path: Path | None, complaints: OutputWrapper) -> None:
     from simulator.runs.custom_systems import folder
 
     folder.refresh(path)
-    for slip in folder.slips():
-        complaints.write(slip.sentence())
+    for error in folder.slips():
+        stderr.write(error.sentence())

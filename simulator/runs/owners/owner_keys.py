@@ -38,13 +38,13 @@ def local_work() -> Q:
     return Q(owner=None) & ~Q(session_key="") & ~Q(session_key__startswith=BROWSER)
 
 
-def same_owner(thing: Owned) -> Q:
+def same_owner(item: Owned) -> Q:
     """The rows with the same owner as `item`."""
-    if thing.owner_id is not None:
-        return Q(owner=thing.owner_id)
-    return local_work() if thing.session_key == LOCAL else Q(owner=None, session_key__in=aliases(thing.session_key))
+    if item.owner_id is not None:
+        return Q(owner=item.owner_id)
+    return local_work() if item.session_key == LOCAL else Q(owner=None, session_key__in=aliases(item.session_key))
 
 
-def usable_by_owner(thing: Owned) -> Q:
+def usable_by_owner(item: Owned) -> Q:
     """Like `same_owner`, plus the local user's rows for an account: they remain usable after signing in on the same machine."""
-    return same_owner(thing) | Q(owner=None, session_key=LOCAL) if thing.owner_id is not None else same_owner(thing)
+    return same_owner(item) | Q(owner=None, session_key=LOCAL) if item.owner_id is not None else same_owner(item)

@@ -16,58 +16,58 @@ from simulator.runs.privacy.private_sources import recording_keys, with_parts
 from simulator.runs.told import in_language
 
 NAMED_AT_MOST = 5
-WIDTH = [Visibility.PRIVATE, Visibility.UNLISTED, Visibility.PUBLIC]
+VISIBILITY_ORDER = [Visibility.PRIVATE, Visibility.UNLISTED, Visibility.PUBLIC]
 
 
-def of_deleting(thing: Owned, who: Who) -> Phrase | None:
+def deletion_warning(item: Owned, who: Who) -> Phrase | None:
     """The effect of deleting `item` on other objects, or None if there is none."""
-    if isinstance(thing, Run) and thing.hand_ins.exists():
+    if isinstance(item, Run) and item.hand_ins.exists():
         return Phrase(N_("This run has been submitted. The teacher will keep the result but will no longer be able to view the run."))
-    if isinstance(thing, Run | Comparison):
-        branches = thing.branches.count()
-        if isinstance(thing, Comparison):
-            branches += Run.objects.filter(parent__comparison=thing, comparison=None).count()
+    if isinstance(item, Run | Comparison):
+        branches = item.branches.count()
+        if isinstance(item, Comparison):
+            branches += Run.objects.filter(parent__comparison=item, comparison=None).count()
         if branches:
             return Phrase(N_("Branches: {count}. They will be kept but will lose the link to their parent."), count=branches)
-    if isinstance(thing, Recording):
-        names = _named(_replaying(thing), who)
+    if isinstance(item, Recording):
+        names = _named(_replaying(item), who)
         if names:
             return Phrase(N_("This recording is used by: {names}. They will be kept, but can no longer be branched, explained or fully "
                              "exported."), names=names)
     return None
 
 
-def of_leaving(person: AbstractBaseUser, who: Who) -> list[Phrase]:
+def account_deletion_warnings(user: AbstractBaseUser, who: Who) -> list[Phrase]:
     """The objects deleted with an account, and the effect on other users' objects."""
-    counts = {kind._meta.verbose_name_plural: kind.objects.filter(owner=person).count()
+    counts = {kind._meta.verbose_name_plural: kind.objects.filter(owner=user).count()
               for kind in (Scenario, Recording, Run, Comparison, Hunt, Experiment, Challenge, Assignment, HandIn)}
-    branches = Run.objects.filter(parent__owner=person).exclude(owner=person).count()
-    recordings = Recording.objects.filter(owner=person).defer("arrays")
-    names = _named([thing for recording in recordings for thing in _replaying(recording) if thing.owner_id != person.pk], who)
+    branches = Run.objects.filter(parent__owner=user).exclude(owner=user).count()
+    recordings = Recording.objects.filter(owner=user).defer("arrays")
+    names = _named([item for recording in recordings for item in _replaying(recording) if item.owner_id != user.pk], who)
     return [
-        *(Phrase(N_("{things}: {count}"), things=capfirst(things), count=count) for things, count in counts.items() if count),
+        *(Phrase(N_("{things}: {count}"), things=capfirst(items), count=count) for items, count in counts.items() if count),
         *([Phrase(N_("Branches created by other users: {count}. They will be kept."), count=branches)] if branches else []),
         *([Phrase(N_("Other users' work uses this account's recordings: {names}. It will be kept, but can no longer be branched, "
                      "explained or fully exported."), names=names)] if names else [])]
 
 
-def of_sharing(thing: Owned, visibility: str) -> Phrase | None:
+def of_sharing(item: Owned, visibility: str) -> Phrase | None:
     """The private data revealed by giving `item`, of any model, this visibility. None if there is none."""
-    if WIDTH.index(Visibility(visibility)) <= WIDTH.index(Visibility(thing.visibility)):
+    if VISIBILITY_ORDER.index(Visibility(visibility)) <= VISIBILITY_ORDER.index(Visibility(item.visibility)):
         return None
-    return of_showing(thing)
+    return disclosure_warning(item)
 
 
-def of_showing(thing: Owned, already: Iterable[str] = ()) -> Phrase | None:
+def disclosure_warning(item: Owned, already: Iterable[str] = ()) -> Phrase | None:
     """The private data revealed by showing `item` to a new viewer. `already` lists recordings that need no confirmation."""
-    names = ", ".join(_private_names(thing, set(already)))
+    names = ", ".join(_private_names(item, set(already)))
     if not names:
         return None
-    if isinstance(thing, Run | Comparison):  # a run can be exported with its requests
+    if isinstance(item, Run | Comparison):  # a run can be exported with its requests
         return Phrase(N_("Sharing this reveals the requests in a private recording and their arrival times: {names}."), names=names)
-    if isinstance(thing, Scenario):
+    if isinstance(item, Scenario):
         return Phrase(N_("Sharing this scenario reveals its key, {key}, and statistics of a private recording: {names}."),
-                      key=thing.key, names=names)
+                      key=item.key, names=names)
     return Phrase(N_("Sharing this reveals statistics of a private recording and results computed from it: {names}."), names=names)
 
 
@@ -82,24 +82,24 @@ def _replaying(recording: Recording) -> list[Run | Experiment]:
     others = Recording.objects.filter(key=recording.key).exclude(pk=recording.pk).defer("arrays")
     if any(other.visibility != Visibility.PRIVATE for other in others):
         return []
-    kept = {(other.owner_id, other.session_key) for other in others}
-    asked = ("document", "owner", "session_key", "visibility")
-    return [thing for kind in (Run, Experiment) for thing in kind.objects.filter(document__config__icontains=recording.key).only(*asked)
-            if (thing.owner_id, thing.session_key) not in kept]
+    other_owners = {(other.owner_id, other.session_key) for other in others}
+    fields = ("document", "owner", "session_key", "visibility")
+    return [item for kind in (Run, Experiment) for item in kind.objects.filter(document__config__icontains=recording.key).only(*fields)
+            if (item.owner_id, item.session_key) not in other_owners]
 
 
-def _named(things: Iterable[Run | Experiment], who: Who) -> str:
+def _named(items: Iterable[Run | Experiment], who: Who) -> str:
     """The titles that `who` may see, and the number of remaining objects."""
-    counts = Counter(in_language(thing.document["title"]) if can_see(who, thing) else "" for thing in things)
+    counts = Counter(in_language(item.document["title"]) if can_see(who, item) else "" for item in items)
     hidden = counts.pop("", 0)
     shown = [title if count == 1 else f"{title} × {count}" for title, count in counts.most_common(NAMED_AT_MOST)]
     more = hidden + sum(count for _title, count in counts.most_common()[NAMED_AT_MOST:])
     return ", ".join([*shown, *([f"+{more}"] if more else [])])
 
 
-def _private_names(thing: Owned, already: set[str]) -> list[str]:
+def _private_names(item: Owned, already: set[str]) -> list[str]:
     """The unshared recordings that `item` is based on, under the names its owner gave them."""
-    rows = Recording.objects.filter(key__in={key for part in with_parts(thing) for key in recording_keys(part)} - already)
+    rows = Recording.objects.filter(key__in={key for part in with_parts(item) for key in recording_keys(part)} - already)
     shared = rows.exclude(visibility=Visibility.PRIVATE).values("key")
-    names = dict(rows.filter(usable_by_owner(thing)).values_list("key", "name"))
+    names = dict(rows.filter(usable_by_owner(item)).values_list("key", "name"))
     return sorted(names.get(key, key) for key in set(rows.exclude(key__in=shared).values_list("key", flat=True)))

@@ -9,44 +9,44 @@ from simulator.runs.models import Comparison, Recording
 from simulator.runs.owners.owned import Owned, Visibility
 
 
-def recording_keys(thing: Owned) -> list[str]:
+def recording_keys(item: Owned) -> list[str]:
     """The keys of the recordings that `item` replays, in any of its lanes or cells."""
     # fast path: lists call this for every row
-    mentioned = b'recording"' in orjson.dumps([getattr(thing, "document", None), getattr(thing, "plan", None)])
-    return _values(thing, "recording") if mentioned else []
+    mentioned = b'recording"' in orjson.dumps([getattr(item, "document", None), getattr(item, "plan", None)])
+    return _values(item, "recording") if mentioned else []
 
 
-def named_endpoints(thing: Owned) -> list[str]:
+def named_endpoints(item: Owned) -> list[str]:
     """The endpoints of those recordings that its request classes name."""
-    return _values(thing, "endpoint", within="classes")
+    return _values(item, "endpoint", within="classes")
 
 
-def recordings_of(thing: Owned) -> list[Recording]:
+def recordings_of(item: Owned) -> list[Recording]:
     """The rows of those recordings for all owners, annotated with `listed`: their endpoints, [{"name", ...}] or None.
 
     Cached on `item`, because websockets need it where they must not query the database.
     """
-    cached = thing.__dict__
+    cached = item.__dict__
     if "recordings_of" not in cached:
-        keys = recording_keys(thing)
+        keys = recording_keys(item)
         rows = Recording.objects.filter(key__in=keys).only("key", "name", "owner", "session_key", "visibility")
         cached["recordings_of"] = list(rows.annotate(listed=F("figures__reading__endpoints"))) if keys else []
     return list(cached["recordings_of"])
 
 
-def private_recordings(thing: Owned) -> list[Recording]:
+def private_recordings(item: Owned) -> list[Recording]:
     """The private ones among those recordings, regardless of owner."""
-    return [row for row in recordings_of(thing) if row.visibility == Visibility.PRIVATE]
+    return [row for row in recordings_of(item) if row.visibility == Visibility.PRIVATE]
 
 
-def with_parts(thing: Owned) -> list[Owned]:
+def with_parts(item: Owned) -> list[Owned]:
     """`item`, and the objects with their own document that are shared together with it."""
-    return [thing, *thing.runs.all()] if isinstance(thing, Comparison) else [thing]
+    return [item, *item.runs.all()] if isinstance(item, Comparison) else [item]
 
 
-def _values(thing: Owned, option: str, within: str = "") -> list[str]:
+def _values(item: Owned, option: str, within: str = "") -> list[str]:
     """The distinct values of every option called `option`, in order; within: a part that the option's path must have."""
-    document, plan = getattr(thing, "document", {}), getattr(thing, "plan", {})
+    document, plan = getattr(item, "document", {}), getattr(item, "plan", {})
     found = [*_strings(document, ()), *(string for axis in plan.get("axes", ()) for string in _strings(axis["values"], axis["path"].split(".")))]
     return list(dict.fromkeys(value for path, value in found if value and path[-1] == option and (not within or within in path)))
 

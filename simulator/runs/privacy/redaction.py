@@ -25,7 +25,7 @@ IN_TITLES = 100
 
 REPLAY_TITLE = re.compile(r"(.+), as recorded")
 
-TOLD = ("title", "text", "watch_for", "beats", "lane_title")
+TEXT_KEYS = ("title", "text", "watch_for", "beats", "lane_title")
 """The JSON keys that hold user-written text."""
 
 HIDDEN_BUG = "hidden"
@@ -40,20 +40,20 @@ class Hidden:
     bug: bool = False
 
 
-def discreet(value: Any, thing: Owned, who: Who) -> Any:
+def discreet(value: Any, item: Owned, who: Who) -> Any:
     """Redact `value`, a text or JSON about `item`, for `who`."""
-    hidden = hidden_from(thing, who)
-    return value if hidden == Hidden() else _without(value, hidden, text=not isinstance(value, dict))
+    hidden = hidden_from(item, who)
+    return value if hidden == Hidden() else _redacted(value, hidden, text=not isinstance(value, dict))
 
 
-def discreet_document(thing: Owned, who: Who) -> dict[str, Any]:
+def discreet_document(item: Owned, who: Who) -> dict[str, Any]:
     """The redacted document of `item`, still runnable. Raises Mistake (409) if running it needs a hidden bug."""
-    if isinstance(thing, Run):
-        needs_known_bug(thing, who)
-    return dict(discreet(thing.document, thing, who))
+    if isinstance(item, Run):
+        needs_known_bug(item, who)
+    return dict(discreet(item.document, item, who))
 
 
-def discreet_run(run: Run, who: Who) -> Run:
+def redacted_run(run: Run, who: Who) -> Run:
     """A redacted copy of `run` for export; never save it. The digest covers endpoint names, so it is removed with them."""
     seen = copy(run)
     seen.document, seen.summary = discreet_document(run, who), discreet(run.summary, run, who)
@@ -68,46 +68,46 @@ def needs_known_bug(run: Run, who: Who) -> None:
         raise Mistake("run", N_("This would reveal the challenge's planted bug. Solve the challenge first."), status=409)
 
 
-def known_scenario(thing: Owned, who: Who) -> Scenario | None:
+def known_scenario(item: Owned, who: Who) -> Scenario | None:
     """The scenario that `item` was created from, if `who` may see it. Even the key of a private scenario reveals its title."""
-    scenario: Scenario | None = thing.scenario
+    scenario: Scenario | None = item.scenario
     return scenario if scenario and can_see(who, scenario) else None
 
 
-def hidden_from(thing: Owned, who: Who) -> Hidden:
+def hidden_from(item: Owned, who: Who) -> Hidden:
     """The data in `item` to hide from `who`. Staff see everything. Only the first call for each `item` queries the database."""
-    bug, rows = isinstance(thing, Run) and hides_bug(thing, who), recordings_of(thing)
+    bug, rows = isinstance(item, Run) and hides_bug(item, who), recordings_of(item)
     if who.role == "staff":
         return Hidden()
-    names = hidden_names(thing, who)
-    orphaned = _is_orphaned(thing, who)
+    names = hidden_names(item, who)
+    orphaned = _is_orphaned(item, who)
     if orphaned:
-        names = _replay_names(thing)
+        names = _replay_names(item)
     if not orphaned and all(can_see(who, row) for row in rows):
         return Hidden(bug=bug)
     known = {endpoint["name"] for row in rows if can_see(who, row) for endpoint in row.listed or ()}
-    endpoints = (name for name in named_endpoints(thing) if name not in known and not name.startswith(SEAL))
+    endpoints = (name for name in named_endpoints(item) if name not in known and not name.startswith(SEAL))
     return Hidden(tuple(names), tuple(endpoints), bug)
 
 
-def hidden_names(thing: Owned, who: Who) -> list[str]:
+def hidden_names(item: Owned, who: Who) -> list[str]:
     """Other users' names for the private recordings that `item` replays, longest first. Empty for staff.
 
     A user with the same requests can branch another user's run, but does not learn its recording's name.
     """
-    named: list[Recording] = [] if who.role == "staff" else private_recordings(thing)
+    named: list[Recording] = [] if who.role == "staff" else private_recordings(item)
     own = {row.name for row in named if who.made(row)}
     names = {part for row in named if row.name not in own for part in (row.name, row.name[:IN_TITLES]) if part}
     return sorted(names, key=lambda name: (-len(name), name))
 
 
-def _is_orphaned(thing: Owned, who: Who) -> bool:
+def _is_orphaned(item: Owned, who: Who) -> bool:
     """Whether `item` belongs to another user and its recording was deleted. Deletion must not reveal private data."""
-    return not (recordings_of(thing) or who.made(thing) or getattr(thing, "builtin", False)) and bool(recording_keys(thing))
+    return not (recordings_of(item) or who.made(item) or getattr(item, "builtin", False)) and bool(recording_keys(item))
 
 
-def _replay_names(thing: Owned) -> list[str]:
-    title = thing.document.get("title", "")
+def _replay_names(item: Owned) -> list[str]:
+    title = item.document.get("title", "")
     found = REPLAY_TITLE.match(title if isinstance(title, str) else title.get("en", ""))
     return [found[1]] if found else []
 
@@ -117,21 +117,20 @@ def _is_scenario_summary(name: str, value: object) -> bool:
     return name == "summary" and (isinstance(value, str) or (isinstance(value, dict) and "en" in value))
 
 
-def _without(value: Any, hidden: Hidden, text: bool, key: str = "") -> Any:
+def _redacted(value: Any, hidden: Hidden, text: bool, key: str = "") -> Any:
     """Redact recursively. `text`: whether `value` is, or is inside, user-written text. `key`: the nearest enclosing key."""
     if isinstance(value, dict):
         if key in ("classes", "requests", "before", "after", "value", "values"):
             value = _anonymous_class(value, hidden)
-        return {name: _without(inner, hidden, text or name in TOLD or _is_scenario_summary(name, inner), name)
-                for name, inner in value.items()}
+        return {name: _redacted(inner, hidden, text or name in TEXT_KEYS or _is_scenario_summary(name, inner), name) for name, inner in value.items()}
     if isinstance(value, list):
-        return [_without(inner, hidden, text, key) for inner in value]
+        return [_redacted(inner, hidden, text, key) for inner in value]
     if not isinstance(value, str):
         return value
     if hidden.bug and key == "faulty":
         return HIDDEN_BUG
     for name in hidden.names if text else ():
-        value = re.sub(rf"(?<!\w){re.escape(name)}(?!\w)", _in_place, value)
+        value = re.sub(rf"(?<!\w){re.escape(name)}(?!\w)", _placeholder, value)
     if value.isidentifier() and key not in ("label", "value", "values"):  # a state or an option, even if an endpoint has the same name
         return value
     for endpoint in sorted(hidden.endpoints, key=len, reverse=True):
@@ -150,6 +149,6 @@ def _alias(endpoint: str, hidden: Hidden) -> str:
     return f"endpoint-{hidden.endpoints.index(endpoint) + 1}"
 
 
-def _in_place(found: re.Match[str]) -> str:
+def _placeholder(found: re.Match[str]) -> str:
     words = _("a private log")
     return words if found.start() else words[:1].upper() + words[1:]

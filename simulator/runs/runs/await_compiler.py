@@ -14,7 +14,7 @@ MARK = "compiler"
 
 
 @contextmanager
-def patience(run: Run) -> Iterator[None]:
+def requeue_while_compiling(run: Run) -> Iterator[None]:
     """Requeue `run` if the block needs a kernel that is still being compiled."""
     try:
         yield
@@ -22,7 +22,7 @@ def patience(run: Run) -> Iterator[None]:
         requeue(run, f"{MARK} {int(100 * compiler.done())}")
 
 
-def standing(run: Run) -> str:
+def status_key(run: Run) -> str:
     """The state of `run` with the reason it is waiting. Subscribers are notified when this string changes."""
     if unattended(run):
         return f"{run.state} unattended"

@@ -23,22 +23,22 @@ LEVEL = 9
 LENGTH = 4
 
 
-class Carried(NamedTuple):
+class Bundle(NamedTuple):
     """A block, and the stride at which its requests or messages were sampled."""
 
     block: bytes
     stride: int
 
 
-def carried(run: Run, bytes_at_most: int) -> Carried:
+def carried(run: Run, bytes_at_most: int) -> Bundle:
     """Pack `run`, sampling its requests or messages to fit `bytes_at_most` if possible. Raises Mistake above the hard limit."""
-    return web_jobs.call(_carried, run, bytes_at_most)
+    return web_jobs.call(_bundle_of, run, bytes_at_most)
 
 
-def _carried(run: Run, bytes_at_most: int) -> Carried:
+def _bundle_of(run: Run, bytes_at_most: int) -> Bundle:
     whole = _packed(run, STEPS[0], bytes_at_most)
     if whole is not None:
-        return Carried(whole, 1)
+        return Bundle(whole, 1)
     found, first, last = None, 1, len(STEPS) - 1
     while first < last:  # binary search: later steps give smaller blocks
         middle = (first + last) // 2
@@ -51,7 +51,7 @@ def _carried(run: Run, bytes_at_most: int) -> Carried:
     if found is None:
         sentence = N_("This run is too long for a single file, even with only some of its requests or messages. Reduce duration_s.")
         raise Mistake("run", sentence, status=413)
-    return Carried(found, STEPS[first][0])
+    return Bundle(found, STEPS[first][0])
 
 
 def _packed(run: Run, step: tuple[int, int], bytes_at_most: int) -> bytes | None:

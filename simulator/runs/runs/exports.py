@@ -12,7 +12,7 @@ from simulator.engine.words import N_
 from simulator.judges.telling import chrome_trace, jepsen, shiviz
 from simulator.runs import Mistake, Phrase, codec
 from simulator.runs.access import Who, needs_create
-from simulator.runs.privacy.redaction import discreet_run
+from simulator.runs.privacy.redaction import redacted_run
 from simulator.runs.models import Recording, Run, State
 from simulator.runs.custom_systems.folder import VERSION_AT_MOST, engine_of
 from simulator.runs.owners.owned import Visibility
@@ -54,7 +54,7 @@ def export_document(run: Run, who: Who | None = None) -> dict:
 
 def document_parts(run: Run, who: Who | None = None) -> dict:
     """`export_document` with the columns of its recordings as arrays, and its series as an iterator."""
-    run = discreet_run(run, who) if who else run
+    run = redacted_run(run, who) if who else run
     document = parse(run.document)
     inputs = inputs_of(document)
     names = _names_of(run, list(inputs), who)

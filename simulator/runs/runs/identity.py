@@ -13,7 +13,7 @@ from simulator.runs.models import Run
 
 PROGRAM = str(Path(__file__).resolve().parents[2])
 PAGES = f"{PROGRAM}/web"
-SAID = ("title", "summary", "concepts", "text", "watch_for", "beats", "order", "compare", "seed")
+IGNORED_FIELDS = ("title", "summary", "concepts", "text", "watch_for", "beats", "order", "compare", "seed")
 """Scenario fields that are not part of the key: display text, and the seed, which is taken from the run."""
 
 
@@ -23,7 +23,7 @@ def trace_key(run: Run) -> str:
     Recordings are content-addressed. Custom code counts if the run uses it. Branches have different keys, because only they measure the
     effect of their action.
     """
-    document = {name: value for name, value in run.document.items() if name not in SAID}
+    document = {name: value for name, value in run.document.items() if name not in IGNORED_FIELDS}
     code = f"{program()}{engine_of(run.document).partition('+')[2]}"
     return sha256(canonical([code, document, run.seed, run.journal, bool(run.branch_at_ns is not None and run.journal)])).hexdigest()
 

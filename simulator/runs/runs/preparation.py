@@ -19,7 +19,7 @@ from simulator.runs.runs.identity import trace_key
 from simulator.runs.runs.sharing import share
 from simulator.runs.runs.worker import execute
 from simulator.runs.scheduling import compiler
-from simulator.runs.scheduling.leased_work import Unwanted
+from simulator.runs.scheduling.leased_work import WorkCancelled
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.library import builtin
 
@@ -32,14 +32,14 @@ def prepare(place: int, runner: str) -> int | None:
     It yields as soon as a user's task is queued, and starts again later. Traffic scenarios wait for their compiled kernels.
     """
     if place == 0:
-        _forget_older()
+        _delete_outdated()
     for number, document in list(enumerate(_documents()))[place:]:
         if compiled.elsewhere[0] and document.facts.kernel == "traffic" and compiler.done() < 1:
             return number
         run = _begin(document)
         if run is None:
             continue
-        execute(run.pk, runner, alone=False, between=_give_way)
+        execute(run.pk, runner, alone=False, between=_yield_to_users)
         run.refresh_from_db()
         interrupted = run.unfinished
         if run.state != State.DONE or run.trace_key is None:
@@ -64,7 +64,7 @@ def _begin(document: ScenarioDocument) -> Run | None:
     return run
 
 
-def _forget_older() -> None:
+def _delete_outdated() -> None:
     """Delete the runs precomputed by older code."""
     current = {trace_key(unasked(document, NOBODY)) for document in _documents()}
     prepared = Run.objects.filter(owner=None, session_key="", visibility=Visibility.PRIVATE, trace_key__isnull=False)
@@ -72,11 +72,11 @@ def _forget_older() -> None:
         run.delete()
 
 
-def _give_way() -> None:
+def _yield_to_users() -> None:
     """Raise WorkCancelled if a user's task is queued."""
     try:
         waiting = connection().llen(settings.CELERY_TASK_DEFAULT_QUEUE)
     except redis.RedisError:
         return
     if waiting:
-        raise Unwanted
+        raise WorkCancelled

@@ -21,7 +21,7 @@ from simulator.runs.recordings.storage import traffic_of
 from simulator.runs.runs.identity import trace_key
 from simulator.runs.runs.lineage import joined, part
 from simulator.runs.scheduling import task_queue
-from simulator.runs.scheduling.leased_work import Ending, lease
+from simulator.runs.scheduling.leased_work import FinalState, lease
 
 JSON = dict[str, Any]
 
@@ -40,15 +40,15 @@ def share(run: Run) -> bool:
         others = others.filter(same_owner(run) | Q(visibility=Visibility.PUBLIC) | precomputed)
     known = others.filter(state=State.DONE, summary__events__lte=run.budget_events, trace_bytes__lte=run.budget_bytes).first()
     if known is not None:
-        _show(run, known)
+        _attach(run, known)
         run.state, run.follows, run.finished = State.DONE, None, now
-        run.digest, run.summary = known.digest, of(run, known.summary)
+        run.digest, run.summary = known.digest, summary_for(run, known.summary)
     else:
         leader = others.filter(state=State.RUNNING, follows=None, lease_until__gt=now,
                                budget_events__lte=run.budget_events, budget_bytes__lte=run.budget_bytes).first()
         if leader is None:
             return False
-        _show(run, leader)
+        _attach(run, leader)
         run.state, run.follows, run.lease_until = State.RUNNING, leader, leader.lease_until
     run.trace_key, run.started, run.runner = key, run.started or now, ""
     return True
@@ -61,7 +61,7 @@ def borrow(run: Run) -> None:
         Loan.objects.bulk_create([Loan(run=run, holder_id=holder) for holder in sorted(holders)], ignore_conflicts=True)
 
 
-def of(run: Run, summary: JSON) -> JSON:
+def summary_for(run: Run, summary: JSON) -> JSON:
     """A shared trace's summary, adapted to `run`: the details of how a log was parsed are private to each owner."""
     reading = traffic_of(run.document, run)
     return {name: value for name, value in summary.items() if name != "recording"} | ({"recording": reading} if reading else {})
@@ -78,24 +78,24 @@ def advance(run: Run, **progress: Any) -> list[UUID]:
     return list(found.values_list("pk", flat=True)) if found.update(**progress) else []
 
 
-def end(run: Run, state: Ending, facts: JSON) -> list[UUID]:
+def end(run: Run, state: FinalState, facts: JSON) -> list[UUID]:
     """Give the followers the final state of `run`, and return their ids. Followers with higher limits are requeued instead."""
     found = followers(run)
     if state == State.BUDGET:
-        _go_on(found.filter(Q(budget_events__gt=run.budget_events) | Q(budget_bytes__gt=run.budget_bytes)))
+        _requeue(found.filter(Q(budget_events__gt=run.budget_events) | Q(budget_bytes__gt=run.budget_bytes)))
     ended = list(found.defer("summary"))
     for follower in ended:
-        own = facts | ({"summary": of(follower, facts["summary"])} if facts.get("summary") else {})
+        own = facts | ({"summary": summary_for(follower, facts["summary"])} if facts.get("summary") else {})
         Run.objects.filter(pk=follower.pk).update(state=state, follows=None, finished=timezone.now(), **own)
     return [follower.pk for follower in ended]
 
 
 def release(run: Run) -> None:
     """Requeue the followers of `run`, which is no longer being computed."""
-    _go_on(followers(run))
+    _requeue(followers(run))
 
 
-def _go_on(left: QuerySet) -> None:
+def _requeue(left: QuerySet) -> None:
     found = list(left.values_list("pk", flat=True))
     Run.objects.filter(pk__in=found).update(state=State.QUEUED, follows=None, lease_until=lease())
     _queue(found)
@@ -106,7 +106,7 @@ def _queue(found: Iterable[UUID]) -> None:
         transaction.on_commit(partial(task_queue.queue, key))
 
 
-def _show(run: Run, other: Run) -> None:
+def _attach(run: Run, other: Run) -> None:
     """Make `run` use the current and future segments of `other`."""
     before = run.segment_count if run.segment_count > other.segment_count else 0
     run.lineage = joined(part(run.lineage, 0, before), part(other.lineage, before))

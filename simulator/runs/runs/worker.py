@@ -26,17 +26,17 @@ from simulator.judges.consistency.staleness import staleness
 from simulator.runs import Phrase, codec
 from simulator.runs.announce import announce
 from simulator.runs.jobs import notes
-from simulator.runs.scheduling.leased_work import Beat, Limit, Unwanted, endings, lease
+from simulator.runs.scheduling.leased_work import Beat, Limit, WorkCancelled, ending_on_error, lease
 from simulator.runs.models import Run, Segment, State
 from simulator.runs.custom_systems.folder import engine_of, needs_sound
 from simulator.runs.recordings.storage import inputs_of
 from simulator.runs.runs import long_runs
 from simulator.runs.runs.identity import trace_key
 from simulator.runs.runs.lineage import joined, part
-from simulator.runs.runs.await_compiler import patience
+from simulator.runs.runs.await_compiler import requeue_while_compiling
 from simulator.runs.runs.presentation import CHANGE
 from simulator.runs.runs.recompute import renew
-from simulator.runs.runs.sharing import advance, borrow, end, followers, of, share
+from simulator.runs.runs.sharing import advance, borrow, end, followers, summary_for, share
 from simulator.runs.told import kept
 from simulator.scenarios import play
 from simulator.scenarios.action_effect import changed
@@ -61,7 +61,7 @@ def execute(run_id: UUID, runner: str, alone: bool = True, between: Callable[[],
     compute = partial(_compute, between=between) if between else _compute
     run = None if long_runs.must_wait(run_id) else take(run_id, runner, alone)
     if run is not None:
-        with endings(run, partial(_stop, run), _time_is_up()), patience(run):
+        with ending_on_error(run, partial(_stop, run), _time_is_up()), requeue_while_compiling(run):
             compute(run)
 
 
@@ -132,8 +132,8 @@ def _computed(run: Run, store: "Store") -> Callable[[], None]:
         store.flush()
     except Limit as limit:
         store.flush()
-        return partial(_finish, run, limit.state, summary=of(run, playing.summary()), error=kept(limit.sentence))
-    summary = of(run, playing.summary() | flagged(run, playing))
+        return partial(_finish, run, limit.state, summary=summary_for(run, playing.summary()), error=kept(limit.sentence))
+    summary = summary_for(run, playing.summary() | flagged(run, playing))
     done = partial(_finish, run, State.DONE, digest=playing.digest(), older=_judged(run.older, playing))
     notes.on_limit(partial(_without_change, partial(done, summary=summary)), _time_is_up())
     return partial(done, summary=summary | acted(run, playing, store, until))
@@ -260,7 +260,7 @@ def _store(run: Run, batch: list[Segment], trace_bytes: int) -> None:
         if not _ours(run).update(
                 segment_count=Greatest("segment_count", last.number + 1), progress_ns=Greatest("progress_ns", last.until_ns),
                 lease_until=lease(), attempts=0, trace_bytes=Greatest("trace_bytes", trace_bytes)):
-            raise Unwanted
+            raise WorkCancelled
         Segment.objects.bulk_create(batch, ignore_conflicts=True)
         others = advance(run, segment_count=Greatest("segment_count", last.number + 1), lease_until=lease(), attempts=0,
                          progress_ns=Greatest("progress_ns", last.until_ns), trace_bytes=trace_bytes)

@@ -19,7 +19,7 @@ _announced: list[TextIO] = []
 
 
 @contextmanager
-def alone() -> Iterator[None]:
+def exclusive() -> Iterator[None]:
     """Hold the exclusive compiler lock during the block."""
     with _opened("compiler.alive") as alive, _opened("compiler.lock") as lock:
         flock(alive, LOCK_SH)
@@ -53,7 +53,7 @@ def busy() -> bool:
     return False
 
 
-def tell(share: float) -> None:
+def report_progress(share: float) -> None:
     """Publish the progress, from 0 to 1."""
     draft = _folder() / f"compiler.{os.getpid()}.new"  # several workers may start at once
     draft.write_text(json.dumps(round(share, 2)))

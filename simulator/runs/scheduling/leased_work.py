@@ -16,7 +16,7 @@ from uuid import UUID
 from billiard.common import terminate_handler_fired
 from celery.exceptions import SoftTimeLimitExceeded
 from django.conf import settings
-from django.db import Error as DatabaseTrouble
+from django.db import Error as DatabaseError
 from django.db import transaction
 from django.db.models import QuerySet
 from django.utils import timezone
@@ -25,7 +25,7 @@ from simulator.engine.words import N_
 from simulator.runs import Mistake, Phrase
 from simulator.runs.announce import announce
 from simulator.runs.custom_systems import limits
-from simulator.runs.custom_systems.folder import blamed, engine_of, folder_of, needs_sound
+from simulator.runs.custom_systems.folder import custom_error_message, engine_of, folder_of, needs_sound
 from simulator.runs.jobs import child, notes
 from simulator.runs.jobs.limits import out_of_memory
 from simulator.runs.models import UNFINISHED, Experiment, ExperimentChunk, Hunt, HuntChunk, Run, State
@@ -41,12 +41,12 @@ STEP_S = 0.5
 GROWTH = 4
 """A chunk is at most this many times as large as all earlier ones together, because the cost per item is not yet known."""
 
-BEAT_S = 2.0
+HEARTBEAT_S = 2.0
 """The interval of lease renewals and cancellation checks. It is reduced for short leases."""
 
 log = logging.getLogger(__name__)
 
-Ending = Any
+FinalState = Any
 """A member of State. Without Django's stubs, mypy sees the (value, label) pair that it is declared as."""
 
 Search = Hunt | Experiment
@@ -56,14 +56,14 @@ Chunk = HuntChunk | ExperimentChunk
 """A part of a Search that one task computes."""
 
 
-class Unwanted(Exception):
+class WorkCancelled(Exception):
     """The work was cancelled, deleted or reassigned to another task while it was being computed."""
 
 
 class Limit(Exception):
     """The work cannot continue. It ends in `state`, with `sentence` as the reason."""
 
-    def __init__(self, state: Ending, sentence: Phrase) -> None:
+    def __init__(self, state: FinalState, sentence: Phrase) -> None:
         super().__init__(sentence)
         self.state, self.sentence = state, sentence
 
@@ -79,7 +79,7 @@ def wanted(row: Search) -> QuerySet:
 
 
 @contextmanager
-def endings(row: Run | Search, finish: Callable[[Ending, Phrase], None], too_long: Phrase) -> Iterator[None]:
+def ending_on_error(row: Run | Search, finish: Callable[[FinalState, Phrase], None], too_long: Phrase) -> Iterator[None]:
     """Call `finish` with the final state if the block fails. `too_long` is the message for the time limit.
 
     `finish` must be picklable: if the job is killed at a limit, its supervisor calls it.
@@ -89,7 +89,7 @@ def endings(row: Run | Search, finish: Callable[[Ending, Phrase], None], too_lon
     try:
         with limits.computing(folder_of(row.document)):
             yield
-    except Unwanted:
+    except WorkCancelled:
         log.debug("%s: stopped, it is no longer this task's", name)
     except Limit as limit:
         finish(limit.state, limit.sentence)
@@ -101,12 +101,12 @@ def endings(row: Run | Search, finish: Callable[[Ending, Phrase], None], too_lon
         if child.inside():
             raise  # its supervisor reports it, once the memory is free
         finish(State.BUDGET, out_of_memory())
-    except DatabaseTrouble:
+    except DatabaseError:
         raise  # the row stays unfinished; the reconciler queues it again
     except Exception as error:  # a bug: log the traceback, show the user a message, and keep the worker alive
         if terminate_handler_fired():  # during shutdown, compiled code can turn SystemExit into another error
             raise SystemExit from error
-        own = blamed(error)
+        own = custom_error_message(error)
         if own is None:
             log.exception("%s failed", name)
         finish(State.FAILED, own or Phrase(N_("An internal error occurred during the computation. It has been logged.")))
@@ -122,17 +122,17 @@ def take_step(kind: type[Search], key: UUID, generation: int, work: Callable[[Se
     if row is None:
         return
     if row.engine_version != engine_of(row.document):
-        if _begun_anew(row, begin):
+        if _restarted(row, begin):
             queue(row.pk, row.generation, task_queue.CHAINS)
         return
-    with endings(row, partial(finish_search, row), too_long):
+    with ending_on_error(row, partial(finish_search, row), too_long):
         needs_sound(row.document)
         chains = work(row)
         if chains:
             queue(row.pk, generation, chains)
 
 
-def _begun_anew(row: Search, begin: Callable[[Search], None]) -> bool:
+def _restarted(row: Search, begin: Callable[[Search], None]) -> bool:
     """Reset the row for the current engine. Returns False if another task got there first."""
     with transaction.atomic():
         if not wanted(row).update(generation=row.generation + 1, lease_until=lease()):
@@ -144,7 +144,7 @@ def _begun_anew(row: Search, begin: Callable[[Search], None]) -> bool:
     return True
 
 
-def finish_search(row: Search, state: Ending, sentence: Phrase | str = "") -> None:
+def finish_search(row: Search, state: FinalState, sentence: Phrase | str = "") -> None:
     """Store the final state of a hunt or an experiment, unless it already has one."""
     unfinished = type(row).objects.filter(pk=row.pk, state__in=UNFINISHED)
     if unfinished.update(state=state, finished=timezone.now(), error=kept(sentence)):
@@ -164,7 +164,7 @@ def claim(row: Search, open_chunks: Callable[[], QuerySet], new_chunk: Callable[
             return None
         abandoned = open_chunks().filter(lease_until__lt=timezone.now()).order_by("number").first()
         if abandoned is not None:
-            chunk = _retaken(open_chunks(), abandoned)
+            chunk = _reclaimed(open_chunks(), abandoned)
         elif left() <= 0:
             return None
         else:
@@ -175,7 +175,7 @@ def claim(row: Search, open_chunks: Callable[[], QuerySet], new_chunk: Callable[
             return chunk
 
 
-def _retaken(open_chunks: QuerySet, chunk: Chunk) -> Chunk | None:
+def _reclaimed(open_chunks: QuerySet, chunk: Chunk) -> Chunk | None:
     free = open_chunks.filter(pk=chunk.pk, attempts=chunk.attempts, lease_until=chunk.lease_until)
     if not free.update(lease_until=lease(), attempts=chunk.attempts + 1):
         return None
@@ -197,7 +197,7 @@ class Beat:
 
     def __init__(self, extend: Callable[[datetime], object], defer: Callable[[], None] | None = None) -> None:
         self._lease = notes.Lease(extend, defer)
-        self._extend, self._every_s = extend, min(BEAT_S, settings.DISTVIZ_LEASE_S / 4)
+        self._extend, self._every_s = extend, min(HEARTBEAT_S, settings.DISTVIZ_LEASE_S / 4)
         self._next = time.monotonic() + self._every_s
 
     @contextmanager
@@ -213,4 +213,4 @@ class Beat:
             return
         self._next = time.monotonic() + self._every_s
         if not self._extend(lease()):
-            raise Unwanted
+            raise WorkCancelled

@@ -41,8 +41,8 @@ def queue(run_id: UUID) -> None:
     """Queue a run. If the broker is down, the reconciler queues it after recovery."""
     try:
         _send(RUN, [str(run_id)])
-    except OperationalError as trouble:
-        log.warning("run %s is not queued yet: %s", run_id, trouble)
+    except OperationalError as error:
+        log.warning("run %s is not queued yet: %s", run_id, error)
         Run.objects.filter(pk=run_id, state=State.QUEUED).update(lease_until=timezone.now())
 
 
@@ -66,8 +66,8 @@ def queue_preparation(place: int = 0) -> None:
     """Queue the precomputation of built-in scenarios from index `place`, at low priority and on a best-effort basis."""
     try:
         _send(PREPARATION, [place], priority=LOW_PRIORITY)
-    except OperationalError as trouble:
-        log.warning("built-in scenarios are computed only when somebody asks for them: %s", trouble)
+    except OperationalError as error:
+        log.warning("built-in scenarios are computed only when somebody asks for them: %s", error)
 
 
 def waiting(priority: int) -> int:
@@ -83,8 +83,8 @@ def _queue_steps(kind: type[Hunt | Experiment], task: str, key: UUID, generation
     try:
         for _chain in range(chains):
             _send(task, [str(key), generation], priority=LOW_PRIORITY)
-    except OperationalError as trouble:
-        log.warning("%s %s is not queued yet: %s", kind._meta.model_name, key, trouble)
+    except OperationalError as error:
+        log.warning("%s %s is not queued yet: %s", kind._meta.model_name, key, error)
         kind.objects.filter(pk=key, generation=generation).update(lease_until=timezone.now())
 
 

@@ -17,37 +17,37 @@ EVERY_S = 2.0
 SPENT = "distviz:spent"
 """Total compute seconds of all workers, by task name."""
 
-GONE_S = 10
+TIMEOUT_S = 10
 """A worker without a heartbeat for this long is considered dead."""
 
-KNOWN_S = 1.0
+CACHE_S = 1.0
 """The cache lifetime of the worker count, which pages and probes read often."""
 
 log = logging.getLogger(__name__)
 _known = [(0, float("-inf"))]
 
 
-def here(name: str) -> None:
+def heartbeat(name: str) -> None:
     """Record a heartbeat of the worker `name`."""
     try:
         seconds, _micros = connection().time()
         with connection().pipeline() as pipe:
             pipe.zadd(KEY, {name: seconds})
-            pipe.zremrangebyscore(KEY, "-inf", seconds - GONE_S)
+            pipe.zremrangebyscore(KEY, "-inf", seconds - TIMEOUT_S)
             pipe.execute()
-    except redis.RedisError as trouble:
-        log.info("Redis did not hear that this worker is there: %s", trouble)
+    except redis.RedisError as error:
+        log.info("Redis did not hear that this worker is there: %s", error)
 
 
-def answering() -> int:
+def live_count() -> int:
     """The number of live workers. It is 0 while Redis is down, since none can be reached."""
-    count, asked = _known[0]
+    count, checked_at = _known[0]
     if silent():
         return 0
-    if time.monotonic() - asked >= KNOWN_S:
+    if time.monotonic() - checked_at >= CACHE_S:
         try:
             seconds, _micros = connection().time()
-            count = int(connection().zcount(KEY, seconds - GONE_S, "+inf"))
+            count = int(connection().zcount(KEY, seconds - TIMEOUT_S, "+inf"))
         except redis.RedisError:
             failed()
             count = 0
@@ -74,5 +74,5 @@ def unattended(row: Run | Hunt | Experiment) -> bool:
         return False
     found = row.__dict__
     if "unattended" not in found:
-        found["unattended"] = answering() == 0
+        found["unattended"] = live_count() == 0
     return bool(found["unattended"])

@@ -34,10 +34,10 @@ from simulator.web.spreadsheet import plain
 CLASS, LINKS = "people of a class", "people with links"
 """The salts of the two pages' signed form fields."""
 
-KEPT_S = 3600
+SIGNED_MAX_AGE_S = 3600
 """The lifetime of a signed list."""
 
-KEPT_BYTES = 2 << 20
+SIGNED_MAX_BYTES = 2 << 20
 """The signed list is posted back in a form, which Django limits to 2.5 MB."""
 
 DAY_S = 24 * 3600
@@ -58,7 +58,7 @@ def import_class(request: HttpRequest) -> HttpResponse:
     if not request.user.has_perms(("auth.add_user", "auth.change_user")):
         raise PermissionDenied
     if "people" in request.POST:
-        return _make(request)
+        return _create_accounts(request)
     form = ClassForm(request.POST or None, request.FILES or None)
     context: dict[str, Any] = {"form": form}
     if request.method == "POST" and form.is_valid():
@@ -71,21 +71,21 @@ def import_class(request: HttpRequest) -> HttpResponse:
 
 def _preview(people: class_list.ClassList, group: str) -> dict[str, object]:
     valid = [person for person in people if not person.wrong]
-    kept = signing.dumps([[person[:4] for person in valid], group], salt=CLASS, compress=True)
-    if len(kept) > KEPT_BYTES:
+    signed = signing.dumps([[person[:4] for person in valid], group], salt=CLASS, compress=True)
+    if len(signed) > SIGNED_MAX_BYTES:
         raise Mistake("file", N_("This list is too large to import at once. Split it into several files."), status=413)
     return {"people": [person._replace(wrong=person.wrong.say(_)) if isinstance(person.wrong, Phrase) else person for person in people],
             "fresh": sum(not person.known for person in valid), "refused": len(people) - len(valid),
-            "notes": [note.say(_) for note in people.notes], "group": group, "kept": kept}
+            "notes": [note.say(_) for note in people.notes], "group": group, "kept": signed}
 
 
 def links(request: HttpRequest, people: Iterable[User]) -> HttpResponse:
     """A link to set a password for each of `people`."""
-    able = [person for person in people if person.is_active and (request.user.is_superuser or not person.is_superuser)]
+    eligible = [person for person in people if person.is_active and (request.user.is_superuser or not person.is_superuser)]
     shown = render(request, "admin_links.html", {
-        "people": [{"person": person, "link": link_for(person, request)} for person in able],
+        "people": [{"person": person, "link": link_for(person, request)} for person in eligible],
         "days": settings.PASSWORD_RESET_TIMEOUT // DAY_S,
-        "kept": signing.dumps([person.pk for person in able], salt=LINKS, compress=True)})
+        "kept": signing.dumps([person.pk for person in eligible], salt=LINKS, compress=True)})
     shown["Cache-Control"] = "no-store"
     return shown
 
@@ -94,7 +94,7 @@ def download(request: HttpRequest) -> HttpResponse:
     """The same links as a CSV file, for a mail merge."""
     if not request.user.has_perm("auth.change_user"):
         raise PermissionDenied
-    chosen = _kept(request, LINKS)
+    chosen = _signed_data(request, LINKS)
     if chosen is None:
         return answer(request, 400)
     file = HttpResponse("\ufeff", content_type="text/csv; charset=utf-8", headers={
@@ -106,18 +106,18 @@ def download(request: HttpRequest) -> HttpResponse:
     return file
 
 
-def _kept(request: HttpRequest, salt: str) -> Any:
+def _signed_data(request: HttpRequest, salt: str) -> Any:
     """The signed data posted by the previous page, or None if it is invalid or has expired."""
     try:
-        return signing.loads(request.POST.get("people", ""), salt=salt, max_age=KEPT_S)
+        return signing.loads(request.POST.get("people", ""), salt=salt, max_age=SIGNED_MAX_AGE_S)
     except signing.BadSignature:
         return None
 
 
-def _make(request: HttpRequest) -> HttpResponse:
-    kept = _kept(request, CLASS)
-    if kept is None:
+def _create_accounts(request: HttpRequest) -> HttpResponse:
+    signed = _signed_data(request, CLASS)
+    if signed is None:
         return answer(request, 400, _("This upload has expired. Choose the file again."))
-    names = class_list.create_accounts([class_list.Person(*row) for row in kept[0]], kept[1])
+    names = class_list.create_accounts([class_list.Person(*row) for row in signed[0]], signed[1])
     waiting = User.objects.filter(username__in=names, identities=None).order_by("pk")
     return links(request, [user for user in waiting if not user.has_usable_password()])

@@ -104,11 +104,11 @@ def _complete_address(user: User, address: str) -> None:
 def _new(claims: Claims, address: str) -> User:
     about = {"first_name": str(claims.get("given_name") or "")[:150], "last_name": str(claims.get("family_name") or "")[:150],
              "email": address}
-    wanted = str(claims.get("preferred_username") or claims.get("upn") or claims.get("email") or claims["sub"])[:140]
+    username = str(claims.get("preferred_username") or claims.get("upn") or claims.get("email") or claims["sub"])[:140]
     for number in range(1, 100):
         try:
             with transaction.atomic():
-                return User.objects.create_user(wanted if number == 1 else f"{wanted}-{number}", **about)
+                return User.objects.create_user(username if number == 1 else f"{username}-{number}", **about)
         except IntegrityError:
             continue  # the user name is taken
     raise SuspiciousOperation("too many accounts of one name")

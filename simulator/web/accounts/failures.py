@@ -100,13 +100,13 @@ def _short(text: str) -> str:
 def _add(counts: Iterable[Count], change: int) -> list[int]:
     """Add `change` to all counters, and return their new values."""
     try:
-        with connection().pipeline() as together:
+        with connection().pipeline() as pipeline:
             for count in counts:
-                together.incrby(count.key, change)
-                together.expire(count.key, count.left_s)
-            return together.execute()[::2]
-    except RedisError as trouble:
-        log.warning("failed sign-ins are counted in this process alone: %s", trouble)
+                pipeline.incrby(count.key, change)
+                pipeline.expire(count.key, count.left_s)
+            return pipeline.execute()[::2]
+    except RedisError as error:
+        log.warning("failed sign-ins are counted in this process alone: %s", error)
     for count in counts:
         cache.add(count.key, 0, count.left_s)
     return [cache.incr(count.key, change) for count in counts]

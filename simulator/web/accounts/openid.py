@@ -22,28 +22,28 @@ TIMEOUT_S = 10
 LEEWAY_S = 120
 """The allowed clock skew between the provider and this server."""
 
-TROUBLE = (requests.RequestException, SuspiciousOperation, jwt.PyJWTError, KeyError)
+PROVIDER_ERRORS = (requests.RequestException, SuspiciousOperation, jwt.PyJWTError, KeyError)
 """Exceptions caused by a provider that is unreachable or violates the protocol."""
 
-ADDRESSES = {"OIDC_OP_AUTHORIZATION_ENDPOINT": "authorization_endpoint", "OIDC_OP_TOKEN_ENDPOINT": "token_endpoint",
+ENDPOINTS = {"OIDC_OP_AUTHORIZATION_ENDPOINT": "authorization_endpoint", "OIDC_OP_TOKEN_ENDPOINT": "token_endpoint",
              "OIDC_OP_USER_ENDPOINT": "userinfo_endpoint", "OIDC_OP_JWKS_ENDPOINT": "jwks_uri"}
-CHOSEN = {"OIDC_RP_SIGN_ALGO": "RS256", "OIDC_RP_SCOPES": "openid email profile", "OIDC_USE_PKCE": True, "OIDC_TIMEOUT": TIMEOUT_S,
+FIXED_SETTINGS = {"OIDC_RP_SIGN_ALGO": "RS256", "OIDC_RP_SCOPES": "openid email profile", "OIDC_USE_PKCE": True, "OIDC_TIMEOUT": TIMEOUT_S,
           "OIDC_AUTHENTICATION_CALLBACK_URL": "organisation-callback"}
 
 
 def setting(name: str, *default: Any) -> Any:
     """The settings lookup for mozilla-django-oidc."""
-    if name in ADDRESSES:
-        return described(settings.OIDC_ISSUER)[ADDRESSES[name]]
-    return CHOSEN[name] if name in CHOSEN else getattr(settings, name, *default)
+    if name in ENDPOINTS:
+        return discovery(settings.OIDC_ISSUER)[ENDPOINTS[name]]
+    return FIXED_SETTINGS[name] if name in FIXED_SETTINGS else getattr(settings, name, *default)
 
 
 @lru_cache(maxsize=1)
-def described(issuer: str) -> dict[str, Any]:
+def discovery(issuer: str) -> dict[str, Any]:
     """The provider's discovery document, fetched once at the first sign-in."""
-    answer = requests.get(f"{issuer.rstrip('/')}/.well-known/openid-configuration", timeout=TIMEOUT_S)
-    answer.raise_for_status()
-    return answer.json()
+    response = requests.get(f"{issuer.rstrip('/')}/.well-known/openid-configuration", timeout=TIMEOUT_S)
+    response.raise_for_status()
+    return response.json()
 
 
 class Organisation(OIDCAuthenticationBackend):
@@ -64,11 +64,11 @@ class Organisation(OIDCAuthenticationBackend):
 
     def verify_token(self, token: str, **expected: Any) -> dict[str, Any]:
         """The token's claims, after checking its issuer and audience."""
-        said = super().verify_token(token, **expected)
-        audience = said["aud"] if isinstance(said.get("aud"), list) else [said.get("aud")]
-        if said.get("iss") != described(settings.OIDC_ISSUER)["issuer"] or self.OIDC_RP_CLIENT_ID not in audience:
+        claims = super().verify_token(token, **expected)
+        audience = claims["aud"] if isinstance(claims.get("aud"), list) else [claims.get("aud")]
+        if claims.get("iss") != discovery(settings.OIDC_ISSUER)["issuer"] or self.OIDC_RP_CLIENT_ID not in audience:
             raise SuspiciousOperation("an ID token of another issuer, or for another client")
-        return said
+        return claims
 
     def get_or_create_user(self, access_token: str, id_token: str, payload: dict[str, Any]) -> User | None:
         """The account of the person. Raises NotAdmitted."""
@@ -83,7 +83,7 @@ class Organisation(OIDCAuthenticationBackend):
 
     def get_token(self, payload: dict[str, str]) -> dict[str, object]:
         """Exchanges the authorization code for tokens."""
-        supported = described(settings.OIDC_ISSUER).get("token_endpoint_auth_methods_supported") or ()
+        supported = discovery(settings.OIDC_ISSUER).get("token_endpoint_auth_methods_supported") or ()
         response = request_tokens(self.OIDC_OP_TOKEN_ENDPOINT, payload, supported, TIMEOUT_S)
         self.raise_token_response_error(response)
         return response.json()
@@ -93,13 +93,13 @@ class Organisation(OIDCAuthenticationBackend):
         return jwt.decode(token, key, algorithms=[self.OIDC_RP_SIGN_ALGO], leeway=LEEWAY_S, options={"verify_aud": False})
 
 
-class Asking(OIDCAuthenticationRequestView):
+class AuthorizationView(OIDCAuthenticationRequestView):
     """Redirects to the provider."""
 
     get_settings = staticmethod(setting)
 
 
-class Coming(OIDCAuthenticationCallbackView):
+class CallbackView(OIDCAuthenticationCallbackView):
     """Handles the redirect back from the provider."""
 
     get_settings = staticmethod(setting)

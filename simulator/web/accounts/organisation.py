@@ -37,7 +37,7 @@ def _guarded(request: HttpRequest, view: str) -> HttpResponse:
     except NotAdmitted as refusal:
         log.warning("sign-in through %s refused: %s", settings.OIDC_ISSUER, refusal)
         return answer(request, 403, _(refusal.sentence))
-    except openid.TROUBLE as trouble:
-        log.warning("sign-in through %s failed: %r", settings.OIDC_ISSUER, trouble)
+    except openid.PROVIDER_ERRORS as error:
+        log.warning("sign-in through %s failed: %r", settings.OIDC_ISSUER, error)
         messages.error(request, _("Sign-in through your organisation failed. Try again, or contact the site administrator."))
         return redirect("login")

@@ -64,8 +64,8 @@ def new_token(request: HttpRequest) -> HttpResponse:
         return _account(request, form)
     chosen = form.cleaned_data
     lifetime = timedelta(days=chosen["days"]) if chosen["days"] else None
-    _row, made = Token.objects.create(request.user, expiry=lifetime, name=chosen["name"], scope=chosen["scope"])
-    return _account(request, NewToken(), made)
+    _row, new_secret = Token.objects.create(request.user, expiry=lifetime, name=chosen["name"], scope=chosen["scope"])
+    return _account(request, NewToken(), new_secret)
 
 
 @page("POST")
@@ -81,10 +81,10 @@ def _tokens(request: HttpRequest) -> Any:
     return Token.objects.filter(user=request.user).exclude(expiry__lt=timezone.now())
 
 
-def _account(request: HttpRequest, form: NewToken, made: str = "") -> HttpResponse:
-    shown = render(request, "account.html", {"tokens": _tokens(request), "form": form, "made": made})
-    shown["Cache-Control"] = "no-store"
-    return shown
+def _account(request: HttpRequest, form: NewToken, new_secret: str = "") -> HttpResponse:
+    response = render(request, "account.html", {"tokens": _tokens(request), "form": form, "made": new_secret})
+    response["Cache-Control"] = "no-store"
+    return response
 
 
 class Password(views.PasswordChangeView):

@@ -43,14 +43,14 @@ class AccountAdmin(UserAdmin):
 
     def formfield_for_dbfield(self, db_field: Column, request: HttpRequest, **more: Any) -> Field | None:
         """Use checkboxes, and label both parts of date-time fields."""
-        return _said(super().formfield_for_dbfield(db_field, request, **_boxes(db_field, more)))
+        return _with_part_labels(super().formfield_for_dbfield(db_field, request, **_with_checkboxes(db_field, more)))
 
     def get_deleted_objects(self, objs: Iterable[User], request: HttpRequest) -> tuple[list[Any], dict[str, int], set[str], list[str]]:
         """Summarise the related objects as counts, because a user may have thousands of runs."""
         people = list(objs)
-        going = [part for person in people
-                 for part in (person.get_username(), [sentence.say(_) for sentence in service.of_leaving(person, who_of(request))])]
-        return going, {str(self.opts.verbose_name_plural): len(people)}, set(), []
+        summary = [part for person in people
+                 for part in (person.get_username(), [sentence.say(_) for sentence in service.account_deletion_warnings(person, who_of(request))])]
+        return summary, {str(self.opts.verbose_name_plural): len(people)}, set(), []
 
     def delete_model(self, request: HttpRequest, obj: User) -> None:
         """Cancel the user's unfinished work, then delete the user."""
@@ -59,8 +59,8 @@ class AccountAdmin(UserAdmin):
     def delete_queryset(self, request: HttpRequest, queryset: QuerySet[User]) -> None:
         """Cancel the users' unfinished work, then delete them."""
         for kind in (Run, Hunt, Experiment):
-            for thing in kind.objects.filter(owner__in=queryset, state__in=UNFINISHED):
-                work_actions.stop(thing, who_of(request))
+            for item in kind.objects.filter(owner__in=queryset, state__in=UNFINISHED):
+                work_actions.stop(item, who_of(request))
         super().delete_queryset(request, queryset)
 
 
@@ -72,14 +72,14 @@ class AccountGroupAdmin(GroupAdmin):
 
     def formfield_for_dbfield(self, db_field: Column, request: HttpRequest, **more: Any) -> Field | None:
         """Use checkboxes for many-to-many fields."""
-        return super().formfield_for_dbfield(db_field, request, **_boxes(db_field, more))
+        return super().formfield_for_dbfield(db_field, request, **_with_checkboxes(db_field, more))
 
 
-def _boxes(db_field: Column, more: dict[str, Any]) -> dict[str, Any]:
+def _with_checkboxes(db_field: Column, more: dict[str, Any]) -> dict[str, Any]:
     return {**more, "widget": CheckboxSelectMultiple} if isinstance(db_field, ManyToManyField) else more
 
 
-def _said(field: Field | None) -> Field | None:
+def _with_part_labels(field: Field | None) -> Field | None:
     """Give the date and time inputs of a split widget separate labels."""
     if field and isinstance(field.widget, SplitDateTimeWidget):
         for part, name in zip(field.widget.widgets, (_("Date"), _("Time")), strict=True):

@@ -127,10 +127,10 @@ class ScenarioAdmin(admin.ModelAdmin):
         """A new Scenario without an owner is its maker's."""
         if not change:
             scenario.owner = scenario.owner or request.user
-            scenario.origin = editor.begun_with(request)
+            scenario.origin = editor.origin_of(request)
         before = Scenario.objects.get(pk=scenario.pk).document if change else scenario.document
         super().save_model(request, scenario, form, change)
-        versions.keep_changed(scenario, before, who_of(request))
+        versions.record_change(scenario, before, who_of(request))
         story.warn_of_story(request, scenario.document, scenario.origin.document if scenario.origin and not change else before)
 
     def get_changeform_initial_data(self, request):
@@ -251,8 +251,8 @@ class LookedAt(admin.ModelAdmin):
 
     def get_deleted_objects(self, objs, request):
         """What would go, without its parts: a Run may have thousands."""
-        going = work_actions.going(objs, who_of(request))
-        return going, {self.opts.verbose_name_plural: len(objs)}, set(), work_actions.in_the_way(objs)
+        going = work_actions.deletion_summary(objs, who_of(request))
+        return going, {self.opts.verbose_name_plural: len(objs)}, set(), work_actions.blocking_links(objs)
 
     @admin.display(description=__("page"))
     def link(self, thing):

@@ -37,19 +37,19 @@ class Listed(admin.ModelAdmin):
         return False
 
     @admin.display(description=__("title"))
-    def titled(self, thing: Any) -> str:
+    def titled(self, item: Any) -> str:
         """The title in the active language."""
-        return titled(thing)
+        return titled(item)
 
     @admin.display(description=__("creator"))
-    def maker(self, thing: Any) -> str:
+    def maker(self, item: Any) -> str:
         """The creator's name."""
-        return maker(thing)
+        return maker(item)
 
     @admin.display(description=__("page"))
-    def link(self, thing: Any) -> str:
+    def link(self, item: Any) -> str:
         """A link to the object's page."""
-        key = thing.key if isinstance(thing, Challenge) else thing.pk
+        key = item.key if isinstance(item, Challenge) else item.pk
         return format_html('<a href="{}">{}</a>', reverse(self.address, args=[key]), _("open"))
 
 

@@ -37,9 +37,9 @@ EMPTY = {"format": "distviz-scenario/1", "config": {}}
 def context(request: HttpRequest, scenario: Scenario | None, form: BaseForm, editable: bool) -> dict[str, Any]:
     """The context described above. `scenario` is None for a new one."""
     who = who_of(request)
-    held = form["document"].value() if editable or scenario is None else scenario.document
-    text = held if isinstance(held, str) else written(held)
-    origin = scenario.origin if scenario else begun_with(request)
+    value = form["document"].value() if editable or scenario is None else scenario.document
+    text = value if isinstance(value, str) else to_json(value)
+    origin = scenario.origin if scenario else origin_of(request)
     card = _card(text, scenario, who)
     system = shown.system(card["system"]) if card else None
     document = card["document"] if card else None
@@ -56,18 +56,18 @@ def context(request: HttpRequest, scenario: Scenario | None, form: BaseForm, edi
     }
 
 
-def begun_with(request: HttpRequest) -> Scenario | None:
+def origin_of(request: HttpRequest) -> Scenario | None:
     """The scenario to copy from: ?from=<key>."""
     return Scenario.objects.filter(key=request.GET.get("from", "")).first()
 
 
 def first_text(request: HttpRequest) -> str:
     """The initial document of a new scenario: a copy (?from=<key>), an empty one (?system=<key>), or ""."""
-    origin = begun_with(request)
+    origin = origin_of(request)
     if origin:
-        return written(origin.document)
+        return to_json(origin.document)
     system = request.GET.get("system", "")
-    return written({**EMPTY, "system": system}) if shown.system(system) else ""
+    return to_json({**EMPTY, "system": system}) if shown.system(system) else ""
 
 
 def free_key(document: dict[str, Any]) -> str:
@@ -77,7 +77,7 @@ def free_key(document: dict[str, Any]) -> str:
     return next(key for key in chain([stem], (f"{stem}-{number}" for number in count(2))) if key not in taken)
 
 
-def written(document: dict[str, Any]) -> str:
+def to_json(document: dict[str, Any]) -> str:
     """Indented JSON."""
     return json.dumps(document, ensure_ascii=False, indent=2)
 
@@ -112,4 +112,4 @@ def _origin(origin: Scenario | None) -> dict[str, Any] | None:
 def _starts(who: access.Who) -> list[dict[str, Any]]:
     lines = catalogue.lines(who)
     groups = [(system["title"], [line for line in lines if line.system == system["key"]]) for system in shown.systems()]
-    return [{"title": title, "scenarios": some} for title, some in groups if some]
+    return [{"title": title, "scenarios": group} for title, group in groups if group]

@@ -36,9 +36,9 @@ def view(request: HttpRequest) -> HttpResponse:
         raise PermissionDenied
     if request.method == "POST":
         try:
-            home_choice.choose(_wanted(request), who_of(request))
-        except Mistake as slip:
-            messages.error(request, slip.say(_))
+            home_choice.choose(_posted_choice(request), who_of(request))
+        except Mistake as error:
+            messages.error(request, error.say(_))
         else:
             messages.success(request, _("The home page has been updated."))
         return HttpResponseRedirect(request.path)
@@ -51,36 +51,36 @@ def view(request: HttpRequest) -> HttpResponse:
     })
 
 
-def _wanted(request: HttpRequest) -> dict[str, Any] | None:
+def _posted_choice(request: HttpRequest) -> dict[str, Any] | None:
     if "version" not in request.POST:
         try:
             return dict(json.loads(request.POST.get("choice", "")))
         except (ValueError, TypeError, RecursionError):
             raise Mistake("choice", _("This is not valid JSON.")) from None
-    wanted = request.POST["version"]
-    if not wanted:
+    version_id = request.POST["version"]
+    if not version_id:
         return None
-    return version_of(Version.objects.filter(scenario=None), wanted).document
+    return version_of(Version.objects.filter(scenario=None), version_id).document
 
 
-def version_of(rows: QuerySet[Version], wanted: str) -> Version:
+def version_of(rows: QuerySet[Version], version_id: str) -> Version:
     """The version with the posted id. Raises Http404 if it is not in `rows`."""
-    return get_object_or_404(rows, pk=int(wanted) if wanted.isdecimal() and len(wanted) < DIGITS else 0)
+    return get_object_or_404(rows, pk=int(version_id) if version_id.isdecimal() and len(version_id) < DIGITS else 0)
 
 
 def _groups(lines: list[catalogue.Line]) -> list[dict[str, Any]]:
     """All eligible scenarios, grouped by system, in file order."""
     lines = sorted(lines, key=lambda line: (not line.builtin, line.place))
     groups = [(system["title"], [line for line in lines if line.system == system["key"]]) for system in shown.systems()]
-    return [{"title": title, "lines": [{"key": line.key, "title": line.title, "about": line.about, "public": line.public} for line in some]}
-            for title, some in groups if some]
+    return [{"title": title, "lines": [{"key": line.key, "title": line.title, "about": line.about, "public": line.public} for line in group]}
+            for title, group in groups if group]
 
 
 def _versions(titles: dict[str, str]) -> list[dict[str, Any]]:
     """The versions, newest first, followed by the default."""
     rows = Version.objects.filter(scenario=None).select_related("author")
-    made = [{"id": row.pk, "author": row.author and row.author.get_username(), "created": row.created, "usual": row.document is None,
-             "choice": home_choice.understood(row.document)} for row in rows]
-    made.append({"id": "", "author": None, "created": None, "usual": True, "choice": home_choice.usual()})
+    versions = [{"id": row.pk, "author": row.author and row.author.get_username(), "created": row.created, "usual": row.document is None,
+             "choice": home_choice.parse_choice(row.document)} for row in rows]
+    versions.append({"id": "", "author": None, "created": None, "usual": True, "choice": home_choice.default_choice()})
     return [{**version, "now": not number, "titles": [titles.get(each.scenario, each.scenario) for each in version["choice"].featured]}
-            for number, version in enumerate(made)]
+            for number, version in enumerate(versions)]

@@ -13,16 +13,16 @@ from simulator.runs.models import Owned, Scenario
 from simulator.runs.told import in_language
 
 
-def titled(thing: Any) -> str:
+def titled(item: Any) -> str:
     """The title in the active language."""
-    return in_language(getattr(thing, "title", None) or thing.document["title"])
+    return in_language(getattr(item, "title", None) or item.document["title"])
 
 
-def maker(thing: Owned) -> str:
+def maker(item: Owned) -> str:
     """The creator: a username, a visitor without an account, or distviz for precomputed runs."""
-    if thing.owner:
-        return thing.owner.get_username()
-    return _("a visitor") if thing.session_key else "distviz"
+    if item.owner:
+        return item.owner.get_username()
+    return _("a visitor") if item.session_key else "distviz"
 
 
 class ByMaker(SimpleListFilter):
@@ -37,8 +37,8 @@ class ByMaker(SimpleListFilter):
 
     def queryset(self, request: HttpRequest, queryset: QuerySet[Any]) -> QuerySet[Any]:
         """Apply the filter."""
-        ahead = Q(owner=None, session_key="")
-        return queryset.filter({"people": ~ahead, "distviz": ahead}.get(self.value() or "", Q()))
+        precomputed = Q(owner=None, session_key="")
+        return queryset.filter({"people": ~precomputed, "distviz": precomputed}.get(self.value() or "", Q()))
 
 
 class BySystem(SimpleListFilter):

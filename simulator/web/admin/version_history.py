@@ -29,8 +29,8 @@ def view(request: HttpRequest, scenario: Scenario, context: dict[str, Any]) -> H
         version = version_of(scenario.versions.all(), request.POST.get("version", ""))
         try:
             service.change_scenario(scenario, who_of(request), with_story(version.document), confirmed=True)
-        except Mistake as slip:
-            messages.error(request, slip.say(_))
+        except Mistake as error:
+            messages.error(request, error.say(_))
         else:
             messages.success(request, _("The scenario has been restored to that version."))
         return HttpResponseRedirect(reverse("admin:runs_scenario_change", args=[scenario.pk]))

@@ -16,50 +16,50 @@ from simulator.web.admin.lists import titled
 Work = Run | Comparison | Hunt | Experiment
 
 
-def stop(thing: Work, who: Who) -> bool:
+def stop(item: Work, who: Who) -> bool:
     """Cancel `item`, and return whether anything was unfinished."""
-    runs = list(thing.runs.all()) if isinstance(thing, Comparison) else [thing]
-    going = [run for run in runs if run.unfinished]
-    for work in going:
+    runs = list(item.runs.all()) if isinstance(item, Comparison) else [item]
+    unfinished = [run for run in runs if run.unfinished]
+    for work in unfinished:
         if isinstance(work, Run):
             service.cancel(work, who)
         elif isinstance(work, Hunt):
             service.cancel_hunt(work, who)
         else:
             service.cancel_experiment(work, who)
-    return bool(going)
+    return bool(unfinished)
 
 
-def remove(things: Iterable[Work], who: Who) -> list[Mistake]:
+def remove(items: Iterable[Work], who: Who) -> list[Mistake]:
     """Cancel and delete `items`, branches before their parents. Returns the errors."""
-    slips = []
-    for thing in sorted(things, key=lambda work: work.created, reverse=True):
-        stop(thing, who)
+    errors = []
+    for item in sorted(items, key=lambda work: work.created, reverse=True):
+        stop(item, who)
         try:
-            service.delete(thing, who, confirmed=True)
-        except Mistake as slip:
-            slips.append(slip)
-    return slips
+            service.delete(item, who, confirmed=True)
+        except Mistake as error:
+            errors.append(error)
+    return errors
 
 
-def going(things: Iterable[Owned], who: Who) -> list[Any]:
+def deletion_summary(items: Iterable[Owned], who: Who) -> list[Any]:
     """The titles of `items`, each followed by the side effects of deleting it."""
     found: list[Any] = []
-    for thing in things:
-        sentence = service.of_deleting(thing, who)
-        found += [thing.name if isinstance(thing, Recording) else titled(thing), *([[sentence.say(_)]] if sentence else [])]
+    for item in items:
+        sentence = service.deletion_warning(item, who)
+        found += [item.name if isinstance(item, Recording) else titled(item), *([[sentence.say(_)]] if sentence else [])]
     return found
 
 
-def in_the_way(things: Iterable[Any]) -> list[str]:
+def blocking_links(items: Iterable[Any]) -> list[str]:
     """Links to the comparisons that block the deletion: a lane can only be deleted with its comparison."""
-    found = {thing.comparison_id: thing.comparison for thing in things if isinstance(thing, Run) and thing.comparison_id}
+    found = {item.comparison_id: item.comparison for item in items if isinstance(item, Run) and item.comparison_id}
     return [format_html("{}: {}", comparison._meta.verbose_name, linked(comparison)) for comparison in found.values()]
 
 
-def linked(thing: Work | Scenario | None) -> str:
+def linked(item: Work | Scenario | None) -> str:
     """The title as a link to the admin page, or "-" for None."""
-    if thing is None:
+    if item is None:
         return "-"
-    address = reverse(f"{admin.site.name}:{thing._meta.app_label}_{thing._meta.model_name}_change", args=[thing.pk])
-    return format_html('<a href="{}">{}</a>', address, titled(thing))
+    address = reverse(f"{admin.site.name}:{item._meta.app_label}_{item._meta.model_name}_change", args=[item.pk])
+    return format_html('<a href="{}">{}</a>', address, titled(item))

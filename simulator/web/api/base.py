@@ -140,7 +140,7 @@ def paged(view: Api, queryset, shown):
         try:
             found.append(shown(row))
         except Mistake as error:
-            log.warning("%s %s is left out of a list: %s", type(row).__name__, row.pk, error)
+            log.warning("%s %s was omitted from a list: %s", type(row).__name__, row.pk, error)
             continue
         size += len(orjson.dumps(found[-1], default=str, option=orjson.OPT_NON_STR_KEYS))
         if size > PAGE_BYTES:

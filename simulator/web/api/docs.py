@@ -23,7 +23,7 @@ METHODS = ("get", "post", "patch", "delete")
 
 
 class Root(Api):
-    """Where to begin."""
+    """The API index."""
 
     @operation(N_("The URLs of all resources below."), OpenApiTypes.OBJECT)
     def get(self, request):
@@ -44,7 +44,7 @@ class Schema(SpectacularJSONAPIView):
 
 
 class Nowhere(Api):
-    """Any other address: 404 in the shape that all errors have."""
+    """Returns 404 in the standard error format for any other path."""
 
     schema = None
 

@@ -10,7 +10,7 @@ from rest_framework.response import Response
 from rest_framework.views import set_rollback
 
 from simulator.runs import Forbidden, Mistake, NotCompiled
-from simulator.web.outages import AWAY
+from simulator.web.outages import OUTAGE_ERRORS
 from simulator.web.errors import SENTENCES
 
 logger = logging.getLogger(__name__)
@@ -27,8 +27,8 @@ def answer(exception: Exception, context: dict) -> Response | None:
         return said(403, SENTENCES[403])
     if isinstance(exception, Http404):
         return said(404, SENTENCES[404])
-    if isinstance(exception, AWAY):
-        logger.warning("a service did not answer: %s", exception)
+    if isinstance(exception, OUTAGE_ERRORS):
+        logger.warning("a service did not respond: %s", exception)
         return said(503, SENTENCES[503])
     if isinstance(exception, NotCompiled):
         return said(503, _("This is too large to run until the simulation kernel has been compiled, which happens only once. Try again "

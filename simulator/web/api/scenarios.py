@@ -13,7 +13,7 @@ from simulator.web.api.schema import operation
 
 
 class Scenarios(Api):
-    """All that may be listed to the asker."""
+    """The scenarios visible to the caller."""
 
     @operation(
         N_("List scenarios, sorted by key. Filter with `?system=`."),
@@ -34,7 +34,7 @@ class Scenarios(Api):
 
 
 class Check(Api):
-    """A look at a document without keeping it."""
+    """Validates a document without saving it."""
 
     @operation(
         N_("Validate a document. Returns it with all defaults filled in, or a validation error."),

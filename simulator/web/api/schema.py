@@ -7,16 +7,16 @@ from drf_spectacular.utils import OpenApiResponse, extend_schema
 from simulator.web.api import shapes
 
 MEANINGS = {
-    400: "Something in the request is wrong; `field` names it.",
-    401: "The token is not known here.",
-    403: "Not yours to do, or the CSRF token is missing.",
-    404: "Not there, or not yours to see.",
-    409: "Its state does not allow it.",
-    413: "Larger than your budget.",
-    415: "Not a content type that is read here.",
-    422: "This Idempotency-Key came with another body before.",
-    429: "Too often, or more than your budget.",
-    503: "A service that this needs is not answering.",
+    400: "The request is invalid; `field` names the offending field.",
+    401: "The token is invalid.",
+    403: "Permission denied, or the CSRF token is missing.",
+    404: "Not found, or not visible to you.",
+    409: "The request conflicts with the current state of the resource.",
+    413: "The request exceeds a size limit.",
+    415: "Unsupported content type.",
+    422: "This Idempotency-Key was already used with a different body.",
+    429: "A rate limit or concurrency limit was exceeded.",
+    503: "A required service is not responding.",
 }
 BINARY = OpenApiTypes.BINARY
 

@@ -11,14 +11,14 @@ OBJECTIVE = N_("An SLO that overrides the scenario's: percentile, below_ms, fail
 
 
 class Error(s.Serializer):
-    """Every error."""
+    """The body of every error response."""
 
     error = s.CharField(help_text=N_("A one-sentence message."))
     field = s.CharField(allow_blank=True, help_text=N_("Dotted path of the invalid field, or empty."))
 
 
 class Document(s.DictField):
-    """A whole Scenario document, checked by the floor below, which names the field that is wrong."""
+    """A complete scenario document. Validation errors name the invalid field."""
 
     child = s.JSONField(allow_null=True)
 
@@ -31,7 +31,7 @@ class Free(s.DictField):
 
 @extend_schema_field({"oneOf": [{"type": "number"}, {"type": "string", "maxLength": 4000}]})
 class NumberOrText(s.Field):
-    """What an Action takes: the floor below says which, and within what bounds."""
+    """An action's parameter. Its type and range depend on the action."""
 
     default_error_messages = {"invalid": N_("This must be a number or a string.")}
 
@@ -47,7 +47,7 @@ class NumberOrText(s.Field):
 
 
 class ActionShape(s.Serializer):
-    """What is to be done; the time stands beside it."""
+    """An action, without its time."""
 
     kind = s.CharField(max_length=40)
     target = s.CharField(max_length=80, allow_blank=True, default="")
@@ -55,7 +55,7 @@ class ActionShape(s.Serializer):
 
 
 class JournalAction(ActionShape):
-    """An Action with its time."""
+    """An action with its time."""
 
     at_ns = s.IntegerField(**NANOSECONDS)
 
@@ -77,25 +77,25 @@ class NewRun(s.Serializer):
     def validate(self, attributes):
         """One of the two, not both."""
         if ("scenario" in attributes) == ("document" in attributes):
-            raise s.ValidationError("Give either scenario (a key) or document (a whole scenario).")
+            raise s.ValidationError("Provide either scenario (a key) or document (a complete scenario).")
         return attributes
 
 
 class Branching(s.Serializer):
-    """An Action at a simulated time."""
+    """An action at a simulated time."""
 
     at_ns = s.IntegerField(**NANOSECONDS)
     action = ActionShape()
 
 
 class VisibilityOnly(s.Serializer):
-    """Who may see it: private, unlisted (whoever has the link) or public."""
+    """The visibility: private, unlisted (anyone with the link) or public."""
 
     visibility = s.ChoiceField(choices=VISIBILITIES)
 
 
 class Kept(s.Serializer):
-    """What can be changed of a run or a comparison."""
+    """The editable fields of a run or a comparison."""
 
     visibility = s.ChoiceField(choices=VISIBILITIES, required=False)
     kept = s.BooleanField(required=False, help_text=N_("Whether it is exempt from automatic deletion."))
@@ -108,7 +108,7 @@ class Kept(s.Serializer):
 
 
 class NewScenario(s.Serializer):
-    """A scenario to be kept."""
+    """A scenario to save."""
 
     key = s.SlugField(max_length=100, required=False, help_text=N_("Derived from the title if absent."))
     document = Document()
@@ -116,34 +116,34 @@ class NewScenario(s.Serializer):
 
 
 class ChangedScenario(s.Serializer):
-    """What is to change; what is absent stays."""
+    """The fields to update. Omitted fields are unchanged."""
 
     document = Document(required=False)
     visibility = s.ChoiceField(choices=VISIBILITIES, required=False)
 
 
 class DocumentOnly(s.Serializer):
-    """A Scenario document to be checked."""
+    """A scenario document to validate."""
 
     document = Document()
 
 
 class Checked(s.Serializer):
-    """A Scenario document, every default spelled out."""
+    """A scenario document with all defaults filled in."""
 
     document = Free()
     needs = s.CharField(allow_null=True, help_text=N_("The key of a required recording that is missing."))
 
 
 class Lane(s.Serializer):
-    """One Run of a Comparison: `config` holds only what differs from the scenario's."""
+    """One run of a comparison. `config` holds only the options that differ from the scenario."""
 
     title = s.CharField(max_length=100)
     config = Document(default=dict)
 
 
 class NewComparison(s.Serializer):
-    """Two to four lanes upon one scenario."""
+    """Two to four lanes based on one scenario."""
 
     scenario = s.SlugField(max_length=100, required=False)
     document = Document(required=False)
@@ -158,7 +158,7 @@ TODAY = N_("Number of servers that currently handle these requests; used to sepa
 
 
 class NewRecording(s.Serializer):
-    """A file and how its columns are to be read; the mapping is JSON as text."""
+    """A file and its column mapping, as a JSON string."""
 
     file = s.FileField()
     mapping = s.CharField(required=False, max_length=10_000)
@@ -168,14 +168,14 @@ class NewRecording(s.Serializer):
 
 
 class NewArchitecture(s.Serializer):
-    """Traces of Jaeger, Zipkin or OpenTelemetry as JSON, or a compose file."""
+    """Jaeger, Zipkin or OpenTelemetry traces as JSON, or a Docker Compose file."""
 
     file = s.FileField()
     visibility = s.ChoiceField(choices=VISIBILITIES, default="private")
 
 
 class PreviewRecording(s.Serializer):
-    """A file and, where it is known already, how its columns are to be read."""
+    """A file and an optional column mapping."""
 
     file = s.FileField()
     mapping = s.CharField(required=False, max_length=10_000)
@@ -196,7 +196,7 @@ class NodeShape(s.Serializer):
 
 
 class OlderShape(s.Serializer):
-    """What an older engine had made of the same run, or of what it comes from; then there is no digest."""
+    """The result of the same run under an older engine. For a run derived from an older one, there is no digest."""
 
     engine_version = s.CharField()
     digest = s.CharField(allow_null=True)
@@ -205,7 +205,7 @@ class OlderShape(s.Serializer):
 
 
 class RunShape(s.Serializer):
-    """A Run, as the socket sends it too."""
+    """A run. The websocket sends the same representation."""
 
     id = s.UUIDField()
     state = s.ChoiceField(choices=("queued", "running", "done", "cancelled", "failed", "budget"))
@@ -246,7 +246,7 @@ class RunShape(s.Serializer):
 
 
 class SegmentShape(s.Serializer):
-    """Where a Segment lies."""
+    """The position of a segment in its run."""
 
     number = s.IntegerField()
     from_ns = s.IntegerField()
@@ -255,7 +255,7 @@ class SegmentShape(s.Serializer):
 
 
 class ScenarioShape(s.Serializer):
-    """A saved set-up, without its document."""
+    """A saved scenario, without its document."""
 
     key = s.CharField()
     title = s.CharField()
@@ -275,13 +275,13 @@ class ScenarioShape(s.Serializer):
 
 
 class WholeScenario(ScenarioShape):
-    """A saved set-up with its document."""
+    """A saved scenario with its document."""
 
     document = Free()
 
 
 class ComparisonShape(s.Serializer):
-    """Runs that differ in one thing."""
+    """Runs of one scenario with different options."""
 
     id = s.UUIDField()
     title = s.CharField()
@@ -355,7 +355,7 @@ class SystemShape(s.Serializer):
 
 
 class PreviewShape(s.Serializer):
-    """What a file would be as a recording."""
+    """A preview of a file parsed as a recording."""
 
     format = s.CharField()
     columns = s.ListField(child=Free())
@@ -367,7 +367,7 @@ class PreviewShape(s.Serializer):
 
 
 class Index(s.Serializer):
-    """Where to begin: names and addresses."""
+    """The names and URLs of the API's resources."""
 
 
 def page_of(shape: type[s.Serializer]) -> s.Serializer:

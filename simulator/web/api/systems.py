@@ -12,7 +12,7 @@ from simulator.web.api.schema import operation
 
 
 class Systems(Api):
-    """Every system."""
+    """All systems."""
 
     @operation(N_("List the systems with their actions and the JSON Schema of their Config."), shapes.SystemShape(many=True))
     def get(self, request):

@@ -47,9 +47,9 @@ class Challenges(Played):
         N_("Create a custom challenge. It is rejected unless its solution passes."),
         challenge_shapes.ChallengeShape, 400, 409, 413, 415, status=201, body=challenge_shapes.NewChallenge)
     def post(self, request: Request) -> Response:
-        wanted = checked(challenge_shapes.NewChallenge, request)
-        made = service.save_challenge(wanted["document"], self.who, wanted.get("key"))
-        return Response(presentation.challenge(made, self.who), status=201)
+        body = checked(challenge_shapes.NewChallenge, request)
+        created = service.save_challenge(body["document"], self.who, body.get("key"))
+        return Response(presentation.challenge(created, self.who), status=201)
 
 
 class OneChallenge(Played):
@@ -79,9 +79,9 @@ class ChallengeFile(Api):
     @operation(N_("Export the document with its solution, for import on another server. Author and staff only."), OpenApiTypes.OBJECT)
     def get(self, request: Request, key: str) -> JsonResponse:
         row = lookup.challenge(key, self.who)
-        answer = JsonResponse(service.export_challenge(row, self.who), json_dumps_params={"ensure_ascii": False, "indent": 1})
-        answer["Content-Disposition"] = f'attachment; filename="distviz-challenge-{row.key}.json"'
-        return answer
+        response = JsonResponse(service.export_challenge(row, self.who), json_dumps_params={"ensure_ascii": False, "indent": 1})
+        response["Content-Disposition"] = f'attachment; filename="distviz-challenge-{row.key}.json"'
+        return response
 
 
 class Beginning(Api):
@@ -89,10 +89,10 @@ class Beginning(Api):
 
     @operation(N_("Start a run with the challenge's setup."), shapes.RunShape, 400, 413, 415, status=201, body=challenge_shapes.Begin)
     def post(self, request: Request, key: str) -> Response:
-        wanted = checked(challenge_shapes.Begin, request)
-        assignment = lookup.assignment(wanted["assignment"], self.who) if "assignment" in wanted else None
-        made = service.begin(lookup.challenge(key, self.who), self.who, wanted.get("options"), assignment)
-        return Response(shown.run(made, self.who), status=201)
+        body = checked(challenge_shapes.Begin, request)
+        assignment = lookup.assignment(body["assignment"], self.who) if "assignment" in body else None
+        created = service.start_attempt(lookup.challenge(key, self.who), self.who, body.get("options"), assignment)
+        return Response(shown.run(created, self.who), status=201)
 
 
 class Judge(Api):
@@ -102,9 +102,9 @@ class Judge(Api):
         N_("Check a finished run. Checking your own run counts as an attempt."),
         challenge_shapes.ChallengeVerdict, 400, 409, 415, body=challenge_shapes.Judging)
     def post(self, request: Request, key: str) -> Response:
-        wanted = checked(challenge_shapes.Judging, request)
-        run = lookup.run(wanted["run"], self.who)
-        return Response(service.judged(lookup.challenge(key, self.who), run, self.who, wanted["answer"]))
+        body = checked(challenge_shapes.Judging, request)
+        run = lookup.run(body["run"], self.who)
+        return Response(service.check_run(lookup.challenge(key, self.who), run, self.who, body["answer"]))
 
 
 class Assignments(Api):
@@ -121,9 +121,9 @@ class Assignments(Api):
         N_("Assign challenges to a class. Anyone with the link can take part."),
         challenge_shapes.AssignmentShape, 400, 415, status=201, body=challenge_shapes.NewAssignment)
     def post(self, request: Request) -> Response:
-        wanted = checked(challenge_shapes.NewAssignment, request)
-        chosen = [lookup.challenge(key, self.who) for key in dict.fromkeys(wanted["challenges"])]
-        return Response(presentation.brief(service.give(wanted["title"], chosen, self.who, wanted["due"]), self.who), status=201)
+        body = checked(challenge_shapes.NewAssignment, request)
+        chosen = [lookup.challenge(key, self.who) for key in dict.fromkeys(body["challenges"])]
+        return Response(presentation.brief(service.create_assignment(body["title"], chosen, self.who, body["due"]), self.who), status=201)
 
 
 class OneAssignment(Api):
@@ -151,14 +151,14 @@ class HandIns(Api):
         N_("Submit one of your runs. The server checks it."),
         challenge_shapes.HandInShape, 400, 409, 415, status=201, body=challenge_shapes.NewHandIn, parameters=CONFIRM)
     def post(self, request: Request, id: UUID) -> Response:
-        wanted = checked(challenge_shapes.NewHandIn, request)
+        body = checked(challenge_shapes.NewHandIn, request)
         assignment = lookup.assignment(id, self.who)
-        challenge = assignment.challenges.filter(key=wanted["challenge"]).first()
+        challenge = assignment.challenges.filter(key=body["challenge"]).first()
         if challenge is None:
             raise Mistake("challenge", N_("This challenge is not part of the assignment."))
-        run = lookup.run(wanted["run"], self.who)
-        made = service.hand_in(assignment, challenge, run, self.who, wanted["name"], wanted["answer"], confirmed(request))
-        return Response(presentation.hand_in(made), status=201)
+        run = lookup.run(body["run"], self.who)
+        created = service.submit(assignment, challenge, run, self.who, body["name"], body["answer"], confirmed(request))
+        return Response(presentation.hand_in(created), status=201)
 
 
 class ResultsCSV(Api):
@@ -168,13 +168,13 @@ class ResultsCSV(Api):
     def get(self, request: Request, id: UUID) -> HttpResponse:
         row = lookup.assignment(id, self.who)
         students = presentation.students(row, self.who)
-        answer = HttpResponse("\ufeff", content_type="text/csv; charset=utf-8", headers={
+        response = HttpResponse("\ufeff", content_type="text/csv; charset=utf-8", headers={
             "Content-Disposition": f'attachment; filename="distviz-assignment-{row.pk}.csv"', "Cache-Control": "no-store"})
-        lines = csv.writer(answer)
+        lines = csv.writer(response)
         lines.writerow(["name", "account", "challenge", "solved", "handed_in", "late", "faults", "tries", "run", "same_run_as"])
         for student in students:
             for key, entry in sorted(student["hand_ins"].items()):
                 address = request.build_absolute_uri(entry["url"]) if entry["url"] else ""
                 lines.writerow(map(cell, [student["name"], student["account"], key, "yes" if entry["met"] else "no", entry["created"],
                                           "yes" if entry["late"] else "no", entry["faults"], entry["tries"], address, ", ".join(entry["alike"])]))
-        return answer
+        return response

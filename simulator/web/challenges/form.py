@@ -29,7 +29,7 @@ def chosen(posted: QueryDict, options: list[Option]) -> dict[str, Any]:
     return {option["path"]: found[option["path"]] for option in options if found[option["path"]] != option["value"]}
 
 
-def keep(posted: QueryDict, options: list[Option]) -> None:
+def restore_posted(posted: QueryDict, options: list[Option]) -> None:
     """Fill the options with the posted values, to show the form again."""
     for option in options:
         option["value"] = posted.get(option["path"], option["value"])
@@ -53,7 +53,7 @@ def deadline(posted: QueryDict) -> datetime | None:
         raise Mistake("due", N_("due must be a date and time, such as 2026-12-24 18:00.")) from None
 
 
-def made(request: HttpRequest, run: Run | None, who: Who) -> Challenge:
+def create_challenge(request: HttpRequest, run: Run | None, who: Who) -> Challenge:
     """Create a challenge from the uploaded file, or from `run`."""
     file = request.FILES.get("file")
     if file is not None:
@@ -127,8 +127,8 @@ def _read(file: Any) -> dict[str, Any]:
         raise Mistake("file", N_("A challenge must be at most 512 kB."), status=413)
     try:
         read = parse(file.read())
-    except ParseError as trouble:
-        raise Mistake("file", str(trouble.detail)) from trouble
+    except ParseError as error:
+        raise Mistake("file", str(error.detail)) from error
     if not isinstance(read, dict):
         raise Mistake("file", N_("The file must contain one challenge as a JSON object."))
     return read

@@ -52,7 +52,7 @@ def challenges(request: HttpRequest) -> HttpResponse:
     shown = [item for item in found if system in ("", item["system"])]
     titles = [(1, _("Beginner")), (2, _("Intermediate")), (3, _("Advanced"))]
     built_in = [item for item in found if item["builtin"]]
-    given = access.mine(who, Assignment.objects.order_by("-created"))[:ASSIGNMENTS_SHOWN]
+    assignments = access.mine(who, Assignment.objects.order_by("-created"))[:ASSIGNMENTS_SHOWN]
     by_level = {level: [item for item in shown if item["builtin"] and item["level"] == level] for level, _title in titles}
     name = presentation.last_name(who)
     return render(request, "challenges.html", {
@@ -60,7 +60,7 @@ def challenges(request: HttpRequest) -> HttpResponse:
         "own": [item for item in shown if not item["builtin"]], "system": system,
         "systems": [{"key": key, "title": title} for key, title in dict.fromkeys((item["system"], item["system_title"]) for item in found)],
         "count": len(built_in), "solved": sum(item["solved"] for item in built_in),
-        "assignments": [presentation.brief(row, who, name) for row in given], "page_data": data_of(request),
+        "assignments": [presentation.brief(row, who, name) for row in assignments], "page_data": data_of(request),
     })
 
 
@@ -76,10 +76,10 @@ def challenge(request: HttpRequest, key: str) -> HttpResponse:
         if not who.may_create:
             return redirect(f"{reverse('login')}?next={request.get_full_path()}")
         try:
-            return redirect("run", id=service.begin(row, who, form.chosen(request.POST, shown["options"]), assignment).pk)
-        except Mistake as slip:
-            messages.error(request, slip.say(_))
-            form.keep(request.POST, shown["options"])
+            return redirect("run", id=service.start_attempt(row, who, form.chosen(request.POST, shown["options"]), assignment).pk)
+        except Mistake as error:
+            messages.error(request, error.say(_))
+            form.restore_posted(request.POST, shown["options"])
             status = 400
     elif request.GET.get("run"):
         form.begin_with(lookup.run(request.GET["run"], who), shown["options"])
@@ -101,11 +101,11 @@ def new(request: HttpRequest) -> HttpResponse:
     context: dict[str, Any] = {"run": run and {"id": str(run.pk), "url": reverse("run", args=[run.pk])}, "page_data": data_of(request)}
     if request.method == "POST":
         try:
-            made = form.made(request, run, who)
+            created = form.create_challenge(request, run, who)
             messages.success(request, _("The challenge has been saved, and its solution passes."))
-            return redirect("challenge", key=made.key)
-        except Mistake as slip:
-            context |= {"refused": slip.say(_), "typed": request.POST}
+            return redirect("challenge", key=created.key)
+        except Mistake as error:
+            context |= {"refused": error.say(_), "typed": request.POST}
     if run is not None:
         context["draft"] = service.draft(run, who)
         context["ticked"] = request.POST.getlist("goal") if request.method == "POST" else None
@@ -123,10 +123,10 @@ def assignment_new(request: HttpRequest) -> HttpResponse:
     if request.method == "POST":
         picked = request.POST.getlist("challenge")
         try:
-            made = service.give(request.POST.get("title", ""), list(rows.filter(key__in=picked)), who, form.deadline(request.POST))
-            return redirect("assignment", id=made.pk)
-        except Mistake as slip:
-            refused = slip.say(_)
+            created = service.create_assignment(request.POST.get("title", ""), list(rows.filter(key__in=picked)), who, form.deadline(request.POST))
+            return redirect("assignment", id=created.pk)
+        except Mistake as error:
+            refused = error.say(_)
     return render(request, "assignment_new.html", {
         "challenges": presentation.challenges(rows, who), "picked": picked, "refused": refused, "typed": request.POST,
         "page_data": data_of(request),
@@ -143,7 +143,7 @@ def assignment(request: HttpRequest, id: str) -> HttpResponse:
         messages.success(request, _("The assignment has been deleted."))
         return redirect("challenges")
     brief = presentation.brief(row, who)
-    own = {submission.challenge.key: presentation.hand_in(submission) for submission in service.own(row, who).values()}
+    own = {submission.challenge.key: presentation.hand_in(submission) for submission in service.own_submissions(row, who).values()}
     shown = presentation.challenges(row.challenges.all(), who, row)
     return render(request, "assignment.html", {
         "assignment": brief | {"due_at": row.due, "address": request.build_absolute_uri(brief["url"])},
@@ -170,8 +170,8 @@ def edit(request: HttpRequest, key: str) -> HttpResponse:
         try:
             service.change_challenge(row, who, row.document | form.texts(request.POST))
             return redirect("challenge", key=key)
-        except Mistake as slip:
-            typed, refused = request.POST, slip.say(_)
+        except Mistake as error:
+            typed, refused = request.POST, error.say(_)
     return render(request, "challenge_edit.html", {
         "title": presentation.challenge(row, who)["title"], "key": key, "typed": typed, "refused": refused, "page_data": data_of(request),
     }, status=400 if refused else 200)

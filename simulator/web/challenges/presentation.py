@@ -21,13 +21,13 @@ def challenge(row: Challenge, who: Who, assignment: Assignment | None = None) ->
 
 def challenges(rows: Iterable[Challenge], who: Who, assignment: Assignment | None = None) -> list[dict[str, Any]]:
     """The challenges, easiest first. One that is no longer valid in this version is logged and skipped."""
-    done, made = service.solved(who), []
+    done, items = service.solved(who), []
     for row in rows:
         try:
-            made.append(challenge(row, who, assignment) | {"solved": row.key in done, "id": row.pk, "order": row.document.get("order", 0)})
-        except Mistake as slip:
-            log.warning("challenge %s is not understood: %s", row.key, slip)
-    return sorted(made, key=lambda item: (item["level"], item["order"], item["key"]))
+            items.append(challenge(row, who, assignment) | {"solved": row.key in done, "id": row.pk, "order": row.document.get("order", 0)})
+        except Mistake as error:
+            log.warning("challenge %s is not understood: %s", row.key, error)
+    return sorted(items, key=lambda item: (item["level"], item["order"], item["key"]))
 
 
 def played(run: Run, who: Who) -> dict[str, Any] | None:
@@ -69,7 +69,7 @@ def hand_in(row: HandIn) -> dict[str, Any]:
 def students(row: Assignment, who: Who) -> list[dict[str, Any]]:
     """The teacher's results, one row for each student."""
     found = service.students(row, who)
-    alike = service.alike(found)
+    alike = service.identical_submissions(found)
     return [{
         "name": student.name, "account": student.account, "solved": sum(best.met for best in student.best.values()),
         "hand_ins": {best.challenge.key: hand_in(best) | {"alike": alike.get(best.pk, [])} for best in student.best.values()},

@@ -14,7 +14,7 @@ from simulator.web.hunts import presentation as hunt_presentation, shapes as hun
 
 
 class Hunts(Api):
-    """One's own hunts."""
+    """The caller's hunts."""
 
     @operation(N_("List your hunts, newest first. Filter with `?state=`."), shapes.page_of(hunt_shapes.HuntShape), 400,
                operation_id="hunts_list", parameters=[OpenApiParameter("state", str, enum=State.values), *PAGING])
@@ -57,7 +57,7 @@ class OneHunt(Api):
 
 
 class Cancel(Api):
-    """Stop searching."""
+    """Cancels a hunt."""
 
     @operation(N_("Cancel the hunt and keep its findings. Has no effect on a finished hunt."), hunt_shapes.HuntShape, body=None)
     def post(self, request, id):

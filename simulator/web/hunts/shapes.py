@@ -8,7 +8,7 @@ from simulator.web.histories.shapes import MODELS
 
 
 class NewHunt(s.Serializer):
-    """Exactly one of `scenario` (a key) and `document`; `config` is laid over its Config, `{"faulty": ...}` say."""
+    """Exactly one of `scenario` (a key) and `document`. `config` overrides its options, for example `{"faulty": ...}`."""
 
     scenario = s.SlugField(max_length=100, required=False)
     document = shapes.Document(required=False)
@@ -22,13 +22,13 @@ class NewHunt(s.Serializer):
 
 
 class SaidAction(shapes.JournalAction):
-    """An Action with what it is in words."""
+    """An action with its description."""
 
     said = s.CharField()
 
 
 class FindingShape(s.Serializer):
-    """A broken promise: the first of its seed."""
+    """The first invariant violation of a seed."""
 
     seed = s.IntegerField()
     property = s.CharField()
@@ -37,14 +37,14 @@ class FindingShape(s.Serializer):
 
 
 class WorstShape(FindingShape):
-    """The finding that comes first in simulated time; of equal ones the lowest seed's."""
+    """The earliest violation in simulated time. Ties go to the lowest seed."""
 
     actions = SaidAction(many=True, allow_null=True, help_text=N_("All actions applied up to that time; null until the seed has been "
                                                                   "examined."))
 
 
 class ShrunkShape(s.Serializer):
-    """The Actions that are left and still break the promise, with the nemesis asleep."""
+    """The minimised actions that still reproduce the violation with the nemesis off."""
 
     actions = SaidAction(many=True)
     tried = s.IntegerField()
@@ -54,7 +54,7 @@ class ShrunkShape(s.Serializer):
 
 
 class HuntShape(s.Serializer):
-    """A search through seeds for one that breaks a promise."""
+    """A search over seeds for an invariant violation."""
 
     id = s.UUIDField()
     state = s.ChoiceField(choices=("queued", "running", "done", "cancelled", "failed", "budget"))
@@ -104,7 +104,7 @@ class Reason(s.Serializer):
 
 
 class WhyShape(s.Serializer):
-    """Why something happened: Lamport and vector time of the event, and the smallest slice of its past, oldest first."""
+    """The causes of an event: its Lamport and vector timestamps, and a minimal slice of its causal past, oldest first."""
 
     event = s.IntegerField()
     at_ns = s.IntegerField()

@@ -21,7 +21,7 @@ from simulator.web.who import who_of
 @page("GET")
 def code(request: HttpRequest) -> HttpResponse:
     """The form for entering a lesson's code."""
-    typed = storage.spelled(request.GET.get("code", ""))[:20]
+    typed = storage.normalized(request.GET.get("code", ""))[:20]
     return redirect("follow-lesson", code=typed) if typed else _field(request)
 
 
@@ -29,11 +29,11 @@ def code(request: HttpRequest) -> HttpResponse:
 def lesson(request: HttpRequest, code: str) -> HttpResponse:
     """Redirect to the teacher's current stage."""
     throttle("read", who_of(request), asker(request))  # codes are short, so prevent enumeration
-    typed = storage.spelled(code)[:20]
+    typed = storage.normalized(code)[:20]
     try:
-        shown = storage.found(typed).shown
-    except Mistake as slip:
-        return _field(request, typed, slip.say(_), slip.status)
+        shown = storage.get(typed).shown
+    except Mistake as error:
+        return _field(request, typed, error.say(_), error.status)
     if shown is None:
         return _field(request, typed, _("This lesson has ended."), 410)
     stage = reverse("compare", args=[shown["comparison"]]) if shown["comparison"] else reverse("run", args=[shown["runs"][0]])

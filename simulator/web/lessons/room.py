@@ -14,13 +14,13 @@ from simulator.runs.lessons import storage
 from simulator.runs.lessons.storage import Lesson
 from simulator.runs.reader import subscribe
 
-LOOK_S = 5.0
+POLL_S = 5.0
 """The polling interval when no update is announced."""
 
 AWAY_MS = 90_000
 """The teacher counts as away after this long without an update. Browsers throttle hidden windows to one timer a minute."""
 
-FORGOTTEN_S = 20.0
+MISSING_GRACE_S = 20.0
 """The grace period for a missing lesson. After Redis loses its data, the teacher's next update restores it."""
 
 log = logging.getLogger(__name__)
@@ -32,20 +32,20 @@ class Seat:
     def __init__(self, room: "Room"):
         self.id = str(uuid4())
         self.room = room
-        self.news = asyncio.Event()
-        self._told: tuple[str, int] | None = None
+        self.changed = asyncio.Event()
+        self._sent: tuple[str, int] | None = None
 
     async def next(self) -> dict[str, Any]:
         """Wait until the state differs from the last one sent, and return the message."""
-        while self._told == self.room.standing:
-            self.news.clear()
-            await self.news.wait()
-        self._told = self.room.standing
-        return self.room.told()
+        while self._sent == self.room.version:
+            self.changed.clear()
+            await self.changed.wait()
+        self._sent = self.room.version
+        return self.room.message()
 
     async def leave(self) -> None:
         """Leave the room. The last follower closes it."""
-        await self.room.let_go(self)
+        await self.room.remove(self)
 
 
 class Room:
@@ -56,15 +56,15 @@ class Room:
         self.seats: dict[str, Seat] = {}
         self.lesson: Lesson | None = None
         self.state = "led"
-        self._read = self._there = time.monotonic()
-        self._keeper: asyncio.Task[None] | None = None
+        self._read = self._last_seen = time.monotonic()
+        self._poller: asyncio.Task[None] | None = None
 
     @property
-    def standing(self) -> tuple[str, int]:
+    def version(self) -> tuple[str, int]:
         """Changes whenever followers need an update."""
         return self.state, self.lesson.number if self.lesson else 0
 
-    def told(self) -> dict[str, Any]:
+    def message(self) -> dict[str, Any]:
         """The message for followers. `age_ms` is the age of the clock reading in it."""
         shown = self.lesson and self.lesson.shown
         age_ms = self.lesson.age_ms + round(1000 * (time.monotonic() - self._read)) if self.lesson else 0
@@ -75,21 +75,21 @@ class Room:
         seat = Seat(self)
         self.seats[seat.id] = seat
         try:
-            if self._keeper is None or self.state != "led":
-                self._take_in(await asyncio.to_thread(storage.found, self.code))
+            if self._poller is None or self.state != "led":
+                self._update(await asyncio.to_thread(storage.get, self.code))
             await asyncio.to_thread(storage.join, self.code, seat.id)
         except BaseException:
             self._close_without(seat)
             raise
-        if self._keeper is None:
-            self._keeper = asyncio.create_task(self._keep(), name=f"lesson {self.code}")
+        if self._poller is None:
+            self._poller = asyncio.create_task(self._poll(), name=f"lesson {self.code}")
         return seat
 
-    async def let_go(self, seat: Seat) -> None:
+    async def remove(self, seat: Seat) -> None:
         """Remove a follower."""
         self._close_without(seat)
         with suppress(RedisError):  # the entry expires after 30 s anyway
-            await asyncio.to_thread(storage.rise, self.code, seat.id)
+            await asyncio.to_thread(storage.leave, self.code, seat.id)
 
     def _close_without(self, seat: Seat) -> None:
         self.seats.pop(seat.id, None)
@@ -97,35 +97,35 @@ class Room:
             return
         if _rooms().get(self.code) is self:
             del _rooms()[self.code]
-        if self._keeper:
-            self._keeper.cancel()
-            self._keeper = None
+        if self._poller:
+            self._poller.cancel()
+            self._poller = None
 
-    async def _keep(self) -> None:
+    async def _poll(self) -> None:
         """Reload the lesson on every announcement, and periodically without one."""
         counted = time.monotonic()
         async with subscribe([storage.topic(self.code)]) as queue:
             while True:  # read after subscribing, so that no update is missed
                 try:
-                    self._take_in(await asyncio.to_thread(storage.look, self.code))
+                    self._update(await asyncio.to_thread(storage.find, self.code))
                     if time.monotonic() - counted >= storage.SEAT_S / 3:
-                        await asyncio.to_thread(storage.sit, self.code, list(self.seats))
+                        await asyncio.to_thread(storage.mark_present, self.code, list(self.seats))
                         counted = time.monotonic()
-                except RedisError as trouble:
+                except RedisError as error:
                     if self.state != "silent":
-                        log.warning("lesson %s is not heard: %s", self.code, trouble)
+                        log.warning("lesson %s is not heard: %s", self.code, error)
                     self.state = "silent"
                 for seat in self.seats.values():
-                    seat.news.set()
+                    seat.changed.set()
                 with suppress(TimeoutError):
-                    await asyncio.wait_for(queue.get(), LOOK_S)
+                    await asyncio.wait_for(queue.get(), POLL_S)
 
-    def _take_in(self, lesson: Lesson | None) -> None:
+    def _update(self, lesson: Lesson | None) -> None:
         now = time.monotonic()
         if lesson is None:
-            self.state = "silent" if now - self._there < FORGOTTEN_S else "over"
+            self.state = "silent" if now - self._last_seen < MISSING_GRACE_S else "over"
             return
-        self.lesson, self._read, self._there = lesson, now, now
+        self.lesson, self._read, self._last_seen = lesson, now, now
         self.state = "over" if lesson.shown is None else "away" if lesson.age_ms > AWAY_MS else "led"
 
 
@@ -138,5 +138,5 @@ def _rooms() -> dict[str, Room]:
 
 async def take_seat(code: str) -> Seat:
     """Join the lesson with this code. Raises Mistake or RedisError on failure."""
-    code = storage.spelled(code)
+    code = storage.normalized(code)
     return await _rooms().setdefault(code, Room(code)).take()

@@ -22,7 +22,7 @@ DIGITS = 15
 
 
 class Runs(Api):
-    """One's own runs."""
+    """The caller's runs."""
 
     @operation(N_("List your runs, newest first. Filter with `?state=`."), shapes.page_of(shapes.RunShape), 400, operation_id="runs_list",
                parameters=[OpenApiParameter("state", str, enum=State.values), *PAGING])
@@ -44,7 +44,7 @@ class Runs(Api):
 
 
 class Import(Api):
-    """A run as one document."""
+    """Imports an exported run."""
 
     parser_classes = (SpooledJSON,)
 
@@ -105,7 +105,7 @@ class Branch(Api):
 
 
 class Cancel(Api):
-    """Stop computing."""
+    """Cancels a run."""
 
     @operation(
         N_("Cancel the run and keep the results so far. Has no effect on a finished run."),
@@ -117,7 +117,7 @@ class Cancel(Api):
 
 
 class Anew(Api):
-    """The same again."""
+    """Recomputes a run."""
 
     @operation(
         N_("Recompute the run with the current engine. The new run also shows the older result."),
@@ -128,7 +128,7 @@ class Anew(Api):
 
 
 class Segments(Api):
-    """Where the Segments of a run lie."""
+    """The index of a run's segments."""
 
     @operation(N_("The segments stored so far, including shared ones, in order."), shapes.SegmentShape(many=True))
     def get(self, request, id):
@@ -136,7 +136,7 @@ class Segments(Api):
 
 
 class OneSegment(Api):
-    """One Segment."""
+    """One segment."""
 
     @operation(
         N_("zlib-compressed msgpack, with columns as typed little-endian binary."),
@@ -159,7 +159,7 @@ class OneSegment(Api):
 
 
 class Why(Api):
-    """Why something happened."""
+    """Explains an event."""
 
     def get_throttles(self):
         """The run is computed again up to the event, but for a class that asks what its teacher has asked."""
@@ -179,7 +179,7 @@ class Why(Api):
 
 
 class Summary(Api):
-    """The numbers of a run."""
+    """The summary of a run."""
 
     @operation(N_("The run's summary; 404 until it is available."), OpenApiTypes.OBJECT)
     def get(self, request, id):

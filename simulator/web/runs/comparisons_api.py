@@ -13,7 +13,7 @@ from simulator.web.runs.api import change
 
 
 class Comparisons(Api):
-    """One's own comparisons."""
+    """The caller's comparisons."""
 
     @operation(
         N_("List your comparisons, newest first."),
@@ -55,7 +55,7 @@ class OneComparison(Api):
 
 
 class Branch(Api):
-    """What-if, in all lanes at once."""
+    """Branches all lanes at once."""
 
     @operation(
         N_("Branch the comparison: the new runs are identical up to `at_ns`, where the action is applied to all of them."),

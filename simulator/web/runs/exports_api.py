@@ -203,7 +203,7 @@ class SeriesJSON(SeriesCSV):
 
 
 class WholeDocument(Export):
-    """Everything that a run is."""
+    """The complete run as one document."""
 
     @operation(N_("The run as a single document. Posting it to /api/runs/import/ reproduces the same digest."), OpenApiTypes.OBJECT, 409, 413)
     def get(self, request, id):

@@ -31,14 +31,14 @@ class HTMLFile(Api):
         """Add the heavy throttle, because the embedded explanations are recomputed."""
         return [*super().get_throttles(), Heavy()]
 
-    def file(self, thing: Run | Comparison, address: str) -> HttpResponse:
+    def file(self, item: Run | Comparison, address: str) -> HttpResponse:
         """The file as a download. `address` is the item's path on this server. Exporting counts as sharing, so it may need confirmation."""
-        service.needs_consent(service.of_sharing(thing, str(Visibility.UNLISTED)), confirmed(self.request))
-        reachable = thing.visibility != Visibility.PRIVATE and not on_loopback(self.request)
-        page = html_file.page(thing, self.request.build_absolute_uri(address) if reachable else "")
+        service.needs_consent(service.of_sharing(item, str(Visibility.UNLISTED)), confirmed(self.request))
+        reachable = item.visibility != Visibility.PRIVATE and not on_loopback(self.request)
+        page = html_file.page(item, self.request.build_absolute_uri(address) if reachable else "")
         answer = HttpResponse(page, content_type=f"{HTML}; charset=utf-8")
-        name = slugify(display.title_of(thing))[:NAME_AT_MOST] or thing.pk
-        engine = display.lanes_of(thing)[0].engine_version
+        name = slugify(display.title_of(item))[:NAME_AT_MOST] or item.pk
+        engine = display.lanes_of(item)[0].engine_version
         answer["Content-Disposition"] = f'attachment; filename="distviz-{name}-engine-{engine}.html"'
         answer["Distviz-Engine"] = answer["Distviz-Run-Engine"] = engine
         return answer

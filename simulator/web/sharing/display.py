@@ -18,16 +18,16 @@ UNSEEN = ("schema", "sources", "modelled", "left_out")
 """Fields of a SYSTEM that only its own page needs."""
 
 
-def lanes_of(thing: Run | Comparison) -> list[Run]:
+def lanes_of(item: Run | Comparison) -> list[Run]:
     """The runs on the stage, in lane order."""
-    return list(thing.runs.select_related("scenario").order_by("lane")) if isinstance(thing, Comparison) else [thing]
+    return list(item.runs.select_related("scenario").order_by("lane")) if isinstance(item, Comparison) else [item]
 
 
-def data(thing: Run | Comparison, lanes: Sequence[Run]) -> dict[str, Any]:
+def data(item: Run | Comparison, lanes: Sequence[Run]) -> dict[str, Any]:
     """`page_data` (see pages.py) of a read-only stage with `lanes` of `item`, in the active language."""
     runs = [shown.run(lane, STRANGE) for lane in lanes]
     system = shown.system(runs[0]["system"])
-    comparison = shown.brief_comparison(thing, STRANGE) if isinstance(thing, Comparison) else None
+    comparison = shown.brief_comparison(item, STRANGE) if isinstance(item, Comparison) else None
     return {
         "who": STRANGER, "read_only": True, "runs": runs, "comparison": comparison, "trial": None, "t_ns": None,
         "system": system and {name: value for name, value in system.items() if name not in UNSEEN},
@@ -36,7 +36,7 @@ def data(thing: Run | Comparison, lanes: Sequence[Run]) -> dict[str, Any]:
     }
 
 
-def title_of(thing: Run | Comparison) -> str:
+def title_of(item: Run | Comparison) -> str:
     """The stage's title in the active language."""
-    whole = thing.title if isinstance(thing, Comparison) else thing.document["title"]
-    return str(service.discreet(in_language(whole), thing, STRANGE))
+    whole = item.title if isinstance(item, Comparison) else item.document["title"]
+    return str(service.discreet(in_language(whole), item, STRANGE))

@@ -27,7 +27,7 @@ def framed(view: Callable[..., HttpResponse]) -> Callable[..., HttpResponse]:
     @xframe_options_exempt
     @csp_replace({"frame-ancestors": None})
     @wraps(view)
-    def answered(request: HttpRequest, **named: UUID) -> HttpResponse:
+    def wrapper(request: HttpRequest, **named: UUID) -> HttpResponse:
         if request.method not in METHODS:
             return HttpResponseNotAllowed(METHODS)
         try:
@@ -36,7 +36,7 @@ def framed(view: Callable[..., HttpResponse]) -> Callable[..., HttpResponse]:
             sentence = _("This run is private or no longer exists.")
             return HttpResponse(render_to_string("embed_missing.html", {"sentence": sentence}), status=404)
 
-    return answered
+    return wrapper
 
 
 @framed
@@ -51,7 +51,7 @@ def compare(request: HttpRequest, id: UUID) -> HttpResponse:
     return _stage(request, lookup.comparison(id, display.STRANGE), reverse("compare", args=[id]))
 
 
-def _stage(request: HttpRequest, thing: Run | Comparison, address: str) -> HttpResponse:
-    data = display.data(thing, display.lanes_of(thing))
+def _stage(request: HttpRequest, item: Run | Comparison, address: str) -> HttpResponse:
+    data = display.data(item, display.lanes_of(item))
     data |= {"socket": "/ws/", "t_ns": start_ns(request.GET.get("t"), data["runs"][0]["duration_ns"]), "original": address}
-    return HttpResponse(render_to_string("embed.html", {"title": display.title_of(thing), "page_data": data}))
+    return HttpResponse(render_to_string("embed.html", {"title": display.title_of(item), "page_data": data}))

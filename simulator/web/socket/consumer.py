@@ -129,7 +129,7 @@ class Socket:
             raise Http404
         run = snapshot.run
         window = Window(message.number, run.segment_count)
-        self.watches[run.pk] = Watch(run.pk, window, service.standing(run), run.unfinished, run.segment_count, time.monotonic(), message.newest)
+        self.watches[run.pk] = Watch(run.pk, window, service.status_key(run), run.unfinished, run.segment_count, time.monotonic(), message.newest)
         await self.emit({"type": "websocket.send", "text": snapshot.text(self.who, self.language)})
         self.wake.set()
 
@@ -201,7 +201,7 @@ class Socket:
         try:
             await task
         except Exception:
-            log.exception("a socket's task failed")
+            log.exception("a websocket task failed")
             await self.close(BROKEN)
 
     async def listen(self) -> None:
@@ -237,7 +237,7 @@ class Socket:
         try:
             await self._tell_one(watch, await self.live.snapshot(run, pointer, LOOK_S / 2))
         except OperationalError as trouble:
-            log.warning("the database did not answer: %s", trouble)
+            log.warning("the database did not respond: %s", trouble)
 
     async def _tell_one(self, watch: Watch, snapshot: Snapshot | None) -> None:
         if self.watches.get(watch.run) is not watch:
@@ -247,8 +247,8 @@ class Socket:
             return await self._complain(Http404(), "")
         run = snapshot.run
         self._heard(run.pk, Pointer(run.segment_count, run.state))
-        if watch.due(run.segment_count, service.standing(run), time.monotonic()):
-            watch.told(run.segment_count, service.standing(run), run.unfinished, time.monotonic())
+        if watch.due(run.segment_count, service.status_key(run), time.monotonic()):
+            watch.told(run.segment_count, service.status_key(run), run.unfinished, time.monotonic())
             await self.emit({"type": "websocket.send", "text": snapshot.text(self.who, self.language)})
 
     async def _stuck(self, now: float) -> bool:
@@ -267,7 +267,7 @@ class Socket:
             try:
                 sent = [await self._send_one(watch) for watch in list(self.watches.values())]
             except OperationalError as trouble:
-                log.warning("the database did not answer: %s", trouble)
+                log.warning("the database did not respond: %s", trouble)
                 await asyncio.sleep(LOOK_S / 2)
                 continue
             if not any(sent):
@@ -307,10 +307,10 @@ class Socket:
             elif isinstance(trouble, Http404):
                 field, sentence = "run", str(SENTENCES[404])
             elif isinstance(trouble, (OperationalError, RedisError)):
-                log.warning("a service did not answer: %s", trouble)
+                log.warning("a service did not respond: %s", trouble)
                 sentence = str(SENTENCES[503])
             else:
-                log.error("a message over the socket failed", exc_info=trouble)
+                log.error("handling a websocket message failed", exc_info=trouble)
                 sentence = str(SENTENCES[500])
         await self._say({"is": "error", "error": sentence, "field": field, "tag": tag})
 

@@ -138,7 +138,7 @@ def _looked_at(run_id: UUID) -> Run | None:
     run = _run(run_id)
     if run is not None:
         service.with_teachers(run)
-        service.standing(run)
+        service.status_key(run)
         service.hidden_from(run, access.Who())
     return run
 

@@ -4,7 +4,7 @@ from contextlib import ExitStack
 
 import pytest
 
-from simulator.runs.jobs.places import Busy, Claim, Places
+from simulator.runs.jobs.places import Busy, Claim, ProcessPool
 
 
 class Process:
@@ -16,7 +16,7 @@ class Process:
 
 def admitted(*claims):
     """For each claim in turn, whether it gets a place at once while the earlier ones keep theirs."""
-    places, found = Places(4, Process), []
+    places, found = ProcessPool(4, Process), []
     with ExitStack() as held:
         for client, download in claims:
             try:
@@ -36,7 +36,7 @@ def test_downloads_never_hold_every_place():
 
 
 def test_the_client_with_the_fewest_places_goes_first():
-    places = Places(4, Process)
+    places = ProcessPool(4, Process)
     places._holding = [Claim("a", False), Claim("a", False), Claim("b", False)]
     places._waiting = [Claim(name, False) for name in "abcd"]
     assert places._next().client == "c"
@@ -46,14 +46,14 @@ def test_a_client_that_leaves_stops_waiting():
     def gone():
         raise ConnectionError
 
-    places = Places(1, Process)
+    places = ProcessPool(1, Process)
     with places.process(Claim("a", False), gone, 60), pytest.raises(ConnectionError):
         places.process(Claim("b", False), gone, 60).__enter__()
     assert not places._waiting and not places._holding
 
 
 def test_one_idle_process_is_kept_and_one_that_has_ended_is_replaced():
-    places = Places(4, Process)
+    places = ProcessPool(4, Process)
     with places.process(Claim("a", False), int, 0) as first, places.process(Claim("a", False), int, 0) as second:
         pass
     assert (first.ready, second.ready) == (True, False)

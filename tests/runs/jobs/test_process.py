@@ -87,7 +87,7 @@ def test_the_kernel_ends_a_job_that_holds_the_interpreter_when_its_time_is_up(st
 @pytest.mark.proof
 def test_a_process_that_has_grown_returns_its_memory_after_the_job(started):
     assert run(started, work.allocate, 10) == started.pid and started.ready
-    assert run(started, work.allocate, process.KEPT_BYTES // limits.MB) == started.pid
+    assert run(started, work.allocate, process.MAX_GROWTH_BYTES // limits.MB) == started.pid
     assert not started.ready and not alive(started.pid)
 
 

@@ -143,6 +143,6 @@ def test_accounts_are_created_in_batches(boss, count, django_assert_max_num_quer
 
 
 def test_a_list_that_would_not_fit_the_confirmation_form_is_refused(boss, monkeypatch):
-    monkeypatch.setattr("simulator.web.accounts.admin_pages.KEPT_BYTES", 10)
+    monkeypatch.setattr("simulator.web.accounts.admin_pages.SIGNED_MAX_BYTES", 10)
     page = boss.post("/admin/auth/user/import/", {"file": ContentFile(text().encode(), "class.csv")})
     assert "Split it into several files" in page.content.decode()

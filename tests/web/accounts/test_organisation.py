@@ -23,11 +23,11 @@ def provider(settings):
     settings.OIDC_ISSUER, settings.OIDC_RP_CLIENT_ID, settings.OIDC_RP_CLIENT_SECRET = one.url, "distviz", "hidden"
     settings.AUTHENTICATION_BACKENDS = [*settings.AUTHENTICATION_BACKENDS, "simulator.web.accounts.openid.Organisation"]
     settings.OIDC_ALLOWED_DOMAINS = ["*"]
-    openid.described.cache_clear()
+    openid.discovery.cache_clear()
     yield one
     one.shutdown()
     one.server_close()
-    openid.described.cache_clear()
+    openid.discovery.cache_clear()
 
 
 def callback(client, provider, **claims):

@@ -22,19 +22,19 @@ CHUNK = 50
 class Command(BaseCommand):
     """The path of every Hunt: search, worst seed, minimal schedule."""
 
-    help = "Run a scenario under many seeds with its nemesis on; say how often a promise is broken, and the smallest schedule that breaks it."
+    help = "Run a scenario with many seeds under random fault injection. Report how often an invariant is violated, and a minimal fault schedule."
     requires_system_checks = []
 
     def add_arguments(self, parser):
         """See --help."""
         parser.add_argument("scenario", metavar="SCENARIO", help="a scenario's JSON file, an exported run, - for standard input, or the key of a built-in scenario")
-        parser.add_argument("--seeds", type=int, default=1000, help="how many (1000)")
-        parser.add_argument("--first-seed", type=int, default=1, help="the first of them (1)")
+        parser.add_argument("--seeds", type=int, default=1000, help="number of seeds (default: 1000)")
+        parser.add_argument("--first-seed", type=int, default=1, help="first seed (default: 1)")
         parser.add_argument("--set", action="append", default=[], metavar="KEY=VALUE", dest="pairs", help=(
-            "change an option, e.g. faulty=promise_is_not_persisted, nemesis.rate_per_s=5, duration_s=10"))
-        parser.add_argument("--model", choices=MODELS, default="", help="look for histories that this consistency model rejects, not for broken promises")
+            "override an option, e.g. faulty=promise_is_not_persisted, nemesis.rate_per_s=5, duration_s=10"))
+        parser.add_argument("--model", choices=MODELS, default="", help="search for histories that violate this consistency model, instead of invariant violations")
         add_systems(parser)
-        parser.add_argument("--json", action="store_true", help="print everything as JSON")
+        parser.add_argument("--json", action="store_true", help="print the full result as JSON")
 
     def handle(self, *args, scenario=None, seeds=1000, first_seed=1, pairs=(), model="", json=False, systems=None, **options):
         """Print what was found; CommandError with one sentence where something is wrong."""
@@ -59,11 +59,11 @@ class Command(BaseCommand):
         except Mistake as mistake:
             raise CommandError(str(mistake.sentence)) from None
         except NodeError as error:
-            raise CommandError(str(folder.blamed(error))) from None
+            raise CommandError(str(folder.custom_error_message(error))) from None
         except OSError as trouble:
             raise CommandError(f"{trouble.filename}: {trouble.strerror}.") from None
         except Exception as error:
-            if said := folder.blamed(error) or place_of(error):  # in code of a system's own: first where, then the trace
+            if said := folder.custom_error_message(error) or place_of(error):  # in code of a system's own: first where, then the trace
                 self.stderr.write(said)
             raise
         self.stdout.write(_json(found) if json else "\n".join(_lines(found, document)))
@@ -100,10 +100,10 @@ def _lines(found: dict, document: "ScenarioDocument"):
     from simulator.runs.told import told
 
     low, high = found["interval"]
-    yield f"violations: {found['violations']:,} of {found['done']:,} seeds ({found['rate']:.3%}; 95 %: {low:.3%} to {high:.3%})"
+    yield f"violations: {found['violations']:,} of {found['done']:,} seeds ({found['rate']:.3%}; 95 % CI: {low:.3%} to {high:.3%})"
     yield f"events: {found['events']:,}"
     if found["model"]:
-        yield f"histories that are not {found['model']}: {found['violations']:,}"
+        yield f"histories that violate {found['model']}: {found['violations']:,}"
     for one in document.facts.properties:
         if one.always and found["model"]:
             continue  # it was not looked at
@@ -115,9 +115,9 @@ def _lines(found: dict, document: "ScenarioDocument"):
     worst = found["earliest"][0]
     yield f"worst seed: {worst['seed']}: {told(worst)} (at {worst['at_ns'] / 1e9:.9f} s)"
     if small["state"] == "lost":
-        yield "minimal schedule: without the nemesis itself the promise holds"
+        yield "minimal schedule: none; the violation does not recur when the faults are replayed without the nemesis"
         return
-    yield f"minimal schedule: {len(small['actions'])} of {len(small['schedule'])} actions, after {small['tried']} tries"
+    yield f"minimal schedule: {len(small['actions'])} of {len(small['schedule'])} actions, after {small['tried']} attempts"
     for action in small["actions"]:
         params = " ".join(f"{name}={value}" for name, value in action["params"].items())
         yield f"  {action['at_ns'] / 1e9:.9f} s  {' '.join(filter(None, (action['kind'], action['target'], params)))}"

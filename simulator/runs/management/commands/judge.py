@@ -25,19 +25,19 @@ class Command(BaseCommand):
     """The path of every history, from a file to its verdicts."""
 
     help = (
-        "Judge a history of clients' operations (Jepsen's EDN, JSON, history.txt or log, a folder or an archive of its store, rows of a run, "
-        "lines of events) by every consistency model, and one of transactions by every isolation level. "
-        "The exit code covers all models that are checked: 0 they hold, 1 one is violated, 2 one is undecided, "
-        "or the file cannot be read. Of several histories, the worst one counts: 1 before 2 before 0.")
+        "Check a history of client operations against every consistency model, or a transaction history against every isolation level. "
+        "Accepts Jepsen's EDN, JSON, history.txt or log, a Jepsen store as a folder or archive, a run's exported rows, or one event per line. "
+        "The exit code covers all checked models: 0 if all hold, 1 if one is violated, 2 if one is undecided "
+        "or the file cannot be read. With several histories, 1 takes precedence over 2, and 2 over 0.")
     requires_system_checks = []
 
     def add_arguments(self, parser):
         """See --help."""
-        parser.add_argument("file", metavar="FILE", help="the history, or a folder that holds some; - for standard input")
-        parser.add_argument("--model", action="append", choices=(*MODELS, *LEVELS, *PROMISES), dest="models", help="only this one; may be repeated")
-        parser.add_argument("--initial", metavar="VALUE", help="what was there at first, as JSON or a text; null unless another value is the only one that fits")
-        parser.add_argument("--object", choices=KINDS, help="what the operations are done to; found out by their names where it is left out")
-        parser.add_argument("--json", action="store_true", help="print everything as JSON, the witness orders included")
+        parser.add_argument("file", metavar="FILE", help="a history file or a folder of histories; - for standard input")
+        parser.add_argument("--model", action="append", choices=(*MODELS, *LEVELS, *PROMISES), dest="models", help="check only this model; may be repeated")
+        parser.add_argument("--initial", metavar="VALUE", help="the initial value, as JSON or text (default: null, unless only one other value is consistent with the history)")
+        parser.add_argument("--object", choices=KINDS, help="the data type that the operations act on (default: inferred from their names)")
+        parser.add_argument("--json", action="store_true", help="print the full result as JSON, including witness orders")
 
     def handle(self, *args, file, models=None, initial=None, json=False, **options):
         """Print the verdicts and leave with their code; CommandError with one sentence where the file is none."""
@@ -77,11 +77,11 @@ def _lines(answer: dict):
     name = answer["name"] and f"{answer['name']}: "
     transactional = any(row["f"] == "txn" for row in by_id.values())
     clients = len({row["client"] for row in by_id.values()})
-    yield f"{name}{_counted(len(by_id), 'transaction' if transactional else 'operation')} of {_counted(clients, 'client')}"
+    yield f"{name}{_counted(len(by_id), 'transaction' if transactional else 'operation')} from {_counted(clients, 'client')}"
     if answer["object"] != KINDS[0]:
-        yield f"judged as: {answer['object']} (--object says another)"
+        yield f"data type: {answer['object']} (override with --object)"
     if answer["guessed"]:
-        yield f"at first: {json.dumps(answer['initial'])}, for no other value fits (--initial says another)"
+        yield f"initial value: {json.dumps(answer['initial'])}, the only one consistent with the history (override with --initial)"
     if not answer["verdicts"]:
         yield "none of the requested models applies to this history"
     for row in answer["verdicts"]:
@@ -89,7 +89,7 @@ def _lines(answer: dict):
         if row["conflict"] is not None and not (answer["isolation"] and "anomaly" in row):
             yield from (f"    {_told(by_id[number])}" for number in row["conflict"])
             if not row["smallest"]:
-                yield "    (it may be possible to leave some of these out)"
+                yield "    (this set may not be minimal)"
     for one in answer["isolation"] or ():
         yield f"{one['name']} ({one['title']}): {one['sentence']}"
         yield from (f"    {step['sentence']}" for step in one["steps"])
@@ -108,5 +108,5 @@ def _told(row: dict) -> str:
     values = [f"key {row['key']}"] if row["key"] is not None else []
     values += [f"value {json.dumps(row['value'])}"] if row["value"] is not None else []
     values += [f"got {json.dumps(row['result'])}"] if row["f"] in (*ANSWERED, "poll", "send") and row["outcome"] == "ok" else []
-    ended = f"{row['outcome']} at {row['completed_ns']}" if row["completed_ns"] is not None and row["outcome"] != "info" else "its end is unknown"
+    ended = f"{row['outcome']} at {row['completed_ns']}" if row["completed_ns"] is not None and row["outcome"] != "info" else "outcome unknown"
     return f"{row['id']}: {' '.join([row['client'], row['f'], ', '.join(values)]).strip()} ({row['invoked_ns']}, {ended})"

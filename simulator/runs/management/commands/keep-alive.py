@@ -36,8 +36,8 @@ class Command(BaseCommand):
             found = compared(read, start_ms)
         except Mistake as mistake:
             raise CommandError(mistake.sentence) from None
-        except OSError as trouble:
-            raise CommandError(f"{trouble.filename}: {trouble.strerror}.") from None
+        except OSError as error:
+            raise CommandError(f"{error.filename}: {error.strerror}.") from None
         self.stdout.write(json.dumps(found, indent=1) if options["json"] else "\n".join(map(_line, found)))
 
 

@@ -5,7 +5,7 @@ from typing import Any
 
 from django.core.management.base import BaseCommand, CommandParser
 
-from simulator.runs.management.options import add_own_folder, how
+from simulator.runs.management.options import add_own_folder, command_hints
 
 
 class Command(BaseCommand):
@@ -26,6 +26,6 @@ class Command(BaseCommand):
         key, files = new_strategy(name, systems)
         for file in files:
             self.stdout.write(f"wrote {file.relative_to(Path.cwd()) if file.is_relative_to(Path.cwd()) else file}")
-        program, more, start = how(systems)
+        program, more, start = command_hints(systems)
         self.stdout.write(f"run it:   {program} simulate one-slow-server --set strategy.name={key}{more}")
         self.stdout.write(f"watch it: {start or 'make run (menus have it from the next start on, under Other)'}")

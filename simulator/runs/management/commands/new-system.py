@@ -5,7 +5,7 @@ from typing import Any
 
 from django.core.management.base import BaseCommand, CommandParser
 
-from simulator.runs.management.options import add_own_folder, how
+from simulator.runs.management.options import add_own_folder, command_hints
 
 
 class Command(BaseCommand):
@@ -26,7 +26,7 @@ class Command(BaseCommand):
         scenario, files = new_system(name, systems)
         for file in files:
             self.stdout.write(f"wrote {file.relative_to(Path.cwd()) if file.is_relative_to(Path.cwd()) else file}")
-        program, more, start = how(systems)
+        program, more, start = command_hints(systems)
         self.stdout.write(f"run it:       {program} simulate {scenario}{more}")
         self.stdout.write(f"find its bug: {program} hunt {scenario} --seeds 100 --set faulty=number_is_not_persisted{more}")
         self.stdout.write(f"watch it:     {start or 'make run (the gallery has it from the next start on)'}")

@@ -13,7 +13,7 @@ NAME = "admin"
 class Command(BaseCommand):
     """Safe to run again: it does what is missing."""
 
-    help = "Migrate, load the built-in scenarios, collect static files (deployed mode), make the first administrator."
+    help = "Migrate the database, load the built-in scenarios, collect static files (deployed mode) and create the first administrator."
 
     def handle(self, *args, **options):
         """Print, once, how the new administrator signs in."""
@@ -29,4 +29,4 @@ class Command(BaseCommand):
         if not users.filter(is_superuser=True).exists():
             password = secrets.token_urlsafe(12)
             users.create_superuser(NAME, password=password)
-            self.stdout.write(f"sign in to /admin/ as {NAME} with the password {password} (it is shown only this once)")
+            self.stdout.write(f"sign in to /admin/ as {NAME} with the password {password} (shown only once)")

@@ -11,7 +11,7 @@ from django.db import close_old_connections
 
 from simulator.runs.scheduling import task_queue
 from simulator.runs.reconcile import reconcile
-from simulator.runs.owners.retention import tidy
+from simulator.runs.owners.retention import delete_expired
 
 TIDY_EVERY_S = 3600
 
@@ -21,17 +21,17 @@ log = logging.getLogger("simulator.runs.reconcile")
 class Command(BaseCommand):
     """One pass, or one every few seconds."""
 
-    help = "Queue again the runs that are unfinished and that no worker is at work on, and delete old work (DISTVIZ_KEEP_DAYS)."
+    help = "Requeue unfinished work that no worker is processing, and delete expired work (DISTVIZ_KEEP_DAYS)."
 
     def add_arguments(self, parser):
         """--every SECONDS."""
-        parser.add_argument("--every", type=float, metavar="SECONDS", help="go on for ever, with this pause")
+        parser.add_argument("--every", type=float, metavar="SECONDS", help="repeat forever at this interval")
 
     def handle(self, *args, every=None, **options):
         """Print how many were queued, or loop."""
         if every is None:
-            self.stdout.write(f"{reconcile()} queued again")
-            tidy()
+            self.stdout.write(f"{reconcile()} requeued")
+            delete_expired()
             return
         if not settings.DISTVIZ_ON_DEMAND:
             task_queue.queue_preparation()
@@ -49,11 +49,11 @@ class Command(BaseCommand):
         try:
             reconcile()
             if due:
-                tidy()
+                delete_expired()
         except (redis.RedisError, DatabaseTrouble) as trouble:
             if not troubled:
-                log.warning("cannot look after runs for the moment: %s", trouble)
+                log.warning("reconciliation failed, will retry: %s", trouble)
             return True
         if troubled:
-            log.info("looking after runs again")
+            log.info("reconciliation resumed")
         return False

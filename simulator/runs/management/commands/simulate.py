@@ -21,9 +21,9 @@ VERDICTS = ("stability", "service", "objective", "failures", "bottleneck_sentenc
 """What the judges say of a load comes first, a sentence each."""
 
 ANSWERS = {
-    "mapping.time_unit": """Answer with --mapping '{"time_unit": "dmy"}' for the day, "mdy" for the month.""",
-    "mapping.duration_factor": """Answer with --mapping '{"duration_factor": 0.001}' for milliseconds, 1 for seconds.""",
-    "mapping.pattern": """If it is a log, say how its lines are written: --mapping '{"pattern": "..."}', with log_format, LogFormat or """
+    "mapping.time_unit": """Add --mapping '{"time_unit": "dmy"}' if the day comes first, or "mdy" if the month does.""",
+    "mapping.duration_factor": """Add --mapping '{"duration_factor": 0.001}' for milliseconds, or 1 for seconds.""",
+    "mapping.pattern": """If it is a log, specify its line format: --mapping '{"pattern": "..."}', with log_format, LogFormat or """
                        "Envoy's format string.",
 }
 """What a file leaves open, and how to say it here."""
@@ -32,25 +32,25 @@ ANSWERS = {
 class Command(BaseCommand):
     """The path of every Run, from a document to its summary and digest."""
 
-    help = "Simulate a scenario and print its summary and digest. Needs no service."
+    help = "Simulate a scenario and print its summary and digest. Needs no running server."
     requires_system_checks = []
 
     def add_arguments(self, parser):
         """See --help."""
         parser.add_argument("scenario", nargs="?", metavar="SCENARIO", help=(
             "a scenario's JSON file, an exported run, - for standard input, or the key of a built-in scenario; "
-            "may be left out where --recording is given"))
-        parser.add_argument("--seed", type=int, help="instead of the scenario's")
+            "optional with --recording"))
+        parser.add_argument("--seed", type=int, help="override the scenario's seed")
         parser.add_argument("--set", action="append", default=[], metavar="KEY=VALUE", dest="pairs", help=(
-            "change an option, e.g. arrivals.rate_per_s=200, strategy.name=random, servers.0.count=5, duration_s=10"))
-        parser.add_argument("--recording", metavar="FILE", help="a log of requests to replay (CSV, JSON lines, access log; .gz)")
-        parser.add_argument("--mapping", metavar="JSON", help='how to read it, e.g. {"demand": "ms", ...}; guessed if absent')
+            "override an option, e.g. arrivals.rate_per_s=200, strategy.name=random, servers.0.count=5, duration_s=10"))
+        parser.add_argument("--recording", metavar="FILE", help="a request log to replay (CSV, JSON Lines or access log, optionally gzipped)")
+        parser.add_argument("--mapping", metavar="JSON", help='the column mapping, e.g. {"demand": "ms", ...} (default: detected)')
         parser.add_argument("--today", type=int, metavar="SERVERS", help=(
-            "how many servers answer the requests of the log today: tells their work from their waiting"))
+            "the number of servers that handled the logged traffic; used to separate service time from queueing time"))
         parser.add_argument("--objective", metavar="PROMISE", help=(
-            f'what the clients are promised, instead of what the scenario says, e.g. "{EXAMPLE}"'.replace("%", "%%")))
+            f'override the SLO of the scenario, e.g. "{EXAMPLE}"'.replace("%", "%%")))
         add_systems(parser)
-        parser.add_argument("--json", action="store_true", help="print the whole summary as JSON")
+        parser.add_argument("--json", action="store_true", help="print the full summary as JSON")
 
     def handle(self, *args, scenario=None, seed=None, pairs=(), recording=None, mapping=None, today=None, objective=None, json=False, systems=None, **options):
         """Print the summary; CommandError with one sentence where something is wrong."""
@@ -66,11 +66,11 @@ class Command(BaseCommand):
         except Mistake as mistake:
             raise CommandError(f"{mistake.sentence} {ANSWERS.get(mistake.field, '')}".strip()) from None
         except NodeError as error:
-            raise CommandError(str(folder.blamed(error))) from None
+            raise CommandError(str(folder.custom_error_message(error))) from None
         except OSError as trouble:
             raise CommandError(f"{trouble.filename}: {trouble.strerror}.") from None
         except Exception as error:
-            if said := folder.blamed(error) or place_of(error):  # in code of a system's own: first where, then the trace
+            if said := folder.custom_error_message(error) or place_of(error):  # in code of a system's own: first where, then the trace
                 self.stderr.write(said)
             raise
         self.stdout.write(_json(summary) if json else "\n".join([*_verdicts(summary), *_classes(summary), *_found(summary), *_lines(summary)]))
@@ -90,7 +90,7 @@ class Command(BaseCommand):
                 read = logs.read(file, Path(recording).name, mapping and loaded(mapping), servers=today)
             inputs[read.key] = read
         if name is None and not inputs:
-            raise CommandError("Name a scenario, or a log with --recording.")
+            raise CommandError("Specify a scenario, or a log with --recording.")
         whole = document_in(name) if name is not None else {"scenario": logs.replay(read, today)}
         inputs |= recordings_in(whole)
         document = overridden(parse(whole["scenario"]), pairs)
@@ -128,7 +128,7 @@ def document_in(name: str) -> dict:
     try:
         return check_document(json.loads(text))  # with recordings it is larger than a Scenario may be
     except (json.JSONDecodeError, UnicodeDecodeError) as trouble:
-        raise CommandError(f"{name} is not JSON: {trouble}.") from None
+        raise CommandError(f"{name} is not valid JSON: {trouble}.") from None
 
 
 def _json(summary: dict) -> str:

@@ -22,27 +22,27 @@ def new_system(name: str, own: Path | None = None) -> tuple[str, list[Path]]:
 
     Raises CommandError if the name is invalid or taken.
     """
-    key = checked(name)
+    key = module_name(name)
     scenario = f"{key.replace('_', '-')}-first"
     folder, module = own or ROOT / "scenarios" / "builtin" / key, (own or ROOT / "systems") / f"{key}.py"
     if key in registered() or (folder.exists() and not own) or module.exists() or scenario in builtin():
         raise CommandError(f"There is a system or a scenario called {key} already: choose another name.")
     facts = {"key": key, "title": title_of(key)}
-    return scenario, [written(module, "system.py.txt", facts),
-                      written(folder / f"{scenario}.json", "scenario.json.txt", facts)]
+    return scenario, [write_template(module, "system.py.txt", facts),
+                      write_template(folder / f"{scenario}.json", "scenario.json.txt", facts)]
 
 
 def new_strategy(name: str, own: Path | None = None) -> tuple[str, list[Path]]:
     """Write a strategy into the package, or into `own`. Returns its key and file. Raises CommandError for an unusable name."""
-    key = checked(name)
+    key = module_name(name)
     module = (own or ROOT / "parts/balancing/strategies") / f"{key}.py"
     if key in strategies() or module.exists():
         raise CommandError(f"There is a strategy called {key} already: choose another name.")
     facts = {"key": key, "title": title_of(key), "name": "".join(part.capitalize() for part in key.split("_"))}
-    return key, [written(module, "strategy.py.txt", facts)]
+    return key, [write_template(module, "strategy.py.txt", facts)]
 
 
-def checked(name: str) -> str:
+def module_name(name: str) -> str:
     """`name` as a module name, with hyphens replaced by underscores. Raises CommandError if it is invalid."""
     key = name.replace("-", "_")
     if not re.fullmatch(r"[a-z][a-z0-9]*(_[a-z0-9]+)*", key) or len(key) > NAME_AT_MOST:
@@ -58,7 +58,7 @@ def title_of(key: str) -> str:
     return key.replace("_", " ").capitalize()
 
 
-def written(file: Path, template: str, facts: dict[str, str]) -> Path:
+def write_template(file: Path, template: str, facts: dict[str, str]) -> Path:
     """Write a new file from a template. Raises FileExistsError if it exists."""
     text = Template((TEMPLATES / template).read_text(encoding="utf-8")).substitute(facts)
     file.parent.mkdir(parents=True, exist_ok=True)
