@@ -8,18 +8,18 @@ from distviz import places
 from distviz.version import asks_for_version, version
 
 COMMANDS = {
-    "run": "start everything and open http://127.0.0.1:8000/; Ctrl-C stops it",
-    "simulate": "run a scenario and print its verdict",
-    "hunt": "look for the seed that breaks a promise",
-    "judge": "judge a history of clients by every consistency model",
-    "keep-alive": "compare how long idle environments of functions are kept",
-    "new-system": "write a protocol of your own, ready to run",
-    "new-strategy": "write a load-balancing strategy of your own",
-    "prepare": "create or update the database of a deployment",
-    "reconcile": "queue unfinished work again, and delete old work",
-    "transfer-work": "give the work of a visitor to an account or another browser",
-    "backup": "write the whole database into one file",
-    "restore": "put a backup in the place of the database",
+    "run": "start all services on http://127.0.0.1:8000/; Ctrl-C stops them",
+    "simulate": "run a scenario and print its results",
+    "hunt": "search seeds for an invariant violation under fault injection",
+    "judge": "check a client history against consistency models and isolation levels",
+    "keep-alive": "compare serverless keep-alive policies on an invocation log",
+    "new-system": "generate a runnable skeleton of a custom protocol",
+    "new-strategy": "generate a skeleton of a custom load-balancing strategy",
+    "prepare": "create or migrate the database of a deployment",
+    "reconcile": "requeue unfinished work and delete expired work",
+    "transfer-work": "transfer a visitor's work to an account or another browser",
+    "backup": "back up the database to one file",
+    "restore": "restore the database from a backup",
 }
 
 
@@ -41,15 +41,15 @@ def main(arguments: list[str] | None = None) -> None:
 
 def _overview() -> str:
     lines = (f"  {name:<15}{what}" for name, what in COMMANDS.items())
-    return "\n".join(["usage: distviz COMMAND [OPTIONS]", "", *lines, "", "distviz COMMAND --help tells the options of each."])
+    return "\n".join(["usage: distviz COMMAND [OPTIONS]", "", *lines, "", "Run distviz COMMAND --help for a command's options."])
 
 
 def _run(words: list[str]) -> int:
-    parser = argparse.ArgumentParser(prog="distviz run", description="Start everything, for one person on this machine. Ctrl-C stops it.")
-    parser.add_argument("--port", help="where to listen on 127.0.0.1 (8000)")
-    parser.add_argument("--data", metavar="DIR", help="where to keep the database and all else")
-    parser.add_argument("--systems", metavar="DIR", help="a folder of systems and strategies of your own, which may change meanwhile")
-    parser.add_argument("--shared", action="store_true", help="several people use it: each browser owns its own work")
+    parser = argparse.ArgumentParser(prog="distviz run", description="Start all services for one user on this machine. Ctrl-C stops them.")
+    parser.add_argument("--port", help="port on 127.0.0.1 (default: 8000)")
+    parser.add_argument("--data", metavar="DIR", help="folder for the database and other data")
+    parser.add_argument("--systems", metavar="DIR", help="folder of custom systems and strategies, reloaded on change")
+    parser.add_argument("--shared", action="store_true", help="shared mode for several users: each browser owns its own work")
     options = parser.parse_args(words)
     if options.systems:
         os.environ["DISTVIZ_SYSTEMS"] = os.path.abspath(options.systems)

@@ -53,7 +53,7 @@ class Probe(Generic[T]):
             answer = await database_sync_to_async(self._check, thread_sensitive=False)()
         except (DatabaseError, redis.RedisError) as error:
             if self._result is not None:  # log once per outage
-                log.warning("a part does not answer: %s", error)
+                log.warning("a health check failed: %s", error)
         finally:
             if mine == self._began:
                 self._result, self._finished, self._task = answer, time.monotonic(), None

@@ -18,9 +18,9 @@ TIMEOUT_S = 8.0
 """Below the default scrape timeout of 10 s. Counting the rows of a large database is slow."""
 
 OWN = CollectorRegistry()
-SOCKETS = Gauge("distviz_sockets", "Open sockets.", registry=OWN, multiprocess_mode="livesum")
+SOCKETS = Gauge("distviz_sockets", "Open websockets.", registry=OWN, multiprocess_mode="livesum")
 SOCKETS.set(0)  # a process that gets the id of a dead one also gets its file
-SENT = Counter("distviz_sent_bytes", "Bytes that were handed to clients.", ["over"], registry=OWN)
+SENT = Counter("distviz_sent_bytes", "Bytes sent to clients.", ["over"], registry=OWN)
 
 
 class Shared(Collector):
@@ -30,17 +30,17 @@ class Shared(Collector):
         """Query the current values."""
         for kind in (Run, Hunt, Experiment):
             name = kind._meta.model_name
-            states = GaugeMetricFamily(f"distviz_{name}s", f"Each {name} in the database, by state.", labels=["state"])
+            states = GaugeMetricFamily(f"distviz_{name}s", f"Number of {name}s in the database, by state.", labels=["state"])
             counts = dict(kind.objects.order_by().values_list("state").annotate(Count("pk")))
             for state in State.values:
                 states.add_metric([state], counts.get(state, 0))
             yield states
-        queue = GaugeMetricFamily("distviz_queue_tasks", "Tasks that no worker has taken yet.", labels=["priority"])
+        queue = GaugeMetricFamily("distviz_queue_tasks", "Tasks waiting in the queue.", labels=["priority"])
         for title, priority in (("runs", 0), ("others", task_queue.LOW_PRIORITY)):
             queue.add_metric([title], task_queue.waiting(priority))
         yield queue
-        yield GaugeMetricFamily("distviz_workers", "Workers that answer.", workers.live_count())
-        spent = CounterMetricFamily("distviz_computing_seconds", "Seconds that workers spent, by kind of task.", labels=["task"])
+        yield GaugeMetricFamily("distviz_workers", "Workers with a recent heartbeat.", workers.live_count())
+        spent = CounterMetricFamily("distviz_computing_seconds", "Worker compute time in seconds, by task type.", labels=["task"])
         for task, seconds in workers.spent().items():
             spent.add_metric([task], seconds)
         yield spent

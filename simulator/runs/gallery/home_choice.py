@@ -29,7 +29,7 @@ def parse_choice(document: dict[str, Any] | None) -> Choice:
     try:
         return _parsed(document)
     except Mistake as error:
-        log.warning("a choice for the home page is not understood: %s", error)
+        log.warning("the stored home page choice is invalid: %s", error)
         return default_choice()
 
 

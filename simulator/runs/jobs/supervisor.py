@@ -81,7 +81,7 @@ class Supervisor:
         try:
             self._follow(job)
         except WorkCancelled:
-            log.info("a job was ended: its work was cancelled or handed to another task")
+            log.info("a job was killed: its work was cancelled or reassigned to another task")
         except Deferred:
             self._save()
             assert self._lease and self._lease.defer

@@ -41,7 +41,7 @@ def fail_fast(function: Callable[P, T]) -> Callable[P, T]:
     @wraps(function)
     def guarded(*arguments: P.args, **named: P.kwargs) -> T:
         if silent():
-            raise redis.ConnectionError("Redis did not answer a moment ago")
+            raise redis.ConnectionError("Redis was unreachable a moment ago")
         try:
             return function(*arguments, **named)
         except redis.RedisError:

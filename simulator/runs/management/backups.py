@@ -17,7 +17,7 @@ REPLACE = ("--clean", "--if-exists", "--no-owner", "--no-privileges", "--single-
 def back_up(path: Path) -> None:
     """Write a consistent snapshot while the service keeps running. The file is readable only by its owner."""
     if path.exists():
-        raise CommandError(f"{path} is there already.")
+        raise CommandError(f"{path} already exists.")
     draft = path.with_name(f"{path.name}.part")
     try:
         draft.unlink(missing_ok=True)  # left by a backup that was killed, perhaps with another mode
@@ -38,14 +38,14 @@ def back_up(path: Path) -> None:
 def restore(path: Path) -> None:
     """Replace the content of the database with the backup at `path`."""
     if not path.is_file():
-        raise CommandError(f"There is no file {path}.")
+        raise CommandError(f"{path} does not exist or is not a file.")
     if connection.vendor == "sqlite":
         try:
             with closing(sqlite3.connect(f"{path.resolve().as_uri()}?mode=ro", uri=True)) as copy, closing(_live()) as live:
                 copy.execute("SELECT count(*) FROM django_migrations")
                 copy.backup(live)
         except sqlite3.DatabaseError as error:
-            raise CommandError(f"{path} is not a backup of this kind of database: {error}.") from error
+            raise CommandError(f"{path} is not a valid SQLite backup: {error}.") from error
     else:
         _postgres("pg_restore", *REPLACE, str(path))
     connections.close_all()
@@ -62,6 +62,6 @@ def _postgres(program: str, *arguments: str) -> None:
     try:
         done = subprocess.run(command, check=False, env=os.environ | (secrets or {}), stderr=subprocess.PIPE, text=True)
     except FileNotFoundError:
-        raise CommandError(f"{program} is missing: install the client programs of PostgreSQL.") from None
+        raise CommandError(f"{program} was not found: install the PostgreSQL client tools.") from None
     if done.returncode:
         raise CommandError(f"{program}: {done.stderr.strip()}")

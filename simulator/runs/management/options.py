@@ -12,13 +12,13 @@ MANAGE = ".venv/bin/python manage.py"
 
 def add_systems(parser: ArgumentParser) -> None:
     """Let the command take --systems DIR."""
-    parser.add_argument("--systems", metavar="DIR", type=Path, help="a folder of systems and strategies of your own")
+    parser.add_argument("--systems", metavar="DIR", type=Path, help="folder of custom systems and strategies")
 
 
 def add_own_folder(parser: ArgumentParser) -> None:
     """Let a command that writes files take --systems DIR."""
     parser.add_argument("--systems", metavar="DIR", type=lambda text: Path(text).resolve(),
-                        help="write into a folder of your own, which is made if it is missing")
+                        help="write into this folder of custom systems, creating it if needed")
 
 
 def command_hints(path: Path | None) -> tuple[str, str, str]:
@@ -36,7 +36,7 @@ def use_systems(path: Path | None, stderr: OutputWrapper) -> None:
     if path is None:
         return
     if not path.is_dir():
-        raise CommandError(f"there is no folder {path}")
+        raise CommandError(f"the folder {path} does not exist")
     import_module("simulator.systems")  # first, so that the folder cannot take the name of a built-in one
     from simulator.runs.custom_systems import folder
 

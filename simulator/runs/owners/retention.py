@@ -44,7 +44,7 @@ def delete_expired() -> int:
     while count := sum(_delete_batch(kind, timezone.now() - _retention_period()) for kind in (Comparison, Run)):
         deleted += count  # their parents may have become eligible
     if deleted:
-        log.info("%s runs and comparisons were deleted: nobody had kept them for %s days", deleted, settings.DISTVIZ_KEEP_DAYS)
+        log.info("%s runs and comparisons were deleted after the retention period of %s days", deleted, settings.DISTVIZ_KEEP_DAYS)
     return deleted
 
 

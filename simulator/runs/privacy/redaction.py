@@ -23,7 +23,8 @@ from simulator.scenarios.recordings.recording import SEAL, sealed
 IN_TITLES = 100
 """The number of characters of a recording's name used in the title of its replay scenario (importers/logs/replay.py)."""
 
-REPLAY_TITLE = re.compile(r"(.+), as recorded")
+REPLAY_TITLE = re.compile(r"(.+)(?:: traffic replay|, as recorded)")
+"""The English title of such a scenario, in its current form and as earlier releases stored it."""
 
 TEXT_KEYS = ("title", "text", "watch_for", "beats", "lane_title")
 """The JSON keys that hold user-written text."""

@@ -24,7 +24,7 @@ CHANGE = "change"
 def run_json(run: Run, who: Who) -> dict:
     """The Run as REST and sockets send it; texts in the language in force.
 
-    Asks the database nothing but what discretion.py needs, and that once.
+    Asks the database nothing but what redaction.py needs, and that once.
     """
     return discreet({
         "id": str(run.id), "state": run.state, "compiled": compiled_share(run), "unattended": unattended(run),

@@ -90,7 +90,7 @@ def ending_on_error(row: Run | Search, finish: Callable[[FinalState, Phrase], No
         with limits.computing(folder_of(row.document)):
             yield
     except WorkCancelled:
-        log.debug("%s: stopped, it is no longer this task's", name)
+        log.debug("%s: stopped, this task no longer holds its lease", name)
     except Limit as limit:
         finish(limit.state, limit.sentence)
     except Mistake as mistake:

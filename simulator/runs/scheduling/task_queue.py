@@ -67,7 +67,7 @@ def queue_preparation(place: int = 0) -> None:
     try:
         _send(PREPARATION, [place], priority=LOW_PRIORITY)
     except OperationalError as error:
-        log.warning("built-in scenarios are computed only when somebody asks for them: %s", error)
+        log.warning("built-in scenarios will be computed on demand instead of in advance: %s", error)
 
 
 def waiting(priority: int) -> int:
@@ -91,7 +91,7 @@ def _queue_steps(kind: type[Hunt | Experiment], task: str, key: UUID, generation
 def _send(task: str, arguments: Sequence[str | int], **options: int) -> None:
     """Send a task. Raises OperationalError if the broker does not accept it within a few seconds."""
     if time.monotonic() < _silent_until[0]:
-        raise OperationalError("the broker did not answer a moment ago")
+        raise OperationalError("the broker was unreachable a moment ago")
     try:
         current_app.send_task(task, arguments, retry=True, retry_policy=RETRIES, **options)
     except OperationalError:

@@ -36,7 +36,7 @@ def heartbeat(name: str) -> None:
             pipe.zremrangebyscore(KEY, "-inf", seconds - TIMEOUT_S)
             pipe.execute()
     except redis.RedisError as error:
-        log.info("Redis did not hear that this worker is there: %s", error)
+        log.info("could not send the worker heartbeat to Redis: %s", error)
 
 
 def live_count() -> int:

@@ -111,4 +111,4 @@ def _new(claims: Claims, address: str) -> User:
                 return User.objects.create_user(username if number == 1 else f"{username}-{number}", **about)
         except IntegrityError:
             continue  # the user name is taken
-    raise SuspiciousOperation("too many accounts of one name")
+    raise SuspiciousOperation("too many accounts with the same username")

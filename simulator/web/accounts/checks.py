@@ -10,5 +10,5 @@ def admission(**_arguments: object) -> list[checks.CheckMessage]:
         return []
     return [checks.Warning(
         "OIDC_ALLOWED_DOMAINS is not set, so OpenID Connect admits only people who already have an account.",
-        hint="Set it to the e-mail domains that get an account at their first sign-in, to * for everybody whom the provider knows, "
+        hint="Set it to the e-mail domains that get an account at their first sign-in, to * for all of the provider's users, "
              "or to none to keep this behaviour.", id="accounts.W001")]

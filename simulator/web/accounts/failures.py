@@ -106,7 +106,7 @@ def _add(counts: Iterable[Count], change: int) -> list[int]:
                 pipeline.expire(count.key, count.left_s)
             return pipeline.execute()[::2]
     except RedisError as error:
-        log.warning("failed sign-ins are counted in this process alone: %s", error)
+        log.warning("failed sign-ins are counted only in this process: %s", error)
     for count in counts:
         cache.add(count.key, 0, count.left_s)
     return [cache.incr(count.key, change) for count in counts]

@@ -67,7 +67,7 @@ class Organisation(OIDCAuthenticationBackend):
         claims = super().verify_token(token, **expected)
         audience = claims["aud"] if isinstance(claims.get("aud"), list) else [claims.get("aud")]
         if claims.get("iss") != discovery(settings.OIDC_ISSUER)["issuer"] or self.OIDC_RP_CLIENT_ID not in audience:
-            raise SuspiciousOperation("an ID token of another issuer, or for another client")
+            raise SuspiciousOperation("the ID token has the wrong issuer or audience")
         return claims
 
     def get_or_create_user(self, access_token: str, id_token: str, payload: dict[str, Any]) -> User | None:
@@ -114,4 +114,4 @@ class CallbackView(OIDCAuthenticationCallbackView):
 
     def login_failure(self) -> NoReturn:
         """Raise, so that the failure is reported like other provider errors."""
-        raise SuspiciousOperation("nobody who may sign in came back")
+        raise SuspiciousOperation("the callback did not authenticate an active user")

@@ -26,7 +26,7 @@ def challenges(rows: Iterable[Challenge], who: Who, assignment: Assignment | Non
         try:
             items.append(challenge(row, who, assignment) | {"solved": row.key in done, "id": row.pk, "order": row.document.get("order", 0)})
         except Mistake as error:
-            log.warning("challenge %s is not understood: %s", row.key, error)
+            log.warning("challenge %s is invalid: %s", row.key, error)
     return sorted(items, key=lambda item: (item["level"], item["order"], item["key"]))
 
 

@@ -113,7 +113,7 @@ class Room:
                         counted = time.monotonic()
                 except RedisError as error:
                     if self.state != "silent":
-                        log.warning("lesson %s is not heard: %s", self.code, error)
+                        log.warning("cannot read lesson %s: %s", self.code, error)
                     self.state = "silent"
                 for seat in self.seats.values():
                     seat.changed.set()

@@ -43,5 +43,5 @@ class ActiveAccounts:
         try:
             return await self._read(active_among, ids)
         except OperationalError as error:
-            log.warning("the database did not answer: %s", error)
+            log.warning("the database did not respond: %s", error)
             return ids

@@ -12,11 +12,11 @@ from simulator.runs.management.backups import back_up
 class Command(BaseCommand):
     """Online backup."""
 
-    help = "Write the whole database into one file, while everybody goes on working."
+    help = "Back up the database to one file. The services can keep running."
 
     def add_arguments(self, parser: ArgumentParser) -> None:
         """See --help."""
-        parser.add_argument("file", type=Path, help="a new file")
+        parser.add_argument("file", type=Path, help="the output file, which must not exist")
 
     def handle(self, *args: Any, file: Path, **options: Any) -> None:
         """Write the backup and print its size."""

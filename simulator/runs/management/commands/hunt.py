@@ -108,7 +108,7 @@ def _lines(found: dict, document: "ScenarioDocument"):
         if one.always and found["model"]:
             continue  # it was not looked at
         count = found["properties" if one.always else "reached"].get(one.key, 0)
-        yield f"{'broken' if one.always else 'reached'}: {one.key}: {count:,}"
+        yield f"{'violated' if one.always else 'reached'}: {one.key}: {count:,}"
     small = found["shrunk"]
     if small is None:
         return

@@ -1,5 +1,6 @@
 """Compares serverless keep-alive policies on recorded invocations. Needs no service or database."""
 
+from collections.abc import Mapping
 import json
 from argparse import ArgumentParser
 from pathlib import Path
@@ -13,16 +14,16 @@ from simulator.runs import Mistake
 class Command(BaseCommand):
     """Prints one line for each policy."""
 
-    help = ("Replay a log of calls of functions, such as the Azure Functions trace, and tell for each policy of keeping idle environments "
-            "how many calls started one, and how much memory the idle ones held.")
+    help = ("Replay a log of function invocations, such as the Azure Functions trace. For each keep-alive policy, report the number "
+            "of cold starts and the memory held by idle environments.")
     requires_system_checks = []
 
     def add_arguments(self, parser: ArgumentParser) -> None:
         """See --help."""
-        parser.add_argument("file", metavar="FILE", help="the log: CSV, JSON lines, access log; .gz")
-        parser.add_argument("--mapping", metavar="JSON", help='how to read it, e.g. {"key": "function"}; guessed if absent')
-        parser.add_argument("--start-ms", type=float, metavar="MS", help="how long an environment takes to start: 250")
-        parser.add_argument("--json", action="store_true", help="print the figures as JSON")
+        parser.add_argument("file", metavar="FILE", help="the log: CSV, JSON Lines or access log, optionally gzipped")
+        parser.add_argument("--mapping", metavar="JSON", help='the column mapping, e.g. {"key": "function"} (default: detected)')
+        parser.add_argument("--start-ms", type=float, metavar="MS", help="cold start time (default: 250)")
+        parser.add_argument("--json", action="store_true", help="print the results as JSON")
 
     def handle(self, *args: Any, file: str, mapping: str | None = None, start_ms: float | None = None, **options: Any) -> None:
         """Print the results. Raises CommandError for invalid input."""
@@ -41,7 +42,7 @@ class Command(BaseCommand):
         self.stdout.write(json.dumps(found, indent=1) if options["json"] else "\n".join(map(_line, found)))
 
 
-def _line(row: dict[str, Any]) -> str:
+def _line(row: Mapping[str, Any]) -> str:
     share = 100 * row["cold"] / max(1, row["calls"])
-    return (f"{row['title']}: {row['cold']:,} of {row['calls']:,} calls started an environment ({share:.1f} %), "
-            f"{row['idle_gb_s']:,.0f} GB s idle")
+    return (f"{row['title']}: {row['cold']:,} of {row['calls']:,} invocations were cold starts ({share:.1f} %), "
+            f"{row['idle_gb_s']:,.0f} GB-s of idle memory")

@@ -11,12 +11,12 @@ from simulator.runs.management.options import add_own_folder, command_hints
 class Command(BaseCommand):
     """Writes one module."""
 
-    help = "Write a new strategy of the load balancer. It runs at once."
+    help = "Generate a runnable skeleton of a load-balancing strategy."
     requires_system_checks: tuple[str, ...] = ()
 
     def add_arguments(self, parser: CommandParser) -> None:
         """See --help."""
-        parser.add_argument("name", metavar="NAME", help="how the module is called, e.g. shortest-expected-delay")
+        parser.add_argument("name", metavar="NAME", help="the module name, e.g. shortest-expected-delay")
         add_own_folder(parser)
 
     def handle(self, *args: Any, name: str, systems: Path | None = None, **options: Any) -> None:
@@ -28,4 +28,4 @@ class Command(BaseCommand):
             self.stdout.write(f"wrote {file.relative_to(Path.cwd()) if file.is_relative_to(Path.cwd()) else file}")
         program, more, start = command_hints(systems)
         self.stdout.write(f"run it:   {program} simulate one-slow-server --set strategy.name={key}{more}")
-        self.stdout.write(f"watch it: {start or 'make run (menus have it from the next start on, under Other)'}")
+        self.stdout.write(f"watch it: {start or 'make run (after a restart it is listed in the menus under Other)'}")

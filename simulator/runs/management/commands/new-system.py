@@ -11,12 +11,12 @@ from simulator.runs.management.options import add_own_folder, command_hints
 class Command(BaseCommand):
     """Writes one module and its first scenario."""
 
-    help = "Write a new system of actors, with a property, a bug to find and a scenario. It runs at once."
+    help = "Generate a runnable skeleton of a protocol, with an invariant, a planted bug and a scenario."
     requires_system_checks: tuple[str, ...] = ()
 
     def add_arguments(self, parser: CommandParser) -> None:
         """See --help."""
-        parser.add_argument("name", metavar="NAME", help="how the module is called, e.g. token-ring")
+        parser.add_argument("name", metavar="NAME", help="the module name, e.g. token-ring")
         add_own_folder(parser)
 
     def handle(self, *args: Any, name: str, systems: Path | None = None, **options: Any) -> None:
@@ -29,4 +29,4 @@ class Command(BaseCommand):
         program, more, start = command_hints(systems)
         self.stdout.write(f"run it:       {program} simulate {scenario}{more}")
         self.stdout.write(f"find its bug: {program} hunt {scenario} --seeds 100 --set faulty=number_is_not_persisted{more}")
-        self.stdout.write(f"watch it:     {start or 'make run (the gallery has it from the next start on)'}")
+        self.stdout.write(f"watch it:     {start or 'make run (after a restart it is listed in the gallery)'}")

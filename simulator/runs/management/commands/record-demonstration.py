@@ -12,7 +12,7 @@ FILE = Path(settings.STATICFILES_DIRS[0]) / "distviz" / "home" / "demonstration.
 class Command(BaseCommand):
     """Writes the demonstration in simulator/scenarios/home.json to a static file."""
 
-    help = "Record the comparison that the home page plays, after a change of the engine or of its scenario."
+    help = "Record the home page's demonstration. Run this after changing the engine or its scenario."
     requires_system_checks: tuple[str, ...] = ()
 
     def handle(self, *args: Any, **options: Any) -> None:

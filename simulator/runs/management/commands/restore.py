@@ -13,12 +13,12 @@ from simulator.runs.management.backups import restore
 class Command(BaseCommand):
     """Asks for confirmation, because the current content is lost."""
 
-    help = "Put a backup in the place of the database, and bring it up to date. Stop all other processes first."
+    help = "Replace the database with a backup, and migrate it. Stop all other distviz processes first."
 
     def add_arguments(self, parser: ArgumentParser) -> None:
         """See --help."""
-        parser.add_argument("file", type=Path, help="what `backup` wrote")
-        parser.add_argument("--yes", action="store_true", help="do not ask")
+        parser.add_argument("file", type=Path, help="a file written by `backup`")
+        parser.add_argument("--yes", action="store_true", help="do not ask for confirmation")
 
     def handle(self, *args: Any, file: Path, yes: bool, **options: Any) -> None:
         """Replace everything; a backup of an earlier release is migrated."""
@@ -30,7 +30,7 @@ class Command(BaseCommand):
 
 def _confirmed() -> bool:
     try:
-        answer = input("Everything that the database holds now will be lost. Go on? [y/N] ")
+        answer = input("All current data in the database will be lost. Continue? [y/N] ")
     except (EOFError, OSError, RuntimeError):  # standard input is at its end, unreadable or closed
-        raise CommandError("Nothing was changed: there is no terminal to confirm on. Add --yes to restore without being asked.") from None
+        raise CommandError("Nothing was changed: there is no terminal to confirm on. Add --yes to skip the confirmation.") from None
     return answer.strip().lower() in ("y", "yes")

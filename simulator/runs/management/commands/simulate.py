@@ -47,7 +47,7 @@ class Command(BaseCommand):
         parser.add_argument("--mapping", metavar="JSON", help='the column mapping, e.g. {"demand": "ms", ...} (default: detected)')
         parser.add_argument("--today", type=int, metavar="SERVERS", help=(
             "the number of servers that handled the logged traffic; used to separate service time from queueing time"))
-        parser.add_argument("--objective", metavar="PROMISE", help=(
+        parser.add_argument("--objective", metavar="SLO", help=(
             f'override the SLO of the scenario, e.g. "{EXAMPLE}"'.replace("%", "%%")))
         add_systems(parser)
         parser.add_argument("--json", action="store_true", help="print the full summary as JSON")

@@ -21,8 +21,8 @@ class Command(BaseCommand):
         """Without arguments it only lists."""
         parser.add_argument("visitor", nargs="?", help="the id of a visitor in the list, or local")
         target = parser.add_mutually_exclusive_group()
-        target.add_argument("--to-account", metavar="NAME", help="give the work to this account")
-        target.add_argument("--to-visitor", metavar="ID", help="give the work to another visitor in the list, or to local")
+        target.add_argument("--to-account", metavar="NAME", help="transfer the work to this account")
+        target.add_argument("--to-visitor", metavar="ID", help="transfer the work to another visitor in the list, or to local")
 
     def handle(self, *args: str, **options: str) -> None:
         """List, or transfer."""
@@ -32,7 +32,7 @@ class Command(BaseCommand):
             self.stdout.write("\n".join(map(_line, visitors)) or "No work is stored without an account.")
             return
         if not source or not (account or target):
-            raise CommandError("Name a visitor, and either --to-account or --to-visitor.")
+            raise CommandError("Specify a visitor, and either --to-account or --to-visitor.")
         keys = {LOCAL: LOCAL} | {visitor.id: visitor.key for visitor in visitors}
         for name in (source, target):
             if name and name not in keys:

@@ -26,7 +26,7 @@ def new_system(name: str, own: Path | None = None) -> tuple[str, list[Path]]:
     scenario = f"{key.replace('_', '-')}-first"
     folder, module = own or ROOT / "scenarios" / "builtin" / key, (own or ROOT / "systems") / f"{key}.py"
     if key in registered() or (folder.exists() and not own) or module.exists() or scenario in builtin():
-        raise CommandError(f"There is a system or a scenario called {key} already: choose another name.")
+        raise CommandError(f"A system or scenario named {key} already exists: choose another name.")
     facts = {"key": key, "title": title_of(key)}
     return scenario, [write_template(module, "system.py.txt", facts),
                       write_template(folder / f"{scenario}.json", "scenario.json.txt", facts)]
@@ -37,7 +37,7 @@ def new_strategy(name: str, own: Path | None = None) -> tuple[str, list[Path]]:
     key = module_name(name)
     module = (own or ROOT / "parts/balancing/strategies") / f"{key}.py"
     if key in strategies() or module.exists():
-        raise CommandError(f"There is a strategy called {key} already: choose another name.")
+        raise CommandError(f"A strategy named {key} already exists: choose another name.")
     facts = {"key": key, "title": title_of(key), "name": "".join(part.capitalize() for part in key.split("_"))}
     return key, [write_template(module, "strategy.py.txt", facts)]
 
@@ -46,10 +46,10 @@ def module_name(name: str) -> str:
     """`name` as a module name, with hyphens replaced by underscores. Raises CommandError if it is invalid."""
     key = name.replace("-", "_")
     if not re.fullmatch(r"[a-z][a-z0-9]*(_[a-z0-9]+)*", key) or len(key) > NAME_AT_MOST:
-        raise CommandError(f"{name!r} cannot be the name of a module: take lower-case letters, digits and hyphens, "
-                           f"a letter first, {NAME_AT_MOST} at most.")
+        raise CommandError(f"{name!r} is not a valid module name: use lower-case letters, digits and hyphens, "
+                           f"starting with a letter, up to {NAME_AT_MOST} characters.")
     if iskeyword(key):
-        raise CommandError(f"{key} is a word of Python itself: choose another name.")
+        raise CommandError(f"{key} is a Python keyword: choose another name.")
     return key
 
 
