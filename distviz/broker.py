@@ -12,11 +12,11 @@ from kombu.transport import redis
 class Channel(redis.Channel):
     """A channel that can still acknowledge its deliveries after its connection has been discarded."""
 
-    def __init__(self, *arguments: Any, **options: Any) -> None:
-        self._known: dict[bool, dict[str, Any]] = {}
+    def __init__(self, *arguments: object, **options: object) -> None:
+        self._known: dict[bool, dict[str, object]] = {}
         super().__init__(*arguments, **options)
 
-    def _connparams(self, asynchronous: bool = False) -> dict[str, Any]:
+    def _connparams(self, asynchronous: bool = False) -> dict[str, object]:
         if self.connection is not None and self.connection.client is not None:
             self._known[asynchronous] = super()._connparams(asynchronous)
         return dict(self._known[asynchronous])
@@ -28,7 +28,7 @@ class Transport(redis.Transport):
     Channel = Channel
     cycle: Any
 
-    def _collect(self, _connection: Any) -> None:
+    def _collect(self, _connection: object) -> None:
         """Close the channels of a broken connection without restoring the messages of running tasks."""
         for channel in [*self.channels, *self._avail_channels]:
             channel.do_restore = False

@@ -5,7 +5,7 @@ server in this process. tests/web/test_backpressure.py pins the internals that t
 """
 
 import asyncio
-from typing import Any
+from typing import Any, Protocol, cast
 
 from daphne.cli import CommandLineInterface  # first: it installs the asyncio reactor
 
@@ -15,6 +15,7 @@ from autobahn.twisted import websocket as transport  # isort: skip
 from autobahn.websocket import protocol  # isort: skip
 
 from simulator.web.access_log import in_configured_format
+from simulator.web.asgi_types import Application, Message, Receive, Scope, Send
 
 AHEAD_BYTES = 256 * 1024
 """The maximum amount of a body buffered ahead of the application."""
@@ -25,10 +26,20 @@ STUCK_S = 60
 BODY = "distviz.body"
 
 
+class Pausable(Protocol):
+    """The flow control methods of a Twisted transport."""
+
+    def pauseProducing(self) -> None:
+        """Stop reading from the socket."""
+
+    def resumeProducing(self) -> None:
+        """Resume reading."""
+
+
 class Body:
     """The received part of a request body that the application has not consumed yet."""
 
-    def __init__(self, connection: Any):
+    def __init__(self, connection: Pausable):
         self.connection = connection
         self.parts: list[bytes] = []
         self.arrived = asyncio.Event()
@@ -51,7 +62,7 @@ class Body:
         self.taken = True
         self.arrived.set()
 
-    async def message(self) -> dict[str, Any] | None:
+    async def message(self) -> Message | None:
         """The next ASGI message with the buffered data, or None after the end."""
         await self.arrived.wait()
         if self.taken:
@@ -70,7 +81,7 @@ class StreamedRequest(http_protocol.WebRequest):
 
     body: Body | None = None
 
-    def __init__(self, *arguments: Any, **named: Any):
+    def __init__(self, *arguments: object, **named: object):
         super().__init__(*arguments, **named)
         self.writable = asyncio.Event()
         self.writable.set()
@@ -96,7 +107,7 @@ class StreamedRequest(http_protocol.WebRequest):
         else:
             self.body.end()
 
-    def connectionLost(self, reason: Any) -> None:
+    def connectionLost(self, reason: object) -> None:
         """The client has disconnected."""
         if self.body:
             self.body.lose()
@@ -105,7 +116,7 @@ class StreamedRequest(http_protocol.WebRequest):
 
     # Daphne's response handling
 
-    def handle_reply(self, message: dict[str, Any]) -> None:
+    def handle_reply(self, message: Message) -> None:
         """Handle a message from the application."""
         if message["type"] == "http.response.start" and not self.finished and self.channel:
             self.registerProducer(self, True)
@@ -150,32 +161,32 @@ class StreamedRequest(http_protocol.WebRequest):
 class StreamingServer(Server):
     """A Daphne server that streams request bodies and blocks `send` on slow clients."""
 
-    def __init__(self, application: Any, **options: Any):
+    def __init__(self, application: Application, **options: Any):
         super().__init__(_streamed(application), **options | {"action_logger": in_configured_format(options.get("action_logger"))})
 
-    def create_application(self, protocol: Any, scope: dict[str, Any]) -> asyncio.Queue[Any] | None:
+    def create_application(self, protocol: object, scope: Scope) -> asyncio.Queue[Message] | None:
         """Start the application for `protocol`, a request or a websocket."""
         return super().create_application(protocol, {**scope, BODY: getattr(protocol, "body", None)})
 
-    async def handle_reply(self, protocol: Any, message: dict[str, Any]) -> None:
+    async def handle_reply(self, protocol: object, message: Message) -> None:
         """The implementation of the application's `send`."""
         await super().handle_reply(protocol, message)
         if isinstance(protocol, StreamedRequest):
             await protocol.drained()
 
 
-def _streamed(application: Any) -> Any:
+def _streamed(application: Application) -> Application:
     """Wrap `application` so that it receives the streamed Body instead of the empty one that Daphne saw."""
 
-    async def with_body(scope: dict[str, Any], receive: Any, send: Any) -> None:
-        body = scope.pop(BODY)
+    async def with_body(scope: Scope, receive: Receive, send: Send) -> None:
+        body = cast("dict[str, Body]", scope).pop(BODY)
 
-        async def part() -> dict[str, Any]:
+        async def part() -> Message:
             if message := await body.message():
                 return message
-            while (message := await receive())["type"] == "http.request":
+            while (event := await receive())["type"] == "http.request":
                 pass
-            return message
+            return event
 
         await application(scope, part if body else receive, send)
 
@@ -186,8 +197,7 @@ def install() -> None:
     """Enable backpressure for every Daphne server started from now on, including from its command line."""
     http_protocol.WebRequest = StreamedRequest
     CommandLineInterface.server_class = StreamingServer
-    modules: list[Any] = [protocol, transport]
-    for module in modules:
+    for module in (protocol, transport):
         # Autobahn colours function names for a disabled debug message, twice per frame. With 200 sockets that took a fifth of the server's
         # time.
-        module.hltype = module.hlval = lambda *_arguments, **_named: ""
+        vars(module).update(dict.fromkeys(("hltype", "hlval"), lambda *_arguments, **_named: ""))

@@ -1,14 +1,9 @@
 """Ties the jobs of a request to its client: they end when it disconnects."""
 
-from collections.abc import Awaitable, Callable, Mapping
 
 from simulator.runs.jobs.web_jobs import Client, serving
+from simulator.web.asgi_types import Application, Message, Receive, Scope, Send
 from simulator.web.throttling import address_of
-
-Message = Mapping[str, object]
-Receive = Callable[[], Awaitable[Message]]
-Send = Callable[[Message], Awaitable[None]]
-Application = Callable[[Message, Receive, Send], Awaitable[None]]
 
 
 class Clients:
@@ -17,7 +12,7 @@ class Clients:
     def __init__(self, application: Application) -> None:
         self.application = application
 
-    async def __call__(self, scope: Message, receive: Receive, send: Send) -> None:
+    async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         """Serve a request."""
         with serving(Client(_address(scope))) as client:
 
@@ -30,7 +25,6 @@ class Clients:
             await self.application(scope, watched, send)
 
 
-def _address(scope: Message) -> str:
-    peer, headers = scope.get("client") or [""], scope["headers"]
-    assert isinstance(peer, list | tuple) and isinstance(headers, list | tuple)
+def _address(scope: Scope) -> str:
+    peer, headers = scope.get("client") or ("", 0), scope["headers"]
     return address_of(peer[0], dict(headers).get(b"x-forwarded-for", b"").decode("latin1"))

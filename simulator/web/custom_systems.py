@@ -6,7 +6,6 @@ FOLDER  {"path", "files": [{"file", "title", "about", "kernel": "actors" | "traf
 
 from collections.abc import Callable
 from pathlib import Path
-from typing import Any
 
 from django.conf import settings
 from django.core.exceptions import MiddlewareNotUsed
@@ -44,7 +43,7 @@ class CustomSystemsMiddleware:
         return None if message is None else answer(request, 409, message.say(_))
 
 
-def shown() -> dict[str, Any] | None:
+def shown() -> dict[str, object] | None:
     """The FOLDER, or None if none is configured."""
     current = folder.current()
     return None if current is None else {"path": str(current.path), "files": [_file(current, name) for name in current.codes]}

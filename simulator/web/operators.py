@@ -6,13 +6,13 @@ They are served before all other middleware, so a probe needs neither TLS nor an
 import asyncio
 import hmac
 import json
-from typing import Any
 from urllib.parse import parse_qs
 
 from django.conf import settings
-from prometheus_client import CONTENT_TYPE_LATEST
+from prometheus_client import CONTENT_TYPE_LATEST, Counter
 
 from simulator.web import health, metrics
+from simulator.web.asgi_types import Application, Message, Receive, Scope, Send
 
 JSON = "application/json"
 
@@ -20,12 +20,12 @@ JSON = "application/json"
 class Operators:
     """ASGI middleware that serves both endpoints and counts the bytes sent by all others."""
 
-    def __init__(self, application: Any) -> None:
+    def __init__(self, application: Application) -> None:
         self.application = application
         self.parts = health.probes()
         self.numbers = health.Probe(metrics.text, metrics.TIMEOUT_S)
 
-    async def __call__(self, scope: dict[str, Any], receive: Any, send: Any) -> None:
+    async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         """Serve a monitoring endpoint, or call the application."""
         if scope["type"] == "http" and scope["path"] in ("/healthz", "/metrics"):
             answer = self._health if scope["path"] == "/healthz" else self._metrics
@@ -38,7 +38,7 @@ class Operators:
         else:
             await self.application(scope, receive, _counting(send, metrics.SENT.labels("http")))
 
-    async def _health(self, scope: dict[str, Any]) -> tuple[int, str, bytes]:
+    async def _health(self, scope: Scope) -> tuple[int, str, bytes]:
         """The health of all dependencies, or of those named by ?part=. The status is 503 if any is down."""
         named = parse_qs(scope["query_string"].decode("latin-1")).get("part") or list(self.parts)
         unknown = [name for name in named if name not in self.parts]
@@ -48,7 +48,7 @@ class Operators:
         found = dict(zip(named, map(bool, answers), strict=True))
         return 200 if all(found.values()) else 503, JSON, json.dumps(found).encode()
 
-    async def _metrics(self, scope: dict[str, Any]) -> tuple[int, str, bytes]:
+    async def _metrics(self, scope: Scope) -> tuple[int, str, bytes]:
         """The metrics. They require the bearer token, except in open mode."""
         authorization, token = dict(scope["headers"]).get(b"authorization", b""), settings.DISTVIZ_METRICS_TOKEN
         if not settings.DISTVIZ_OPEN and not (token and hmac.compare_digest(authorization, f"Bearer {token}".encode())):
@@ -56,7 +56,7 @@ class Operators:
         found = await self.numbers.answer()
         return (503, JSON, b"{}") if found is None else (200, CONTENT_TYPE_LATEST, found)
 
-    async def _counted_socket(self, scope: dict[str, Any], receive: Any, send: Any) -> None:
+    async def _counted_socket(self, scope: Scope, receive: Receive, send: Send) -> None:
         metrics.SOCKETS.inc()
         try:
             await self.application(scope, receive, _counting(send, metrics.SENT.labels("socket")))
@@ -64,8 +64,8 @@ class Operators:
             metrics.SOCKETS.dec()
 
 
-def _counting(send: Any, bytes_sent: Any) -> Any:
-    async def counted(message: dict[str, Any]) -> None:
+def _counting(send: Send, bytes_sent: Counter) -> Send:
+    async def counted(message: Message) -> None:
         body = message.get("body") or message.get("bytes") or (message.get("text") or "").encode()
         if body:
             bytes_sent.inc(len(body))

@@ -12,7 +12,7 @@ PROXY_HEADERS = ("forwarded", "x-forwarded", "x-original-", "via", "x-real-ip", 
 
 
 def enabled() -> bool:
-    """Whether single-user mode is on. Any setting that admits other machines turns it off."""
+    """Whether single-user mode is on. A setting that admits other machines turns it off."""
     if not (settings.DISTVIZ_OPEN and settings.DISTVIZ_SINGLE_USER) or settings.DISTVIZ_BEHIND_PROXY:
         return False
     origins = (urlsplit(origin).hostname or "" for origin in settings.CSRF_TRUSTED_ORIGINS)

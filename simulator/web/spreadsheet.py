@@ -27,7 +27,7 @@ def plain(text: str) -> str:
 
 
 def cell(value: Value) -> Value | str:
-    """Any value of a CSV cell or header: strings are guarded, everything else is unchanged."""
+    """Guard a CSV cell or header. Values other than strings are unchanged."""
     return plain(value) if isinstance(value, str) else value
 
 

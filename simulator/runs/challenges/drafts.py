@@ -2,7 +2,6 @@
 
 import json
 from collections.abc import Mapping, Sequence
-from typing import Any
 
 import orjson
 from django.utils.translation import gettext
@@ -12,12 +11,13 @@ from simulator.runs import Mistake
 from simulator.runs.access import Who
 from simulator.runs.challenges.evidence import evidence_of
 from simulator.runs.challenges.shelf import save_challenge
+from simulator.runs.challenges.types import Draft
 from simulator.runs.jobs import web_jobs
 from simulator.runs.models import Challenge, Run, Scenario
 from simulator.scenarios.challenges.document import FORMAT
 from simulator.scenarios.challenges.goal_judges import wanted
 from simulator.scenarios.challenges.goals import Goal
-from simulator.scenarios.challenges.options import value_at
+from simulator.scenarios.challenges.options import Freedom, value_at
 from simulator.scenarios.challenges.proposals import bug_goal, freedoms, proposed
 from simulator.scenarios.challenges.rules import REPAIRS, faults
 from simulator.scenarios.document import ScenarioDocument, bare, configured, parse
@@ -28,7 +28,7 @@ DEFAULT_FAULTS = ("crash", "isolate", "partition", "pause")
 GOALS_AT_MOST = 14
 
 
-def draft(run: Run, who: Who) -> dict[str, Any]:
+def draft(run: Run, who: Who) -> Draft:
     """The candidate goals, actions and options for a challenge. Raises Mistake (409) if the run has not finished."""
     evidence = evidence_of(run)
     document, facts = evidence.document, evidence.document.facts
@@ -38,30 +38,33 @@ def draft(run: Run, who: Who) -> dict[str, Any]:
     bugs = sorted(facts.twins.items()) if bug_goal(document.config) else []
     return {
         "goals": [{"value": _text(goal.model_dump(exclude_none=True)), "sentence": wanted(goal, facts).say(gettext)} for goal in goals],
-        "actions": [{"kind": spec.kind, "title": gettext(spec.title), "chosen": bool(applied) and spec.kind in {*applied, *DEFAULT_FAULTS, *REPAIRS}}
+        "actions": [{"kind": spec.kind, "title": gettext(spec.title), "chosen": bool(applied)
+                     and spec.kind in {*applied, *DEFAULT_FAULTS, *REPAIRS}}
                     for spec in facts.actions if spec.role != "message" or spec.kind in applied],
-        "faults": faults(facts, evidence.journal), "options": [{"value": _text(option), "title": gettext(option["title"])} for option in free],
+        "faults": faults(facts, evidence.journal),
+        "options": [{"value": _text(option.model_dump(exclude_none=True)), "title": gettext(option.title)} for option in free],
         "answers": [{"key": key, "sentence": gettext(sentence)} for key, sentence in bugs],
     }
 
 
-def challenge_of(run: Run, who: Who, texts: Mapping[str, Any], goals: Sequence[str], actions: Sequence[str], most: int) -> Challenge:
+def challenge_of(run: Run, who: Who, texts: Mapping[str, object], goals: Sequence[str], actions: Sequence[str], most: int) -> Challenge:
     """Save a challenge whose solution is `run`. `goals` are values from `draft`. Raises Mistake if the solution does not pass."""
     if not goals:
         raise Mistake("goals", N_("Choose at least one goal."))
     document = evidence_of(run).document
     base, free = _base(run, document)
-    solution = {"journal": run.journal, "options": {option["path"]: value_at(document.config, option["path"]) for option in free}}
+    solution = {"journal": run.journal, "options": {option.path: value_at(document.config, option.path) for option in free}}
     if document.config.get("faulty", "none") != "none":
         solution["answer"] = document.config["faulty"]
     content = {
         "format": FORMAT, **texts, "scenario": bare(base.document()) | {"seed": run.seed}, "goals": [_read(goal) for goal in goals],
-        "rules": {"actions": list(actions), "faults": most, "options": free}, "solution": solution,
+        "rules": {"actions": list(actions), "faults": most, "options": [option.model_dump(exclude_none=True) for option in free]},
+        "solution": solution,
     }
     return save_challenge(content, who, solved_by=run)
 
 
-def _base(run: Run, document: ScenarioDocument) -> tuple[ScenarioDocument, list[dict[str, Any]]]:
+def _base(run: Run, document: ScenarioDocument) -> tuple[ScenarioDocument, list[Freedom]]:
     """The initial setup, and the options that players may change: those in which the run differs from its scenario."""
     named = Scenario.objects.filter(builtin=True, document__system=document.system, document__title=run.document["title"])
     original = run.scenario or named.first()
@@ -69,15 +72,15 @@ def _base(run: Run, document: ScenarioDocument) -> tuple[ScenarioDocument, list[
         return document, []
     before = parse(original.document).config
     free = freedoms(document.facts, before, document.config)
-    return (configured(document, before), [option.model_dump(exclude_none=True) for option in free]) if free else (document, [])
+    return (configured(document, before), list(free)) if free else (document, [])
 
 
-def _read(goal: str) -> Any:
+def _read(goal: str) -> object:
     try:
         return json.loads(goal)
     except ValueError:
         raise Mistake("goals", N_("Unknown goal. Choose one from the list.")) from None
 
 
-def _text(value: Any) -> str:
+def _text(value: object) -> str:
     return orjson.dumps(value).decode()

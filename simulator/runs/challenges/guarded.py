@@ -9,6 +9,7 @@ from django.utils.translation import gettext as _
 from simulator.runs.access import Who
 from simulator.runs.challenges import drafts
 from simulator.runs.challenges.secret import hides_bug, secret_of
+from simulator.runs.challenges.types import Draft
 from simulator.runs.models import Challenge, Run, Try
 from simulator.runs.privacy.redaction import needs_known_bug
 from simulator.runs.runs import creation, explanation
@@ -38,7 +39,7 @@ def explanations(run: Run, moments_ns: Iterable[int] = ()) -> list[dict[str, obj
     return [item | {"broken_rule": None} for item in found] if secret_of(run) else found
 
 
-def draft(run: Run, who: Who) -> dict[str, object]:
+def draft(run: Run, who: Who) -> Draft:
     """The candidate goals, actions and options for a new challenge."""
     needs_known_bug(run, who)
     return drafts.draft(run, who)

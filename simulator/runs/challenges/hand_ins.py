@@ -42,9 +42,9 @@ def create_assignment(title: str, challenges: Sequence[Challenge], who: Who, due
     if not 1 <= len(challenges) <= CHALLENGES_AT_MOST:
         raise Mistake("challenges", Phrase(N_("challenges must be a list of 1 to {most} challenges."), most=CHALLENGES_AT_MOST))
     with transaction.atomic():
-        created_row = Assignment.objects.create(title=title, due=due, visibility=Visibility.UNLISTED, **who.marks())
-        created_row.challenges.set(challenges)
-    return created_row
+        assignment = Assignment.objects.create(title=title, due=due, visibility=Visibility.UNLISTED, **who.marks())
+        assignment.challenges.set(challenges)
+    return assignment
 
 
 def delete_assignment(assignment: Assignment, who: Who) -> None:
@@ -81,9 +81,9 @@ def submit(assignment: Assignment, challenge: Challenge, run: Run, who: Who, nam
     fields = {"met": judgement.met, "faults": judgement.faults, "tries": max(1, attempt_count(challenge, who)), "late": is_late(assignment),
              "findings": [{"met": finding.met, "sentence": kept(finding.sentence)} for finding in judgement.findings], "digest": run.digest,
              "created": timezone.now()}
-    created_row, _new = HandIn.objects.update_or_create(assignment=assignment, challenge=challenge, run=run,
+    submission, _new = HandIn.objects.update_or_create(assignment=assignment, challenge=challenge, run=run,
                                                  defaults=fields, create_defaults=fields | {"name": name, **who.marks()})
-    return created_row
+    return submission
 
 
 def name_of(who: Who, entered: str) -> str:

@@ -1,11 +1,11 @@
 """JSON representations of challenges and verdicts, in the active language."""
 
-from typing import Any
 
 from django.utils.translation import get_language, gettext
 
 from simulator.runs.access import Who, can_change
 from simulator.runs.challenges.shelf import parsed
+from simulator.runs.challenges.types import AnswerJson, ChallengeJson, ChoiceJson, OptionJson, VerdictJson
 from simulator.runs.models import Challenge
 from simulator.scenarios.challenges.document import ChallengeDocument
 from simulator.scenarios.challenges.goal_judges import wanted
@@ -14,14 +14,15 @@ from simulator.scenarios.challenges.options import Freedom, value_at
 from simulator.scenarios.content import in_language
 
 
-def challenge_json(row: Challenge, who: Who) -> dict[str, Any]:
+def challenge_json(row: Challenge, who: Who) -> ChallengeJson:
     """A challenge as players see it."""
     document, language = parsed(row), (get_language() or "en").lower()
-    texts = {name: text for name, text in document.told(language).items() if name != "lesson"}
+    texts = document.told(language)
     facts = document.facts
     titles = {spec.kind: gettext(spec.title) for spec in facts.actions}
     return {
-        "key": row.key, **texts, "level": document.level, "system": facts.key, "system_title": gettext(facts.title),
+        "key": row.key, "title": texts["title"], "text": texts["text"], "hints": texts["hints"],
+        "level": document.level, "system": facts.key, "system_title": gettext(facts.title),
         "goals": [wanted(goal, facts).say(gettext) for goal in document.goals],
         "actions": [titles[kind] for kind in document.rules.actions], "faults": document.rules.faults, "until_s": document.rules.until_s,
         "options": [_option(freedom, document, language) for freedom in document.rules.options],
@@ -34,24 +35,26 @@ def lesson(row: Challenge) -> str:
     return str(parsed(row).told((get_language() or "en").lower())["lesson"])
 
 
-def verdict_json(judgement: Judgement, document: ChallengeDocument) -> dict[str, Any]:
+def verdict_json(judgement: Judgement, document: ChallengeDocument) -> VerdictJson:
     """A verdict. It includes the lesson only if the challenge is solved."""
     language = (get_language() or "en").lower()
     return {
         "met": judgement.met, "faults": judgement.faults, "untouched": judgement.untouched,
-        "findings": [{"about": finding.about, "met": finding.met, "sentence": finding.sentence.say(gettext)} for finding in judgement.findings],
+        "findings": [{"about": finding.about, "met": finding.met, "sentence": finding.sentence.say(gettext)}
+                     for finding in judgement.findings],
         "lesson": document.told(language)["lesson"] if judgement.met else "",
     }
 
 
-def _option(freedom: Freedom, document: ChallengeDocument, language: str) -> dict[str, Any]:
-    choices = [{"value": choice.value, "title": gettext(in_language(choice.title, language))} for choice in freedom.choices or ()]
+def _option(freedom: Freedom, document: ChallengeDocument, language: str) -> OptionJson:
+    choices: list[ChoiceJson] = [
+        {"value": choice.value, "title": gettext(in_language(choice.title, language))} for choice in freedom.choices or ()]
     value = value_at(document.played.config, freedom.path)
     return {"path": freedom.path, "title": gettext(in_language(freedom.title, language)), "choices": choices, "least": freedom.least,
             "most": freedom.most, "value": int(value) if isinstance(value, float) and value.is_integer() else value}
 
 
-def _answers(document: ChallengeDocument) -> list[dict[str, str]]:
+def _answers(document: ChallengeDocument) -> list[AnswerJson]:
     """The rules to choose from, if the player has to name the missing one."""
     if not any(goal.kind == "bug" for goal in document.goals):
         return []

@@ -1,7 +1,6 @@
 """Storage of custom and built-in challenges."""
 
 from functools import lru_cache
-from typing import Any
 
 import orjson
 from django.db import IntegrityError, transaction
@@ -46,7 +45,7 @@ def load_builtin() -> int:
     return len(documents)
 
 
-def save_challenge(document: dict[str, Any], who: Who, key: str | None = None, solved_by: Run | None = None) -> Challenge:
+def save_challenge(document: dict[str, object], who: Who, key: str | None = None, solved_by: Run | None = None) -> Challenge:
     """Save a custom challenge as unlisted. Raises Mistake if its solution does not pass.
 
     `solved_by` is an existing run of the stored solution, which saves simulating it here.
@@ -62,7 +61,7 @@ def save_challenge(document: dict[str, Any], who: Who, key: str | None = None, s
     return challenge
 
 
-def change_challenge(challenge: Challenge, who: Who, document: dict[str, Any]) -> Challenge:
+def change_challenge(challenge: Challenge, who: Who, document: dict[str, object]) -> Challenge:
     """Replace the document. Existing submissions keep their verdicts."""
     _needs_own(challenge, who)
     challenge.document = _validated(document, None).document()
@@ -70,7 +69,7 @@ def change_challenge(challenge: Challenge, who: Who, document: dict[str, Any]) -
     return challenge
 
 
-def export_challenge(challenge: Challenge, who: Who) -> dict[str, Any]:
+def export_challenge(challenge: Challenge, who: Who) -> dict[str, object]:
     """The document. It contains the solution, so only the author and staff may export it."""
     if not can_change(who, challenge):
         raise Forbidden(N_("Only the author and staff can export a challenge, because the export includes its solution."))
@@ -92,7 +91,7 @@ def _needs_own(challenge: Challenge, who: Who) -> None:
     needs_change(who, challenge)
 
 
-def _validated(document: dict[str, Any], solved_by: Run | None) -> ChallengeDocument:
+def _validated(document: dict[str, object], solved_by: Run | None) -> ChallengeDocument:
     """Validate a challenge document, and check that its solution passes."""
     checked = parse(document)
     web_jobs.call(_prove, checked, solved_by)

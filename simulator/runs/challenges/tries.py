@@ -1,6 +1,5 @@
 """Attempts at challenges: one `Try` for each run, which can be checked any number of times."""
 
-from typing import Any
 
 from django.db.models import F, Sum
 
@@ -9,8 +8,9 @@ from simulator.runs import Mistake
 from simulator.runs.access import Who, mine
 from simulator.runs.challenges.evidence import evidence_of
 from simulator.runs.challenges.presentation import verdict_json
-from simulator.runs.challenges.secret import secret_of, attempt_of
+from simulator.runs.challenges.secret import attempt_of, secret_of
 from simulator.runs.challenges.shelf import parsed
+from simulator.runs.challenges.types import VerdictJson
 from simulator.runs.jobs import web_jobs
 from simulator.runs.models import Assignment, Challenge, Run, Try
 from simulator.runs.runs.creation import create_run
@@ -19,7 +19,7 @@ from simulator.scenarios.challenges.judging import Judgement, judge
 from simulator.scenarios.challenges.options import value_at
 
 
-def start_attempt(challenge: Challenge, who: Who, options: dict[str, Any] | None = None, assignment: Assignment | None = None) -> Run:
+def start_attempt(challenge: Challenge, who: Who, options: dict[str, object] | None = None, assignment: Assignment | None = None) -> Run:
     """Queue a run of the challenge's setup with the player's `options`."""
     document = parsed(challenge).with_options(options or {})
     run = create_run(document.document(), who)
@@ -27,12 +27,13 @@ def start_attempt(challenge: Challenge, who: Who, options: dict[str, Any] | None
     return run
 
 
-def check_run(challenge: Challenge, run: Run, who: Who, answer: str = "") -> dict[str, Any]:
+def check_run(challenge: Challenge, run: Run, who: Who, answer: str = "") -> VerdictJson:
     """Check `run` and return the verdict as JSON. It is recorded as an attempt if `who` owns the run."""
     judgement = verdict(challenge, run, answer)
     if who.made(run):
         earlier = attempt_of(run)
-        record_verdict(challenge, run, who, answer, earlier.assignment if earlier and earlier.challenge_id == challenge.pk else None, judgement)
+        record_verdict(challenge, run, who, answer, earlier.assignment if earlier and earlier.challenge_id == challenge.pk else None,
+                       judgement)
     return verdict_json(judgement, parsed(challenge))
 
 
@@ -70,7 +71,7 @@ def solved(who: Who) -> set[str]:
     return set(mine(who, Try.objects.order_by()).filter(met=True).values_list("challenge__key", flat=True))
 
 
-def option_of(run: Run, path: str, default: Any) -> Any:
+def option_of(run: Run, path: str, default: object) -> object:
     """The value of the option at `path` in `run`, or `default` if it is absent or hidden."""
     if path == "faulty" and secret_of(run):
         return default

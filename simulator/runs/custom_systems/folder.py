@@ -1,9 +1,10 @@
 """This process's view of the folder of custom systems. Every request and task calls `refresh` first."""
 
+from collections.abc import Mapping
 from dataclasses import dataclass, field
 from pathlib import Path
 from threading import Lock
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from django.conf import settings
 
@@ -19,7 +20,6 @@ from simulator.runs.custom_systems.load_errors import LoadError, distinct_errors
 if TYPE_CHECKING:
     from simulator.scenarios.document import ScenarioDocument
 
-JSON = dict[str, Any]
 LOADED_AT_MOST = 3
 VERSION_AT_MOST = 8
 """The length of the engine version column in the database."""
@@ -99,13 +99,13 @@ def file_of(name: str) -> Path | None:
     return files.modules(_known[0].path).get(name) if _known and name in _known[0].codes else None
 
 
-def engine_of(document: JSON) -> str:
+def engine_of(document: Mapping[str, object]) -> str:
     """The engine version for a scenario, with a source hash appended if it uses a custom system or strategy."""
     name = _custom_module(document)
     return f"{ENGINE_VERSION}+{_known[0].codes[name]}"[:VERSION_AT_MOST] if name else ENGINE_VERSION
 
 
-def needs_sound(document: JSON) -> None:
+def needs_sound(document: Mapping[str, object]) -> None:
     """Raise Mistake if the scenario uses a custom system or strategy that failed to load."""
     name = _custom_module(document)
     problem = _known[0].found.errors.get(name) if name else None
@@ -113,7 +113,7 @@ def needs_sound(document: JSON) -> None:
         raise problem.mistake()
 
 
-def folder_of(document: JSON) -> Path | None:
+def folder_of(document: Mapping[str, object]) -> Path | None:
     """The folder, if the scenario runs code from it."""
     return _known[0].path if _custom_module(document) else None
 
@@ -126,10 +126,11 @@ def custom_error_message(error: BaseException) -> Phrase | None:
     return problem.sentence() if problem else None
 
 
-def _custom_module(document: JSON) -> str:
+def _custom_module(document: Mapping[str, object]) -> str:
     """The name of the custom module that the scenario uses, or ""."""
     if not _known:
         return ""
-    strategy = document.get("config", {}).get("strategy")
+    config = document.get("config")
+    strategy = config.get("strategy") if isinstance(config, dict) else None
     names = [document["system"], strategy.get("name") if isinstance(strategy, dict) else None]
-    return next((name for name in names if name in _known[0].codes), "")
+    return next((name for name in names if isinstance(name, str) and name in _known[0].codes), "")

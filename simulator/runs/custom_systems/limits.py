@@ -6,14 +6,17 @@ It measures CPU time, so a busy machine does not trigger it.
 import signal
 import sys
 import time
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
 from threading import current_thread, main_thread
 from types import FrameType
-from typing import Any
+from typing import TYPE_CHECKING
 
 from simulator.runs.custom_systems.files import is_inside
+
+if TYPE_CHECKING:
+    from _typeshed import TraceFunction
 
 LOADING_S = 5.0
 WATCHDOG_S = 15.0
@@ -36,7 +39,7 @@ def loading(folder: Path, seconds: float = LOADING_S) -> Iterator[None]:
     """Raise WatchdogTimeout in custom code that is still executing after `seconds`."""
     until, before = time.thread_time() + seconds, sys.gettrace()
 
-    def trace(frame: FrameType, _event: str, _argument: Any) -> Callable[..., Any] | None:
+    def trace(frame: FrameType, _event: str, _argument: object) -> "TraceFunction | None":
         if not is_inside(frame.f_code.co_filename, folder):
             return None
         if time.thread_time() > until:

@@ -8,7 +8,9 @@ from importlib.util import find_spec
 from pathlib import Path
 from re import fullmatch
 from types import CodeType
-from typing import Any
+from typing import TypeVar
+
+from pydantic import BaseModel
 
 from simulator.engine.actor import Node
 from simulator.engine.hot_reload import staging
@@ -19,8 +21,10 @@ from simulator.parts.balancing.strategies import Strategy
 from simulator.runs import Mistake, Phrase
 from simulator.runs.custom_systems import files, limits
 from simulator.runs.custom_systems.found import FolderContents
-from simulator.runs.custom_systems.load_errors import LoadError, line_of, error_message, error_at, locate_error
+from simulator.runs.custom_systems.load_errors import LoadError, error_at, error_message, line_of, locate_error
 from simulator.scenarios.checked import checked
+
+Entry = TypeVar("Entry", System, Strategy)
 
 NAME = r"[a-z][a-z0-9_]{0,39}"
 MESSAGES = {
@@ -43,16 +47,22 @@ def load(folder: Path, old: FolderContents) -> FolderContents:
                 problem = error_at(folder, file, 1, Phrase(MESSAGES["known"], name=name), [])
             if problem is not None:
                 found.errors[name] = problem
-    registers: list[tuple[dict[str, Any], dict[str, Any]]] = [(systems, found.systems), (strategies, found.strategies)]
-    for new, good in registers:
-        for name, entry in new.items():
-            if name not in files.modules(folder):
-                continue  # registered by a helper module, which only its importers may register
-            if name not in found.errors and (problem := _validate(folder, name, entry, found.sources)):
-                found.errors[name] = problem
-            if name not in found.errors:
-                good[name] = entry
+    found.systems = _valid(folder, systems, found)
+    found.strategies = _valid(folder, strategies, found)
     return found
+
+
+def _valid(folder: Path, entries: dict[str, Entry], found: FolderContents) -> dict[str, Entry]:
+    """The registered entries that pass validation. The errors of the others are added to `found`."""
+    valid = {}
+    for name, entry in entries.items():
+        if name not in files.modules(folder):
+            continue  # registered by a helper module, which only its importers may register
+        if name not in found.errors and (problem := _validate(folder, name, entry, found.sources)):
+            found.errors[name] = problem
+        if name not in found.errors:
+            valid[name] = entry
+    return valid
 
 
 class _SourceOnlyLoader(SourceFileLoader):
@@ -114,12 +124,13 @@ def _validate(folder: Path, name: str, entry: System | Strategy, sources: dict[s
         return _guarded(folder, name, sources, lambda: _instantiate(entry))
     except Mistake as problem:
         option = problem.field.rpartition(".")[2]
-        return error_at(folder, file, line_of(file, option), problem.sentence if isinstance(problem.sentence, Phrase) else Phrase(problem.sentence))
+        return error_at(folder, file, line_of(file, option), problem.sentence if isinstance(problem.sentence, Phrase)
+                        else Phrase(problem.sentence))
 
 
 def _instantiate(entry: System | Strategy) -> None:
     """Validate the default config as the form would, and build its cast of nodes. Raises Mistake for an invalid option."""
-    config: Any = entry.config
+    config: type[BaseModel] = entry.config
     config.model_json_schema()
     options = checked(config, config().model_dump(mode="json"), "config")
     if isinstance(entry, System) and entry.cast is not None:
@@ -129,7 +140,7 @@ def _instantiate(entry: System | Strategy) -> None:
             raise Mistake(f"config.{entry.cast.__name__}", Phrase(MESSAGES["cast"], example='{"node-0": Server}'))
 
 
-def _guarded(folder: Path, name: str, sources: dict[str, list[str]], work: Callable[[], Any]) -> LoadError | None:
+def _guarded(folder: Path, name: str, sources: dict[str, list[str]], work: Callable[[], object]) -> LoadError | None:
     """Call `work` under the watchdog, and convert an exception from custom code to a LoadError."""
     try:
         with limits.loading(folder):
@@ -137,5 +148,6 @@ def _guarded(folder: Path, name: str, sources: dict[str, list[str]], work: Calla
     except Mistake:
         raise
     except (Exception, SystemExit) as error:  # user code may raise anything
-        return locate_error(error, folder, sources, name) or error_at(folder, files.modules(folder)[name], 1, error_message(error), module=name)
+        return locate_error(error, folder, sources, name) or error_at(folder, files.modules(folder)[name], 1, error_message(error),
+                                                                      module=name)
     return None

@@ -8,7 +8,7 @@ from simulator.engine.system import System
 from simulator.engine.words import N_
 from simulator.runs import Mistake, Phrase
 from simulator.runs.custom_systems import files
-from simulator.runs.custom_systems.load_errors import LoadError, line_of, error_at
+from simulator.runs.custom_systems.load_errors import LoadError, error_at, line_of
 from simulator.scenarios.document import FORMAT, ScenarioDocument, parse
 from simulator.scenarios.library import builtin
 

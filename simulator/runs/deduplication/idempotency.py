@@ -3,14 +3,16 @@
 import json
 from dataclasses import dataclass
 from hashlib import sha256
-from typing import Any
+from typing import TypeVar
 
-from django.db.models import QuerySet
+from django.db.models import Model, QuerySet
 
 from simulator.engine.words import N_
 from simulator.runs import Mistake
 from simulator.runs.access import Who
 from simulator.runs.owners.owner_keys import BROWSER
+
+Row = TypeVar("Row", bound=Model)
 
 LONGEST = 255
 
@@ -22,7 +24,7 @@ class Attempt:
     request_key: str
     request_body: str
 
-    def earlier(self, rows: QuerySet[Any]) -> Any:
+    def earlier(self, rows: QuerySet[Row]) -> Row | None:
         """The row created by an earlier request with this key, or None. Raises Mistake if that request had another body."""
         row = rows.filter(request_key=self.request_key).first()
         if row and row.request_body != self.request_body:
@@ -31,7 +33,7 @@ class Attempt:
         return row
 
 
-def attempt(key: str, body: Any, who: Who) -> Attempt | None:
+def attempt(key: str, body: object, who: Who) -> Attempt | None:
     """The attempt for a request with the JSON `body`, or None if it has no key."""
     if not key:
         return None
@@ -41,5 +43,5 @@ def attempt(key: str, body: Any, who: Who) -> Attempt | None:
     return Attempt(_hash([sender, key]), _hash(body))
 
 
-def _hash(value: Any) -> str:
+def _hash(value: object) -> str:
     return sha256(json.dumps(value, sort_keys=True).encode()).hexdigest()

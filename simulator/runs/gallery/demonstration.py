@@ -3,7 +3,6 @@
 import zlib
 from collections.abc import Iterator
 from dataclasses import replace
-from typing import Any
 
 import numpy as np
 from django.utils.translation import get_language
@@ -15,6 +14,7 @@ from simulator.engine.words import N_
 from simulator.runs import Mistake, codec, service
 from simulator.runs.access import Who
 from simulator.runs.models import Comparison, Scenario
+from simulator.runs.runs.playback import Playback, PlaybackLane
 from simulator.scenarios.document import Lane, ScenarioDocument, parse, with_config
 from simulator.scenarios.home import home
 from simulator.scenarios.library import builtin
@@ -33,7 +33,7 @@ SUMMARY_FIELDS = ("sent", "stable", "latency_ms")
 """The fields of a lane's summary that are included."""
 
 
-def recorded() -> dict[str, Any]:
+def recorded() -> Playback:
     """The playback (playback.py) of the demonstration, computed by the current engine."""
     chosen = home().demonstration
     document = builtin()[chosen.scenario]
@@ -52,7 +52,7 @@ def start(who: Who, at_ns: int = 0, server: str = "") -> Comparison:
     return service.branch_comparison(comparison, at_ns, {"kind": "crash", "target": server}, who) if server else comparison
 
 
-def _lane(document: ScenarioDocument, lane: Lane, until_ns: int) -> dict[str, Any]:
+def _lane(document: ScenarioDocument, lane: Lane, until_ns: int) -> PlaybackLane:
     playing = prepare(with_config(document, lane.config))
     payloads = list(_payloads(playing.segments(), until_ns))
     summary = playing.summary()

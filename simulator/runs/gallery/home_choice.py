@@ -2,7 +2,7 @@
 
 import logging
 from collections.abc import Container
-from typing import Any, cast
+from typing import cast
 
 from simulator.engine.words import N_
 from simulator.runs import Forbidden, Mistake
@@ -12,7 +12,7 @@ from simulator.runs.models import Version
 from simulator.scenarios.checked import checked, loaded
 from simulator.scenarios.home import PLACES, Choice, Featured, Picture, home
 
-__all__ = ["Choice", "Picture", "choice", "choose", "featured", "parse_choice", "default_choice"]
+__all__ = ["Choice", "Picture", "choice", "choose", "default_choice", "featured", "parse_choice"]
 log = logging.getLogger(__name__)
 
 
@@ -22,7 +22,7 @@ def choice() -> Choice:
     return parse_choice(newest and newest.document)
 
 
-def parse_choice(document: dict[str, Any] | None) -> Choice:
+def parse_choice(document: dict[str, object] | None) -> Choice:
     """Parse a stored choice. Falls back to the default if it is null or is not valid in this version."""
     if document is None:
         return default_choice()
@@ -38,7 +38,7 @@ def default_choice() -> Choice:
     return Choice(featured=home().featured)
 
 
-def choose(document: dict[str, Any] | None, who: Who) -> None:
+def choose(document: dict[str, object] | None, who: Who) -> None:
     """Store a new choice. None restores the default. Raises Mistake for an invalid field."""
     if who.role != "staff":
         raise Forbidden(N_("Only staff can change the home page."))
@@ -53,7 +53,7 @@ def featured(chosen: Choice, available: Container[str]) -> list[Featured]:
     return [entry for entry in (*entries, *spare) if entry is not None][:PLACES]
 
 
-def _parsed(document: dict[str, Any]) -> Choice:
+def _parsed(document: dict[str, object]) -> Choice:
     chosen = cast(Choice, checked(Choice, loaded(document)))
     if len({entry.scenario for entry in chosen.featured}) < len(chosen.featured):
         raise Mistake("featured", N_("A scenario can appear on the home page only once."))

@@ -1,6 +1,6 @@
 """Text search in titles, in both languages, and in other fields such as the source scenario."""
 
-from typing import Any, TypeVar
+from typing import TypeVar
 
 from django.db.models import Model, Q, QuerySet
 
@@ -22,5 +22,5 @@ def _titled(title: str, word: str) -> Q:
     return Q(*(_contains(f"{title}__{language}", word) for language in LANGUAGES), _connector=Q.OR) | alone
 
 
-def _contains(field: str, word: str) -> tuple[str, Any]:
+def _contains(field: str, word: str) -> tuple[str, object]:
     return f"{field}__icontains", word

@@ -1,6 +1,5 @@
 """Version history of scenario documents and of the home page choice."""
 
-from typing import Any
 
 from simulator.runs.access import Who
 from simulator.runs.models import Scenario, Version
@@ -9,14 +8,14 @@ MAX_VERSIONS = 50
 """The number of versions retained for each document."""
 
 
-def record(document: dict[str, Any] | None, who: Who, scenario: Scenario | None = None) -> None:
+def record(document: dict[str, object] | None, who: Who, scenario: Scenario | None = None) -> None:
     """Record `document` as a new version by `who`."""
     Version.objects.create(scenario=scenario, document=document, author=who.user)
     older = Version.objects.filter(scenario=scenario).values_list("pk", flat=True)[MAX_VERSIONS:]
     Version.objects.filter(pk__in=list(older)).delete()
 
 
-def record_change(scenario: Scenario, before: dict[str, Any], who: Who) -> None:
+def record_change(scenario: Scenario, before: dict[str, object], who: Who) -> None:
     """Record a change to a scenario. The first change also records the original document, `before`."""
     if scenario.document == before:
         return

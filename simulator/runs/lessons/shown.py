@@ -1,6 +1,6 @@
 """Messages from a teacher's stage: its runs, clock and selection. They are validated because other browsers display them."""
 
-from typing import Annotated, Any, Literal
+from typing import Annotated, Literal, TypedDict
 from uuid import UUID
 
 from pydantic import BaseModel, ConfigDict, Field, FiniteFloat
@@ -35,6 +35,14 @@ class StageState(BaseModel):
     why: Selection | None = None
 
 
+class StoredStage(TypedDict):
+    """The fields of a stored StageState that the server reads. Followers get all of them."""
+
+    runs: list[str]
+    comparison: str | None
+    t_ns: float
+
+
 class Lead(BaseModel):
     """An update from the teacher's stage. An empty `lesson` starts a new lesson."""
 
@@ -52,7 +60,7 @@ class Lead(BaseModel):
     tag: Annotated[str, Field(max_length=100)] = ""
 
 
-def parse_lead(update: dict[str, Any]) -> Lead:
+def parse_lead(update: dict[str, object]) -> Lead:
     """Validate a message. Raises Mistake for an invalid field."""
     found = checked(Lead, loaded(update))
     assert isinstance(found, Lead)

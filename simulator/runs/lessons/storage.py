@@ -8,7 +8,7 @@ import json
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass
 from functools import wraps
-from typing import Any, ParamSpec, TypeVar
+from typing import ParamSpec, TypeVar
 from uuid import NAMESPACE_URL, UUID, uuid5
 
 import redis
@@ -18,7 +18,7 @@ from simulator.engine.words import N_
 from simulator.runs import Mistake, Phrase
 from simulator.runs.access import Who, needs_create
 from simulator.runs.announce import announce, connection, failed, silent
-from simulator.runs.lessons.shown import Lead
+from simulator.runs.lessons.shown import Lead, StoredStage
 
 LETTERS = "23456789BCDFGHJKMNPQRTVWXZ"
 """No vowels, so that codes do not spell words, and no easily confused characters."""
@@ -57,7 +57,7 @@ class Lesson:
 
     number: int
     window: str
-    shown: dict[str, Any] | None
+    shown: StoredStage | None
     age_ms: int
 
 

@@ -3,7 +3,6 @@
 import logging
 from collections.abc import Iterable
 from datetime import datetime, timedelta
-from typing import Any
 from uuid import UUID
 
 from django.conf import settings
@@ -52,9 +51,9 @@ def _retention_period() -> timedelta:
     return timedelta(days=settings.DISTVIZ_KEEP_DAYS)
 
 
-def _eligible(kind: type[Run | Comparison]) -> QuerySet[Any]:
+def _eligible(kind: type[Run | Comparison]) -> QuerySet[Run | Comparison]:
     """The objects subject to retention. Precomputed runs have no owner and are exempt."""
-    items: QuerySet[Any] = kind.objects.filter(visibility=Visibility.PRIVATE, kept=None)
+    items: QuerySet[Run | Comparison] = kind.objects.filter(visibility=Visibility.PRIVATE, kept=None)
     items = items.exclude(owner=None, session_key="").exclude(branches__isnull=False)
     if kind is Comparison:
         return items.exclude(runs__state__in=UNFINISHED).exclude(runs__branches__isnull=False)

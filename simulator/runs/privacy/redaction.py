@@ -7,7 +7,7 @@ through this module. Sharing an object based on a private recording also needs a
 import re
 from copy import copy
 from dataclasses import dataclass
-from typing import Any
+from typing import TypeVar, cast
 
 from django.utils.translation import gettext as _
 
@@ -19,6 +19,8 @@ from simulator.runs.models import Recording, Run, Scenario
 from simulator.runs.owners.owned import Owned
 from simulator.runs.privacy.private_sources import named_endpoints, private_recordings, recording_keys, recordings_of
 from simulator.scenarios.recordings.recording import SEAL, sealed
+
+Value = TypeVar("Value")
 
 IN_TITLES = 100
 """The number of characters of a recording's name used in the title of its replay scenario (importers/logs/replay.py)."""
@@ -41,13 +43,13 @@ class Hidden:
     bug: bool = False
 
 
-def discreet(value: Any, item: Owned, who: Who) -> Any:
+def discreet(value: Value, item: Owned, who: Who) -> Value:
     """Redact `value`, a text or JSON about `item`, for `who`."""
     hidden = hidden_from(item, who)
-    return value if hidden == Hidden() else _redacted(value, hidden, text=not isinstance(value, dict))
+    return value if hidden == Hidden() else cast(Value, _redacted(value, hidden, text=not isinstance(value, dict)))
 
 
-def discreet_document(item: Owned, who: Who) -> dict[str, Any]:
+def discreet_document(item: Owned, who: Who) -> dict[str, object]:
     """The redacted document of `item`, still runnable. Raises Mistake (409) if running it needs a hidden bug."""
     if isinstance(item, Run):
         needs_known_bug(item, who)
@@ -118,12 +120,13 @@ def _is_scenario_summary(name: str, value: object) -> bool:
     return name == "summary" and (isinstance(value, str) or (isinstance(value, dict) and "en" in value))
 
 
-def _redacted(value: Any, hidden: Hidden, text: bool, key: str = "") -> Any:
+def _redacted(value: object, hidden: Hidden, text: bool, key: str = "") -> object:
     """Redact recursively. `text`: whether `value` is, or is inside, user-written text. `key`: the nearest enclosing key."""
     if isinstance(value, dict):
         if key in ("classes", "requests", "before", "after", "value", "values"):
             value = _anonymous_class(value, hidden)
-        return {name: _redacted(inner, hidden, text or name in TEXT_KEYS or _is_scenario_summary(name, inner), name) for name, inner in value.items()}
+        return {name: _redacted(inner, hidden, text or name in TEXT_KEYS or _is_scenario_summary(name, inner), name)
+                for name, inner in value.items()}
     if isinstance(value, list):
         return [_redacted(inner, hidden, text, key) for inner in value]
     if not isinstance(value, str):
@@ -139,11 +142,13 @@ def _redacted(value: Any, hidden: Hidden, text: bool, key: str = "") -> Any:
     return value
 
 
-def _anonymous_class(row: dict[str, Any], hidden: Hidden) -> dict[str, Any]:
+def _anonymous_class(row: dict[str, object], hidden: Hidden) -> dict[str, object]:
     """A request class, or its results, under an alias. A sealed endpoint still selects the same requests."""
-    if row.get("endpoint") in hidden.endpoints:
-        row = row | {"endpoint": sealed(row["endpoint"]), "name": row.get("name") or row["endpoint"]}
-    return row | {"name": _alias(row["name"], hidden)} if row.get("name") in hidden.endpoints else row
+    endpoint = row.get("endpoint")
+    if isinstance(endpoint, str) and endpoint in hidden.endpoints:
+        row = row | {"endpoint": sealed(endpoint), "name": row.get("name") or endpoint}
+    name = row.get("name")
+    return row | {"name": _alias(name, hidden)} if isinstance(name, str) and name in hidden.endpoints else row
 
 
 def _alias(endpoint: str, hidden: Hidden) -> str:

@@ -32,9 +32,9 @@ from simulator.scenarios.size import expected_work
 LANES_AT_MOST = 4
 
 OVER_BUDGET = {
-    "traffic": N_("The scenario needs about {count:,} requests, but your runs are limited to {most:,} events. Reduce the rate or "
+    "traffic": N_("The scenario needs about {count:,} requests, but your quota is {most:,} events per run. Reduce the rate or "
                   "duration_s."),
-    "actors": N_("The scenario needs about {count:,} events, but your runs are limited to {most:,}. Reduce the load or duration_s."),
+    "actors": N_("The scenario needs about {count:,} events, but your quota is {most:,} events per run. Reduce the load or duration_s."),
 }
 
 

@@ -1,13 +1,20 @@
 """Restarts a run that an older engine partly computed. Segments from different engines are incompatible."""
 
-from typing import Any
+from typing import TypedDict
 
 from simulator.engine import ENGINE_VERSION
 from simulator.runs.custom_systems.folder import engine_of
 from simulator.runs.models import Run
 from simulator.runs.runs.segment_handover import hand_over
 
-JSON = dict[str, Any]
+
+class OlderResult(TypedDict):
+    """The value of `Run.older`."""
+
+    engine_version: str
+    digest: str | None
+    summary: dict[str, object] | None
+    config: dict[str, object] | None
 
 
 def renew(run: Run) -> None:
@@ -25,8 +32,8 @@ def renew(run: Run) -> None:
 
 
 def came_from(
-        engine_version: str, digest: str | None = None, summary: JSON | None = None, config: JSON | None = None,
-        today: str = ENGINE_VERSION) -> JSON | None:
+        engine_version: str, digest: str | None = None, summary: dict[str, object] | None = None, config: dict[str, object] | None = None,
+        today: str = ENGINE_VERSION) -> OlderResult | None:
     """The value of `Run.older` for a run derived from one computed by `engine_version`, or None if that equals `today`.
 
     The old results are passed only when the same run is recomputed.

@@ -6,7 +6,6 @@ deleted or stopped by a lower limit, one follower takes over from there and the 
 
 from collections.abc import Iterable
 from functools import partial
-from typing import Any
 from uuid import UUID
 
 from django.conf import settings
@@ -22,8 +21,6 @@ from simulator.runs.runs.identity import trace_key
 from simulator.runs.runs.lineage import joined, part
 from simulator.runs.scheduling import task_queue
 from simulator.runs.scheduling.leased_work import FinalState, lease
-
-JSON = dict[str, Any]
 
 
 def share(run: Run) -> bool:
@@ -61,7 +58,7 @@ def borrow(run: Run) -> None:
         Loan.objects.bulk_create([Loan(run=run, holder_id=holder) for holder in sorted(holders)], ignore_conflicts=True)
 
 
-def summary_for(run: Run, summary: JSON) -> JSON:
+def summary_for(run: Run, summary: dict[str, object]) -> dict[str, object]:
     """A shared trace's summary, adapted to `run`: the details of how a log was parsed are private to each owner."""
     reading = traffic_of(run.document, run)
     return {name: value for name, value in summary.items() if name != "recording"} | ({"recording": reading} if reading else {})
@@ -72,20 +69,21 @@ def followers(run: Run) -> QuerySet:
     return Run.objects.filter(follows=run.pk, state=State.RUNNING)
 
 
-def advance(run: Run, **progress: Any) -> list[UUID]:
+def advance(run: Run, **progress: object) -> list[UUID]:
     """Update the followers with `progress`, and return their ids."""
     found = followers(run)
     return list(found.values_list("pk", flat=True)) if found.update(**progress) else []
 
 
-def end(run: Run, state: FinalState, facts: JSON) -> list[UUID]:
+def end(run: Run, state: FinalState, facts: dict[str, object]) -> list[UUID]:
     """Give the followers the final state of `run`, and return their ids. Followers with higher limits are requeued instead."""
     found = followers(run)
     if state == State.BUDGET:
         _requeue(found.filter(Q(budget_events__gt=run.budget_events) | Q(budget_bytes__gt=run.budget_bytes)))
     ended = list(found.defer("summary"))
+    summary = facts.get("summary")
     for follower in ended:
-        own = facts | ({"summary": summary_for(follower, facts["summary"])} if facts.get("summary") else {})
+        own = facts | {"summary": summary_for(follower, summary)} if summary and isinstance(summary, dict) else facts
         Run.objects.filter(pk=follower.pk).update(state=state, follows=None, finished=timezone.now(), **own)
     return [follower.pk for follower in ended]
 

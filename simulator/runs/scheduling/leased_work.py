@@ -10,7 +10,6 @@ from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from datetime import datetime, timedelta
 from functools import partial
-from typing import Any
 from uuid import UUID
 
 from billiard.common import terminate_handler_fired
@@ -46,7 +45,7 @@ HEARTBEAT_S = 2.0
 
 log = logging.getLogger(__name__)
 
-FinalState = Any
+FinalState = State | tuple[str, str]
 """A member of State. Without Django's stubs, mypy sees the (value, label) pair that it is declared as."""
 
 Search = Hunt | Experiment
@@ -149,7 +148,7 @@ def finish_search(row: Search, state: FinalState, sentence: Phrase | str = "") -
     unfinished = type(row).objects.filter(pk=row.pk, state__in=UNFINISHED)
     if unfinished.update(state=state, finished=timezone.now(), error=kept(sentence)):
         row.refresh_from_db()
-        announce(row.pk, row.progress, state)
+        announce(row.pk, row.progress, str(state))
 
 
 def claim(row: Search, open_chunks: Callable[[], QuerySet], new_chunk: Callable[[], Chunk | None], left: Callable[[], int],

@@ -3,7 +3,7 @@
 import logging
 import time
 from contextlib import suppress
-from typing import Any
+from typing import cast
 
 import redis
 
@@ -63,7 +63,7 @@ def spend(task: str, seconds: float) -> None:
 
 def spent() -> dict[str, float]:
     """Compute seconds by task name, since the broker's data was last reset."""
-    found: Any = connection().hgetall(SPENT)
+    found = cast("dict[bytes, bytes]", connection().hgetall(SPENT))
     return {task.decode(): float(seconds) for task, seconds in found.items()}
 
 

@@ -60,7 +60,7 @@ def import_class(request: HttpRequest) -> HttpResponse:
     if "people" in request.POST:
         return _create_accounts(request)
     form = ClassForm(request.POST or None, request.FILES or None)
-    context: dict[str, Any] = {"form": form}
+    context: dict[str, object] = {"form": form}
     if request.method == "POST" and form.is_valid():
         try:
             context |= _preview(class_list.read(form.cleaned_data["file"]), form.cleaned_data["group"])
@@ -106,7 +106,7 @@ def download(request: HttpRequest) -> HttpResponse:
     return file
 
 
-def _signed_data(request: HttpRequest, salt: str) -> Any:
+def _signed_data(request: HttpRequest, salt: str) -> list[Any] | None:
     """The signed data posted by the previous page, or None if it is invalid or has expired."""
     try:
         return signing.loads(request.POST.get("people", ""), salt=salt, max_age=SIGNED_MAX_AGE_S)

@@ -78,7 +78,8 @@ def _holders(address: str) -> list[User]:
 def _check_admission(address: str, claims: Claims, holders: list[User]) -> None:
     allowed = settings.OIDC_ALLOWED_DOMAINS
     domain = address.rpartition("@")[2].encode().lower().decode()
-    if "*" in allowed or ("." in domain and any(domain == pattern or (pattern.startswith("*.") and domain.endswith(pattern[1:])) for pattern in allowed)):
+    if "*" in allowed or ("." in domain
+                          and any(domain == pattern or (pattern.startswith("*.") and domain.endswith(pattern[1:])) for pattern in allowed)):
         return
     if not address:
         who = claims.get("email") or claims.get("preferred_username") or claims["sub"]

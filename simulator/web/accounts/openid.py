@@ -4,7 +4,7 @@ Endpoints come from the provider's discovery document, so only the issuer, clien
 """
 
 from functools import lru_cache
-from typing import Any, NoReturn
+from typing import NoReturn
 
 import jwt
 import requests
@@ -31,7 +31,7 @@ FIXED_SETTINGS = {"OIDC_RP_SIGN_ALGO": "RS256", "OIDC_RP_SCOPES": "openid email 
           "OIDC_AUTHENTICATION_CALLBACK_URL": "organisation-callback"}
 
 
-def setting(name: str, *default: Any) -> Any:
+def setting(name: str, *default: object) -> object:
     """The settings lookup for mozilla-django-oidc."""
     if name in ENDPOINTS:
         return discovery(settings.OIDC_ISSUER)[ENDPOINTS[name]]
@@ -39,7 +39,7 @@ def setting(name: str, *default: Any) -> Any:
 
 
 @lru_cache(maxsize=1)
-def discovery(issuer: str) -> dict[str, Any]:
+def discovery(issuer: str) -> dict[str, str | list[str]]:
     """The provider's discovery document, fetched once at the first sign-in."""
     response = requests.get(f"{issuer.rstrip('/')}/.well-known/openid-configuration", timeout=TIMEOUT_S)
     response.raise_for_status()
@@ -55,14 +55,14 @@ class Organisation(OIDCAuthenticationBackend):
         """Defer the base initialiser, which triggers discovery: Django also instantiates this backend for password sign-ins."""
         self.UserModel = User
 
-    def authenticate(self, request: HttpRequest | None, **credentials: Any) -> User | None:
+    def authenticate(self, request: HttpRequest | None, **credentials: object) -> User | None:
         """The user, or None if this is not an OpenID callback or the provider rejects it."""
         if "nonce" not in credentials:
             return None
         super().__init__()
         return super().authenticate(request, **credentials)
 
-    def verify_token(self, token: str, **expected: Any) -> dict[str, Any]:
+    def verify_token(self, token: str, **expected: object) -> dict[str, object]:
         """The token's claims, after checking its issuer and audience."""
         claims = super().verify_token(token, **expected)
         audience = claims["aud"] if isinstance(claims.get("aud"), list) else [claims.get("aud")]
@@ -70,7 +70,7 @@ class Organisation(OIDCAuthenticationBackend):
             raise SuspiciousOperation("the ID token has the wrong issuer or audience")
         return claims
 
-    def get_or_create_user(self, access_token: str, id_token: str, payload: dict[str, Any]) -> User | None:
+    def get_or_create_user(self, access_token: str, id_token: str, payload: dict[str, object]) -> User | None:
         """The account of the person. Raises NotAdmitted."""
         userinfo = self.get_userinfo(access_token, id_token, payload)
         if userinfo.get("sub", payload["sub"]) != payload["sub"]:

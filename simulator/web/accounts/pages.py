@@ -11,7 +11,6 @@ account_form.html       GET, POST /accounts/password/, /accounts/forgotten/, /ac
 """
 
 from datetime import timedelta
-from typing import Any
 
 from django import forms
 from django.conf import settings
@@ -20,6 +19,7 @@ from django.contrib.auth import views
 from django.contrib.auth.decorators import login_required
 from django.contrib.auth.forms import PasswordResetForm
 from django.contrib.auth.models import User
+from django.db.models import QuerySet
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
 from django.urls import reverse_lazy
@@ -77,7 +77,7 @@ def revoke_token(request: HttpRequest, key: str) -> HttpResponse:
     return redirect("account")
 
 
-def _tokens(request: HttpRequest) -> Any:
+def _tokens(request: HttpRequest) -> QuerySet[Token]:
     return Token.objects.filter(user=request.user).exclude(expiry__lt=timezone.now())
 
 
@@ -94,7 +94,7 @@ class Password(views.PasswordChangeView):
     success_url = reverse_lazy("account")
     extra_context = {"title": __("Change password"), "button": __("Change password")}
 
-    def form_valid(self, form: Any) -> HttpResponse:
+    def form_valid(self, form: forms.Form) -> HttpResponse:
         """Add a success message."""
         messages.success(self.request, _("Your password has been changed."))
         return super().form_valid(form)
@@ -115,13 +115,13 @@ class ForgottenPassword(views.PasswordResetView):
     form_class = Forgotten
     success_url = reverse_lazy("login")
 
-    def get_context_data(self, **context: Any) -> dict[str, Any]:
+    def get_context_data(self, **context: object) -> dict[str, object]:
         """Refer the user to the administrator if mail is not configured."""
         invalid = "" if settings.EMAIL_HOST else _("This site does not send e-mail. Contact the administrator for a password reset link.")
         return super().get_context_data(**context) | {
             "title": _("Forgotten password"), "button": _("Send me a link"), "invalid": invalid}
 
-    def post(self, request: HttpRequest, *arguments: Any, **named: Any) -> HttpResponse:
+    def post(self, request: HttpRequest, *arguments: object, **named: object) -> HttpResponse:
         """Send the link, with a rate limit against mail flooding."""
         if not settings.EMAIL_HOST:
             return redirect("forgotten")
@@ -130,7 +130,7 @@ class ForgottenPassword(views.PasswordResetView):
             return answer(request, 429, _("Too many requests: try again in {seconds} s.").format(seconds=wait))
         return super().post(request, *arguments, **named)
 
-    def form_valid(self, form: Any) -> HttpResponse:
+    def form_valid(self, form: forms.Form) -> HttpResponse:
         """Show the same message whether or not the account exists."""
         messages.success(self.request, _("If an account with this address exists, a password reset link has been sent to it."))
         return super().form_valid(form)
@@ -144,13 +144,13 @@ class NewPassword(views.PasswordResetConfirmView):
     post_reset_login_backend = "django.contrib.auth.backends.ModelBackend"
     success_url = reverse_lazy("gallery")
 
-    def form_valid(self, form: Any) -> HttpResponse:
+    def form_valid(self, form: forms.Form) -> HttpResponse:
         """Mark this browser as known, so that password guessing cannot lock it out."""
         response = super().form_valid(form)
         failures.remember(self.user.get_username(), response)
         return response
 
-    def get_context_data(self, **context: Any) -> dict[str, Any]:
+    def get_context_data(self, **context: object) -> dict[str, object]:
         """Show an error if the link has expired or has been used."""
         invalid = "" if self.validlink else _("This link has expired or has already been used. Request a new one.")
         return super().get_context_data(**context) | {

@@ -1,7 +1,6 @@
 """The admin for users and groups, with accessible field labels."""
 
 from collections.abc import Iterable
-from typing import Any
 
 from django.contrib import admin
 from django.contrib.auth.admin import GroupAdmin, UserAdmin
@@ -41,15 +40,17 @@ class AccountAdmin(UserAdmin):
         """Show password setup links for the selected users."""
         return admin_pages.links(request, queryset)
 
-    def formfield_for_dbfield(self, db_field: Column, request: HttpRequest, **more: Any) -> Field | None:
+    def formfield_for_dbfield(self, db_field: Column, request: HttpRequest, **more: object) -> Field | None:
         """Use checkboxes, and label both parts of date-time fields."""
         return _with_part_labels(super().formfield_for_dbfield(db_field, request, **_with_checkboxes(db_field, more)))
 
-    def get_deleted_objects(self, objs: Iterable[User], request: HttpRequest) -> tuple[list[Any], dict[str, int], set[str], list[str]]:
+    def get_deleted_objects(self, objs: Iterable[User], request: HttpRequest) -> tuple[list[str | list[str]], dict[str, int], set[str],
+                                                                                       list[str]]:
         """Summarise the related objects as counts, because a user may have thousands of runs."""
         people = list(objs)
         summary = [part for person in people
-                 for part in (person.get_username(), [sentence.say(_) for sentence in service.account_deletion_warnings(person, who_of(request))])]
+                 for part in (person.get_username(),
+                              [sentence.say(_) for sentence in service.account_deletion_warnings(person, who_of(request))])]
         return summary, {str(self.opts.verbose_name_plural): len(people)}, set(), []
 
     def delete_model(self, request: HttpRequest, obj: User) -> None:
@@ -70,12 +71,12 @@ class AccountGroupAdmin(GroupAdmin):
 
     filter_horizontal = ()
 
-    def formfield_for_dbfield(self, db_field: Column, request: HttpRequest, **more: Any) -> Field | None:
+    def formfield_for_dbfield(self, db_field: Column, request: HttpRequest, **more: object) -> Field | None:
         """Use checkboxes for many-to-many fields."""
         return super().formfield_for_dbfield(db_field, request, **_with_checkboxes(db_field, more))
 
 
-def _with_checkboxes(db_field: Column, more: dict[str, Any]) -> dict[str, Any]:
+def _with_checkboxes(db_field: Column, more: dict[str, object]) -> dict[str, object]:
     return {**more, "widget": CheckboxSelectMultiple} if isinstance(db_field, ManyToManyField) else more
 
 

@@ -1,6 +1,6 @@
 """The admin for challenges and assignments: search, view and delete. They are created and edited on the main site."""
 
-from typing import Any
+from collections.abc import Sequence
 
 from django.contrib import admin
 from django.http import HttpRequest
@@ -20,11 +20,11 @@ class Listed(admin.ModelAdmin):
     show_facets = admin.ShowFacets.NEVER
     list_select_related = ("owner",)
 
-    def get_fields(self, request: HttpRequest, obj: Any = None) -> Any:
+    def get_fields(self, request: HttpRequest, obj: Challenge | Assignment | None = None) -> Sequence[str]:
         """The same fields as the list."""
         return self.list_display
 
-    def get_readonly_fields(self, request: HttpRequest, obj: Any = None) -> Any:
+    def get_readonly_fields(self, request: HttpRequest, obj: Challenge | Assignment | None = None) -> Sequence[str]:
         """All fields are read-only."""
         return self.list_display
 
@@ -32,22 +32,22 @@ class Listed(admin.ModelAdmin):
         """Objects are created on the main site."""
         return False
 
-    def has_change_permission(self, request: HttpRequest, obj: Any = None) -> bool:
+    def has_change_permission(self, request: HttpRequest, obj: Challenge | Assignment | None = None) -> bool:
         """Objects are edited on the main site."""
         return False
 
     @admin.display(description=__("title"))
-    def titled(self, item: Any) -> str:
+    def titled(self, item: Challenge | Assignment) -> str:
         """The title in the active language."""
         return titled(item)
 
     @admin.display(description=__("creator"))
-    def maker(self, item: Any) -> str:
+    def maker(self, item: Challenge | Assignment) -> str:
         """The creator's name."""
         return maker(item)
 
     @admin.display(description=__("page"))
-    def link(self, item: Any) -> str:
+    def link(self, item: Challenge | Assignment) -> str:
         """A link to the object's page."""
         key = item.key if isinstance(item, Challenge) else item.pk
         return format_html('<a href="{}">{}</a>', reverse(self.address, args=[key]), _("open"))
@@ -62,7 +62,7 @@ class ChallengeAdmin(Listed):
     list_filter = ("builtin",)
     search_fields = ("key", "owner__username")
 
-    def has_delete_permission(self, request: HttpRequest, obj: Any = None) -> bool:
+    def has_delete_permission(self, request: HttpRequest, obj: Challenge | None = None) -> bool:
         """Allow deleting only a single custom challenge without submissions."""
         return super().has_delete_permission(request, obj) and obj is not None and not obj.builtin and not obj.hand_ins.exists()
 

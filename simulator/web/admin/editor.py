@@ -34,7 +34,7 @@ KEY_LENGTH = 60
 EMPTY = {"format": "distviz-scenario/1", "config": {}}
 
 
-def context(request: HttpRequest, scenario: Scenario | None, form: BaseForm, editable: bool) -> dict[str, Any]:
+def context(request: HttpRequest, scenario: Scenario | None, form: BaseForm, editable: bool) -> dict[str, object]:
     """The context described above. `scenario` is None for a new one."""
     who = who_of(request)
     value = form["document"].value() if editable or scenario is None else scenario.document
@@ -70,14 +70,14 @@ def first_text(request: HttpRequest) -> str:
     return to_json({**EMPTY, "system": system}) if shown.system(system) else ""
 
 
-def free_key(document: dict[str, Any]) -> str:
+def free_key(document: dict[str, object]) -> str:
     """An unused key derived from the English title, with a numeric suffix if needed."""
     stem = slugify(service.parsed(document).told("en")["title"])[:KEY_LENGTH] or "scenario"
     taken = set(Scenario.objects.filter(key__startswith=stem).values_list("key", flat=True))
     return next(key for key in chain([stem], (f"{stem}-{number}" for number in count(2))) if key not in taken)
 
 
-def to_json(document: dict[str, Any]) -> str:
+def to_json(document: dict[str, object]) -> str:
     """Indented JSON."""
     return json.dumps(document, ensure_ascii=False, indent=2)
 
@@ -102,14 +102,14 @@ def _styled(field: BoundField, empty: str) -> BoundField:
     return field
 
 
-def _origin(origin: Scenario | None) -> dict[str, Any] | None:
+def _origin(origin: Scenario | None) -> dict[str, object] | None:
     try:
         return origin and {"title": service.parsed(origin).told(shown.language())["title"], "document": service.parsed(origin).document()}
     except Mistake:
         return None  # it is no longer valid in this version
 
 
-def _starts(who: access.Who) -> list[dict[str, Any]]:
+def _starts(who: access.Who) -> list[dict[str, object]]:
     lines = catalogue.lines(who)
     groups = [(system["title"], [line for line in lines if line.system == system["key"]]) for system in shown.systems()]
     return [{"title": title, "scenarios": group} for title, group in groups if group]

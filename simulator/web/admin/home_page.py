@@ -8,7 +8,7 @@ admin_home.html
 """
 
 import json
-from typing import Any, get_args
+from typing import get_args
 
 from django.contrib import messages
 from django.core.exceptions import PermissionDenied
@@ -51,7 +51,7 @@ def view(request: HttpRequest) -> HttpResponse:
     })
 
 
-def _posted_choice(request: HttpRequest) -> dict[str, Any] | None:
+def _posted_choice(request: HttpRequest) -> dict[str, object] | None:
     if "version" not in request.POST:
         try:
             return dict(json.loads(request.POST.get("choice", "")))
@@ -68,19 +68,22 @@ def version_of(rows: QuerySet[Version], version_id: str) -> Version:
     return get_object_or_404(rows, pk=int(version_id) if version_id.isdecimal() and len(version_id) < DIGITS else 0)
 
 
-def _groups(lines: list[catalogue.Line]) -> list[dict[str, Any]]:
+def _groups(lines: list[catalogue.Line]) -> list[dict[str, object]]:
     """All eligible scenarios, grouped by system, in file order."""
     lines = sorted(lines, key=lambda line: (not line.builtin, line.place))
     groups = [(system["title"], [line for line in lines if line.system == system["key"]]) for system in shown.systems()]
-    return [{"title": title, "lines": [{"key": line.key, "title": line.title, "about": line.about, "public": line.public} for line in group]}
+    return [{"title": title,
+             "lines": [{"key": line.key, "title": line.title, "about": line.about, "public": line.public} for line in group]}
             for title, group in groups if group]
 
 
-def _versions(titles: dict[str, str]) -> list[dict[str, Any]]:
+def _versions(titles: dict[str, str]) -> list[dict[str, object]]:
     """The versions, newest first, followed by the default."""
     rows = Version.objects.filter(scenario=None).select_related("author")
-    versions = [{"id": row.pk, "author": row.author and row.author.get_username(), "created": row.created, "usual": row.document is None,
-             "choice": home_choice.parse_choice(row.document)} for row in rows]
-    versions.append({"id": "", "author": None, "created": None, "usual": True, "choice": home_choice.default_choice()})
-    return [{**version, "now": not number, "titles": [titles.get(each.scenario, each.scenario) for each in version["choice"].featured]}
-            for number, version in enumerate(versions)]
+    versions: list[dict[str, object]] = [
+        {"id": row.pk, "author": row.author and row.author.get_username(), "created": row.created, "usual": row.document is None}
+        for row in rows]
+    versions.append({"id": "", "author": None, "created": None, "usual": True})
+    choices = [*(home_choice.parse_choice(row.document) for row in rows), home_choice.default_choice()]
+    return [{**version, "now": not number, "titles": [titles.get(entry.scenario, entry.scenario) for entry in choice.featured]}
+            for number, (version, choice) in enumerate(zip(versions, choices, strict=True))]

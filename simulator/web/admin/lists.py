@@ -1,6 +1,5 @@
 """Columns and filters shared by the admin's lists."""
 
-from typing import Any
 
 from django.contrib.admin import ModelAdmin, SimpleListFilter
 from django.db.models import Q, QuerySet
@@ -13,7 +12,7 @@ from simulator.runs.models import Owned, Scenario
 from simulator.runs.told import in_language
 
 
-def titled(item: Any) -> str:
+def titled(item: Owned) -> str:
     """The title in the active language."""
     return in_language(getattr(item, "title", None) or item.document["title"])
 
@@ -35,7 +34,7 @@ class ByMaker(SimpleListFilter):
         """The filter's choices."""
         return [("people", _("users")), ("distviz", "distviz")]
 
-    def queryset(self, request: HttpRequest, queryset: QuerySet[Any]) -> QuerySet[Any]:
+    def queryset(self, request: HttpRequest, queryset: QuerySet[Owned]) -> QuerySet[Owned]:
         """Apply the filter."""
         precomputed = Q(owner=None, session_key="")
         return queryset.filter({"people": ~precomputed, "distviz": precomputed}.get(self.value() or "", Q()))
@@ -51,7 +50,7 @@ class BySystem(SimpleListFilter):
         """All systems."""
         return [(system["key"], _(system["title"])) for system in service.systems()]
 
-    def queryset(self, request: HttpRequest, queryset: QuerySet[Any]) -> QuerySet[Any]:
+    def queryset(self, request: HttpRequest, queryset: QuerySet[Owned]) -> QuerySet[Owned]:
         """Apply the filter."""
         return queryset.filter(document__system=self.value()) if self.value() else queryset
 

@@ -6,7 +6,6 @@ admin_versions.html
     page_data   {"who", "socket", "urls", "system": SYSTEM, "documents": of the versions, in the same order}
 """
 
-from typing import Any
 
 from django.contrib import messages
 from django.http import HttpRequest, HttpResponse, HttpResponseRedirect
@@ -23,7 +22,7 @@ from simulator.web.pages import data_of
 from simulator.web.who import who_of
 
 
-def view(request: HttpRequest, scenario: Scenario, context: dict[str, Any]) -> HttpResponse:
+def view(request: HttpRequest, scenario: Scenario, context: dict[str, object]) -> HttpResponse:
     """List the versions. A POST restores the whole document of "version"."""
     if request.method == "POST":
         version = version_of(scenario.versions.all(), request.POST.get("version", ""))

@@ -1,7 +1,6 @@
 """Admin actions that cancel and delete runs, comparisons, hunts and experiments."""
 
 from collections.abc import Iterable
-from typing import Any
 
 from django.contrib import admin
 from django.urls import reverse
@@ -42,16 +41,16 @@ def remove(items: Iterable[Work], who: Who) -> list[Mistake]:
     return errors
 
 
-def deletion_summary(items: Iterable[Owned], who: Who) -> list[Any]:
+def deletion_summary(items: Iterable[Owned], who: Who) -> list[str | list[str]]:
     """The titles of `items`, each followed by the side effects of deleting it."""
-    found: list[Any] = []
+    found: list[str | list[str]] = []
     for item in items:
         sentence = service.deletion_warning(item, who)
         found += [item.name if isinstance(item, Recording) else titled(item), *([[sentence.say(_)]] if sentence else [])]
     return found
 
 
-def blocking_links(items: Iterable[Any]) -> list[str]:
+def blocking_links(items: Iterable[Owned]) -> list[str]:
     """Links to the comparisons that block the deletion: a lane can only be deleted with its comparison."""
     found = {item.comparison_id: item.comparison for item in items if isinstance(item, Run) and item.comparison_id}
     return [format_html("{}: {}", comparison._meta.verbose_name, linked(comparison)) for comparison in found.values()]

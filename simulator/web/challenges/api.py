@@ -1,7 +1,6 @@
 """REST endpoints for challenges, assignments and submissions."""
 
 import csv
-from typing import Any
 from uuid import UUID
 
 from django.http import HttpResponse, JsonResponse
@@ -10,6 +9,7 @@ from drf_spectacular.types import OpenApiTypes
 from drf_spectacular.utils import OpenApiParameter
 from rest_framework.request import Request
 from rest_framework.response import Response
+from rest_framework.throttling import BaseThrottle
 
 from simulator.runs import Mistake, access, service
 from simulator.runs.models import Assignment, Challenge
@@ -26,7 +26,7 @@ from simulator.web.spreadsheet import cell
 class Played(Api):
     """Base class of the views that simulate a challenge's solution."""
 
-    def get_throttles(self) -> list[Any]:
+    def get_throttles(self) -> list[BaseThrottle]:
         """Add the heavy throttle to writes, which take seconds."""
         return [*super().get_throttles(), *([] if self.request.method in ("GET", "DELETE") else [Heavy()])]
 
@@ -136,7 +136,7 @@ class OneAssignment(Api):
         rows = row.hand_ins.select_related("challenge")
         seen = rows if brief["mine"] else access.mine(self.who, rows)
         keys = [challenge.key for challenge in row.challenges.all()]
-        return Response(brief | {"challenges": keys, "hand_ins": [presentation.hand_in(submission) for submission in seen]})
+        return Response({**brief, "challenges": keys, "hand_ins": [presentation.hand_in(submission) for submission in seen]})
 
     @operation(N_("Delete one of your assignments and all its submissions. The runs are kept."), None, status=204)
     def delete(self, request: Request, id: UUID) -> Response:
@@ -176,5 +176,6 @@ class ResultsCSV(Api):
             for key, entry in sorted(student["hand_ins"].items()):
                 address = request.build_absolute_uri(entry["url"]) if entry["url"] else ""
                 lines.writerow(map(cell, [student["name"], student["account"], key, "yes" if entry["met"] else "no", entry["created"],
-                                          "yes" if entry["late"] else "no", entry["faults"], entry["tries"], address, ", ".join(entry["alike"])]))
+                                          "yes" if entry["late"] else "no", entry["faults"], entry["tries"], address,
+                                          ", ".join(entry["alike"])]))
         return response

@@ -1,9 +1,9 @@
 """Parsing of the challenge and assignment forms."""
 
 from datetime import datetime, timedelta
-from typing import Any
 from uuid import UUID
 
+from django.core.files.uploadedfile import UploadedFile
 from django.http import HttpRequest, QueryDict
 from django.utils import timezone
 from django.utils.translation import gettext_noop as N_
@@ -11,6 +11,7 @@ from rest_framework.exceptions import ParseError
 
 from simulator.runs import Mistake, service
 from simulator.runs.access import Who
+from simulator.runs.challenges.types import OptionJson
 from simulator.runs.models import Challenge, Run
 from simulator.web.api.parsers import parse
 
@@ -20,22 +21,21 @@ TEXTS = ("title", "text", "hints", "lesson")
 LINES = ("hints",)
 LEVELS = ("1", "2", "3")
 
-Option = dict[str, Any]
 
 
-def chosen(posted: QueryDict, options: list[Option]) -> dict[str, Any]:
+def chosen(posted: QueryDict, options: list[OptionJson]) -> dict[str, object]:
     """The options that differ from the challenge's initial values, by path."""
     found = {option["path"]: _typed(posted.get(option["path"], ""), option) for option in options}
     return {option["path"]: found[option["path"]] for option in options if found[option["path"]] != option["value"]}
 
 
-def restore_posted(posted: QueryDict, options: list[Option]) -> None:
+def restore_posted(posted: QueryDict, options: list[OptionJson]) -> None:
     """Fill the options with the posted values, to show the form again."""
     for option in options:
         option["value"] = posted.get(option["path"], option["value"])
 
 
-def begin_with(run: Run, options: list[Option]) -> None:
+def begin_with(run: Run, options: list[OptionJson]) -> None:
     """Fill the options with the values of an existing run."""
     for option in options:
         option["value"] = service.option_of(run, option["path"], option["value"])
@@ -67,13 +67,13 @@ def create_challenge(request: HttpRequest, run: Run | None, who: Who) -> Challen
     return service.challenge_of(run, who, texts(posted), posted.getlist("goal"), posted.getlist("action"), int(faults))
 
 
-def texts(posted: QueryDict) -> dict[str, Any]:
+def texts(posted: QueryDict) -> dict[str, object]:
     """The posted texts and level, in the format of a challenge document."""
     level = posted.get("level", "1")
-    return {name: _text(posted, name) for name in TEXTS} | {"level": int(level) if level in LEVELS else 1}
+    return {**{name: _text(posted, name) for name in TEXTS}, "level": int(level) if level in LEVELS else 1}
 
 
-def typed(document: dict[str, Any]) -> dict[str, str]:
+def typed(document: dict[str, object]) -> dict[str, str]:
     """The form fields for `document`. A text in a single language goes into the English field."""
     found = {"level": str(document.get("level", 1))}
     for name in TEXTS:
@@ -92,7 +92,7 @@ def uuid_of(text: str, field: str) -> UUID:
         raise Mistake(field, N_("This URL is incomplete. Copy the whole link."), status=404) from None
 
 
-def _typed(text: str, option: Option) -> Any:
+def _typed(text: str, option: OptionJson) -> object:
     """Convert posted text to the option's type. The layer below validates it."""
     for choice in option["choices"]:
         if str(choice["value"]) == text:
@@ -104,11 +104,11 @@ def _typed(text: str, option: Option) -> Any:
     return int(number) if number.is_integer() else number
 
 
-def _written(text: Any, language: str) -> str:
+def _written(text: object, language: str) -> str:
     return str(text.get(language, "") if isinstance(text, dict) else text if language == "en" else "")
 
 
-def _text(posted: QueryDict, name: str) -> Any:
+def _text(posted: QueryDict, name: str) -> str | dict[str, str] | list[str] | list[dict[str, str]]:
     """A text in the languages that were filled in. Hints are one per line."""
     found = {language: posted.get(f"{name}_{field}", "").strip() for field, language in LANGUAGES}
     written = {language: text for language, text in found.items() if text}
@@ -122,7 +122,7 @@ def _text(posted: QueryDict, name: str) -> Any:
     return [dict(zip(rows, lines, strict=True)) for lines in zip(*rows.values(), strict=True)]
 
 
-def _read(file: Any) -> dict[str, Any]:
+def _read(file: UploadedFile) -> dict[str, object]:
     if file.size > BYTES_AT_MOST:
         raise Mistake("file", N_("A challenge must be at most 512 kB."), status=413)
     try:

@@ -22,7 +22,6 @@ assignment.html     GET /assignments/<uuid>/         the challenges, and for the
 presentation.py defines CHALLENGE, ASSIGNMENT and SUBMISSION. Texts are in the page's language.
 """
 
-from typing import Any
 
 from django.contrib import messages
 from django.http import HttpRequest, HttpResponse
@@ -85,7 +84,7 @@ def challenge(request: HttpRequest, key: str) -> HttpResponse:
         form.begin_with(lookup.run(request.GET["run"], who), shown["options"])
     solved = row.key in service.solved(who)
     return render(request, "challenge.html", {
-        "challenge": shown | {"solved": solved, "lesson": service.lesson(row) if solved else "", "exported": access.can_change(who, row)},
+        "challenge": {**shown, "solved": solved, "lesson": service.lesson(row) if solved else "", "exported": access.can_change(who, row)},
         "assignment": assignment and presentation.brief(assignment, who),
         "page_data": data_of(request),
     }, status=status)
@@ -98,7 +97,7 @@ def new(request: HttpRequest) -> HttpResponse:
     if not who.may_create:
         return redirect(f"{reverse('login')}?next={request.get_full_path()}")
     run = lookup.run(request.GET["run"], who) if request.GET.get("run") else None
-    context: dict[str, Any] = {"run": run and {"id": str(run.pk), "url": reverse("run", args=[run.pk])}, "page_data": data_of(request)}
+    context: dict[str, object] = {"run": run and {"id": str(run.pk), "url": reverse("run", args=[run.pk])}, "page_data": data_of(request)}
     if request.method == "POST":
         try:
             created = form.create_challenge(request, run, who)
@@ -123,7 +122,8 @@ def assignment_new(request: HttpRequest) -> HttpResponse:
     if request.method == "POST":
         picked = request.POST.getlist("challenge")
         try:
-            created = service.create_assignment(request.POST.get("title", ""), list(rows.filter(key__in=picked)), who, form.deadline(request.POST))
+            created = service.create_assignment(request.POST.get("title", ""), list(rows.filter(key__in=picked)), who,
+                                                form.deadline(request.POST))
             return redirect("assignment", id=created.pk)
         except Mistake as error:
             refused = error.say(_)
@@ -146,16 +146,16 @@ def assignment(request: HttpRequest, id: str) -> HttpResponse:
     own = {submission.challenge.key: presentation.hand_in(submission) for submission in service.own_submissions(row, who).values()}
     shown = presentation.challenges(row.challenges.all(), who, row)
     return render(request, "assignment.html", {
-        "assignment": brief | {"due_at": row.due, "address": request.build_absolute_uri(brief["url"])},
+        "assignment": {**brief, "due_at": row.due, "address": request.build_absolute_uri(brief["url"])},
         "rows": [{"challenge": item, "hand_in": own.get(item["key"])} for item in shown],
         "students": _listed(presentation.students(row, who), shown) if brief["mine"] else None, "loopback": on_loopback(request),
         "page_data": data_of(request),
     })
 
 
-def _listed(students: list[dict[str, Any]], challenges: list[dict[str, Any]]) -> list[dict[str, Any]]:
+def _listed(students: list[presentation.StudentJson], challenges: list[presentation.ListedChallenge]) -> list[dict[str, object]]:
     """Add "cells" to each student: a submission or null for each challenge, in column order."""
-    return [student | {"cells": [student["hand_ins"].get(challenge["key"]) for challenge in challenges]} for student in students]
+    return [{**student, "cells": [student["hand_ins"].get(challenge["key"]) for challenge in challenges]} for student in students]
 
 
 @page("GET", "POST")

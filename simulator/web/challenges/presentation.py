@@ -2,35 +2,94 @@
 
 import logging
 from collections.abc import Iterable
-from typing import Any
+from typing import TypedDict
 
 from django.urls import reverse
 
 from simulator.runs import Mistake, access, service, told
 from simulator.runs.access import Who
+from simulator.runs.challenges.types import ChallengeJson
 from simulator.runs.models import Assignment, Challenge, HandIn, Run
 
 log = logging.getLogger(__name__)
 
 
-def challenge(row: Challenge, who: Who, assignment: Assignment | None = None) -> dict[str, Any]:
+class LinkedChallenge(ChallengeJson):
+    """CHALLENGE in the templates."""
+
+    url: str
+
+
+class ListedChallenge(LinkedChallenge):
+    """A challenge in a list. `order` sorts it within its level."""
+
+    solved: bool
+    id: int
+    order: int
+
+
+class AssignmentJson(TypedDict):
+    """ASSIGNMENT in the templates. `name` is the name on the viewer's latest submission."""
+
+    id: str
+    title: str
+    due: str | None
+    url: str
+    mine: bool
+    name: str
+    created: str
+
+
+class SubmissionJson(TypedDict):
+    """SUBMISSION in the templates. `missing` has the messages of the unmet goals and rules. A deleted run leaves `run` and `url` null."""
+
+    challenge: str
+    name: str
+    met: bool
+    faults: int
+    tries: int
+    late: bool
+    created: str
+    run: str | None
+    url: str | None
+    missing: list[str]
+
+
+class ComparedSubmission(SubmissionJson):
+    """A submission with the names of the other students who submitted an identical run."""
+
+    alike: list[str]
+
+
+class StudentJson(TypedDict):
+    """One row of the teacher's results. `hand_ins` maps a challenge's key to the best submission."""
+
+    name: str
+    account: str
+    solved: int
+    hand_ins: dict[str, ComparedSubmission]
+
+
+def challenge(row: Challenge, who: Who, assignment: Assignment | None = None) -> LinkedChallenge:
     """A challenge with its URL."""
     address = reverse("challenge", args=[row.key])
     return {**service.challenge_json(row, who), "url": f"{address}?assignment={assignment.pk}" if assignment else address}
 
 
-def challenges(rows: Iterable[Challenge], who: Who, assignment: Assignment | None = None) -> list[dict[str, Any]]:
+def challenges(rows: Iterable[Challenge], who: Who, assignment: Assignment | None = None) -> list[ListedChallenge]:
     """The challenges, easiest first. One that is no longer valid in this version is logged and skipped."""
-    done, items = service.solved(who), []
+    solved = service.solved(who)
+    items: list[ListedChallenge] = []
     for row in rows:
         try:
-            items.append(challenge(row, who, assignment) | {"solved": row.key in done, "id": row.pk, "order": row.document.get("order", 0)})
+            order = row.document.get("order", 0)
+            items.append({**challenge(row, who, assignment), "solved": row.key in solved, "id": row.pk, "order": order})
         except Mistake as error:
             log.warning("challenge %s is invalid: %s", row.key, error)
     return sorted(items, key=lambda item: (item["level"], item["order"], item["key"]))
 
 
-def played(run: Run, who: Who) -> dict[str, Any] | None:
+def played(run: Run, who: Who) -> dict[str, object] | None:
     """The stage's data about the challenge that `run` belongs to, or None."""
     attempt = service.try_of(run)
     if attempt is None or not access.can_see(who, attempt.challenge):
@@ -49,7 +108,7 @@ def last_name(who: Who) -> str:
     return access.mine(who, HandIn.objects.order_by("-created")).values_list("name", flat=True).first() or ""
 
 
-def brief(row: Assignment, who: Who, name: str | None = None) -> dict[str, Any]:
+def brief(row: Assignment, who: Who, name: str | None = None) -> AssignmentJson:
     """An assignment. Lists pass the result of `last_name` as `name`, to query it only once."""
     return {
         "id": str(row.pk), "title": row.title, "due": row.due and row.due.isoformat(), "url": reverse("assignment", args=[row.pk]),
@@ -57,7 +116,7 @@ def brief(row: Assignment, who: Who, name: str | None = None) -> dict[str, Any]:
     }
 
 
-def hand_in(row: HandIn) -> dict[str, Any]:
+def hand_in(row: HandIn) -> SubmissionJson:
     """A submission."""
     return {
         "challenge": row.challenge.key, "name": row.name, "met": row.met, "faults": row.faults, "tries": row.tries, "late": row.late,
@@ -66,11 +125,11 @@ def hand_in(row: HandIn) -> dict[str, Any]:
     }
 
 
-def students(row: Assignment, who: Who) -> list[dict[str, Any]]:
+def students(row: Assignment, who: Who) -> list[StudentJson]:
     """The teacher's results, one row for each student."""
     found = service.students(row, who)
     alike = service.identical_submissions(found)
     return [{
         "name": student.name, "account": student.account, "solved": sum(best.met for best in student.best.values()),
-        "hand_ins": {best.challenge.key: hand_in(best) | {"alike": alike.get(best.pk, [])} for best in student.best.values()},
+        "hand_ins": {best.challenge.key: {**hand_in(best), "alike": alike.get(best.pk, [])} for best in student.best.values()},
     } for student in found]

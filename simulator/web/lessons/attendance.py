@@ -11,7 +11,6 @@ To followers, on every change: {"is": "lesson", "lesson", "state": "led" | "away
 import asyncio
 from collections.abc import Awaitable, Callable, Coroutine
 from contextlib import suppress
-from typing import Any
 
 from django.utils.translation import gettext_noop as N_
 
@@ -22,8 +21,8 @@ from simulator.runs.lessons.shown import parse_lead
 from simulator.web.lessons.room import Seat, take_seat
 from simulator.web.throttling import throttle
 
-Send = Callable[[dict[str, Any]], Awaitable[None]]
-Work = Callable[[Coroutine[Any, Any, None]], Coroutine[Any, Any, None]]
+Send = Callable[[dict[str, object]], Awaitable[None]]
+Work = Callable[[Coroutine[object, None, None]], Coroutine[object, None, None]]
 
 
 class Attendance:
@@ -34,15 +33,15 @@ class Attendance:
         self._seat: Seat | None = None
         self._forwarding: asyncio.Task[None] | None = None
 
-    async def hear(self, message: dict[str, Any]) -> None:
+    async def hear(self, message: dict[str, object]) -> None:
         """Handle one message."""
-        await {"lead": self._lead, "end": self._end, "follow": self._follow, "leave": self._leave}[message["do"]](message)
+        await {"lead": self._lead, "end": self._end, "follow": self._follow, "leave": self._leave}[str(message["do"])](message)
 
     async def over(self) -> None:
         """Clean up after the socket has closed."""
         await self._leave({})
 
-    async def _lead(self, message: dict[str, Any]) -> None:
+    async def _lead(self, message: dict[str, object]) -> None:
         update = parse_lead(message)
         if update.lesson:
             code, key = update.lesson, update.key
@@ -53,11 +52,11 @@ class Attendance:
             followers = 0
         await self._send({"is": "led", "lesson": code, "key": key, "followers": followers})
 
-    async def _end(self, message: dict[str, Any]) -> None:
+    async def _end(self, message: dict[str, object]) -> None:
         await asyncio.to_thread(storage.end, _text(message, "lesson"), _text(message, "key"), self._who)
         await self._send({"is": "ended"})
 
-    async def _follow(self, message: dict[str, Any]) -> None:
+    async def _follow(self, message: dict[str, object]) -> None:
         await self._leave({})
         throttle("read", self._who, self._address)  # codes are short, so prevent enumeration
         self._seat = await take_seat(_text(message, "lesson"))
@@ -67,8 +66,9 @@ class Attendance:
         while True:
             await self._send(await seat.next())
 
-    async def _leave(self, _said: dict[str, Any]) -> None:
-        seat, forwarding, self._seat, self._forwarding = self._seat, self._forwarding, None, None
+    async def _leave(self, _message: dict[str, object]) -> None:
+        seat, self._seat = self._seat, None
+        forwarding, self._forwarding = self._forwarding, None
         if forwarding:
             forwarding.cancel()
             with suppress(asyncio.CancelledError):
@@ -77,7 +77,7 @@ class Attendance:
             await seat.leave()
 
 
-def _text(message: dict[str, Any], name: str) -> str:
+def _text(message: dict[str, object], name: str) -> str:
     value = message.get(name)
     if not isinstance(value, str) or len(value) > 64:
         raise Mistake(name, Phrase(N_("{field} must be a string of at most {most} characters."), field=name, most=64))

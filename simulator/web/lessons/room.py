@@ -4,7 +4,6 @@ import asyncio
 import logging
 import time
 from contextlib import suppress
-from typing import Any
 from uuid import uuid4
 from weakref import WeakKeyDictionary
 
@@ -35,7 +34,7 @@ class Seat:
         self.changed = asyncio.Event()
         self._sent: tuple[str, int] | None = None
 
-    async def next(self) -> dict[str, Any]:
+    async def next(self) -> dict[str, object]:
         """Wait until the state differs from the last one sent, and return the message."""
         while self._sent == self.room.version:
             self.changed.clear()
@@ -64,7 +63,7 @@ class Room:
         """Changes whenever followers need an update."""
         return self.state, self.lesson.number if self.lesson else 0
 
-    def message(self) -> dict[str, Any]:
+    def message(self) -> dict[str, object]:
         """The message for followers. `age_ms` is the age of the clock reading in it."""
         shown = self.lesson and self.lesson.shown
         age_ms = self.lesson.age_ms + round(1000 * (time.monotonic() - self._read)) if self.lesson else 0

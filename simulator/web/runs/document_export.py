@@ -16,7 +16,7 @@ ROWS_A_PIECE = 100
 
 
 def pieces(run: Run, who: Who) -> Iterator[str]:
-    """The JSON text of `service.export_document`. Any Mistake is raised before the first piece."""
+    """The JSON text of `service.export_document`. Errors are raised before the first piece."""
     yield from _object(service.document_parts(run, who), depth=1)
     yield "\n"
 

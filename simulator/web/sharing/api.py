@@ -1,7 +1,6 @@
 """REST endpoints that export a run or a comparison as one HTML file."""
 
 from collections.abc import Sequence
-from typing import Any
 from uuid import UUID
 
 from django.http import HttpRequest, HttpResponse
@@ -9,6 +8,7 @@ from django.urls import reverse
 from django.utils.text import slugify
 from django.utils.translation import gettext_noop as N_
 from drf_spectacular.types import OpenApiTypes
+from rest_framework.throttling import BaseThrottle
 
 from simulator.runs import service
 from simulator.runs.models import Comparison, Run
@@ -27,7 +27,7 @@ NAME_AT_MOST = 60
 class HTMLFile(Api):
     """Base class of both exports."""
 
-    def get_throttles(self) -> Sequence[Any]:
+    def get_throttles(self) -> Sequence[BaseThrottle]:
         """Add the heavy throttle, because the embedded explanations are recomputed."""
         return [*super().get_throttles(), Heavy()]
 

@@ -2,7 +2,6 @@
 
 from argparse import ArgumentParser
 from pathlib import Path
-from typing import Any
 
 from django.core.management.base import BaseCommand
 
@@ -18,7 +17,7 @@ class Command(BaseCommand):
         """See --help."""
         parser.add_argument("file", type=Path, help="the output file, which must not exist")
 
-    def handle(self, *args: Any, file: Path, **options: Any) -> None:
+    def handle(self, *args: object, file: Path, **options: object) -> None:
         """Write the backup and print its size."""
         back_up(file)
         self.stdout.write(f"{file}: {file.stat().st_size / 1e6:.1f} MB")

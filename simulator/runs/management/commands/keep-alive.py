@@ -1,8 +1,8 @@
 """Compares serverless keep-alive policies on recorded invocations. Needs no service or database."""
 
-from collections.abc import Mapping
 import json
 from argparse import ArgumentParser
+from collections.abc import Mapping
 from pathlib import Path
 from typing import Any
 
@@ -25,7 +25,7 @@ class Command(BaseCommand):
         parser.add_argument("--start-ms", type=float, metavar="MS", help="cold start time (default: 250)")
         parser.add_argument("--json", action="store_true", help="print the results as JSON")
 
-    def handle(self, *args: Any, file: str, mapping: str | None = None, start_ms: float | None = None, **options: Any) -> None:
+    def handle(self, *args: object, file: str, mapping: str | None = None, start_ms: float | None = None, **options: object) -> None:
         """Print the results. Raises CommandError for invalid input."""
         from simulator.importers import logs  # not for --help: these load every system
         from simulator.importers.logs.keep_alive import compared

@@ -1,7 +1,6 @@
 """Generates a runnable skeleton of a load-balancing strategy."""
 
 from pathlib import Path
-from typing import Any
 
 from django.core.management.base import BaseCommand, CommandParser
 
@@ -19,7 +18,7 @@ class Command(BaseCommand):
         parser.add_argument("name", metavar="NAME", help="the module name, e.g. shortest-expected-delay")
         add_own_folder(parser)
 
-    def handle(self, *args: Any, name: str, systems: Path | None = None, **options: Any) -> None:
+    def handle(self, *args: object, name: str, systems: Path | None = None, **options: object) -> None:
         """Print the new file and the next steps. Raises CommandError for an invalid name."""
         from simulator.runs.management.skeletons import new_strategy  # not for --help: it loads every system
 

@@ -1,7 +1,6 @@
 """Records the comparison that the home page plays."""
 
 from pathlib import Path
-from typing import Any
 
 from django.conf import settings
 from django.core.management.base import BaseCommand
@@ -15,7 +14,7 @@ class Command(BaseCommand):
     help = "Record the home page's demonstration. Run this after changing the engine or its scenario."
     requires_system_checks: tuple[str, ...] = ()
 
-    def handle(self, *args: Any, **options: Any) -> None:
+    def handle(self, *args: object, **options: object) -> None:
         """Write the file and print its size."""
         from simulator.runs.gallery.demonstration import recorded
         from simulator.runs.runs import playback  # not for --help: these load every system

@@ -2,7 +2,6 @@
 
 from argparse import ArgumentParser
 from pathlib import Path
-from typing import Any
 
 from django.core.management import call_command
 from django.core.management.base import BaseCommand, CommandError
@@ -20,7 +19,7 @@ class Command(BaseCommand):
         parser.add_argument("file", type=Path, help="a file written by `backup`")
         parser.add_argument("--yes", action="store_true", help="do not ask for confirmation")
 
-    def handle(self, *args: Any, file: Path, yes: bool, **options: Any) -> None:
+    def handle(self, *args: object, file: Path, yes: bool, **options: object) -> None:
         """Replace everything; a backup of an earlier release is migrated."""
         if not yes and not _confirmed():
             raise CommandError("Nothing was changed.")
