@@ -175,7 +175,7 @@ def test_a_backup_brings_everything_back(database, tmp_path):
             server.remove()
     lines = said.stdout.splitlines()
     assert said.returncode == 0, said.stderr
-    assert "refused: monday.backup is there already." in lines and "refused: Nothing was changed." in said.stdout
-    assert ("refused: pg_restore: " if server else "refused: secret_key is not a backup of this kind of database: ") in said.stdout
+    assert "refused: monday.backup already exists." in lines and "refused: Nothing was changed." in said.stdout
+    assert ("refused: pg_restore: " if server else "refused: secret_key is not a valid SQLite backup: ") in said.stdout
     assert lines[-1] == "there are ada admin"
     assert (tmp_path / "monday.backup").stat().st_mode & 0o777 == 0o600

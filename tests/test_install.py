@@ -43,11 +43,11 @@ def test_a_python_with_wheels_is_preferred_to_the_default_one(pythons, default):
 
 def test_without_such_a_python_the_supported_versions_are_named(pythons, monkeypatch):
     pythons(python3=(3, 15))
-    with pytest.raises(SystemExit, match=r"needs Python 3\.11 to 3\.14 .* none on the PATH"):
+    with pytest.raises(SystemExit, match=r"needs Python 3\.11 to 3\.14 .* none was found on the PATH"):
         install.choose_python()
     pythons(python3_12=(3, 12))
     monkeypatch.setenv("PYTHON", "python3")
-    with pytest.raises(SystemExit, match="python3 is not one of them"):
+    with pytest.raises(SystemExit, match="python3 is not supported"):
         install.choose_python()
 
 

@@ -28,10 +28,10 @@ def wheel(tmp_path_factory):
 def test_the_wheel_has_every_file_that_runs_and_names_what_it_needs(wheel):
     with ZipFile(wheel) as packed:
         names = set(packed.namelist())
-        about = {one.rpartition("/")[2]: packed.read(one).decode() for one in names if ".dist-info/" in one}
+        about = {name.rpartition("/")[2]: packed.read(name).decode() for name in names if ".dist-info/" in name}
     files = [name(file).split("/", 1) for file in tracked() if "/" in name(file)]
     assert {f"{PLACES[top]}/{rest}" for top, rest in files if top in PLACES} <= names
-    assert {one.partition("/")[0] for one in names if ".dist-info/" not in one} == {"distviz", "simulator"}
+    assert {name.partition("/")[0] for name in names if ".dist-info/" not in name} == {"distviz", "simulator"}
     listed = about["METADATA"].lower().splitlines()
     asked = [line.removeprefix("requires-dist: ") for line in listed if line.startswith("requires-dist")]
     assert set(map(Requirement, asked)) == set(declared(RUNTIME))

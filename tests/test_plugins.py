@@ -46,7 +46,7 @@ def test_a_strategy_of_a_package_balances(tmp_path, examples):
     (tmp_path / "shortest_expected_delay.py").write_text(examples["shortest_expected_delay.py"])
     plugin(tmp_path, "shortest", "distviz.strategies", "shortest_expected_delay")
     chosen = ("strategy.name=shortest_expected_delay", "duration_s=1", "warm_up_s=0")
-    done = ran(tmp_path, "simulate", "calm", *(word for one in chosen for word in ("--set", one)))
+    done = ran(tmp_path, "simulate", "calm", *(word for pair in chosen for word in ("--set", pair)))
     assert done.returncode == 0 and "served: True" in done.stdout, done.stderr
 
 

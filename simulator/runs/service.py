@@ -7,9 +7,9 @@ from simulator.runs import Forbidden, Mistake
 from simulator.runs.challenges.guarded import branch, challenge_of, compute_anew, draft, explanations, why
 from simulator.runs.challenges.hand_ins import identical_submissions, delete_assignment, create_assignment, submit, own_submissions, students, with_teachers
 from simulator.runs.challenges.presentation import challenge_json, lesson
-from simulator.runs.challenges.secret import hides_bug
+from simulator.runs.challenges.secret import attempt_of, hides_bug
 from simulator.runs.challenges.shelf import change_challenge, delete_challenge, export_challenge, save_challenge
-from simulator.runs.challenges.tries import start_attempt, check_run, option_of, solved, try_of
+from simulator.runs.challenges.tries import start_attempt, check_run, option_of, solved
 from simulator.runs.codec import version as version_of_segment
 from simulator.runs.codec import written_out
 from simulator.runs.privacy.confirmations import needs_consent, deletion_warning, account_deletion_warnings, of_sharing
@@ -47,7 +47,7 @@ __all__ = [
     "export_replications", "export_requests", "export_results", "export_series", "export_text", "formats_of_logs", "create_assignment", "submit",
     "hidden_names", "hunt_json", "import_document", "in_words", "judge_file", "judge_text", "check_run", "last_days", "lesson",
     "like_replications", "load_builtin", "most_bytes", "needs_consent", "deletion_warning", "account_deletion_warnings", "of_sharing", "option_of", "own_submissions",
-    "parsed", "preview_recording", "private_recordings", "save_challenge", "solved", "students", "try_of", "with_teachers",
+    "parsed", "preview_recording", "private_recordings", "save_challenge", "solved", "students", "attempt_of", "with_teachers",
     "proposed_experiment", "proposed_hunt", "run_cell", "run_json", "save_scenario", "segment_payload",
     "set_kept", "set_visibility", "status_key", "store_architecture", "store_recording", "stored_bytes", "summary", "systems", "traffic_of", "typed", "verdicts", "version_of_segment", "why",
     "document_parts", "replication_rows", "written_out", "hidden_from", "hides_bug", "known_scenario",

@@ -27,7 +27,8 @@ def chain(depth: int, steps: Callable[[str], list[Json]], errors: float = 0, lin
     """Services s0, s1, ...: each does `steps(name of the next)`; the last fails so often. `link` holds between all of them."""
     names = [f"s{number}" for number in range(depth)]
     parts = [clients(), *(service(name, *steps(following)) for name, following in pairwise(names)), service(names[-1], errors=errors)]
-    return {"parts": parts, "links": [{"source": one, "target": other, **link} for one, other in pairwise(["clients", *names]) if link]}
+    return {"parts": parts,
+            "links": [{"source": source, "target": other, **link} for source, other in pairwise(["clients", *names]) if link]}
 
 
 def fan_out(depth: int, width: int) -> Json:
@@ -95,15 +96,15 @@ def extreme() -> Iterator[tuple[str, Json]]:
 def _caches() -> Json:
     names = [*(f"cache{number}" for number in range(98)), "origin"]
     origin = {"kind": "service", "name": "origin", "endpoints": [{"name": f"get{number}"} for number in range(50)]}
-    caches = [{"kind": "cache", "name": one, "target": other} for one, other in pairwise(names)]
+    caches = [{"kind": "cache", "name": name, "target": other} for name, other in pairwise(names)]
     return {"parts": [clients(things=100_000), *caches, origin]}
 
 
 def drawn(rng: random.Random) -> Json:
     """Parts and links of a random layered diagram, sometimes closed into a loop by a queue."""
     def steps(following: str) -> list[Json]:
-        one = call(following, times=rng.choice((1, 1, 2, 1000)), share=rng.choice((1, 1, 0.5, 0.001)), needed=rng.random() < 0.8)
-        return [{"do": rng.choice(("work", "pause"))}, together(*[one] * rng.choice((1, 2, 16)))]
+        step = call(following, times=rng.choice((1, 1, 2, 1000)), share=rng.choice((1, 1, 0.5, 0.001)), needed=rng.random() < 0.8)
+        return [{"do": rng.choice(("work", "pause"))}, together(*[step] * rng.choice((1, 2, 16)))]
 
     link = {"tries": rng.choice((1, 3, 100)), "timeout_ms": rng.choice((None, 0.001, 1000)), "backoff_ms": rng.choice((0, 100))}
     config = chain(rng.choice((2, 3, 8, 98)), steps, rng.choice((0, 0.1, 1)), link)

@@ -72,7 +72,7 @@ def bounds(node: Json) -> list[float]:
     low = [node["minimum"]] if "minimum" in node else [node["exclusiveMinimum"] + step] if "exclusiveMinimum" in node else []
     high = [node["maximum"]] if "maximum" in node else [node["exclusiveMaximum"] - step] if "exclusiveMaximum" in node else []
     advertised = [node["advertised"]] if "advertised" in node else []
-    return [int(one) if node["type"] == "integer" else one for one in low + advertised + high]
+    return [int(bound) if node["type"] == "integer" else bound for bound in low + advertised + high]
 
 
 def _members(node: Json, root: Json) -> Iterator[tuple[str, Json]]:
@@ -88,10 +88,10 @@ def _filled(node: Json, root: Json, value: object) -> object:
     if "discriminator" in node and isinstance(value, dict):
         return _filled(dict(_members(node, root))[value[node["discriminator"]["propertyName"]]], root, value)
     if "properties" in node and isinstance(value, dict):
-        return {name: _filled(one, root, value[name] if name in value else deepcopy(one.get("default", one.get("const"))))
-                for name, one in node["properties"].items()}
+        return {name: _filled(child, root, value[name] if name in value else deepcopy(child.get("default", child.get("const"))))
+                for name, child in node["properties"].items()}
     if "items" in node and isinstance(value, list):
-        return [_filled(node["items"], root, one) for one in value]
+        return [_filled(node["items"], root, item) for item in value]
     return value
 
 
@@ -112,15 +112,15 @@ class _Walk:
             for member in node["anyOf"]:
                 yield from self.below(member, value, path, label, choices, option)
         elif "properties" in node:
-            for name, one in node["properties"].items():
-                yield from self.below(one, value[name], (*path, name), f"{label}.{name}".lstrip("."), choices, (node["title"], name))
+            for name, child in node["properties"].items():
+                yield from self.below(child, value[name], (*path, name), f"{label}.{name}".lstrip("."), choices, (node["title"], name))
         elif node.get("type") == "array":
             for items in self._lists(node, value):
                 yield Setting(f"{label}={len(items)} items", path, items, choices, option)
             yield from self._items(followed(node["items"], self._root), value, path, label, choices, option)
         else:
-            for one in _values(node):
-                yield Setting(f"{label}={str(one)[:24]}", path, one, choices, option)
+            for candidate in _values(node):
+                yield Setting(f"{label}={str(candidate)[:24]}", path, candidate, choices, option)
 
     def _items(self, node: Json, value: list, path: Path, label: str, choices: tuple, option: tuple[str, str]) -> Iterator[Setting]:
         """The options of the first item of each kind. Items of a kind that an earlier list had are skipped, which ends recursion."""

@@ -64,7 +64,7 @@ def _error(system: str, config: Json) -> str:
         facts.config.model_validate_json(json.dumps(config), strict=True)
         parse({"format": FORMAT, "system": system, "config": config, "duration_s": SHORTEST_S})
     except ValidationError as error:
-        return str([(one["loc"], one["msg"]) for one in error.errors()])
+        return str([(detail["loc"], detail["msg"]) for detail in error.errors()])
     except Mistake as error:
         return f"{error.field}: {error.status}"
     return ""
@@ -81,16 +81,17 @@ def _repaired(system: str, config: Json, setting: Setting, second_tries: int) ->
             return changed
         if now != error and now.count("), (") <= error.count("), ("):
             others.append(changed)
-    return next(filter(None, (_repaired(system, one, setting, 0) for one in others[:second_tries])), None)
+    return next(filter(None, (_repaired(system, variant, setting, 0) for variant in others[:second_tries])), None)
 
 
 def _changes(system: str, config: Json, setting: Setting) -> Iterator[Json]:
     """`config` with one other option changed, the nearest first: to the same number as `setting`, or to a bound or choice."""
     def shared(path: Path) -> int:
-        return next((depth for depth, (one, other) in enumerate(zip(path, setting.path, strict=False)) if one != other), -1)
+        return next((depth for depth, (part, other) in enumerate(zip(path, setting.path, strict=False)) if part != other), -1)
 
-    near = [one for one in settings(system) if shared(one.path) >= min(2, len(setting.path) - 2) and shared(one.path) >= 0]
-    for other in sorted(near, key=lambda one: -shared(one.path)):
+    near = [candidate
+            for candidate in settings(system) if shared(candidate.path) >= min(2, len(setting.path) - 2) and shared(candidate.path) >= 0]
+    for other in sorted(near, key=lambda candidate: -shared(candidate.path)):
         try:
             now = read(config, other.path)
         except (IndexError, KeyError, TypeError):

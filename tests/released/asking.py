@@ -47,10 +47,11 @@ def operations(openapi: dict, known: dict[str, list[str]]) -> Iterator[tuple[str
     asked = {"event": "0", "scenario": "one-slow-server"}
     for path, methods in openapi["paths"].items():
         if "get" in methods:
-            needed = [one["name"] for one in methods["get"].get("parameters", ()) if one["in"] == "query" and one.get("required")]
+            needed = [parameter["name"]
+                      for parameter in methods["get"].get("parameters", ()) if parameter["in"] == "query" and parameter.get("required")]
             query = {name: asked[name] for name in needed} | ({"confirm": "true"} if path.endswith(("file.html", "report.html")) else {})
-            for one in known.get(path.split("/")[2], ()) if "{" in path else [""]:
-                yield path, re.sub(r"\{\w+\}", one, path.replace("{number}", "0")) + ("?" + urlencode(query) if query else "")
+            for identifier in known.get(path.split("/")[2], ()) if "{" in path else [""]:
+                yield path, re.sub(r"\{\w+\}", identifier, path.replace("{number}", "0")) + ("?" + urlencode(query) if query else "")
 
 
 def pages(client, addresses: list[str]) -> dict[str, str]:
@@ -86,5 +87,5 @@ def commands() -> dict[str, dict[str, str]]:
 
 
 def _arguments(command) -> dict[str, str]:
-    return {word: str(1 if one.nargs is None else one.nargs)
-            for one in command.create_parser("manage.py", "it")._actions for word in one.option_strings or [one.dest]}
+    return {word: str(1 if action.nargs is None else action.nargs)
+            for action in command.create_parser("manage.py", "it")._actions for word in action.option_strings or [action.dest]}

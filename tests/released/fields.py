@@ -9,7 +9,7 @@ def lost(old: dict, new: dict) -> list[str]:
     """Routes, parameters and fields of `old` that `new` lacks, and what it asks for though `old` did not."""
     found = []
     for path, methods in old["paths"].items():
-        for method in (one for one in METHODS if one in methods):
+        for method in (method for method in METHODS if method in methods):
             name, now = f"{method.upper()} {path}", new["paths"].get(path, {}).get(method)
             if now is None:
                 found.append(name)
@@ -33,7 +33,7 @@ def _of_operation(old: "Reader", before: dict, new: "Reader", now: dict) -> Iter
 
 
 def _parameters(operation: dict) -> dict[str, bool]:
-    return {f"{one['name']} in {one['in']}": one.get("required", False) for one in operation.get("parameters", ())}
+    return {f"{parameter['name']} in {parameter['in']}": parameter.get("required", False) for parameter in operation.get("parameters", ())}
 
 
 def _missing(where: str, before: dict, now: dict) -> Iterator[str]:

@@ -76,7 +76,7 @@ def _visitor_work(visitor: Client) -> dict:
     own = send("/api/scenarios/", {"document": inputs.TRAFFIC})["key"]
     replayed = inputs.TRAFFIC["config"] | {"arrivals": {"law": "recorded", "recording": recording}}
     documents = inputs.SYSTEMS | {"recording": inputs.TRAFFIC | {"config": replayed}}
-    documents |= {name: one["document"] | {"duration_s": 0.51, "warm_up_s": 0} for name, one in diagrams.items()}
+    documents |= {name: diagram["document"] | {"duration_s": 0.51, "warm_up_s": 0} for name, diagram in diagrams.items()}
     runs = {name: send("/api/runs/", {"document": document}) for name, document in documents.items()}
     runs["branch"] = send(f"/api/runs/{runs['load_balancer']['id']}/branch/", {"at_ns": 900_000_000, "action": CRASH})
     runs["protocol-branch"] = send(f"/api/runs/{runs['raft']['id']}/branch/", {"at_ns": 450_000_000, "action": CRASH})
@@ -85,7 +85,7 @@ def _visitor_work(visitor: Client) -> dict:
     comparison = send("/api/comparisons/", {"scenario": own, "lanes": lanes})["id"]
     branch = send(f"/api/comparisons/{comparison}/branch/", {"at_ns": 900_000_000, "action": CRASH})["id"]
     return {
-        "recording": recording, "scenarios": {"own": own} | {name: one["key"] for name, one in diagrams.items()},
+        "recording": recording, "scenarios": {"own": own} | {name: diagram["key"] for name, diagram in diagrams.items()},
         "comparisons": {"comparison": comparison, "branch": branch},
         "hunt": send("/api/hunts/", {"document": inputs.PAXOS, "seeds": 10, "config": {"faulty": "accepts_below_promise"}})["id"],
         "experiments": {name: send("/api/experiments/", body)["id"] for name, body in inputs.EXPERIMENTS.items()},

@@ -12,7 +12,7 @@ def scenario(system: str, duration_s: float, **config) -> dict:
 TRAFFIC = scenario("load_balancer", 1.02, arrivals={"law": "poisson", "rate_per_s": 20}, service={"law": "exponential", "mean_ms": 20},
                    servers=[{"count": 2}])
 PAXOS = scenario("paxos", 0.51, nemesis={"rate_per_s": 20, "mean_duration_ms": 50, "faults": ["crash", "cut", "partition"]})
-SYSTEMS = {one["system"]: one for one in (
+SYSTEMS = {document["system"]: document for document in (
     TRAFFIC, PAXOS, scenario("architecture", 0.255), scenario("edge", 1.02), scenario("federated_learning", 0.51),
     scenario("map_reduce", 2.55), scenario("multi_paxos", 0.51), scenario("raft", 0.51), scenario("replicated_log", 0.255),
     scenario("replicated_store", 0.255), scenario("sharded_files", 0.51), scenario("two_phase_commit", 0.255))}

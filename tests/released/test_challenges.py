@@ -21,18 +21,18 @@ def test_the_teacher_sees_every_hand_in_and_the_student_only_their_own(server):
     stored = server.release.rows("SELECT * FROM runs_handin ORDER BY created")
     assert sorted(row["met"] for row in stored) == [0, 1]
     shown = hand_ins(server, "teacher")
-    assert [[UUID(one["run"]), *(one[name] for name in FACTS)] for one in shown] == [
+    assert [[UUID(submission["run"]), *(submission[name] for name in FACTS)] for submission in shown] == [
         [UUID(row["run_id"]), *(row[name] for name in FACTS)] for row in stored]
-    assert [bool(one["missing"]) for one in shown] == [not row["met"] for row in stored]
-    assert [server.finished(one["run"], "teacher")["digest"] for one in shown] == [row["digest"] for row in stored]
-    assert [one["run"] for one in hand_ins(server, "student")] == [server.release.kept["runs_of_student"]["hand-in"]["id"]]
+    assert [bool(submission["missing"]) for submission in shown] == [not row["met"] for row in stored]
+    assert [server.finished(submission["run"], "teacher")["digest"] for submission in shown] == [row["digest"] for row in stored]
+    assert [hand_in["run"] for hand_in in hand_ins(server, "student")] == [server.release.kept["runs_of_student"]["hand-in"]["id"]]
 
 
 @copies(since="fccde2f", quick=[])
 def test_stored_runs_get_the_same_verdict_again(server):
-    for one in hand_ins(server, "teacher"):
-        verdict = post(server.client("teacher"), f"/api/challenges/{one['challenge']}/judge/", {"run": one["run"]})
-        assert (verdict["met"], verdict["faults"]) == (one["met"], one["faults"])
+    for hand_in in hand_ins(server, "teacher"):
+        verdict = post(server.client("teacher"), f"/api/challenges/{hand_in['challenge']}/judge/", {"run": hand_in["run"]})
+        assert (verdict["met"], verdict["faults"]) == (hand_in["met"], hand_in["faults"])
 
 
 @copies(since="fccde2f")

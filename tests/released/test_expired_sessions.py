@@ -42,7 +42,7 @@ def assert_owns(client: Client, work: list[tuple[str, str]]) -> None:
 def test_the_single_user_owns_it_without_a_cookie(server, settings, work):
     settings.DISTVIZ_SINGLE_USER = True
     client = Client(headers={"host": "127.0.0.1"})
-    assert_owns(client, [one for owned in work.values() for one in owned])
+    assert_owns(client, [item for owned in work.values() for item in owned])
     for row in server.release.rows("SELECT id FROM runs_run WHERE owner_id IS NOT NULL AND visibility = 'private'"):
         assert row["id"] not in client.get("/api/runs/?limit=200").content.decode().replace("-", "")
 

@@ -71,7 +71,7 @@ def test_the_limits_are_those_of_the_settings(settings):
     needs_to_fit(devices)
     needs_to_fit(training)
     settings.DISTVIZ_MEMORY_MB = 1024
-    with pytest.raises(Mistake, match="a run may use 1,024 MB"):
+    with pytest.raises(Mistake, match="the limit per run is 1,024 MB"):
         needs_to_fit(devices)
 
 
@@ -89,10 +89,10 @@ def test_an_overload_that_may_be_changed_or_is_bounded_is_admitted():
 
 
 def test_built_in_scenarios_and_advertised_maxima_are_admitted(who):
-    for one in [*builtin().values(), *(parse(maximum.document()) for maximum in MAXIMA)]:
-        if not one.recordings():
-            needs_to_fit(one)
-            assert expected_work(one, one.deeds(), {}) <= who.budget.events
+    for scenario in [*builtin().values(), *(parse(maximum.document()) for maximum in MAXIMA)]:
+        if not scenario.recordings():
+            needs_to_fit(scenario)
+            assert expected_work(scenario, scenario.deeds(), {}) <= who.budget.events
 
 
 def test_forms_and_messages_name_the_corrected_maximum():
@@ -119,7 +119,7 @@ def test_actions_share_one_count_of_the_nodes():
 @pytest.mark.proof
 def test_closed_loop_clients_that_are_refused_at_once_end_in_a_sentence():
     config = {"arrivals": {"law": "closed", "clients": 2, "think_ms": 0}, "servers": [{"count": 1, "queue_limit": 0}]}
-    with pytest.raises(Mistake, match="Simulated time stopped at 0 s"):
+    with pytest.raises(Mistake, match="Simulated time stalled at 0 s"):
         list(prepare(parse(document("load_balancer", config, 1))).segments())
 
 
@@ -127,10 +127,10 @@ def test_closed_loop_clients_that_are_refused_at_once_end_in_a_sentence():
 @pytest.mark.parametrize("system", SYSTEMS)
 def test_every_extreme_document_gets_a_finite_estimate_and_a_verdict(system):
     for raw in [*dict(one_at_a_time(system)).values(), *(drawn(system, seed) for seed in range(10))]:
-        one = parse(raw)
-        assert 0 <= expected_work(one, [], {}) < 1e30
+        scenario = parse(raw)
+        assert 0 <= expected_work(scenario, [], {}) < 1e30
         try:
-            needs_to_fit(one)
+            needs_to_fit(scenario)
         except Mistake as refusal:
             assert refusal.status == 413
 

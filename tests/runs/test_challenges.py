@@ -69,26 +69,26 @@ def test_tries_count_what_was_done_and_not_how_often_somebody_asks(challenge, wh
 def test_a_branch_knows_what_it_is_played_for(challenge, assignment, who):
     begun = service.start_attempt(challenge, who, None, assignment)
     branch = service.branch(service.branch(begun, S, FAILS, who), 2 * S, SOLVES, who)
-    assert service.try_of(branch).assignment == assignment
+    assert service.attempt_of(branch).assignment == assignment
     service.check_run(challenge, computed(branch), who)
     assert Try.objects.get(run=branch).assignment == assignment
 
 
 @pytest.mark.proof
 def test_the_server_judges_a_hand_in_and_a_run_that_is_not_done_is_none(challenge, assignment, who):
-    with pytest.raises(Mistake, match="once it is done"):
+    with pytest.raises(Mistake, match="after it has finished"):
         service.submit(assignment, challenge, service.start_attempt(challenge, who), who, "Ada")
     missed = service.submit(assignment, challenge, played(challenge, who, FAILS), who, "Ada")
-    assert not missed.met and not missed.late and [one["met"] for one in missed.findings] == [False, True]
+    assert not missed.met and not missed.late and [finding["met"] for finding in missed.findings] == [False, True]
 
 
 def test_one_run_is_handed_in_once_and_under_one_name(challenge, assignment, who, other):
     run = played(challenge, who)
     first = service.submit(assignment, challenge, run, who, " Ada  Lovelace ")
     assert first.name == "Ada Lovelace" and service.submit(assignment, challenge, run, who, "Ada Lovelace") == first
-    with pytest.raises(Mistake, match="Ada Lovelace has handed in this run"):
+    with pytest.raises(Mistake, match="Ada Lovelace has already submitted this run"):
         service.submit(assignment, challenge, run, who, "Bob")
-    with pytest.raises(Forbidden, match="Only your own runs"):
+    with pytest.raises(Forbidden, match="only submit your own runs"):
         service.submit(assignment, challenge, run, other, "Bob")
     with pytest.raises(Mistake, match="Your name"):
         service.submit(assignment, challenge, run, who, " ")
@@ -115,11 +115,11 @@ def test_after_the_deadline_a_hand_in_is_late_and_an_early_one_comes_before_it(c
 
 @pytest.mark.proof
 def test_two_students_with_the_same_run_are_named(challenge, assignment, who, member, other):
-    one = service.submit(assignment, challenge, played(challenge, who), who, "Ada")
+    submission = service.submit(assignment, challenge, played(challenge, who), who, "Ada")
     service.submit(assignment, challenge, played(challenge, member), member)
     found = service.students(assignment, other)
     assert [(student.name, student.account) for student in found] == [("Ada", ""), ("member", "member")]
-    assert service.identical_submissions(found)[one.pk] == ["member"]
+    assert service.identical_submissions(found)[submission.pk] == ["member"]
 
 
 @pytest.mark.proof
@@ -139,7 +139,7 @@ def test_a_run_that_was_handed_in_stays_and_its_maker_may_delete_it_all_the_same
     service.submit(assignment, challenge, run, who, "Ada")
     Run.objects.update(created=timezone.now() - timedelta(days=40))
     assert delete_expired() == 0
-    with pytest.raises(Mistake, match="This run was handed in"):
+    with pytest.raises(Mistake, match="This run has been submitted"):
         service.delete(run, who)
     service.delete(run, who, confirmed=True)
     left = service.students(assignment, other)[0].best[challenge.pk]
@@ -157,8 +157,8 @@ def test_who_signs_in_keeps_what_was_solved_and_handed_in(challenge, assignment,
 def test_a_challenge_is_made_of_a_run_and_refused_where_its_solution_fails(challenge, who):
     run = played(challenge, who)
     draft = service.draft(run, who)
-    goal = next(one for one in draft["goals"] if one["sentence"].startswith("In doubt at the end"))
-    assert draft["faults"] == 1 and {"crash", "restart"} <= {one["kind"] for one in draft["actions"] if one["chosen"]}
+    goal = next(goal for goal in draft["goals"] if goal["sentence"].startswith("In doubt at the end"))
+    assert draft["faults"] == 1 and {"crash", "restart"} <= {action["kind"] for action in draft["actions"] if action["chosen"]}
     made = service.challenge_of(run, who, {"title": "Mine"}, [goal["value"]], ["crash"], 1)
     assert service.check_run(made, run, who)["met"] and made.visibility == "unlisted"
     with pytest.raises(Mistake, match="Faults used: 1; allowed: 0"):
@@ -174,7 +174,7 @@ def test_options_that_a_run_changed_become_those_of_the_player(who):
     changed = document | {"config": document["config"] | {"strategy": {"name": "least_connections"}}}
     run = computed(service.create_run(changed, who, scenario=scenario))
     draft = service.draft(run, who)
-    assert [one["title"] for one in draft["options"]] == ["Strategy"]
+    assert [option["title"] for option in draft["options"]] == ["Strategy"]
     made = service.challenge_of(run, who, {"title": "Mine"}, [draft["goals"][0]["value"]], [], 0)
     option, = service.challenge_json(made, who)["options"]
     assert option["path"] == "strategy.name" and option["value"] == "round_robin"

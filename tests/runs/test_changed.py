@@ -31,7 +31,8 @@ def test_a_branch_tells_what_its_action_changed(who, document, action, measure):
     assert shown["change"]["from_ns"] == branch.branch_at_ns and row["before"] != row["after"]
     assert "change" not in shown["summary"] and service.run_json(parent, who)["change"] is None
     with translation.override("zh-hans"):
-        assert row["title"] != next(one["title"] for one in service.run_json(branch, who)["change"]["measures"] if one["key"] == measure)
+        assert row["title"] != next(entry["title"]
+                                    for entry in service.run_json(branch, who)["change"]["measures"] if entry["key"] == measure)
 
 
 @pytest.mark.proof

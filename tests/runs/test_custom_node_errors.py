@@ -130,7 +130,7 @@ FIXED = (WITH_LIST.replace("self.waiting = []", "self.waiting = ()").replace("se
          .replace("self.holder = self.waiting.pop(0)", "self.holder, self.waiting = self.waiting[0], self.waiting[1:]"))
 SCENARIO = {"format": "distviz-scenario/1", "system": "lease_lock", "title": "Lock", "duration_s": 10}
 MISTAKES = {
-    "list": (WITH_LIST, r"^LockServer\.waiting holds a list: use a tuple, and replace it instead of changing it in place\.$"),
+    "list": (WITH_LIST, r"^LockServer\.waiting contains a list: use a tuple, and replace it instead of mutating it\.$"),
     "name": (FIXED.replace("self.highest", "self.seen").replace('durable = ("highest",)', ""),
              r"^lease_lock\.py, line \d+: Storage\.seen is reserved by the engine: choose another name\..* self\.seen = 0$"),
 }

@@ -49,7 +49,7 @@ def test_no_migration_is_missing():
 
 @pytest.mark.parametrize(("read", "name", "value", "words"), [
     (settings_from.flag, "DISTVIZ_OPEN", "yes", "DISTVIZ_OPEN must be 0 or 1"),
-    (lambda name: settings_from.number(name, 20), "DISTVIZ_LEASE_S", "0", "DISTVIZ_LEASE_S must be a whole number"),
+    (lambda name: settings_from.number(name, 20), "DISTVIZ_LEASE_S", "0", "DISTVIZ_LEASE_S must be a positive integer"),
     (lambda name: settings_from.redis(name, ""), "REDIS_URL", "amqp://a", "REDIS_URL must begin with redis:// or rediss://"),
     (lambda name: settings_from.database(os.environ[name], ROOT), "DATABASE_URL", "mysql://a/b", "DATABASE_URL must begin with postgres:// or sqlite://")])
 def test_a_setting_that_is_wrong_is_named(monkeypatch, read, name, value, words):

@@ -37,16 +37,16 @@ def ended(run: Run) -> Run:
 def test_an_imported_log_tells_its_results_by_endpoint(recording: Recording, who: Who) -> None:
     assert service.endpoints_of(recording) == ["/", "/orders/{id}", "/secret"]
     run = ended(service.create_run(service.described(recording)["document"], who))
-    assert [(one["name"], one["sent"]) for one in run.summary["classes"]] == [("/", 30), ("/orders/{id}", 30), ("/secret", 30)]
+    assert [(row["name"], row["sent"]) for row in run.summary["classes"]] == [("/", 30), ("/orders/{id}", 30), ("/secret", 30)]
 
 
 def test_endpoints_travel_with_a_run_and_only_those_it_tells_can_be_read(recording: Recording, who: Who, other: Who) -> None:
     document = service.described(recording)["document"]
     document["config"]["classes"] = [{"endpoint": "/orders/{id}", "priority": 1}, {"name": "rest"}]
     run = ended(service.create_run(document, who))
-    assert [(one["name"], one["sent"]) for one in run.summary["classes"]] == [("/orders/{id}", 30), ("rest", 60)]
+    assert [(row["name"], row["sent"]) for row in run.summary["classes"]] == [("/orders/{id}", 30), ("rest", 60)]
     branch = ended(service.branch(run, 3 * S, CRASH, who))
-    assert [one["sent"] for one in branch.summary["classes"]] == [30, 60] and branch.digest != run.digest
+    assert [row["sent"] for row in branch.summary["classes"]] == [30, 60] and branch.digest != run.digest
     text = json.dumps(service.export_document(branch))
     assert "/orders/{id}" in text and "/secret" not in text
     again = ended(service.import_document(json.loads(text), other))

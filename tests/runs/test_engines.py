@@ -181,8 +181,8 @@ def test_an_experiment_that_an_older_engine_began_is_begun_anew(who, experiment_
     begun.cells.update(records=[{"of": "an older engine"}])
     type(begun).objects.filter(pk=begun.pk).update(engine_version=OLD)
     worked(experiment_steps, experiment_worker.conduct)
-    for one in (whole, begun):
-        one.refresh_from_db()
+    for row in (whole, begun):
+        row.refresh_from_db()
     assert (begun.state, begun.engine_version, begun.done, begun.total) == ("done", ENGINE_VERSION, whole.done, whole.total)
     assert list(begun.cells.values_list("records", "facts")) == list(whole.cells.values_list("records", "facts"))
 

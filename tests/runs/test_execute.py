@@ -130,7 +130,7 @@ def test_a_run_that_kills_its_workers_is_given_up(run, monkeypatch):
             with pytest.raises(Killed):
                 execute_run(run)
     execute_run(run)
-    assert run.state == "failed" and "died 10 times" in told.told(run.error)
+    assert run.state == "failed" and "crashed 10 times" in told.told(run.error)
 
 
 def test_cancel_stops_the_worker_and_keeps_what_there_is(run, who, monkeypatch):
@@ -152,7 +152,7 @@ def test_a_run_that_is_gone_is_no_trouble(run, who):
 
 
 @pytest.mark.parametrize(("limit", "words"), [
-    ({"budget_events": 30_500}, "30,500 events"), ({"budget_bytes": 5_000}, "5,000 bytes of trace")])
+    ({"budget_events": 30_500}, "30,500 events"), ({"budget_bytes": 5_000}, "Trace size limit reached: 5,000 bytes")])
 def test_a_budget_ends_a_run_and_keeps_what_was_computed(run, limit, words):
     Run.objects.filter(pk=run.pk).update(**limit)
     execute_run(run)

@@ -269,7 +269,7 @@ def test_cells_that_kill_their_workers_end_it_with_a_sentence(start, who, monkey
     experiment_worker.conduct(experiment.pk, experiment.generation)
     experiment.refresh_from_db()
     said = service.experiment_json(experiment, who)
-    assert (said["state"], said["error"]) == ("failed", "The worker died 5 times at cell 0; the experiment was given up.")
+    assert (said["state"], said["error"]) == ("failed", "The experiment was aborted because the worker crashed on cell 0 (crashes: 5).")
 
 
 def test_steps_of_an_older_generation_stop(start, experiment_steps):
@@ -318,7 +318,7 @@ def test_the_budget_of_events_ends_it(start, who, work):
     Experiment.objects.filter(pk=experiment.pk).update(budget_events=5000)
     work()
     said = service.experiment_json(Experiment.objects.get(pk=experiment.pk), who)
-    assert said["state"] == "budget" and said["error"] == "Budget reached: 5,000 events." and 6 < said["done"] < 30
+    assert said["state"] == "budget" and said["error"] == "Limit reached: 5,000 events." and 6 < said["done"] < 30
 
 
 def test_an_action_that_the_system_refuses_ends_it_with_a_sentence(start, who, work):

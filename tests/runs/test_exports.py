@@ -158,5 +158,5 @@ def test_the_same_requests_bear_the_name_that_each_person_gave_them(recording, w
     assert again.key == recording.key
     for row, person, name in ((recording, who, "Consensus log"), (again, other, "Monday")):
         run = service.create_run(replaying(row), person)
-        assert service.described(row)["document"]["title"]["en"] == f"{name}, as recorded"
+        assert service.described(row)["document"]["title"]["en"] == f"{name}: traffic replay"
         assert service.export_document(run)["recordings"][row.key]["name"] == name

@@ -59,8 +59,8 @@ def test_a_packed_file_is_unpacked(pack):
 @pytest.mark.parametrize("pack", [zipped, tarred, lambda members: tarred(members, "w")])
 def test_of_a_packed_store_each_test_is_one_history(pack):
     found = histories(texts(pack(STORE)))
-    assert [one.name for one in found] == TESTS
-    assert [len(one.history.operations) for one in found] == [1, 1]
+    assert [entry.name for entry in found] == TESTS
+    assert [len(entry.history.operations) for entry in found] == [1, 1]
 
 
 def test_a_folder_of_a_store_is_judged_from_the_command_line_and_links_are_passed_over(tmp_path):
@@ -104,7 +104,7 @@ def test_what_grows_too_large_is_refused_before_it_is_unpacked_whole(pack, monke
 def test_a_mistake_in_one_of_several_histories_names_it():
     with pytest.raises(Mistake) as caught:
         histories(texts(zipped({"a/history.txt": TOLD, "b/history.edn": "{:type :ok, :process 0, :f :read}"})))
-    assert str(caught.value) == "b: Line 1: process 0 ends an operation that it has not begun."
+    assert str(caught.value) == "b: Line 1: process 0 completes an operation that it never invoked."
 
 
 BEGINS_AT_0 = "0 :invoke :read nil\n0 :ok :read 0\n1 :invoke :cas [0 3]\n1 :ok :cas [0 3]\n0 :invoke :read nil\n0 :ok :read 3\n"
@@ -122,7 +122,7 @@ def judged(tmp_path, text, *more):
 
 def test_what_a_register_held_at_first_is_found_out_with_a_word_where_only_one_value_fits(tmp_path):
     code, lines = judged(tmp_path, BEGINS_AT_0)
-    assert code == 0 and lines[1] == "at first: 0, for no other value fits (--initial says another)"
+    assert code == 0 and lines[1] == "initial value: 0, the only one consistent with the history (override with --initial)"
     assert judged(tmp_path, BEGINS_AT_0, "--initial", "5")[0] == 1 and judged(tmp_path, BEGINS_AT_0, "--initial", "0")[0] == 0
 
 
@@ -134,19 +134,19 @@ def test_what_a_register_held_at_first_is_found_out_with_a_word_where_only_one_v
 ])
 def test_no_first_value_is_made_up_to_explain_what_is_wrong(tmp_path, text):
     code, lines = judged(tmp_path, text)
-    assert code == 1 and not lines[1].startswith("at first")
+    assert code == 1 and not lines[1].startswith("initial value:")
 
 
 def test_a_read_of_null_says_nothing_where_null_was_never_there():
     text = "0 :invoke :write 1\n0 :ok :write 1\n1 :invoke :read nil\n1 :ok :read nil\n"
     first, = histories([Text("", text)], Said(initial=(0,)))
-    assert [one.f for one in first.history.operations] == ["write", "nop"]
+    assert [operation.f for operation in first.history.operations] == ["write", "nop"]
 
 
 def test_what_the_operations_are_done_to_can_be_said(tmp_path):
     text = "0 :invoke :enqueue 1\n0 :ok :enqueue 1\n0 :invoke :enqueue 2\n0 :ok :enqueue 2\n0 :invoke :dequeue nil\n0 :ok :dequeue 2\n"
     code, lines = judged(tmp_path, text)
-    assert code == 1 and lines[1] == "judged as: queue (--object says another)"
+    assert code == 1 and lines[1] == "data type: queue (override with --object)"
     assert "1 was enqueued first and never dequeued, but 2 was." in lines[2]
     assert judged(tmp_path, text, "--object", "unordered-queue")[0] == 0
     with pytest.raises(CommandError):

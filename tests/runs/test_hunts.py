@@ -181,7 +181,7 @@ def test_seeds_that_kill_their_workers_end_the_hunt_with_a_sentence(hunt, who, s
         lose_leases(hunt)
     hunt_worker.pursue(hunt.pk, hunt.generation)
     said = answer(hunt, who)
-    assert said["state"] == "failed" and said["error"] == "The worker died 5 times at the seeds 1 to 1; the hunt was given up."
+    assert said["state"] == "failed" and said["error"] == "The worker crashed 5 times on seeds 1 to 1, so the hunt was aborted."
 
 
 @pytest.mark.proof
@@ -250,7 +250,7 @@ def test_the_budget_of_events_ends_it(who, start, work):
     Hunt.objects.filter(pk=hunt.pk).update(budget_events=500)
     work()
     said = answer(hunt, who)
-    assert said["state"] == "budget" and said["error"] == "Budget reached: 500 events." and 0 < said["done"] < SEEDS
+    assert said["state"] == "budget" and said["error"] == "Limit reached: 500 events." and 0 < said["done"] < SEEDS
 
 
 @pytest.mark.parametrize(("wrong", "field"), [
@@ -315,7 +315,7 @@ def test_a_hunt_for_a_history_that_a_model_rejects_ends_with_a_minimal_schedule(
     hunt = start(document=STALE, seeds=10, model="linearizable")
     work()
     said = answer(hunt, who)
-    assert said["state"] == "done" and said["model"] == "linearizable" and said["wanted"] == "Every history passes: Linearizable."
+    assert said["state"] == "done" and said["model"] == "linearizable" and said["wanted"] == "Every history satisfies the model: Linearizable."
     assert list(said["properties"]) == ["linearizable"] and said["violations"] > 0
     assert said["worst"]["property"] == "linearizable" and said["worst"]["sentence"].endswith(".")
     assert said["shrunk"]["minimal"] and len(said["shrunk"]["actions"]) <= len(said["worst"]["actions"])
@@ -341,7 +341,7 @@ def test_the_command_hunts_for_histories_too(tmp_path, capsys):
     file.write_text(json.dumps(STALE))
     call_command("hunt", str(file), "--seeds", "5", "--model", "linearizable")
     out = capsys.readouterr().out
-    assert "histories that are not linearizable: " in out and "minimal schedule: " in out
+    assert "histories that violate linearizable: " in out and "minimal schedule: " in out
 
 
 def test_a_scenario_that_goes_takes_no_hunt_along(who, hunt):

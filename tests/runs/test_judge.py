@@ -39,8 +39,8 @@ def test_the_exit_code_is_that_of_the_strongest_model_asked_for(tmp_path):
 
 def test_what_is_printed_tells_the_models_and_the_conflict(tmp_path):
     lines = judged(tmp_path, STALE)[1].splitlines()
-    assert lines[:4] == ["2 operations of 2 clients",
-                         "linearizable: no. No order of these 2 operations explains their answers and respects real time, whatever the others did.",
+    assert lines[:4] == ["2 operations from 2 clients",
+                         "linearizable: no. These 2 operations cannot be linearized, regardless of the other operations.",
                          "    0: 0 write value 1 (0, ok at 1)", "    1: 1 read got null (2, ok at 3)"]
     assert lines[4].startswith("sequential: yes.") and lines[-1] == "stale: 1 (operations 1)"
 

@@ -26,9 +26,9 @@ SCENARIO = {"format": "distviz-scenario/1", "system": "token_ring", "title": "Ri
 @pytest.fixture
 def own(tmp_path):
     """A folder with the token ring of the manual."""
-    with opened(tmp_path) as one:
-        one.save("token_ring.py", RING)
-        yield one
+    with opened(tmp_path) as systems:
+        systems.save("token_ring.py", RING)
+        yield systems
 
 
 def test_the_protocol_of_the_manual_runs_at_once(own):
@@ -70,11 +70,12 @@ def test_a_module_may_use_another_of_the_folder_and_changes_with_it(own):
 
 
 @pytest.mark.parametrize(("old", "new", "said"), [
-    ("def begin(self) -> None:", "def begin(self) -> None", "line 30: SyntaxError: expected ':'. The line reads: def begin(self) -> None"),
+    ("def begin(self) -> None:", "def begin(self) -> None", "line 30: SyntaxError: expected ':'. Source line: def begin(self) -> None"),
     ("engine.words", "engine.wrods", "line 9: ModuleNotFoundError: No module named 'simulator.engine.wrods'."),
-    ("quantity(5,", "quantity(1,", "line 16: config.nodes must be a whole number from 2 to 50. The line reads: nodes: int = quantity(1, "),
+    ("quantity(5,", "quantity(1,", "line 16: config.nodes must be an integer from 2 to 50. Source line: nodes: int = quantity(1, "),
     ("range(config.nodes)", "range(config.members)", "line 76: AttributeError: 'Config' object has no attribute 'members'."),
-    ('{f"member-{n}": Member for', '{f"member-{n}": "member" for', "The decorated function must return the nodes"),
+    ('{f"member-{n}": Member for', '{f"member-{n}": "member" for',
+     "The decorated function must return a mapping from node names to classes"),
     ("class Token(", "raise SystemExit(3)\n\n\nclass Token(", "line 21: SystemExit: 3."),
 ])
 def test_what_is_wrong_in_a_file_is_told_with_its_line(own, old, new, said):
@@ -89,12 +90,12 @@ def test_what_is_wrong_in_a_file_is_told_with_its_line(own, old, new, said):
 def test_a_file_that_never_ends_is_stopped_at_its_line(own, monkeypatch):
     monkeypatch.setattr(limits, "time", SimpleNamespace(thread_time=iter(range(10**9)).__next__))  # each look at the clock takes a second
     own.save("token_ring.py", f"while True: pass\n{RING}")
-    assert "token_ring.py, line 1: This was stopped after 5 s: does it ever end? The line reads: while True: pass" in own.said()
+    assert "token_ring.py, line 1: Stopped after 5 s. Check for an infinite loop. Source line: while True: pass" in own.said()
 
 
 @pytest.mark.parametrize(("name", "said"), [
-    ("raft.py", "distviz comes with something called raft"), ("token.py", "Python has a module called token already"),
-    ("my-ring.py", "The name of a module must have lower-case letters"),
+    ("raft.py", "raft conflicts with a built-in name"), ("token.py", "token is already the name of a Python module"),
+    ("my-ring.py", "A module name must start with a letter"),
 ])
 def test_a_name_that_others_have_is_told(own, name, said):
     own.save(name, RING)
@@ -105,7 +106,7 @@ def test_a_name_that_others_have_is_told(own, name, said):
 
 def test_a_scenario_that_cannot_be_is_told_with_its_line(own):
     own.save("ring-of-one.json", '{\n "format": "distviz-scenario/1",\n "system": "token_ring",\n "config": {\n  "nodes": 1}}')
-    assert own.said() == ['ring-of-one.json, line 5: config.nodes must be a whole number from 2 to 50. The line reads: "nodes": 1}}']
+    assert own.said() == ['ring-of-one.json, line 5: config.nodes must be an integer from 2 to 50. Source line: "nodes": 1}}']
 
 
 @pytest.mark.django_db
@@ -116,8 +117,8 @@ def test_an_error_in_a_handler_ends_the_run_with_its_line(own, who):
     run.refresh_from_db()
     said = service.run_json(run, who)["error"]
     assert run.state == State.FAILED and said.startswith("token_ring.py, line 53: IndexError: tuple index out of range.")
-    assert "That was on_work_timeout of member-4 at " in said
-    assert said.endswith("The line reads: self.send(ring[self.index + 1], Token())")
+    assert "Raised in on_work_timeout on member-4 at " in said
+    assert said.endswith("Source line: self.send(ring[self.index + 1], Token())")
 
 
 @pytest.mark.django_db
@@ -127,7 +128,7 @@ def test_a_handler_that_never_ends_stops_at_its_line(own, who, monkeypatch):
     run = service.create_run(SCENARIO, who)
     execute(run.pk, "a task")
     run.refresh_from_db()
-    assert "does it ever end? That was on_work_timeout of member-0" in service.run_json(run, who)["error"]
+    assert "Check for an infinite loop. Raised in on_work_timeout on member-0" in service.run_json(run, who)["error"]
 
 
 @pytest.mark.django_db

@@ -83,7 +83,7 @@ def test_without_a_broker_nothing_is_changed(run, monkeypatch):
 def test_the_command_says_how_many(run, capsys):
     left(run, "running", 99)
     call_command("reconcile")
-    assert capsys.readouterr().out == "1 queued again\n"
+    assert capsys.readouterr().out == "1 requeued\n"
 
 
 def test_what_could_not_be_queued_is_queued_as_soon_as_the_broker_is_back(run, monkeypatch):
@@ -100,7 +100,7 @@ def test_a_running_hunt_is_not_queued_again_and_again_while_no_worker_answers(db
     hunt = service.create_hunt(PROTOCOL, who, seeds=5, config=BUG)
     Hunt.objects.filter(pk=hunt.pk).update(state="running", lease_until=timezone.now() - timedelta(seconds=1))
     waiting[task_queue.LOW_PRIORITY] = 4
-    monkeypatch.setattr(reconcile.workers, "answering", lambda: 0)
+    monkeypatch.setattr(reconcile.workers, "live_count", lambda: 0)
     assert reconcile.reconcile() == 0
-    monkeypatch.setattr(reconcile.workers, "answering", lambda: 1)
+    monkeypatch.setattr(reconcile.workers, "live_count", lambda: 1)
     assert reconcile.reconcile() == 1

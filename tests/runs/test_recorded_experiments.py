@@ -41,14 +41,15 @@ def test_each_seed_is_another_day_and_a_run_shows_it(recording, who, experiment_
     assert run.summary["sent"] == cell.records[1]["sent"]
     assert run.summary["latency_ms"]["mean"] == pytest.approx(cell.records[1]["mean_ms"])
     said = service.experiment_json(experiment, who)["assumptions"]
-    assert any("Each seed is another day" in one for one in said) and any("Of 100 such days, 95" in one for one in said)
+    assert any("Each seed resamples a day" in line for line in said) and any("The intervals cover 95 % of such days" in line
+                                                                             for line in said)
 
 
 def test_a_day_is_replayed_exactly_where_that_is_asked_for(recording, who, experiment_steps):
     experiment = computed(recording, who, experiment_steps, config={"arrivals": {"resampled": False}, "strategy": {"name": "round_robin"}})
     cell = experiment.cells.get()
-    assert [one["sent"] for one in cell.records] == [600, 600] and cell.facts["latency_ms"]["mean"]["half"] == 0
-    assert any("nothing about another day" in one for one in service.experiment_json(experiment, who)["assumptions"])
+    assert [record["sent"] for record in cell.records] == [600, 600] and cell.facts["latency_ms"]["mean"]["half"] == 0
+    assert any("do not apply to other days" in assumption for assumption in service.experiment_json(experiment, who)["assumptions"])
 
 
 def test_a_run_replays_exactly(recording, who):

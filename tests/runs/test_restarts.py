@@ -74,7 +74,7 @@ class Work:
 
     def end(self) -> list[dict]:
         """All of it once it is over."""
-        return wait_until(lambda: (now := asked(self.seen)) and all(one["state"] in FINAL for one in now) and now, 600, "the end", 0.2)
+        return wait_until(lambda: (now := asked(self.seen)) and all(row["state"] in FINAL for row in now) and now, 600, "the end", 0.2)
 
     def seen(self) -> list[dict]:
         """All of it as it is now."""
@@ -83,7 +83,7 @@ class Work:
 
     def _done(self) -> list[tuple] | None:
         found = asked(self.seen)
-        return found and [(one["state"] in FINAL, one.get("segments"), one.get("done")) for one in found]
+        return found and [(row["state"] in FINAL, row.get("segments"), row.get("done")) for row in found]
 
 
 def strike(own: Stack, postgres: Postgres, blow: str, chance: random.Random) -> None:

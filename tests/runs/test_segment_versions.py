@@ -46,7 +46,7 @@ def end_of(window: dict) -> dict:
 @pytest.mark.parametrize("key", SCENARIOS)
 def test_version_1_has_the_values_that_fields_had(key):
     segments = played(key)
-    payloads = [codec.pack(one) for one in segments]
+    payloads = [codec.pack(segment) for segment in segments]
     assert 2 in map(codec.version, payloads)
     windows = [released(codec.written_out(payload)) for payload in payloads]
     for segment, window in zip(segments, windows, strict=True):
@@ -74,7 +74,7 @@ def test_a_segment_without_edits_is_what_it_was_in_version_1():
 
 
 def test_what_would_be_endless_in_version_1_is_refused(monkeypatch):
-    payload = next(one for one in computed(library.builtin()["raft-membership"].document()).payloads if codec.version(one) == 2)
+    payload = next(payload for payload in computed(library.builtin()["raft-membership"].document()).payloads if codec.version(payload) == 2)
     monkeypatch.setattr(codec, "WRITTEN_OUT_AT_MOST", 100)
     with pytest.raises(Mistake) as refused:
         codec.written_out(payload)

@@ -64,7 +64,7 @@ def payloads(run: Run) -> list[bytes]:
 def computed(run: Run) -> list[bytes]:
     """What `run` must show: computed here, without a database."""
     document = parse(run.document)
-    return [codec.pack(one) for one in Playing(document, run.seed, [worker.Action(**action) for action in run.journal]).segments()]
+    return [codec.pack(segment) for segment in Playing(document, run.seed, [worker.Action(**action) for action in run.journal]).segments()]
 
 
 def assert_whole(*runs: Run) -> None:

@@ -23,7 +23,7 @@ def test_who_asks_meanwhile_waits_for_the_same_answer():
         asked.wait()
         others = [threads.submit(together.answer, "why", make) for _ in range(19)]
         may.set()
-        assert {one.result() for one in (first, *others)} == {"because"}
+        assert {future.result() for future in (first, *others)} == {"because"}
     assert made == [1]
 
 

@@ -25,7 +25,7 @@ NO_OBJECTS = ("accounts", "follow", "systems", "admin", "schema", "docs", "jsi18
 def addresses(objects: dict[str, list[str]], events: tuple[int, ...] = (0,)) -> list[str]:
     """All addresses for `objects`, {REST collection: ids or keys}. It must name every collection that has routes."""
     api = [path for path, methods in document()["paths"].items() if "get" in methods]
-    pages = [f"/{one.pattern}" for one in urls.urlpatterns if isinstance(one, URLPattern)]
+    pages = [f"/{urlpattern.pattern}" for urlpattern in urls.urlpatterns if isinstance(urlpattern, URLPattern)]
     return [address for route in api + pages for address in _filled(route, objects, events)]
 
 

@@ -12,7 +12,7 @@ from tests.builtin_rows import load_builtin
 
 pytestmark = pytest.mark.django_db
 URL = "/admin/runs/scenario/home/"
-USUAL = [one.scenario for one in home().featured]
+USUAL = [entry.scenario for entry in home().featured]
 WORDS = {"en": "Why?", "zh-hans": "为什么？"}
 
 
@@ -38,7 +38,7 @@ def choose(client, chosen: dict):
 
 def shown(client) -> list[str]:
     """The keys of the Scenarios with a question."""
-    return [one["url"].split("/")[2] for one in client.get("/").context["home"]["featured"]]
+    return [card["url"].split("/")[2] for card in client.get("/").context["home"]["featured"]]
 
 
 @pytest.mark.proof
@@ -76,7 +76,7 @@ def test_each_choice_says_whose_it_is_and_can_be_taken_back(boss, visitor):
     first = Version.objects.get()
     choose(boss, choice("overload"))
     page = boss.get(URL)
-    assert [one["author"] for one in page.context["versions"]] == ["boss", "boss", None]
+    assert [version["author"] for version in page.context["versions"]] == ["boss", "boss", None]
     boss.post(URL, {"version": first.pk})
     assert shown(visitor)[0] == "calm"
     boss.post(URL, {"version": ""})

@@ -72,7 +72,7 @@ def test_what_distviz_computes_ahead_is_told_from_what_people_made(boss, run_of)
     Run.objects.filter(pk=ahead.pk).update(owner=None)
     for by, shown in (("", {run, ahead}), ("people", {run}), ("distviz", {ahead}), ("nobody", {run, ahead})):
         page = boss.get("/admin/runs/run/", {"by": by} if by else {}, follow=True).content.decode()
-        assert {one for one in (run, ahead) if str(one.pk) in page} == shown, by
+        assert {row for row in (run, ahead) if str(row.pk) in page} == shown, by
 
 
 def test_scenarios_are_listed_by_system(boss):

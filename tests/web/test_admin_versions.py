@@ -38,7 +38,7 @@ def test_changes_of_the_owner_are_seen_too_and_saving_the_same_is_none(boss, per
     service.change_scenario(scenario, ada, visibility="public")
     assert not scenario.versions.exists()
     service.change_scenario(scenario, ada, {**DOCUMENT, "seed": 8})
-    assert [one.author.username for one in scenario.versions.all()] == ["ada", "ada"]
+    assert [version.author.username for version in scenario.versions.all()] == ["ada", "ada"]
 
 
 @pytest.mark.parametrize("version", ["", "x", "0", "9" * 30])

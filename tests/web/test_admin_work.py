@@ -19,7 +19,7 @@ def boss(person, client_of):
 
 def act(client, noun: str, name: str, *things, **more):
     """The answer to an action of a list."""
-    return client.post(f"/admin/runs/{noun}/", {"action": name, "_selected_action": [one.pk for one in things]} | more, follow=True)
+    return client.post(f"/admin/runs/{noun}/", {"action": name, "_selected_action": [item.pk for item in things]} | more, follow=True)
 
 
 def test_a_run_is_found_by_its_maker_its_title_and_its_scenario(boss, person, scenario_of):
@@ -55,7 +55,7 @@ def test_a_run_goes_and_its_branches_stay(boss, person, run_of):
     ada = Who(person("ada"))
     run = run_of(ada, 1, State.DONE)
     branch = service.branch(run, 0, {"kind": "crash", "target": "server-1"}, ada)
-    assert "Branches of this: 1. They stay whole" in act(boss, "run", "delete_selected", run).content.decode()
+    assert "Branches: 1. They will be kept" in act(boss, "run", "delete_selected", run).content.decode()
     act(boss, "run", "delete_selected", run, post="yes")
     assert Run.objects.get() == branch
 
@@ -69,7 +69,7 @@ def test_an_account_goes_with_its_things_and_others_keep_theirs(boss, person, ru
     branch = service.branch(run, 0, {"kind": "crash", "target": "server-1"}, bob)
     url = f"/admin/auth/user/{ada.user.pk}/delete/"
     page = boss.get(url).content.decode()
-    assert "Runs: 1" in page and "Branches that others made: 1. They stay whole." in page and "Bob&#x27;s Monday" in page
+    assert "Runs: 1" in page and "Branches created by other users: 1. They will be kept." in page and "Bob&#x27;s Monday" in page
     assert boss.post(url, {"post": "yes"}).status_code == 302
     assert set(Run.objects.all()) == {branch, replay} and not Recording.objects.exists()
 

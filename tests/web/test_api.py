@@ -111,7 +111,7 @@ def test_a_branch_shares_the_past(visitor, run_of):
     past = [visitor.get(f"/api/runs/{branch['id']}/segments/{number}/").content for number in range(50)]
     refused = visitor.delete(f"/api/runs/{run.pk}/")
     assert refused.status_code == 409 and refused.json() == {"field": "confirm", "error": (
-        "Branches of this: 1. They stay whole, but no longer lead back to it. Confirm that you want this.")}
+        "Branches: 1. They will be kept but will lose the link to their parent. Confirm to continue.")}
     assert visitor.delete(f"/api/runs/{run.pk}/?confirm=true").status_code == 204
     assert [visitor.get(f"/api/runs/{branch['id']}/segments/{number}/").content for number in range(50)] == past
 
@@ -179,7 +179,7 @@ def test_a_recording_is_previewed_kept_read_and_forgotten(visitor):
     assert sent(visitor, f"/api/recordings/{key}/", {"visibility": "public"}, "patch").json()["visibility"] == "public"
     refused = visitor.delete(f"/api/recordings/{key}/")
     assert refused.status_code == 409 and refused.json()["field"] == "confirm"
-    assert refused.json()["error"].startswith(f"This recording is replayed by: {run.json()['title']}. They stay as they are")
+    assert refused.json()["error"].startswith(f"This recording is used by: {run.json()['title']}. They will be kept")
     assert visitor.delete(f"/api/recordings/{key}/?confirm=true").status_code == 204
 
 
@@ -262,7 +262,7 @@ def test_a_page_of_large_rows_ends_early_and_next_continues(visitor, run_of, mon
 
 def test_a_run_that_was_stopped_says_what_can_be_exported(visitor, run_of):
     refused = visitor.get(f"/api/runs/{run_of(who_of(visitor), 2, 'budget').pk}/requests.csv")
-    assert refused.status_code == 409 and "stopped before its end" in refused.json()["error"]
+    assert refused.status_code == 409 and "stopped early" in refused.json()["error"]
 
 
 def test_a_document_that_its_defaults_make_too_large_is_refused_before_anything_is_stored(visitor, monkeypatch):

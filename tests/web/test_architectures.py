@@ -52,14 +52,14 @@ def test_a_file_is_read_in_a_job_process(visitor):
 def test_what_the_file_leaves_open_is_told_in_both_languages(visitor):
     made = upload(visitor, "include: [more.yml]\nservices: {web: {image: web}}", "compose.yaml").json()
     text = made["document"]["text"]
-    assert "The file includes others that are not here: more.yml." in text["en"]
+    assert "The file includes other files that were not uploaded: more.yml." in text["en"]
     assert "more.yml" in text["zh-hans"] and "The file" not in text["zh-hans"]
 
 
 @pytest.mark.parametrize(("content", "name", "said"), [
-    (b"", "traces.json", "empty"), ("time,work\n0,1\n", "log.csv", "not JSON"), ("[]", "traces.json", "holds no spans"),
+    (b"", "traces.json", "empty"), ("time,work\n0,1\n", "log.csv", "not JSON"), ("[]", "traces.json", "contains no spans"),
     (otlp(PIECES)[:300], "traces.json", "cut off"), ("services:\n\tweb: 1\n", "compose.yml", "Line 2 is indented with a tab"),
-    ("services: {db: {image: postgres}}", "compose.yml", "no service that could answer"),
+    ("services: {db: {image: postgres}}", "compose.yml", "no service that can handle requests"),
     ("apiVersion: v1\nkind: Pod\n", "pod.yaml", "Kubernetes")])
 def test_what_shows_none_is_refused_in_a_sentence(visitor, content, name, said):
     answer = upload(visitor, content, name)

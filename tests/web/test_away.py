@@ -38,7 +38,7 @@ def test_a_page_says_that_a_service_is_away(monkeypatch, lines, error):
     monkeypatch.setattr(pages.access, "visible", away)
     client = Client(raise_request_exception=False)
     answer = client.get("/recordings/")
-    assert answer.status_code == 503 and "not answering" in answer.content.decode()
+    assert answer.status_code == 503 and "not responding" in answer.content.decode()
     assert lines == ["ERROR Service Unavailable: /recordings/: connection refused"]
 
 

@@ -63,4 +63,4 @@ def test_every_module_is_met_once_and_what_is_not_there_is_left_out():
 
 def test_the_modules_of_pages_are_those_that_the_entry_opens():
     assert set(PAGES.values()) | {"stage/stage_actors.js", "systems/load_balancer/stage.js"} == {
-        one.path.relative_to(MAIN.parent).as_posix() for one in opened(MAIN)}
+        module.path.relative_to(MAIN.parent).as_posix() for module in opened(MAIN)}

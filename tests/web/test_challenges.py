@@ -76,7 +76,7 @@ def test_a_student_plays_hands_in_and_is_in_the_teachers_list(visitor, client_of
     assert assignment.due.isoformat() == "2100-01-01T17:00:00+00:00"
     run = solved(visitor, assignment)
     verdict = post(visitor, "/api/challenges/commit-in-doubt/judge/", {"run": run}).json()
-    assert verdict["met"] and [one["sentence"] for one in verdict["findings"]] == ["In doubt at the end: 3", "Faults used: 1 of 1"]
+    assert verdict["met"] and [finding["sentence"] for finding in verdict["findings"]] == ["In doubt at the end: 3", "Faults used: 1 of 1"]
     body = {"challenge": "commit-in-doubt", "run": run, "name": '=HYPERLINK("x")'}
     assert post(visitor, f"/api/assignments/{assignment.pk}/hand-ins/", body).status_code == 201
     page = teacher.get(f"/assignments/{assignment.pk}/").content.decode()
@@ -92,7 +92,7 @@ def test_a_student_plays_hands_in_and_is_in_the_teachers_list(visitor, client_of
 def test_a_teacher_is_told_where_no_student_could_open_the_link(visitor, host, told):
     visitor.get("/challenges/")
     page = visitor.get(f"/assignments/{given(visitor).pk}/", headers={"host": host}).content.decode()
-    assert f"http://{host}/assignments/" in page and ("Only this machine can open this address." in page) == told
+    assert f"http://{host}/assignments/" in page and ("This address only works on this machine." in page) == told
 
 
 def test_a_student_sees_only_their_own(visitor, client_of):
@@ -113,7 +113,7 @@ def test_a_student_sees_only_their_own(visitor, client_of):
 
 def test_a_rule_is_named_by_the_keys_that_are_offered(visitor):
     offered = visitor.get("/api/challenges/commit-bug/").json()["answers"]
-    assert {"forgets_too_early", "presumes_wrongly"} < {one["key"] for one in offered}
+    assert {"forgets_too_early", "presumes_wrongly"} < {choice["key"] for choice in offered}
     refused = post(visitor, "/api/challenges/commit-bug/judge/", {"run": solved(visitor), "answer": "luck"})
     assert refused.status_code == 400 and refused.json()["field"] == "answer"
 
@@ -149,7 +149,7 @@ def test_a_challenge_is_written_without_json(visitor):
     typed = {"title_en": "Mine", "title_zh": "我的", "hints_en": "one\ntwo", "faults": "1", "level": "2",
              "action": ["crash"], "goal": draft["goals"][0]["value"]}
     refused = visitor.post(f"/challenges/new/?run={run}", typed | {"hints_zh": "一"})
-    assert refused.status_code == 400 and "as many lines" in refused.content.decode()
+    assert refused.status_code == 400 and "the same number of lines" in refused.content.decode()
     assert 'value="Mine"' in refused.content.decode(), "what was typed stays"
     made = visitor.post(f"/challenges/new/?run={run}", typed)
     shown = visitor.get(made.url).context["challenge"]

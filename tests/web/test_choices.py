@@ -35,7 +35,7 @@ def offered(client, url: str) -> list[str]:
 def test_every_scenario_is_offered_that_can_be_begun_with(visitor, scenario_of, url):
     load_builtin()
     own = scenario_of(who_of(visitor)).key
-    wanted = {key for key, one in builtin().items() if ABLE[url](one.system)} | ({own} if ABLE[url]("load_balancer") else set())
+    wanted = {key for key, document in builtin().items() if ABLE[url](document.system)} | ({own} if ABLE[url]("load_balancer") else set())
     assert set(offered(visitor, url)) == wanted and len(offered(visitor, url)) == len(wanted)
 
 
@@ -67,7 +67,7 @@ def made(visitor):
     both = {"title": {"en": "Nine lives", "zh-hans": "九条命"}}
     hunts = [service.create_hunt({**PROTOCOL, **more}, who, 10) for more in ({"title": "Ten servers"}, both)]
     experiments = [service.create_experiment({**DOCUMENT, **more}, who, GRID) for more in ({}, both)]
-    return {noun: [f"/{noun}/{one.pk}/" for one in some] for noun, some in (("hunts", hunts), ("experiments", experiments))}
+    return {noun: [f"/{noun}/{row.pk}/" for row in some] for noun, some in (("hunts", hunts), ("experiments", experiments))}
 
 
 @pytest.mark.parametrize("noun", ["hunts", "experiments"])
@@ -77,7 +77,7 @@ def test_ones_own_are_found_by_their_title_in_either_language(visitor, made, nou
                 "\0": {plain, both}}
     for words, found in searches.items():
         page = visitor.get(f"/{noun}/", {"q": words}).content.decode()
-        assert {one for one in (plain, both) if one in page} == found, words
+        assert {address for address in (plain, both) if address in page} == found, words
 
 
 @pytest.mark.parametrize("noun", ["hunts", "experiments"])
@@ -94,4 +94,4 @@ def test_the_page_of_a_recording_names_the_scenarios_that_replay_it(visitor, sce
     replaying = {"arrivals": {"law": "recorded", "recording": recording.key}, "servers": [{"count": 4}]}
     scenario_of(who, title="With it", config=replaying)
     cards = visitor.get(f"/recordings/{recording.key}/").context["scenarios"]
-    assert [card["title"] for card in cards] == ["A log, as recorded", "With it"]
+    assert [card["title"] for card in cards] == ["A log: traffic replay", "With it"]

@@ -36,8 +36,8 @@ def replaying(owner, recording_of):
     run = service.create_run(scenario.document, owner.who, scenario=scenario)
     lanes = [{"title": "a", "config": {}}, {"title": "b", "config": {"strategy": {"name": "random"}}}]
     comparison = service.create_comparison(scenario.document, lanes, owner.who, scenario)
-    for one in (run, *comparison.runs.all()):
-        store(one, 1, State.DONE)
+    for lane in (run, *comparison.runs.all()):
+        store(lane, 1, State.DONE)
     return run, comparison
 
 
@@ -79,7 +79,7 @@ def test_a_stranger_learns_no_name_by_any_way(owner, client_of, replaying):
         answer = stranger.get(url)
         assert answer.status_code == 200, (url, answer.content)
         assert secrets_in(unpacked(answer)) == [], url
-    assert "A private log, as recorded" in stranger.get(f"/runs/{run.pk}/").content.decode()
+    assert "A private log: traffic replay" in stranger.get(f"/runs/{run.pk}/").content.decode()
     assert LOG in owner.get(f"/runs/{run.pk}/").content.decode(), "its owner reads it as before"
     assert LOG in owner.get(f"/api/runs/{run.pk}/document.json").content.decode()
 

@@ -68,14 +68,14 @@ def test_the_first_paint_holds_the_sentence_and_every_cell(visitor, done):
 def test_a_page_of_an_experiment_that_goes_on_reloads_without_a_script(visitor):
     experiment = service.create_experiment(DOCUMENT, who_of(visitor), GRID)
     text = visitor.get(f"/experiments/{experiment.pk}/").content.decode()
-    assert '<noscript><meta http-equiv="refresh"' in text and "as soon as every cell has been run with two seeds" in text
+    assert '<noscript><meta http-equiv="refresh"' in text and "once every cell has run with two seeds" in text
 
 
 def test_a_sizing_says_its_answers_without_a_script(visitor):
     experiment = finish(service.create_experiment(DOCUMENT, who_of(visitor), SIZING))
     text = visitor.get(f"/experiments/{experiment.pk}/").content.decode()
     sizes = visitor.get(f"/api/experiments/{experiment.pk}/").json()["answer"]["sizes"]
-    assert all(size["said"] in text for size in sizes) and "Sizing: at most 5 seeds" in text
+    assert all(size["said"] in text for size in sizes) and "Sizing: up to 5 seeds" in text
 
 
 def test_the_form_gets_a_proposal_and_what_was_asked_before(visitor, done, scenario_of, recording_of):
@@ -87,7 +87,7 @@ def test_the_form_gets_a_proposal_and_what_was_asked_before(visitor, done, scena
     assert [axis["path"] for axis in again["before"]["axes"]] == ["strategy", "arrivals.rate_per_s"] and again["before"]["seeds"] == 2
     recording = recording_of(who_of(visitor)).key
     text = visitor.get(f"/experiments/new/?recording={recording}").content.decode()
-    assert data_in(text)["document"]["config"]["arrivals"]["recording"] == recording and "<h1>Experiment: A log, as recorded</h1>" in text
+    assert data_in(text)["document"]["config"]["arrivals"]["recording"] == recording and "<h1>Experiment: A log: traffic replay</h1>" in text
 
 
 def test_an_experiment_of_a_run_begins_with_what_ran(visitor, scenario_of, client_of, person):

@@ -17,7 +17,7 @@ from tests.web.test_html_file import texts_once  # noqa: F401  (a fixture)
 
 KEY = "raft-bug"
 BUG = "reads_without_asking"
-GRADED = [key for key, one in challenges().items() if any(goal.kind == "bug" for goal in one.goals)]
+GRADED = [key for key, challenge in challenges().items() if any(goal.kind == "bug" for goal in challenge.goals)]
 
 
 def stored(key: str = KEY, **marks) -> Challenge:

@@ -82,7 +82,7 @@ def test_everything_is_inside_and_in_both_languages(visitor, played):
     page = file_of(visitor, run)
     content = content_of(page)
     assert not re.search(r"""(src|href)=["'](?!data:)""", page.replace(content["made_in"], "")), "it must ask for nothing"
-    assert [one["number"] for one in segments_of(page)] == list(range(run.segment_count))
+    assert [segment["number"] for segment in segments_of(page)] == list(range(run.segment_count))
     stored = msgpack.unpackb(zlib.decompress(service.segment_payload(run, 3)))
     seen = {name: table for name, table in stored["tables"].items() if name not in codec.UNSEEN}
     assert segments_of(page)[3] == stored | {"tables": seen}
@@ -98,7 +98,7 @@ def test_everything_is_inside_and_in_both_languages(visitor, played):
 @pytest.mark.proof
 def test_every_action_of_a_run_is_explained(visitor, played):
     page = file_of(visitor, played(builtin()["raft-first-election"].document()))
-    events = [row["event"] for one in segments_of(page) for row in one["tables"]["actions"] if not row.get("refused")]
+    events = [row["event"] for segment in segments_of(page) for row in segment["tables"]["actions"] if not row.get("refused")]
     assert events and {str(event) for event in events} <= set(content_of(page)["languages"]["en"]["explanations"][0])
 
 
@@ -138,17 +138,17 @@ def test_of_a_long_run_a_part_is_left_out_and_that_is_told(visitor, played, monk
     thinner = service.carried(run, len(whole.block) - 1)
     assert (whole.stride, thinner.stride) == (1, 2) and len(thinner.block) < len(whole.block)
     monkeypatch.setattr(html_file, "BLOCKS_AT_MOST", len(whole.block) - 1)
-    for one in segments_of(file_of(visitor, run)):
-        messages, told = codec._unpacked(one["tables"]["messages"]), one["meta"]["messages"]
+    for segment in segments_of(file_of(visitor, run)):
+        messages, told = codec._unpacked(segment["tables"]["messages"]), segment["meta"]["messages"]
         assert all(number % 2 == 0 for number in messages["id"]) and told["stride"] == 2
-        assert told["kept"] == len(messages["id"]) == len(one["tables"]["bodies"]) <= told["seen"]
+        assert told["kept"] == len(messages["id"]) == len(segment["tables"]["bodies"]) <= told["seen"]
 
 
 def test_a_run_that_is_far_too_long_is_refused_with_a_sentence(visitor, played, monkeypatch):
     monkeypatch.setattr(bundle, "LONGEST", 1000)
     monkeypatch.setattr(html_file, "BLOCKS_AT_MOST", 1000)
     answer = visitor.get(f"/api/runs/{played(builtin()['paxos-one-proposer'].document()).pk}/file.html")
-    assert answer.status_code == 413 and "too long for one file" in answer.json()["error"]
+    assert answer.status_code == 413 and "too long for a single file" in answer.json()["error"]
 
 
 @pytest.mark.proof

@@ -133,13 +133,13 @@ def test_every_page_of_a_hunt_answers_without_a_script(visitor, protocol, found)
 
 def test_a_consistency_model_can_be_hunted_for_and_stands_in_place_of_the_promises(visitor, protocol):
     text = visitor.get("/hunts/new/?scenario=duel").content.decode()
-    assert '<option value="linearizable">Every history passes: Linearizable.</option>' in text
+    assert '<option value="linearizable">Every history satisfies the model: Linearizable.</option>' in text
     made = post(visitor, "/api/hunts/", {"scenario": "duel", "seeds": 5, "model": "linearizable"}).json()
     assert made["model"] == "linearizable"
     finish(Hunt.objects.get(pk=made["id"]))
     page = visitor.get(f"/hunts/{made['id']}/").content.decode()
     promises = page[page.index('id="promises"'):page.index('id="coverage"')]
-    assert promises.count("<tr>") == 2 and "Every history passes: Linearizable." in promises
+    assert promises.count("<tr>") == 2 and "Every history satisfies the model: Linearizable." in promises
     assert post(visitor, "/api/hunts/", {"scenario": "duel", "model": "fast"}).json()["field"] == "model"
 
 
@@ -173,7 +173,7 @@ def test_a_bug_can_be_named_in_the_link(visitor, protocol):
 def test_the_page_says_the_rate_the_interval_and_the_schedule(visitor, found):
     text = visitor.get(f"/hunts/{found.pk}/").content.decode()
     said = visitor.get(f"/api/hunts/{found.pk}/").json()
-    assert f"{said['violations']} of {SEEDS} seeds broke a promise." in text and said["worst"]["sentence"] in text
+    assert f"{said['violations']} of {SEEDS} seeds violated an invariant." in text and said["worst"]["sentence"] in text
     assert said["run"] in text and said["worst_run"] in text and "95 % interval" in text
     assert all(action["said"] in text for action in said["shrunk"]["actions"])
 
@@ -190,7 +190,7 @@ def test_a_page_of_a_hunt_that_goes_on_reloads_without_a_script(visitor, protoco
 def test_nothing_found_is_said_with_what_it_means(visitor):
     hunt = finish(service.create_hunt(PROTOCOL, who_of(visitor), SEEDS))
     text = visitor.get(f"/hunts/{hunt.pk}/").content.decode()
-    assert f"No promise was broken in {SEEDS} seeds. With 95 % confidence, fewer than 13.3 % of all seeds break a promise." in text
+    assert f"No invariant violated in {SEEDS} seeds. With 95 % confidence, fewer than 13.3 % of all seeds violate an invariant." in text
 
 
 def test_a_seed_can_be_run_at_its_moment(visitor, found):

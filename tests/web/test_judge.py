@@ -62,7 +62,7 @@ def test_a_history_may_stand_in_the_body_as_text_or_as_entries_and_models_be_cho
 
 
 @pytest.mark.parametrize(("body", "status", "said"), [
-    ({"history": "nonsense"}, 400, "Line 1: this is neither JSON nor EDN (column 1)."),
+    ({"history": "nonsense"}, 400, "Line 1: not valid JSON or EDN (column 1)."),
     ({"history": STALE.replace(":ok", ":maybe")}, 400, 'Line 2: type must be invoke, ok, fail or info, not "maybe".'),
     ({"history": 3}, 400, "history must be a string or a list of entries."),
     ({"history": STALE, "models": ["perfect"]}, 400, None),

@@ -48,4 +48,4 @@ def test_a_run_of_transactions_is_judged_by_isolation_level(visitor):
     judged = visitor.get(f"/api/runs/{run.pk}/verdicts/").json()
     answers = {row["model"]: row["verdict"] for row in judged["verdicts"]}
     assert answers["snapshot-isolation"] == "yes" and answers["serializable"] == "no" and "linearizable" not in answers
-    assert [one["name"] for one in judged["isolation"]] == ["G2-item"]
+    assert [anomaly["name"] for anomaly in judged["isolation"]] == ["G2-item"]

@@ -12,7 +12,7 @@ def test_my_runs_says_what_goes_when_and_keeps_it(visitor, settings):
     Run.objects.update(state="done", created="2026-03-01T12:00Z", trace_bytes=7 * 2**20)
     page = re.sub(r"\s+", " ", visitor.get("/runs/").content.decode())
     assert "deleted after 30 days, unless you keep or share them" in page and "take 7 of 500 MB" in page
-    assert 'data-keep="runs" title="Deleted on March 31, 2026 unless you keep or share it"' in page
+    assert 'data-keep="runs" title="Will be deleted on March 31, 2026 unless you keep or share it"' in page
     kept = visitor.patch(f"/api/runs/{run['id']}/", {"kept": True}, content_type="application/json")
     assert kept.json()["kept"] and not run["kept"]
     assert "data-keep" not in visitor.get("/runs/").content.decode()
@@ -21,7 +21,7 @@ def test_my_runs_says_what_goes_when_and_keeps_it(visitor, settings):
 def test_without_a_time_nothing_is_said(visitor):
     visitor.post("/api/runs/", {"document": DOCUMENT}, content_type="application/json")
     page = visitor.get("/runs/").content.decode()
-    assert "Every run and every branch is kept." in page and "data-keep" not in page and " MB" not in page
+    assert "Every run and branch is saved." in page and "data-keep" not in page and " MB" not in page
 
 
 def test_a_change_must_ask_for_something(visitor):

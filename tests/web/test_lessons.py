@@ -174,8 +174,8 @@ def test_the_end_is_told_and_nothing_revives_the_lesson(visitor, client_of):
 
 def test_a_lesson_ends_by_itself_once_its_teacher_has_gone(visitor, client_of, monkeypatch):
     monkeypatch.setattr(storage, "TTL_MS", 300)
-    monkeypatch.setattr(room, "LOOK_S", 0.05)
-    monkeypatch.setattr(room, "FORGOTTEN_S", 0.1)
+    monkeypatch.setattr(room, "POLL_S", 0.05)
+    monkeypatch.setattr(room, "MISSING_GRACE_S", 0.1)
 
     @class_of(visitor, client_of())
     async def story(leads, follows):
@@ -186,7 +186,7 @@ def test_a_lesson_ends_by_itself_once_its_teacher_has_gone(visitor, client_of, m
 
 
 def test_a_redis_that_restarts_empty_is_told_everything_anew(visitor, client_of, valkey, monkeypatch):  # noqa: F811
-    monkeypatch.setattr(room, "LOOK_S", 0.05)
+    monkeypatch.setattr(room, "POLL_S", 0.05)
 
     @class_of(visitor, client_of())
     async def story(leads, follows):
@@ -195,7 +195,7 @@ def test_a_redis_that_restarts_empty_is_told_everything_anew(visitor, client_of,
         await followed(follows, teacher.lesson)
         await asyncio.to_thread(valkey.kill_group)
         await until(follows, "silent")
-        assert "not answering" in (await teacher.show(tab="log"))["error"]
+        assert "not responding" in (await teacher.show(tab="log"))["error"]
         valkey.start()
         await asyncio.to_thread(wait_for_port, valkey.about["port"])
         await asyncio.to_thread(wait_until, emptied)
@@ -227,12 +227,12 @@ def test_a_class_of_forty_reads_each_change_once(visitor, client_of, monkeypatch
     async def story(leads, *follow):
         teacher = Teacher(leads)
         await teacher.show()
-        for one in follow:
-            await followed(one, teacher.lesson)
+        for follower in follow:
+            await followed(follower, teacher.lesson)
         looks.clear()
         assert (await teacher.show(tab="log"))["followers"] == 40
-        for one in follow:
-            assert (await one.hear_of("lesson"))["shown"]["tab"] == "log"
+        for follower in follow:
+            assert (await follower.hear_of("lesson"))["shown"]["tab"] == "log"
         assert len(looks) <= 4  # the teacher's own, that of the news, and the usual look now and then
 
 

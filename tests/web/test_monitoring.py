@@ -23,7 +23,7 @@ def test_the_sockets_of_a_dead_process_are_not_counted(tmp_path, monkeypatch):
         dead.wait()
     for pid, sockets in ((dead.pid, 7), (os.getpid(), 2)):
         file = MmapedDict(str(tmp_path / f"gauge_livesum_{pid}.db"))
-        file.write_value(mmap_key("distviz_sockets", "distviz_sockets", [], [], "Open sockets."), sockets, 0)
+        file.write_value(mmap_key("distviz_sockets", "distviz_sockets", [], [], "Open websockets."), sockets, 0)
         file.close()
     monkeypatch.setenv("PROMETHEUS_MULTIPROC_DIR", str(tmp_path))
     assert metrics._own().get_sample_value("distviz_sockets") == 2
@@ -35,7 +35,7 @@ def test_a_process_does_not_inherit_the_sockets_of_a_dead_one_with_its_id(tmp_pa
 import os, django
 from prometheus_client.mmap_dict import MmapedDict, mmap_key
 file = MmapedDict(f"{os.environ['PROMETHEUS_MULTIPROC_DIR']}/gauge_livesum_{os.getpid()}.db")
-file.write_value(mmap_key("distviz_sockets", "distviz_sockets", [], [], "Open sockets."), 7, 0)
+file.write_value(mmap_key("distviz_sockets", "distviz_sockets", [], [], "Open websockets."), 7, 0)
 django.setup()
 from simulator.web import metrics
 print(metrics._own().get_sample_value("distviz_sockets"))

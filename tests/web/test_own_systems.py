@@ -23,9 +23,9 @@ SCENARIO = {"format": "distviz-scenario/1", "system": "token_ring", "title": "Ri
 def own(tmp_path, settings):
     """A folder with the token ring of the manual, which the settings name."""
     settings.DISTVIZ_SYSTEMS = str(tmp_path)
-    with opened(tmp_path) as one:
+    with opened(tmp_path) as systems:
         (tmp_path / "token_ring.py").write_text(RING)
-        yield one
+        yield systems
 
 
 @pytest.fixture
@@ -87,7 +87,7 @@ def test_without_the_folder_pages_with_runs_of_its_systems_still_open(reader, ow
     for page in ("/", "/runs/", f"/api/runs/{run.pk}/", "/hunts/"):
         assert visitor.get(page).status_code == 200, page
     stage = visitor.get(f"/runs/{run.pk}/")
-    assert stage.status_code == 409 and "There is no system called token_ring now." in stage.content.decode()
+    assert stage.status_code == 409 and "The system token_ring is not available." in stage.content.decode()
     run.refresh_from_db()
     assert run.state == State.DONE
 

@@ -25,8 +25,8 @@ def run(visitor) -> Run:
     """A Run of Raft whose last three Segments tell edits, made as a worker makes it."""
     run = service.create_run(DOCUMENT, who_of(visitor))
     segments = list(play.prepare(parse(DOCUMENT)).segments())[-3:]
-    for number, one in enumerate(segments):
-        Segment.objects.create(run=run, number=number, from_ns=one.from_ns, until_ns=one.until_ns, payload=codec.pack(one))
+    for number, segment in enumerate(segments):
+        Segment.objects.create(run=run, number=number, from_ns=segment.from_ns, until_ns=segment.until_ns, payload=codec.pack(segment))
     run.segment_count, run.state = len(segments), State.DONE
     run.save()
     assert {codec.version(payload) for payload in stored(run)} == {2}

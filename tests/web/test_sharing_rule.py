@@ -109,7 +109,7 @@ def test_a_stranger_imports_the_same_results_under_aliases(owner, client_of):
     copy = stranger.post("/api/runs/import/", exported, "application/json").json()
     worker.execute(copy["id"], "here")
     classes = stranger.get(f"/api/runs/{copy['id']}/summary/").json()["classes"]
-    assert classes == exported["summary"]["classes"] and [one["name"] for one in classes] == ["endpoint-1", "endpoint-2"]
+    assert classes == exported["summary"]["classes"] and [row["name"] for row in classes] == ["endpoint-1", "endpoint-2"]
     assert exported["digest"] is None and stranger.get(f"/api/runs/{copy['id']}/").json()["older"] is None
 
 
@@ -153,7 +153,7 @@ def test_whoever_uploaded_the_same_log_reads_their_own_endpoints(owner, person, 
 
 def test_a_challenge_cannot_replay_a_recording_and_a_hand_in_asks_first(owner):
     document = challenges()["slow-server"].document()
-    with pytest.raises(Mistake, match="cannot replay a recording"):
+    with pytest.raises(Mistake, match="cannot use a recording"):
         service.save_challenge(document | {"scenario": owner.replay.document}, owner.who)
     assignment = service.create_assignment("Week 1", [Challenge.objects.create(key="slow", document=document)], owner.who)
     body = {"challenge": "slow", "run": str(service.create_run(owner.replay.document, owner.who).pk), "name": "Ada"}

@@ -52,7 +52,7 @@ def test_every_malformed_message_is_answered_with_one_sentence(visitor, run_of):
             await browser.wire.send_to(text_data=text % names if "%(" in text else text)
             heard = await browser.hear()
             assert heard["is"] == "error" and heard["error"] and set(heard) == {"is", "error", "field", "tag"}, (text, heard)
-            assert "broke on our side" not in heard["error"], (text, heard)
+            assert "internal error" not in heard["error"], (text, heard)
         await browser.wire.send_to(bytes_data=b"\x00\x01")
         assert (await browser.hear())["is"] == "error"
         await browser.say(do="ping")

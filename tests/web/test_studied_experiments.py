@@ -55,7 +55,7 @@ def test_a_cell_is_the_mean_of_the_runs_of_its_seeds(visitor, done):
     assert said["metrics"][0] == {"key": "job_s", "title": "Job duration", "unit": "s", "better": -1}
     assert said["cells"][1]["metrics"]["job_s"]["mean"] == pytest.approx(fmean(run["metrics"][0]["value"] for run in runs))
     assert [cell["broken"] for cell in said["cells"]] == [0, 0, 3, 3] and said["answer"]["broken"] == 6
-    assert said["answer"]["sentence"].endswith("broken in 6 of 12 replications, with Bug to find = output_is_not_renamed.")
+    assert said["answer"]["sentence"].endswith("violated in 6 of 12 replications, with Planted bug = output_is_not_renamed.")
     assert list(said["answer"]["sentences"]) == [metric["key"] for metric in said["metrics"]]
     assert not OF_LOAD.search(json.dumps([said["cells"], said["answer"], said["assumptions"]]))
 
@@ -76,7 +76,7 @@ def test_a_cell_opens_as_a_run_where_its_promise_is_broken(visitor, done):
     run = Run.objects.get(pk=made["run"]["id"])
     breach = simulate(parse(run.document), run.seed)["breaches"][0]
     assert run.seed == cell["worst"]["seed"] and made["url"].endswith(f"?t={breach['at_ns'] / 1e9:.9f}")
-    assert breach["property"] in [one["property"] for one in cell["breaches"]]
+    assert breach["property"] in [breach["property"] for breach in cell["breaches"]]
     assert "?t=" not in post(visitor, f"{done}cells/0/run/", {"seed": 2}).json()["url"]
 
 
@@ -108,7 +108,7 @@ def test_the_report_and_the_page_tell_of_metrics_and_of_no_load(visitor, begun):
     mean = visitor.get(begun).json()["cells"][0]["metrics"]["job_s"]["mean"]
     report = visitor.get(f"{begun}report.html").content.decode().partition("<body>")[2].partition("Modelled")[0]
     page = visitor.get(begun.removeprefix("/api")).content.decode().partition("<noscript>\n")[2].partition("</noscript>")[0]
-    assert f"{mean:.4g}" in report and "Time of the job (s): second minus first" in report and "<svg" in report
+    assert f"{mean:.4g}" in report and "Job duration (s): second minus first" in report and "<svg" in report
     assert f"{mean:.1f} ±" in page and "Job duration" in page
     assert not OF_LOAD.search(re.sub("<[^>]*>", " ", report + page))
 

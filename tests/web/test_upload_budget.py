@@ -38,7 +38,7 @@ def test_a_member_may_send_twice_as_much_as_a_visitor(person, client_of, visitor
     size = BUDGETS["member"].upload_bytes
     member = client_of(person())
     assert answered(size, member) == (200, "")
-    assert answered(size + 1_000_000, member) == (413, f"file must be at most {size:,} bytes.")
+    assert answered(size + 1_000_000, member) == (413, f"file must not exceed {size:,} bytes.")
     assert answered(size, visitor)[0] == answered(size)[0] == 413
 
 

@@ -51,6 +51,6 @@ def test_ten_of_the_largest_uploads_beside_two_hundred_sockets_need_less_than_40
         uploads = [pool.submit(upload, number) for number in range(UPLOADS)]
         while wait(uploads, timeout=1).not_done:
             administrator.get("/accounts/login/")
-    assert len({one.result()["key"] for one in uploads}) == UPLOADS
+    assert len({upload.result()["key"] for upload in uploads}) == UPLOADS
     assert peak_mb(web) < MOST_MB
     clients.communicate(timeout=60)

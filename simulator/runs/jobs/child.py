@@ -25,7 +25,12 @@ from simulator.runs.jobs.limits import Limits, limit_memory, usage
 OUT_OF_MEMORY = 86
 """Exit code."""
 
-STARTED, RESULT, ERROR, ITEM, NOTE, QUESTION = "started", "result", "error", "item", "note", "question"
+STARTED = "started"
+RESULT = "result"
+ERROR = "error"
+ITEM = "item"
+NOTE = "note"
+QUESTION = "question"
 
 _parent: list[Connection] = []
 

@@ -28,7 +28,8 @@ def renew(run: Run) -> None:
     run.segments.all().delete()
     run.borrowed.all().delete()
     run.engine_version, run.lineage = engine_of(run.document), [[0, str(run.pk)]]
-    run.first_segment = run.segment_count = run.progress_ns = run.trace_bytes = 0
+    run.first_segment = run.segment_count = 0
+    run.progress_ns = run.trace_bytes = 0
 
 
 def came_from(

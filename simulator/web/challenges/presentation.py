@@ -91,7 +91,7 @@ def challenges(rows: Iterable[Challenge], who: Who, assignment: Assignment | Non
 
 def played(run: Run, who: Who) -> dict[str, object] | None:
     """The stage's data about the challenge that `run` belongs to, or None."""
-    attempt = service.try_of(run)
+    attempt = service.attempt_of(run)
     if attempt is None or not access.can_see(who, attempt.challenge):
         return None
     try:

@@ -29,7 +29,10 @@ class Attendance:
     """The lesson state of one websocket. `work` wraps a task so that its failure is reported."""
 
     def __init__(self, send: Send, work: Work, who: Who, address: str):
-        self._send, self._work, self._who, self._address = send, work, who, address
+        self._send = send
+        self._work = work
+        self._who = who
+        self._address = address
         self._seat: Seat | None = None
         self._forwarding: asyncio.Task[None] | None = None
 

@@ -20,7 +20,7 @@ GLANCE_S, LOOK_S = 0.15, 4
 SMALL_MB, SMALL_S = 500, 10
 """Limits that a run reaches soon. `python -m tests.bench extremes` runs to the default ones."""
 
-INTERNAL_ERRORS = ("Something broke", "The worker died")
+INTERNAL_ERRORS = ("An internal error occurred", "worker crashed")
 
 
 @cache
@@ -96,7 +96,7 @@ def test_the_longest_run_that_is_admitted_ends_or_reaches_a_limit(small, system)
     visitor = Visitor(small)
     long = (extremes.drawn(system, seed) | {"duration_s": 86_400} for seed in range(DRAWN, 4 * DRAWN))
     with Peaks(small) as peaks:
-        path = next(filter(None, (started(visitor, system, one) for document in long for one in extremes.shortened(document))))
+        path = next(filter(None, (started(visitor, system, variant) for document in long for variant in extremes.shortened(document))))
         assert small_run_finishes(Visitor(small))
         run = ended(visitor, path)
         assert run["state"] == "done" or run["error"].startswith(("Time limit", "Memory limit", "Budget")), run["error"]

@@ -27,15 +27,15 @@ def run(job_process, function, *arguments, within=ROOMY):
 
 @pytest.fixture
 def started():
-    one = JobProcess()
-    yield one
-    one.stop()
+    started = JobProcess()
+    yield started
+    started.stop()
 
 
 @pytest.fixture
 def client():
-    with serving(Client("somebody")) as one:
-        yield one
+    with serving(Client("somebody")) as served:
+        yield served
     web_jobs.places.close()
 
 

@@ -86,7 +86,7 @@ def test_a_run_that_hangs_keeps_its_lease_and_one_process_until_its_time_is_up(o
     wait_until(lambda: holders.update(blocked(own.jobs())) or visitor.json(path)["state"] == "budget", every_s=0.2)
     run = visitor.json(path)
     assert run["error"].startswith(f"Time limit reached after {TASK_S} s.") and run["segments"] == segments_before_the_fault(run, HANGS)
-    assert len(holders) == 1 and not alive(holders.pop()) and not own.said(f"run {run['id']} was running and nobody")
+    assert len(holders) == 1 and not alive(holders.pop()) and not own.said(f"run {run['id']} was running with an expired lease")
 
 
 def test_long_runs_wait_for_a_slot_while_a_short_one_passes(own):

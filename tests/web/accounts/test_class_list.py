@@ -59,7 +59,7 @@ def test_addresses_alone_are_enough():
 
 
 @pytest.mark.parametrize(("content", "words"), [
-    (b"points,grade\n1,2\n", "a column called username or email"), (b"username,email\n,\n", "Nobody is in this list"),
+    (b"points,grade\n1,2\n", "a column called username or email"), (b"username,email\n,\n", "The list contains no users"),
     (b"PK\x03\x04 [Content_Types].xml", "spreadsheet")])
 def test_a_file_that_is_no_list_is_refused_with_a_reason(content, words):
     with pytest.raises(Mistake, match=words):
@@ -80,7 +80,8 @@ def sent(client, content=None, **more):
 def test_a_class_gets_accounts_and_links_and_nobody_gets_two(boss, person, client_of):
     person("Jose")
     page, done = sent(boss, group="Summer")
-    assert [(one.username, one.known) for one in page.context["people"]] == [("ada", ""), ("jose", "Jose")] and page.context["fresh"] == 1
+    assert [(person.username, person.known)
+            for person in page.context["people"]] == [("ada", ""), ("jose", "Jose")] and page.context["fresh"] == 1
     assert set(User.objects.values_list("username", flat=True)) == {"boss", "Jose", "ada"}
     assert set(Group.objects.get(name="Summer").user_set.values_list("username", flat=True)) == {"Jose", "ada"}
     link, = re.findall(r"http://testserver(/accounts/reset/[^<]+)", done.content.decode())
@@ -88,7 +89,8 @@ def test_a_class_gets_accounts_and_links_and_nobody_gets_two(boss, person, clien
     assert "Set your password" in form.content.decode() and "ada" in form.content.decode()
     again = [boss.post("/admin/auth/user/import/", {"people": page.context["kept"]}), sent(boss)[1]]
     assert User.objects.count() == 3, "neither the same page nor the same file makes anybody twice"
-    assert [[row["person"].username for row in one.context["people"]] for one in again] == [["ada"]] * 2, "who has no password yet"
+    assert [[row["person"].username for row in response.context["people"]]
+            for response in again] == [["ada"]] * 2, "who has no password yet"
 
 
 def test_links_are_downloaded_for_a_mail_merge(boss):
@@ -115,8 +117,8 @@ def test_staff_without_the_right_get_neither(person, client_of):
 
 def test_the_preview_shows_conflicts_and_skipped_lines_and_imports_the_rest(boss):
     page, _done = sent(boss, b"Summer term\nusername,email,points\nada,ada@example.org,1\nada,other@example.org,2\n,,3\n")
-    for words in ("Conflict: line 3 has the same user name", "1 row cannot be imported", "The header is in line 2",
-                  "Columns ignored: “points”", "name no student: 5."):
+    for words in ("Conflict: line 3 has the same username", "1 row cannot be imported", "The header is on line 2",
+                  "Columns ignored: “points”", "contain no student: 5."):
         assert words in page.content.decode()
     assert list(User.objects.exclude(username="boss").values_list("username", "email")) == [("ada", "ada@example.org")]
 
@@ -124,14 +126,14 @@ def test_the_preview_shows_conflicts_and_skipped_lines_and_imports_the_rest(boss
 def test_an_existing_account_with_another_address_is_pointed_out(person):
     person("Ünal", email="old@example.org")
     found = read(ContentFile("username,email\nünal,new@example.org".encode()))
-    assert found[0].known == "Ünal" and "another e-mail address, which is kept: 2." in found.notes[-1]
+    assert found[0].known == "Ünal" and "a different e-mail address, which is left unchanged: 2." in found.notes[-1]
 
 
 def test_downloaded_links_guard_every_cell_and_import_again(boss):
     _page, done = sent(boss, b"username,email,first name,last name\n-1-1,=1+1@example.org,@ada,'=2\n")
     file = boss.post("/admin/auth/user/links/", {"people": done.context["kept"]}).content
     assert list(csv.reader(io.StringIO(file.decode("utf-8-sig"))))[1][:4] == ["'-1-1", "'=1+1@example.org", "'@ada", "'=2"]
-    assert [tuple(one)[:5] for one in read(ContentFile(file))] == [("-1-1", "=1+1@example.org", "@ada", "=2", "-1-1")]
+    assert [tuple(person)[:5] for person in read(ContentFile(file))] == [("-1-1", "=1+1@example.org", "@ada", "=2", "-1-1")]
 
 
 @pytest.mark.parametrize("count", [100, pytest.param(5000, marks=pytest.mark.proof)])

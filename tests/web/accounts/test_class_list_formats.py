@@ -73,24 +73,24 @@ def test_gzip_is_read():
 
 
 REFUSED = {
-    "a long open quote": (b'username,email\n"a,\n' + b"bob,bob@example.org\n" * 9000, "A quote in line 2 is not closed"),
-    "a short open quote": (b'username,email\nada,\n"a,\nbob,bob@example.org', "A quote in line 3 is not closed"),
-    "an open quote at the end": (b'username\nada\n"bob', "A quote in line 3 is not closed"),
-    "two stray quotes": (b'name,email\n"A,a@example.org\nB,b@example.org\nC",c@example.org', "A quote in line 2 is not closed"),
+    "a long open quote": (b'username,email\n"a,\n' + b"bob,bob@example.org\n" * 9000, "Unclosed quotation mark on line 2"),
+    "a short open quote": (b'username,email\nada,\n"a,\nbob,bob@example.org', "Unclosed quotation mark on line 3"),
+    "an open quote at the end": (b'username\nada\n"bob', "Unclosed quotation mark on line 3"),
+    "two stray quotes": (b'name,email\n"A,a@example.org\nB,b@example.org\nC",c@example.org', "Unclosed quotation mark on line 2"),
     "long lines": ((b"x" * 60000 + b"\n") * 60, "a column called username or email"),
     "a longer line": (b"email\n" + b"x" * 70000, "Line 2 is longer"),
     "too many bytes": (b"x" * (BYTES_AT_MOST + 1), "at most 4 MB"),
     "too many bytes in gzip": (gzip.compress(b"x" * (BYTES_AT_MOST + 1), 1), "at most 4 MB"),
     "too many lines": (b"username\n" + b"a\n" * 20000, "at most 20,000 lines"),
     "too many people": (b"username\n" + b"".join(b"s%d\n" % number for number in range(5001)), "5,000 people"),
-    "two address columns": (b"Name,One,Two\nAda,a@example.org,b@example.org", "Several columns hold e-mail addresses: “One”, “Two”"),
+    "two address columns": (b"Name,One,Two\nAda,a@example.org,b@example.org", "Several columns contain e-mail addresses: “One”, “Two”"),
     "only an advisor": (b"Name,Advisor Email\nAda,a@example.org", "a column called username or email"),
     "unknown titles": (b"Imie,Nazwisko,Adres\nAda,Nowak,a@example.org", "line 2 are ambiguous"),
     "pairs of addresses": (b"a@example.org,x@example.org\nb@example.org,x@example.org", "line 1 are ambiguous"),
     "two encodings": ("username,name\na,José\n".encode() + "b,José".encode("cp1252"), "Line 3 has characters in an unknown encoding"),
     "another code page": ("username,name\na,Łukasz".encode("cp1250"), "Line 2 has characters in an unknown encoding"),
     "an old workbook": (b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1", "spreadsheet"),
-    "an image": (b"\xff\xd8\xff\xe0\0\x10JFIF\0\1\1", "not text"),
+    "an image": (b"\xff\xd8\xff\xe0\0\x10JFIF\0\1\1", "not a text file"),
 }
 
 
@@ -101,10 +101,10 @@ def test_a_refusal_names_the_cause(content, words):
 
 
 @pytest.mark.parametrize(("row", "words"), [
-    ("ada,other@example.org,Ada", "line 2 has the same user name"), ("ada,,Bob", "line 2 has the same user name"),
+    ("ada,other@example.org,Ada", "line 2 has the same username"), ("ada,,Bob", "line 2 has the same username"),
     ("bob,ADA@example.org,Bob", "line 2 has the same e-mail address"), ("bob,bob@example.org,Roe, Bob", "more cells than the header"),
     ("2.03E+07,,Bob", "rounded this number"), (f"bob,,{'B' * 151}", "at most 150 characters"),
-    (f"bob,{'b' * 250}@example.org,Bob", "no e-mail address")], ids=lambda value: value[:30])
+    (f"bob,{'b' * 250}@example.org,Bob", "not a valid e-mail address")], ids=lambda value: value[:30])
 def test_a_row_that_cannot_be_imported_is_listed_with_the_reason(row, words):
     first, second = parse(f"username,email,name\nada,ada@example.org,Ada\n{row}".encode())
     assert not first.wrong and words in second.wrong and second.line == 3

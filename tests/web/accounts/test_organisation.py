@@ -19,14 +19,14 @@ ADA = {"sub": "1815", "email": "ada@example.org", "email_verified": True, "prefe
 @pytest.fixture
 def provider(settings):
     """A provider, and a site that trusts it."""
-    one = Provider()
-    settings.OIDC_ISSUER, settings.OIDC_RP_CLIENT_ID, settings.OIDC_RP_CLIENT_SECRET = one.url, "distviz", "hidden"
+    server = Provider()
+    settings.OIDC_ISSUER, settings.OIDC_RP_CLIENT_ID, settings.OIDC_RP_CLIENT_SECRET = server.url, "distviz", "hidden"
     settings.AUTHENTICATION_BACKENDS = [*settings.AUTHENTICATION_BACKENDS, "simulator.web.accounts.openid.Organisation"]
     settings.OIDC_ALLOWED_DOMAINS = ["*"]
     openid.discovery.cache_clear()
-    yield one
-    one.shutdown()
-    one.server_close()
+    yield server
+    server.shutdown()
+    server.server_close()
     openid.discovery.cache_clear()
 
 
@@ -82,7 +82,7 @@ def test_a_provider_that_is_away_is_told_in_a_sentence(provider, client_of):
     provider.shutdown()
     provider.server_close()
     page = client_of().get("/accounts/organisation/", follow=True)
-    assert "Signing in through your organisation did not work." in page.content.decode()
+    assert "Sign-in through your organisation failed." in page.content.decode()
 
 
 def test_it_is_off_unless_configured(client_of, settings):

@@ -41,7 +41,7 @@ def test_a_link_by_mail_sets_a_new_one_once(mailing, person, client_of):
     assert "ada" in page.content.decode()
     assert client.post(page.request["PATH_INFO"], NEW)["Location"] == "/"
     assert signs_in(client_of(), "ada", NEW["new_password1"])
-    assert "used already" in client_of().get(link, follow=True).content.decode()
+    assert "has already been used" in client_of().get(link, follow=True).content.decode()
 
 
 def test_nobody_learns_who_has_an_account(mailing, person, client_of):
@@ -58,7 +58,7 @@ def test_a_mailbox_is_not_filled(mailing, settings, person, client_of):
 
 
 def test_a_site_without_mail_says_whom_to_ask(client_of):
-    assert "Ask whoever runs it" in client_of().get("/accounts/forgotten/").content.decode()
+    assert "Contact the administrator" in client_of().get("/accounts/forgotten/").content.decode()
     client_of().post("/accounts/forgotten/", {"email": "ada@example.org"})
     assert not mail.outbox
 

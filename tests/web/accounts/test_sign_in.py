@@ -45,9 +45,9 @@ def test_a_name_is_understood_as_people_type_it(person, client_of, typed):
 
 def test_two_accounts_that_differ_in_letters_stay_two(person, client_of):
     people = [person("ada"), person("Ada")]
-    for one in people:
+    for student in people:
         client = client_of()
-        assert sign_in(client, one.username) == 302 and client.session["_auth_user_id"] == str(one.pk)
+        assert sign_in(client, student.username) == 302 and client.session["_auth_user_id"] == str(student.pk)
 
 
 def test_guessing_ends_and_begins_again_after_a_while(redis, person, client_of, rates):
@@ -55,7 +55,7 @@ def test_guessing_ends_and_begins_again_after_a_while(redis, person, client_of, 
     assert [sign_in(client_of(), "ada", "wrong") for _ in range(SEVERAL)] == [200] * SEVERAL
     answer = client_of().post("/accounts/login/", {"username": "ADA", "password": "secret"}, REMOTE_ADDR="10.0.0.1")
     assert answer.status_code == 429 and 0 < int(answer["Retry-After"]) <= 600
-    assert "Too many wrong passwords: try again in 10 minutes." in answer.content.decode()
+    assert "Too many failed sign-in attempts. Try again in 10 minutes." in answer.content.decode()
     rates[0] += 600
     assert sign_in(client_of(), "ada") == 302
 

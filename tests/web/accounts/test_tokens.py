@@ -54,7 +54,7 @@ def test_a_script_makes_and_reads_what_is_its_users(ada, client_of):
 def test_a_token_that_may_read_changes_nothing(ada, client_of):
     token = made(ada, "read")
     refused = run(client_of(csrf=True), token)
-    assert refused.status_code == 403 and "may only read" in refused.json()["error"] and not Run.objects.exists()
+    assert refused.status_code == 403 and "is read-only" in refused.json()["error"] and not Run.objects.exists()
     assert client_of().get("/api/runs/", headers={"Authorization": f"Bearer {token}"}).status_code == 200
 
 
