@@ -37,7 +37,7 @@ def finished(run, who):
 @pytest.fixture
 def recording(db, who):
     """Three requests with their demands."""
-    return service.store_recording(io.BytesIO(LOG), "log.csv", MAPPING, "Consensus log", who)
+    return service.store_recording(io.BytesIO(LOG), "log.csv", MAPPING, "A log", who)
 
 
 def replaying(recording) -> dict:
@@ -97,7 +97,7 @@ def test_what_is_wrong_with_a_document_is_named(finished, who, change, field, st
 
 
 def test_a_recording_is_kept_once_with_a_scenario_that_replays_it(recording, who, other):
-    assert (recording.rows, recording.span_ns, recording.demand, recording.name) == (3, 2 * S, True, "Consensus log")
+    assert (recording.rows, recording.span_ns, recording.demand, recording.name) == (3, 2 * S, True, "A log")
     assert recording.figures["key"] == recording.key
     again = service.store_recording(io.BytesIO(LOG), "copy.csv", MAPPING, "", who)
     assert again.pk == recording.pk
@@ -156,7 +156,7 @@ def test_a_run_of_a_deleted_recording_says_so(recording, who):
 def test_the_same_requests_bear_the_name_that_each_person_gave_them(recording, who, other):
     again = service.store_recording(io.BytesIO(LOG), "log.csv", MAPPING, "Monday", other)
     assert again.key == recording.key
-    for row, person, name in ((recording, who, "Consensus log"), (again, other, "Monday")):
+    for row, person, name in ((recording, who, "A log"), (again, other, "Monday")):
         run = service.create_run(replaying(row), person)
         assert service.described(row)["document"]["title"]["en"] == f"{name}: traffic replay"
         assert service.export_document(run)["recordings"][row.key]["name"] == name

@@ -124,6 +124,6 @@ def recording_of(db):
 
     def make(who: Who, visibility: str = "private") -> Recording:
         file = io.BytesIO(b"time,work\n0.0,1\n1.5,2\n2.0,3\n")
-        return service.store_recording(file, "log.csv", None, "Consensus log", who, visibility)
+        return service.store_recording(file, "log.csv", None, "A log", who, visibility)
 
     return make

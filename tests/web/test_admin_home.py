@@ -107,7 +107,7 @@ def test_only_staff_who_may_change_scenarios_choose(person, client_of):
 
 
 def test_the_oldest_versions_are_forgotten(boss):
-    for number in range(home_choice.versions.KEPT + 5):
+    for number in range(home_choice.versions.MAX_VERSIONS + 5):
         home_choice.choose(choice("calm", order=(str(number),)), Who(boss.user))
-    assert Version.objects.count() == home_choice.versions.KEPT
-    assert home_choice.choice().order == [str(home_choice.versions.KEPT + 4)]
+    assert Version.objects.count() == home_choice.versions.MAX_VERSIONS
+    assert home_choice.choice().order == [str(home_choice.versions.MAX_VERSIONS + 4)]

@@ -90,7 +90,7 @@ def test_a_list_offers_no_scenario_but_the_way_to_them(visitor, noun):
 def test_the_page_of_a_recording_names_the_scenarios_that_replay_it(visitor, scenario_of, recording_of):
     who = who_of(visitor)
     recording = recording_of(who)
-    scenario_of(who, title="Correct implementation")
+    scenario_of(who, title="Without it")
     replaying = {"arrivals": {"law": "recorded", "recording": recording.key}, "servers": [{"count": 4}]}
     scenario_of(who, title="With it", config=replaying)
     cards = visitor.get(f"/recordings/{recording.key}/").context["scenarios"]

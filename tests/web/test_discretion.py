@@ -30,7 +30,7 @@ def replaying(owner, recording_of):
     recording.name = LOG
     recording.save()
     scenario = Scenario.objects.get(owner=owner.who.user)
-    text = json.dumps(scenario.document, ensure_ascii=False).replace("Consensus log", LOG)
+    text = json.dumps(scenario.document, ensure_ascii=False).replace("A log", LOG)
     scenario.document, scenario.key = json.loads(text), "payments-of-acme"
     scenario.save()
     run = service.create_run(scenario.document, owner.who, scenario=scenario)

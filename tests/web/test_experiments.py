@@ -117,7 +117,7 @@ def test_what_came_out_of_a_sizing(visitor, sized):
     said = visitor.get(sized).json()
     sizes = said["answer"]["sizes"]
     assert said["kind"] == "sizing" and all(size["over"] for size in sizes)
-    assert sizes[1]["servers"] <= sizes[0]["servers"] <= 9 and sizes[0]["said"].startswith("Enough")
+    assert sizes[1]["servers"] <= sizes[0]["servers"] <= 9 and sizes[0]["said"].startswith(f"{sizes[0]['servers']} is enough")
     assert {probe["cell"] for size in sizes for probe in size["probes"]} == {cell["number"] for cell in said["cells"]}
 
 

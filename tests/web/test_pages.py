@@ -183,7 +183,7 @@ def test_error_pages_are_one_sentence(visitor, made, monkeypatch, rf):
     monkeypatch.setattr(service, "systems", lambda: 1 / 0)
     visitor.raise_request_exception = False
     answer = visitor.get("/")
-    assert answer.status_code == 500 and b"on our side" in answer.content
+    assert answer.status_code == 500 and b"Internal server error" in answer.content
 
 
 def test_a_host_that_is_not_ours_is_a_bad_request(client):

@@ -252,7 +252,7 @@ def test_a_deleted_run_is_told_and_let_go(visitor, run_of, monkeypatch):
         await database_sync_to_async(Run.objects.filter(pk=run.pk).delete)()
         assert (await browser.hear_of("error"))["field"] == "run"
         await browser.say(do="need", run=run.pk, number=0)
-        assert "watched" in (await browser.hear_of("error"))["error"]
+        assert "not watching" in (await browser.hear_of("error"))["error"]
 
     story(visitor, tell)
 

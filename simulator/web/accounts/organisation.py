@@ -18,13 +18,13 @@ log = logging.getLogger(__name__)
 @page("GET")
 def ask(request: HttpRequest) -> HttpResponse:
     """GET /accounts/organisation/?next=: redirects to the provider."""
-    return _guarded(request, "Asking")
+    return _guarded(request, "AuthorizationView")
 
 
 @page("GET")
 def callback(request: HttpRequest) -> HttpResponse:
     """GET /accounts/organisation/callback/: the provider's redirect URI."""
-    return _guarded(request, "Coming")
+    return _guarded(request, "CallbackView")
 
 
 def _guarded(request: HttpRequest, view: str) -> HttpResponse:
