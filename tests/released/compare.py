@@ -5,7 +5,7 @@ import io
 import re
 from math import isclose
 
-TEXT_FIELD = re.compile(r"(^|[._])(title|label|unit|template|sentence)$")
+TEXT_FIELD = re.compile(r"(^|[._])(title|label|unit|template|sentence|chosen\.\w+)$")
 """Fields that hold interface text even where it is a single word. Elsewhere, a string with a space in it counts as text."""
 
 VERBATIM = {"document", "scenario", "config", "journal", "actions", "recordings"}
