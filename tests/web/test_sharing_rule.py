@@ -6,6 +6,7 @@ import json
 import pytest
 
 from simulator.runs import Mistake, service
+from simulator.runs.access import Who
 from simulator.runs.models import Assignment, Challenge, Comparison, Experiment, HandIn, Hunt, Recording, Run, Scenario, Try
 from simulator.runs.owners.ownership import owned_models
 from simulator.runs.runs import worker
@@ -141,6 +142,12 @@ def test_deleting_the_recording_does_not_publish_its_name(owner, client_of):
     run = service.create_run(owner.replay.document, owner.who, visibility="unlisted")
     Recording.objects.all().delete()
     assert secrets_in(read(client_of(), address_of(run))[1]) == [] and NAME in read(owner, address_of(run))[1]
+
+
+def test_deleting_the_recording_does_not_publish_its_name_in_the_title_of_an_earlier_release(owner):
+    run = service.create_run(owner.replay.document | {"title": f"{NAME}, as recorded"}, owner.who, visibility="unlisted")
+    Recording.objects.all().delete()
+    assert service.discreet(run.document["title"], Run.objects.get(pk=run.pk), Who()) == "A private log, as recorded"
 
 
 def test_whoever_uploaded_the_same_log_reads_their_own_endpoints(owner, person, client_of):
