@@ -70,7 +70,7 @@ def test_a_folder_of_a_store_is_judged_from_the_command_line_and_links_are_passe
     (tmp_path / "store/latest").symlink_to(tmp_path / TESTS[0])
     out = io.StringIO()
     call_command("judge", str(tmp_path), stdout=out)
-    assert [line.split(":")[0] for line in out.getvalue().splitlines() if "operation of" in line] == TESTS
+    assert [line.split(":")[0] for line in out.getvalue().splitlines() if "operation from" in line] == TESTS
 
 
 NONE = "No history found. A Jepsen store directory should contain history.edn, history.txt or jepsen.log."

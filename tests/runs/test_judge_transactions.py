@@ -13,7 +13,7 @@ SINGLE = SKEW.replace('["r", "x", null], ', "").replace('["r", "y", null], ', ""
 def test_every_isolation_level_is_told_and_the_anomaly_with_its_steps(tmp_path):
     code, text = judged(tmp_path, SKEW)
     lines = text.splitlines()
-    assert code == 1 and lines[0] == "2 transactions of 2 clients"
+    assert code == 1 and lines[0] == "2 transactions from 2 clients"
     assert [line.split(".")[0] for line in lines[1:7]] == ["strict-serializable: no", "serializable: no", "snapshot-isolation: yes",
                                                            "repeatable-read: no", "read-committed: yes", "read-uncommitted: yes"]
     assert lines[7].startswith("G2-item (Write skew): ")

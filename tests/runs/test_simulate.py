@@ -87,7 +87,7 @@ def test_a_recording_alone_is_replayed(simulate, tmp_path):
     ([], "Specify a scenario"), (["/nowhere.json"], "/nowhere.json: No such file or directory."),
     (["{scenario}", "--set", "rate"], "KEY=VALUE"), (["{scenario}", "--set", "arrivals.rate_per_s=-1"], "config.arrivals.rate_per_s"),
     (["{scenario}", "--set", "servers.7.count=1"], "from 0 to 0"), (["{scenario}", "--set", "colour=red"], "config.colour"),
-    (["{scenario}", "--seed", "-1"], "seed must be"), (["{broken}"], "not JSON"),
+    (["{scenario}", "--seed", "-1"], "seed must be"), (["{broken}"], "not valid JSON"),
 ])
 def test_what_is_wrong_is_one_sentence(scenario, tmp_path, arguments, words):
     broken = tmp_path / "broken.json"

@@ -58,7 +58,7 @@ def test_a_new_scenario_begins_as_a_copy_and_remembers_of_what(boss):
     load_builtin()
     url = "/admin/runs/scenario/add/?from=calm"
     page = boss.get(url)
-    assert page.context["page_data"]["origin"]["title"] == "Calm"
+    assert page.context["page_data"]["origin"]["title"] == "Steady load: queueing at 60 % utilisation"
     body = {"key": "calmer", "document": page.context["text"], "visibility": "public"}
     assert boss.post(url, body).status_code == 302
     assert Scenario.objects.get(key="calmer").origin.key == "calm"

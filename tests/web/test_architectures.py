@@ -35,7 +35,7 @@ def test_a_file_that_shows_an_architecture_becomes_a_scenario_of_ones_own(visito
     made = upload(visitor, content, name)
     assert made.status_code == 201, made.content
     assert made.json()["system"] == "architecture" and made.json()["mine"]
-    assert made.json()["title"].startswith(name.partition(".")[0] + ", as its")
+    assert made.json()["title"].startswith(name.partition(".")[0] + " (from ")
     assert visitor.get(made.json()["url"]).status_code == 200
     assert Scenario.objects.get(key=made.json()["key"]).visibility == "private" and not Recording.objects.exists()
 
@@ -58,7 +58,7 @@ def test_what_the_file_leaves_open_is_told_in_both_languages(visitor):
 
 @pytest.mark.parametrize(("content", "name", "said"), [
     (b"", "traces.json", "empty"), ("time,work\n0,1\n", "log.csv", "not JSON"), ("[]", "traces.json", "contains no spans"),
-    (otlp(PIECES)[:300], "traces.json", "cut off"), ("services:\n\tweb: 1\n", "compose.yml", "Line 2 is indented with a tab"),
+    (otlp(PIECES)[:300], "traces.json", "truncated"), ("services:\n\tweb: 1\n", "compose.yml", "Line 2 is indented with a tab"),
     ("services: {db: {image: postgres}}", "compose.yml", "no service that can handle requests"),
     ("apiVersion: v1\nkind: Pod\n", "pod.yaml", "Kubernetes")])
 def test_what_shows_none_is_refused_in_a_sentence(visitor, content, name, said):

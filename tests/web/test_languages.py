@@ -86,9 +86,9 @@ def test_the_kinds_of_messages_keep_their_names(client):
 def test_the_sentence_about_stability_is_told_in_the_language_in_force():
     summary = {"stability": "English", "stability_template": stability.ONE_SERVER, "stability_values": {"server": "server-3"}}
     with override("zh-hans"):
-        assert told.told_summary(summary)["stability"].startswith("不稳定：分给 server-3 的工作量")
+        assert told.told_summary(summary)["stability"].startswith("不稳定：server-3 过载")
     with override("en"):
-        assert told.told_summary(summary)["stability"].startswith("Unstable: server-3 is given")
+        assert told.told_summary(summary)["stability"].startswith("Unstable: server-3 is overloaded")
     assert told.told_summary(None) is None
 
 

@@ -89,7 +89,7 @@ def test_a_silent_part_is_waited_for_once_and_not_for_long(healthy, monkeypatch)
     async def probed():
         found = [await HttpCommunicator(healthy, "GET", "/healthz").get_response(timeout=60) for _probe in range(5)]
         speaks.set()
-        await healthy.parts["database"]._coming
+        await healthy.parts["database"]._task
         return [*found, await HttpCommunicator(healthy, "GET", "/healthz").get_response(timeout=60)]
 
     assert [answer["status"] for answer in probed()] == [503] * 5 + [200]

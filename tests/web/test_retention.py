@@ -11,7 +11,7 @@ def test_my_runs_says_what_goes_when_and_keeps_it(visitor, settings):
     run = visitor.post("/api/runs/", {"document": DOCUMENT}, content_type="application/json").json()
     Run.objects.update(state="done", created="2026-03-01T12:00Z", trace_bytes=7 * 2**20)
     page = re.sub(r"\s+", " ", visitor.get("/runs/").content.decode())
-    assert "deleted after 30 days, unless you keep or share them" in page and "take 7 of 500 MB" in page
+    assert "deleted after 30 days, unless you keep or share them" in page and "use 7 of 500 MB" in page
     assert 'data-keep="runs" title="Will be deleted on March 31, 2026 unless you keep or share it"' in page
     kept = visitor.patch(f"/api/runs/{run['id']}/", {"kept": True}, content_type="application/json")
     assert kept.json()["kept"] and not run["kept"]

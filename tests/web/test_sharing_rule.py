@@ -125,7 +125,7 @@ def test_a_report_asks_first_and_names_nothing(owner, things):
 def test_a_hunt_cannot_replay_a_recording(owner):
     clients = {"name": "users", "kind": "clients", "arrivals": owner.replay.document["config"]["arrivals"], "asks": [{"part": "shop"}]}
     document = DOCUMENT | {"system": "architecture", "config": {"parts": [clients, {"name": "shop", "kind": "service"}]}}
-    with pytest.raises(Mistake, match="no recording"):
+    with pytest.raises(Mistake, match=r"Recording \w+ was not found"):
         service.create_hunt(document, owner.who, 2)
 
 
@@ -144,10 +144,11 @@ def test_deleting_the_recording_does_not_publish_its_name(owner, client_of):
     assert secrets_in(read(client_of(), address_of(run))[1]) == [] and NAME in read(owner, address_of(run))[1]
 
 
-def test_deleting_the_recording_does_not_publish_its_name_in_the_title_of_an_earlier_release(owner):
-    run = service.create_run(owner.replay.document | {"title": f"{NAME}, as recorded"}, owner.who, visibility="unlisted")
+def test_a_deleted_recording_is_redacted_in_every_generated_title(owner):
     Recording.objects.all().delete()
-    assert service.discreet(run.document["title"], Run.objects.get(pk=run.pk), Who()) == "A private log, as recorded"
+    for ending in (": traffic replay", ": keep-alive policies", ", as recorded", ", and how long to keep what is idle"):
+        run = Run(document=owner.replay.document | {"title": NAME + ending})
+        assert service.discreet(NAME + ending, run, Who()) == f"A private log{ending}"
 
 
 def test_whoever_uploaded_the_same_log_reads_their_own_endpoints(owner, person, client_of):

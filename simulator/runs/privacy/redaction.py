@@ -25,8 +25,8 @@ Value = TypeVar("Value")
 IN_TITLES = 100
 """The number of characters of a recording's name used in the title of its replay scenario (importers/logs/replay.py)."""
 
-REPLAY_TITLE = re.compile(r"(.+)(?:: traffic replay|, as recorded)")
-"""The English title of such a scenario, in its current form and as earlier releases stored it."""
+REPLAY_TITLE = re.compile(r"(.+)(?:: traffic replay|: keep-alive policies|, as recorded|, and how long to keep what is idle)")
+"""The English titles of such scenarios (replay.json, functions.json), in their current form and as earlier releases stored them."""
 
 TEXT_KEYS = ("title", "text", "watch_for", "beats", "lane_title")
 """The JSON keys that hold user-written text."""
