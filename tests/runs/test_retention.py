@@ -84,7 +84,7 @@ def test_who_has_stored_all_that_one_may_starts_nothing_more(run, who, other, se
     wishes = (lambda: service.create_run(DOCUMENT, who), lambda: service.branch(run, 1, CRASH, who),
               lambda: service.store_recording(BytesIO(b""), "", None, "", who))
     for ask in wishes:
-        with pytest.raises(Mistake, match="all of the 1 MB") as slip:
+        with pytest.raises(Mistake, match="storage quota of 1 MB") as slip:
             ask()
         assert slip.value.status == 413
     assert service.create_run(DOCUMENT, other)

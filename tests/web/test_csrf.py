@@ -28,7 +28,7 @@ def test_a_change_with_the_token_of_the_page_is_done(client_of, person):
 
 def test_forms_without_the_token_get_a_page_of_one_sentence(client_of):
     answer = client_of(csrf=True).post("/accounts/login/", {"username": "a", "password": "b"})
-    assert answer.status_code == 403 and b"reload it" in answer.content
+    assert answer.status_code == 403 and b"Reload" in answer.content
 
 
 def test_a_token_from_elsewhere_does_not_help(client_of):

@@ -97,7 +97,7 @@ def test_a_long_series_is_skipped_and_other_long_parts_are_refused(read, monkeyp
     with pytest.raises(Mistake, match="may contain long lists"):
         read('{"summary": {"asked": [1, 2, 3, 4, 5]}}')
     monkeypatch.setattr(document_import, "REST_BYTES", 100)
-    with pytest.raises(Mistake, match="at most 100 bytes"):
+    with pytest.raises(Mistake, match="must not exceed 100 bytes"):
         read(json.dumps({"summary": {"text": "x" * 100}}))
 
 

@@ -82,7 +82,7 @@ REFUSED = {
     "too many bytes": (b"x" * (BYTES_AT_MOST + 1), "at most 4 MB"),
     "too many bytes in gzip": (gzip.compress(b"x" * (BYTES_AT_MOST + 1), 1), "at most 4 MB"),
     "too many lines": (b"username\n" + b"a\n" * 20000, "at most 20,000 lines"),
-    "too many people": (b"username\n" + b"".join(b"s%d\n" % number for number in range(5001)), "5,000 people"),
+    "too many people": (b"username\n" + b"".join(b"s%d\n" % number for number in range(5001)), "5,000 users"),
     "two address columns": (b"Name,One,Two\nAda,a@example.org,b@example.org", "Several columns contain e-mail addresses: “One”, “Two”"),
     "only an advisor": (b"Name,Advisor Email\nAda,a@example.org", "a column called username or email"),
     "unknown titles": (b"Imie,Nazwisko,Adres\nAda,Nowak,a@example.org", "line 2 are ambiguous"),
