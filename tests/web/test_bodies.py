@@ -39,7 +39,7 @@ def talk(path: str, headers: list, chunks: list[bytes]) -> tuple[list[dict], int
 def test_a_declared_two_gigabytes_is_refused_without_reading_any():
     answered, read = talk("/api/recordings/", [(b"content-length", b"2147483648")], [b"x"] * 9)
     assert answered[0]["status"] == 413 and read == 0
-    assert json.loads(answered[1]["body"])["error"].endswith("bytes).")
+    assert json.loads(answered[1]["body"])["error"].endswith(" bytes.")
 
 
 def test_a_chunked_body_is_refused_when_it_goes_over():
