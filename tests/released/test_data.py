@@ -1,5 +1,6 @@
 """A database of a release opens whole: every row survives the upgrade, and every object can be read over REST and has its page."""
 
+import re
 import zlib
 from hashlib import sha256
 
@@ -102,6 +103,8 @@ def test_rest_responses_are_those_of_the_release(server):
     for owner, responses in server.release.document("responses").items():
         for address, before in responses.items():
             found = differences(before, server.client(owner).get(address).json())
+            if address.startswith("/api/recordings/"):  # its document is generated on request, so those texts are the product's
+                found = [path for path in found if not re.match(r"document\.(title|text|watch_for)\.", path)]
             changing = ("outdated", "due") if not server.same_engine else ("due",)  # the deadline is moved when a copy is unpacked
             assert [path for path in found if path.rpartition(".")[2] not in changing] == [], address
 
