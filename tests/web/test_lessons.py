@@ -259,7 +259,8 @@ def test_a_code_leads_to_the_stage_and_a_wrong_one_to_a_field(visitor, client_of
     assert client.get("/follow/", {"code": lesson.lower()}).url == f"/follow/{lesson}/"
     assert client.get(f"/follow/{lesson}/").url == f"/runs/{SHOWN['runs'][0]}/?t=4.210000&follow={lesson}"
     wrong = client.get("/follow/222222/")
-    assert wrong.status_code == 404 and b'value="222222"' in wrong.content and b"may have ended, or the code may be mistyped" in wrong.content
+    assert wrong.status_code == 404 and b'value="222222"' in wrong.content
+    assert b"may have ended, or the code may be mistyped" in wrong.content
     assert client.get("/follow/").status_code == 200
 
 
