@@ -72,7 +72,7 @@ def _loaded(folder: Path, stamp: str, old: FolderContents) -> Folder:
     systems.exchange(old.systems, found.systems)
     if old.strategies or found.strategies:
         hot_reload.exchange(old.strategies, found.strategies)
-    forget()
+    clear_derived()
     loaded = Folder(folder, stamp, found, {name: files.code(folder, name) for name in files.modules(folder)})
     loaded.scenarios, errors = scenarios_of(folder, found.systems)
     found.errors |= errors
