@@ -1,12 +1,11 @@
-"""The folder of one's own systems on the pages: each is made by the files as they are now.
+"""Web integration of the folder of custom systems. Every request sees the current files.
 
-FOLDER  {"path", "files": [{"file", "title", "about", "kernel": "actors" | "traffic" | "", "run": where its first scenario begins | "",
-                            "url": its sheet | ""}, ...]}
+FOLDER  {"path", "files": [{"file", "title", "about", "kernel": "actors" | "traffic" | "", "run": URL of its first scenario | "",
+                            "url": URL of its fidelity sheet | ""}, ...]}
 """
 
 from collections.abc import Callable
 from pathlib import Path
-from typing import Any
 
 from django.conf import settings
 from django.core.exceptions import MiddlewareNotUsed
@@ -21,8 +20,8 @@ from simulator.runs.shelf import load_own
 from simulator.web.errors import answer
 
 
-class OwnSystems:
-    """Middleware: before a page is made the folder is looked at; an error that code of it raises is told in a sentence."""
+class CustomSystemsMiddleware:
+    """Middleware that reloads the folder before each request, and reports exceptions from custom code to the user."""
 
     def __init__(self, get_response: Callable[[HttpRequest], HttpResponse]) -> None:
         if not settings.DISTVIZ_SYSTEMS:
@@ -30,7 +29,7 @@ class OwnSystems:
         self.get_response = get_response
 
     def __call__(self, request: HttpRequest) -> HttpResponse:
-        """Use the files as they are now."""
+        """Reload changed files, and store their scenarios."""
         folder.refresh()
         current = folder.current()
         if current is not None and not current.stored:
@@ -39,24 +38,24 @@ class OwnSystems:
         return self.get_response(request)
 
     def process_exception(self, request: HttpRequest, exception: Exception) -> HttpResponse | None:
-        """What somebody's own code raised is theirs to read; all other errors go on."""
-        said = folder.blamed(exception)
-        return None if said is None else answer(request, 409, said.say(_))
+        """Respond with 409 to an exception from custom code. Other exceptions propagate."""
+        message = folder.custom_error_message(exception)
+        return None if message is None else answer(request, 409, message.say(_))
 
 
-def shown() -> dict[str, Any] | None:
-    """The FOLDER; None where there is none."""
+def shown() -> dict[str, object] | None:
+    """The FOLDER, or None if none is configured."""
     current = folder.current()
     return None if current is None else {"path": str(current.path), "files": [_file(current, name) for name in current.codes]}
 
 
 def file_of(system: str) -> Path | None:
-    """Where a system of the folder lies."""
+    """The source file of a custom system."""
     return folder.file_of(system)
 
 
 def unknown(system: str) -> Phrase:
-    """Why something of a system cannot be shown: its file is broken, or lies in a folder that is not in use."""
+    """The message for a system whose file is broken or whose folder is not loaded."""
     sentence = N_("The system {system} is not available. If it is a custom system, fix its file or start distviz with its folder.")
     return Phrase(sentence, system=system)
 
@@ -64,7 +63,7 @@ def unknown(system: str) -> Phrase:
 def _file(current: folder.Folder, name: str) -> dict[str, str]:
     file = str((folder.file_of(name) or Path(name)).relative_to(current.path))
     system, strategy = current.found.systems.get(name), current.found.strategies.get(name)
-    if name in current.found.slips:
+    if name in current.found.errors:
         return {"file": file, "title": file, "about": _("It cannot be used yet: see above."), "kernel": "", "run": "", "url": ""}
     if system is not None:
         first = next(key for key, document in current.scenarios.items() if document.system == name)

@@ -1,15 +1,11 @@
-"""What is wrong with the files in the folder of one's own systems: every page says it, until it is mended.
+"""Load errors in the folder of custom systems. Every page shows them until they are fixed."""
 
-SLIP    {"file", "line", "said": what is wrong there, "text": the line itself, "" where it says nothing}
-"""
-
-from typing import Any
 
 from django.utils.translation import gettext as _
 
 from simulator.runs.custom_systems import folder
 
 
-def slips() -> list[dict[str, Any]]:
-    """Every SLIP that there is now."""
-    return [{"file": one.file, "line": one.line, "said": one.said.say(_), "text": one.text} for one in folder.slips()]
+def current_errors() -> list[dict[str, object]]:
+    """The current errors, each as {"file", "line", "said": the message, "text": the source line or ""}."""
+    return [{"file": error.file, "line": error.line, "said": error.message.say(_), "text": error.text} for error in folder.slips()]

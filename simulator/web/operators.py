@@ -1,32 +1,32 @@
-"""What is there for those who run a server: /healthz and /metrics.
+"""The monitoring endpoints /healthz and /metrics.
 
-They are answered before anything else, so that a probe may come without TLS and call the machine by any name.
+They are served before all other middleware, so a probe needs neither TLS nor an allowed host name.
 """
 
 import asyncio
 import hmac
 import json
-from typing import Any
 from urllib.parse import parse_qs
 
 from django.conf import settings
-from prometheus_client import CONTENT_TYPE_LATEST
+from prometheus_client import CONTENT_TYPE_LATEST, Counter
 
 from simulator.web import health, metrics
+from simulator.web.asgi_types import Application, Message, Receive, Scope, Send
 
 JSON = "application/json"
 
 
 class Operators:
-    """ASGI middleware: answers the two addresses, and counts what goes out at all others."""
+    """ASGI middleware that serves both endpoints and counts the bytes sent by all others."""
 
-    def __init__(self, application: Any) -> None:
+    def __init__(self, application: Application) -> None:
         self.application = application
-        self.parts = health.parts()
-        self.numbers = health.Look(metrics.text, metrics.PATIENCE_S)
+        self.parts = health.probes()
+        self.numbers = health.Probe(metrics.text, metrics.TIMEOUT_S)
 
-    async def __call__(self, scope: dict[str, Any], receive: Any, send: Any) -> None:
-        """Answer, or ask the application."""
+    async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
+        """Serve a monitoring endpoint, or call the application."""
         if scope["type"] == "http" and scope["path"] in ("/healthz", "/metrics"):
             answer = self._health if scope["path"] == "/healthz" else self._metrics
             status, kind, body = await answer(scope) if scope["method"] in ("GET", "HEAD") else (405, JSON, b"{}")
@@ -38,8 +38,8 @@ class Operators:
         else:
             await self.application(scope, receive, _counting(send, metrics.SENT.labels("http")))
 
-    async def _health(self, scope: dict[str, Any]) -> tuple[int, str, bytes]:
-        """Each part, or those that ?part= names; 503 where one does not answer."""
+    async def _health(self, scope: Scope) -> tuple[int, str, bytes]:
+        """The health of all dependencies, or of those named by ?part=. The status is 503 if any is down."""
         named = parse_qs(scope["query_string"].decode("latin-1")).get("part") or list(self.parts)
         unknown = [name for name in named if name not in self.parts]
         if unknown:
@@ -48,15 +48,15 @@ class Operators:
         found = dict(zip(named, map(bool, answers), strict=True))
         return 200 if all(found.values()) else 503, JSON, json.dumps(found).encode()
 
-    async def _metrics(self, scope: dict[str, Any]) -> tuple[int, str, bytes]:
-        """The numbers, for whoever knows the token; in open mode for everybody, which is one person."""
-        told, token = dict(scope["headers"]).get(b"authorization", b""), settings.DISTVIZ_METRICS_TOKEN
-        if not settings.DISTVIZ_OPEN and not (token and hmac.compare_digest(told, f"Bearer {token}".encode())):
+    async def _metrics(self, scope: Scope) -> tuple[int, str, bytes]:
+        """The metrics. They require the bearer token, except in open mode."""
+        authorization, token = dict(scope["headers"]).get(b"authorization", b""), settings.DISTVIZ_METRICS_TOKEN
+        if not settings.DISTVIZ_OPEN and not (token and hmac.compare_digest(authorization, f"Bearer {token}".encode())):
             return (401 if token else 404), JSON, b"{}"
         found = await self.numbers.answer()
         return (503, JSON, b"{}") if found is None else (200, CONTENT_TYPE_LATEST, found)
 
-    async def _counted_socket(self, scope: dict[str, Any], receive: Any, send: Any) -> None:
+    async def _counted_socket(self, scope: Scope, receive: Receive, send: Send) -> None:
         metrics.SOCKETS.inc()
         try:
             await self.application(scope, receive, _counting(send, metrics.SENT.labels("socket")))
@@ -64,8 +64,8 @@ class Operators:
             metrics.SOCKETS.dec()
 
 
-def _counting(send: Any, bytes_sent: Any) -> Any:
-    async def counted(message: dict[str, Any]) -> None:
+def _counting(send: Send, bytes_sent: Counter) -> Send:
+    async def counted(message: Message) -> None:
         body = message.get("body") or message.get("bytes") or (message.get("text") or "").encode()
         if body:
             bytes_sent.inc(len(body))

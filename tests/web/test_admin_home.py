@@ -12,7 +12,7 @@ from tests.builtin_rows import load_builtin
 
 pytestmark = pytest.mark.django_db
 URL = "/admin/runs/scenario/home/"
-USUAL = [one.scenario for one in home().featured]
+USUAL = [entry.scenario for entry in home().featured]
 WORDS = {"en": "Why?", "zh-hans": "为什么？"}
 
 
@@ -38,7 +38,7 @@ def choose(client, chosen: dict):
 
 def shown(client) -> list[str]:
     """The keys of the Scenarios with a question."""
-    return [one["url"].split("/")[2] for one in client.get("/").context["home"]["featured"]]
+    return [card["url"].split("/")[2] for card in client.get("/").context["home"]["featured"]]
 
 
 @pytest.mark.proof
@@ -76,7 +76,7 @@ def test_each_choice_says_whose_it_is_and_can_be_taken_back(boss, visitor):
     first = Version.objects.get()
     choose(boss, choice("overload"))
     page = boss.get(URL)
-    assert [one["author"] for one in page.context["versions"]] == ["boss", "boss", None]
+    assert [version["author"] for version in page.context["versions"]] == ["boss", "boss", None]
     boss.post(URL, {"version": first.pk})
     assert shown(visitor)[0] == "calm"
     boss.post(URL, {"version": ""})
@@ -107,7 +107,7 @@ def test_only_staff_who_may_change_scenarios_choose(person, client_of):
 
 
 def test_the_oldest_versions_are_forgotten(boss):
-    for number in range(home_choice.versions.KEPT + 5):
+    for number in range(home_choice.versions.MAX_VERSIONS + 5):
         home_choice.choose(choice("calm", order=(str(number),)), Who(boss.user))
-    assert Version.objects.count() == home_choice.versions.KEPT
-    assert home_choice.choice().order == [str(home_choice.versions.KEPT + 4)]
+    assert Version.objects.count() == home_choice.versions.MAX_VERSIONS
+    assert home_choice.choice().order == [str(home_choice.versions.MAX_VERSIONS + 4)]

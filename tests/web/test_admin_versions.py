@@ -38,7 +38,7 @@ def test_changes_of_the_owner_are_seen_too_and_saving_the_same_is_none(boss, per
     service.change_scenario(scenario, ada, visibility="public")
     assert not scenario.versions.exists()
     service.change_scenario(scenario, ada, {**DOCUMENT, "seed": 8})
-    assert [one.author.username for one in scenario.versions.all()] == ["ada", "ada"]
+    assert [version.author.username for version in scenario.versions.all()] == ["ada", "ada"]
 
 
 @pytest.mark.parametrize("version", ["", "x", "0", "9" * 30])
@@ -58,7 +58,7 @@ def test_a_new_scenario_begins_as_a_copy_and_remembers_of_what(boss):
     load_builtin()
     url = "/admin/runs/scenario/add/?from=calm"
     page = boss.get(url)
-    assert page.context["page_data"]["origin"]["title"] == "Calm"
+    assert page.context["page_data"]["origin"]["title"] == "Steady load: queueing at 60 % utilisation"
     body = {"key": "calmer", "document": page.context["text"], "visibility": "public"}
     assert boss.post(url, body).status_code == 302
     assert Scenario.objects.get(key="calmer").origin.key == "calm"

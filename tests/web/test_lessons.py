@@ -112,7 +112,7 @@ def test_only_the_teachers_own_session_leads(visitor, client_of):
             assert told["is"] == "error" and told["tag"] == "lead"
             await intrudes.say(do="end", lesson=teacher.lesson, key=key)
             assert (await intrudes.hear())["is"] == "error"
-        assert storage.look(teacher.lesson).shown["tab"] == "topology"
+        assert storage.find(teacher.lesson).shown["tab"] == "topology"
 
 
 def test_who_may_create_nothing_leads_nothing(client_of, settings, db):
@@ -173,9 +173,9 @@ def test_the_end_is_told_and_nothing_revives_the_lesson(visitor, client_of):
 
 
 def test_a_lesson_ends_by_itself_once_its_teacher_has_gone(visitor, client_of, monkeypatch):
-    monkeypatch.setattr(storage, "KEPT_MS", 300)
-    monkeypatch.setattr(room, "LOOK_S", 0.05)
-    monkeypatch.setattr(room, "FORGOTTEN_S", 0.1)
+    monkeypatch.setattr(storage, "TTL_MS", 300)
+    monkeypatch.setattr(room, "POLL_S", 0.05)
+    monkeypatch.setattr(room, "MISSING_GRACE_S", 0.1)
 
     @class_of(visitor, client_of())
     async def story(leads, follows):
@@ -186,7 +186,7 @@ def test_a_lesson_ends_by_itself_once_its_teacher_has_gone(visitor, client_of, m
 
 
 def test_a_redis_that_restarts_empty_is_told_everything_anew(visitor, client_of, valkey, monkeypatch):  # noqa: F811
-    monkeypatch.setattr(room, "LOOK_S", 0.05)
+    monkeypatch.setattr(room, "POLL_S", 0.05)
 
     @class_of(visitor, client_of())
     async def story(leads, follows):
@@ -195,7 +195,7 @@ def test_a_redis_that_restarts_empty_is_told_everything_anew(visitor, client_of,
         await followed(follows, teacher.lesson)
         await asyncio.to_thread(valkey.kill_group)
         await until(follows, "silent")
-        assert "not answering" in (await teacher.show(tab="log"))["error"]
+        assert "not responding" in (await teacher.show(tab="log"))["error"]
         valkey.start()
         await asyncio.to_thread(wait_for_port, valkey.about["port"])
         await asyncio.to_thread(wait_until, emptied)
@@ -211,7 +211,7 @@ def test_a_lesson_has_room_for_so_many(visitor, client_of, monkeypatch):
     async def story(leads, first, second):
         lesson = (await Teacher(leads).show())["lesson"]
         assert (await followed(first, lesson))["is"] == "lesson"
-        assert "At most 1" in (await followed(second, lesson))["error"]
+        assert "the limit is 1" in (await followed(second, lesson))["error"]
         await first.say(do="leave")
         await first.say(do="ping")
         await first.hear_of("pong")
@@ -220,19 +220,19 @@ def test_a_lesson_has_room_for_so_many(visitor, client_of, monkeypatch):
 
 def test_a_class_of_forty_reads_each_change_once(visitor, client_of, monkeypatch):
     looks = []
-    original = storage.look
-    monkeypatch.setattr(storage, "look", lambda code: looks.append(code) or original(code))
+    original = storage.find
+    monkeypatch.setattr(storage, "find", lambda code: looks.append(code) or original(code))
 
     @class_of(visitor, *[client_of() for _ in range(40)])
     async def story(leads, *follow):
         teacher = Teacher(leads)
         await teacher.show()
-        for one in follow:
-            await followed(one, teacher.lesson)
+        for follower in follow:
+            await followed(follower, teacher.lesson)
         looks.clear()
         assert (await teacher.show(tab="log"))["followers"] == 40
-        for one in follow:
-            assert (await one.hear_of("lesson"))["shown"]["tab"] == "log"
+        for follower in follow:
+            assert (await follower.hear_of("lesson"))["shown"]["tab"] == "log"
         assert len(looks) <= 4  # the teacher's own, that of the news, and the usual look now and then
 
 
@@ -259,7 +259,8 @@ def test_a_code_leads_to_the_stage_and_a_wrong_one_to_a_field(visitor, client_of
     assert client.get("/follow/", {"code": lesson.lower()}).url == f"/follow/{lesson}/"
     assert client.get(f"/follow/{lesson}/").url == f"/runs/{SHOWN['runs'][0]}/?t=4.210000&follow={lesson}"
     wrong = client.get("/follow/222222/")
-    assert wrong.status_code == 404 and b'value="222222"' in wrong.content and b"over, or the code was mistyped" in wrong.content
+    assert wrong.status_code == 404 and b'value="222222"' in wrong.content
+    assert b"may have ended, or the code may be mistyped" in wrong.content
     assert client.get("/follow/").status_code == 200
 
 

@@ -6,6 +6,7 @@ import json
 import pytest
 
 from simulator.runs import Mistake, service
+from simulator.runs.access import Who
 from simulator.runs.models import Assignment, Challenge, Comparison, Experiment, HandIn, Hunt, Recording, Run, Scenario, Try
 from simulator.runs.owners.ownership import owned_models
 from simulator.runs.runs import worker
@@ -109,7 +110,7 @@ def test_a_stranger_imports_the_same_results_under_aliases(owner, client_of):
     copy = stranger.post("/api/runs/import/", exported, "application/json").json()
     worker.execute(copy["id"], "here")
     classes = stranger.get(f"/api/runs/{copy['id']}/summary/").json()["classes"]
-    assert classes == exported["summary"]["classes"] and [one["name"] for one in classes] == ["endpoint-1", "endpoint-2"]
+    assert classes == exported["summary"]["classes"] and [row["name"] for row in classes] == ["endpoint-1", "endpoint-2"]
     assert exported["digest"] is None and stranger.get(f"/api/runs/{copy['id']}/").json()["older"] is None
 
 
@@ -124,7 +125,7 @@ def test_a_report_asks_first_and_names_nothing(owner, things):
 def test_a_hunt_cannot_replay_a_recording(owner):
     clients = {"name": "users", "kind": "clients", "arrivals": owner.replay.document["config"]["arrivals"], "asks": [{"part": "shop"}]}
     document = DOCUMENT | {"system": "architecture", "config": {"parts": [clients, {"name": "shop", "kind": "service"}]}}
-    with pytest.raises(Mistake, match="no recording"):
+    with pytest.raises(Mistake, match=r"Recording \w+ was not found"):
         service.create_hunt(document, owner.who, 2)
 
 
@@ -143,6 +144,13 @@ def test_deleting_the_recording_does_not_publish_its_name(owner, client_of):
     assert secrets_in(read(client_of(), address_of(run))[1]) == [] and NAME in read(owner, address_of(run))[1]
 
 
+def test_a_deleted_recording_is_redacted_in_every_generated_title(owner):
+    Recording.objects.all().delete()
+    for ending in (": traffic replay", ": keep-alive policies", ", as recorded", ", and how long to keep what is idle"):
+        run = Run(document=owner.replay.document | {"title": NAME + ending})
+        assert service.discreet(NAME + ending, run, Who()) == f"A private log{ending}"
+
+
 def test_whoever_uploaded_the_same_log_reads_their_own_endpoints(owner, person, client_of):
     user = person()
     other = client_of(user)
@@ -153,8 +161,8 @@ def test_whoever_uploaded_the_same_log_reads_their_own_endpoints(owner, person, 
 
 def test_a_challenge_cannot_replay_a_recording_and_a_hand_in_asks_first(owner):
     document = challenges()["slow-server"].document()
-    with pytest.raises(Mistake, match="cannot replay a recording"):
+    with pytest.raises(Mistake, match="cannot use a recording"):
         service.save_challenge(document | {"scenario": owner.replay.document}, owner.who)
-    assignment = service.give("Week 1", [Challenge.objects.create(key="slow", document=document)], owner.who)
+    assignment = service.create_assignment("Week 1", [Challenge.objects.create(key="slow", document=document)], owner.who)
     body = {"challenge": "slow", "run": str(service.create_run(owner.replay.document, owner.who).pk), "name": "Ada"}
     assert owner.post(f"/api/assignments/{assignment.pk}/hand-ins/", body, "application/json").json()["field"] == "confirm"

@@ -9,13 +9,14 @@ from django.utils.translation import gettext as _
 from simulator.runs.access import Who
 from simulator.runs.challenges import drafts
 from simulator.runs.challenges.secret import hides_bug, secret_of
+from simulator.runs.challenges.types import Draft
 from simulator.runs.models import Challenge, Run, Try
 from simulator.runs.privacy.redaction import needs_known_bug
 from simulator.runs.runs import creation, explanation
 
 
 def branch(run: Run, at_ns: int, action: dict[str, object], who: Who) -> Run:
-    """A run that shares the past of `run` and has `action` at `at_ns`."""
+    """Branch `run` by applying `action` at `at_ns`."""
     return _inheriting(partial(creation.branch, run, at_ns, action, who), run, who)
 
 
@@ -25,7 +26,7 @@ def compute_anew(run: Run, who: Who) -> Run:
 
 
 def why(run: Run, event: int, who: Who | None = None) -> dict[str, object]:
-    """The explanation of an event for `who`, by default a stranger. It points to the step that violates a rule without naming the rule."""
+    """Explain an event to `who`, by default an anonymous visitor. For a hidden bug it marks the faulty step without naming the rule."""
     found = explanation.why(run, event)
     if not found["broken_rule"] or not hides_bug(run, who or Who()):
         return found
@@ -33,13 +34,13 @@ def why(run: Run, event: int, who: Who | None = None) -> dict[str, object]:
 
 
 def explanations(run: Run, moments_ns: Iterable[int] = ()) -> list[dict[str, object]]:
-    """The explanations that are stored in a file, which anybody may read."""
+    """The explanations to embed in an exported file, which anyone may read."""
     found = explanation.explanations(run, moments_ns)
-    return [one | {"broken_rule": None} for one in found] if secret_of(run) else found
+    return [item | {"broken_rule": None} for item in found] if secret_of(run) else found
 
 
-def draft(run: Run, who: Who) -> dict[str, object]:
-    """What a new challenge could be made of."""
+def draft(run: Run, who: Who) -> Draft:
+    """The candidate goals, actions and options for a new challenge."""
     needs_known_bug(run, who)
     return drafts.draft(run, who)
 
@@ -56,8 +57,8 @@ def _inheriting(create: Callable[[], Run], source: Run, who: Who) -> Run:
     if secret is None:
         return create()
     with transaction.atomic():
-        made = create()
+        run = create()
         before = secret.attempt
         answer = before.answer if who.made(before) else ""
-        Try.objects.create(run=made, challenge=before.challenge, assignment=before.assignment, answer=answer, **who.marks())
-    return made
+        Try.objects.create(run=run, challenge=before.challenge, assignment=before.assignment, answer=answer, **who.marks())
+    return run

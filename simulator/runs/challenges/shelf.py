@@ -1,7 +1,6 @@
-"""Challenges that people keep, and the built-in ones."""
+"""Storage of custom and built-in challenges."""
 
 from functools import lru_cache
-from typing import Any
 
 import orjson
 from django.db import IntegrityError, transaction
@@ -21,22 +20,22 @@ from simulator.scenarios.challenges.judging import judge, needs_met, prove
 from simulator.scenarios.challenges.library import challenges
 
 KEY_LENGTH = 60
-READ = 64
-"""Checked documents that a process keeps."""
+CACHE_SIZE = 64
+"""The number of parsed documents cached per process."""
 
 
 def parsed(row: Challenge) -> ChallengeDocument:
-    """The checked document of a Challenge; Mistake where a newer version no longer understands it."""
+    """The validated document of a challenge. Raises Mistake if it is no longer valid in this version."""
     return _parsed(orjson.dumps(row.document))
 
 
-@lru_cache(maxsize=READ)
+@lru_cache(maxsize=CACHE_SIZE)
 def _parsed(text: bytes) -> ChallengeDocument:
     return parse(text)
 
 
 def load_builtin() -> int:
-    """Bring the built-in Challenges in the database up to date with the files; how many there are."""
+    """Synchronise the built-in challenges in the database with their files, and return their number."""
     documents = challenges()
     with transaction.atomic():
         Challenge.objects.filter(builtin=True).exclude(key__in=documents).delete()
@@ -46,39 +45,39 @@ def load_builtin() -> int:
     return len(documents)
 
 
-def save_challenge(document: dict[str, Any], who: Who, key: str | None = None, solved_by: Run | None = None) -> Challenge:
-    """Keep a Challenge of one's own, for whoever has its address. Mistake where its solution does not pass.
+def save_challenge(document: dict[str, object], who: Who, key: str | None = None, solved_by: Run | None = None) -> Challenge:
+    """Save a custom challenge as unlisted. Raises Mistake if its solution does not pass.
 
-    solved_by: a Run that plays the stored solution, so that nothing needs to be played here.
+    `solved_by` is an existing run of the stored solution, which saves simulating it here.
     """
     needs_create(who)
-    checked = _proven(document, solved_by)
-    made = Challenge(key=key or _key(checked), document=checked.document(), visibility=Visibility.UNLISTED, **who.marks())
+    checked = _validated(document, solved_by)
+    challenge = Challenge(key=key or _key(checked), document=checked.document(), visibility=Visibility.UNLISTED, **who.marks())
     try:
         with transaction.atomic():
-            made.save(force_insert=True)
+            challenge.save(force_insert=True)
     except IntegrityError:
-        raise Mistake("key", Phrase(N_("key must be unique: {key} is already in use."), key=made.key), status=409) from None
-    return made
+        raise Mistake("key", Phrase(N_("key must be unique: {key} is already in use."), key=challenge.key), status=409) from None
+    return challenge
 
 
-def change_challenge(challenge: Challenge, who: Who, document: dict[str, Any]) -> Challenge:
-    """Replace the document. What was handed in keeps its verdict."""
+def change_challenge(challenge: Challenge, who: Who, document: dict[str, object]) -> Challenge:
+    """Replace the document. Existing submissions keep their verdicts."""
     _needs_own(challenge, who)
-    challenge.document = _proven(document, None).document()
+    challenge.document = _validated(document, None).document()
     challenge.save(update_fields=["document"])
     return challenge
 
 
-def export_challenge(challenge: Challenge, who: Who) -> dict[str, Any]:
-    """The document, for whoever made it and for staff: it holds the solution."""
+def export_challenge(challenge: Challenge, who: Who) -> dict[str, object]:
+    """The document. It contains the solution, so only the author and staff may export it."""
     if not can_change(who, challenge):
         raise Forbidden(N_("Only the author and staff can export a challenge, because the export includes its solution."))
     return dict(challenge.document)
 
 
 def delete_challenge(challenge: Challenge, who: Who) -> None:
-    """Forget a Challenge. Mistake (409) where students have handed in solutions to it: their list would lose a column."""
+    """Delete a challenge. Raises Mistake (409) if it has submissions, which the teacher's results would lose."""
     _needs_own(challenge, who)
     if challenge.hand_ins.exists():
         sentence = N_("This challenge has submissions. Delete the assignments that include it first.")
@@ -92,8 +91,8 @@ def _needs_own(challenge: Challenge, who: Who) -> None:
     needs_change(who, challenge)
 
 
-def _proven(document: dict[str, Any], solved_by: Run | None) -> ChallengeDocument:
-    """The checked document of a Challenge whose solution passes."""
+def _validated(document: dict[str, object], solved_by: Run | None) -> ChallengeDocument:
+    """Validate a challenge document, and check that its solution passes."""
     checked = parse(document)
     web_jobs.call(_prove, checked, solved_by)
     return checked

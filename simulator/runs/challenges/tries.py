@@ -1,6 +1,5 @@
-"""Who plays which Challenge: a Try for each Run, judged as often as somebody asks."""
+"""Attempts at challenges: one `Try` for each run, which can be checked any number of times."""
 
-from typing import Any
 
 from django.db.models import F, Sum
 
@@ -9,8 +8,9 @@ from simulator.runs import Mistake
 from simulator.runs.access import Who, mine
 from simulator.runs.challenges.evidence import evidence_of
 from simulator.runs.challenges.presentation import verdict_json
-from simulator.runs.challenges.secret import secret_of, try_of
+from simulator.runs.challenges.secret import attempt_of, secret_of
 from simulator.runs.challenges.shelf import parsed
+from simulator.runs.challenges.types import VerdictJson
 from simulator.runs.jobs import web_jobs
 from simulator.runs.models import Assignment, Challenge, Run, Try
 from simulator.runs.runs.creation import create_run
@@ -19,25 +19,26 @@ from simulator.scenarios.challenges.judging import Judgement, judge
 from simulator.scenarios.challenges.options import value_at
 
 
-def begin(challenge: Challenge, who: Who, options: dict[str, Any] | None = None, assignment: Assignment | None = None) -> Run:
-    """A new Run of the Challenge's set-up with the player's `options`, queued."""
+def start_attempt(challenge: Challenge, who: Who, options: dict[str, object] | None = None, assignment: Assignment | None = None) -> Run:
+    """Queue a run of the challenge's setup with the player's `options`."""
     document = parsed(challenge).with_options(options or {})
     run = create_run(document.document(), who)
     Try.objects.create(challenge=challenge, run=run, assignment=assignment, **who.marks())
     return run
 
 
-def judged(challenge: Challenge, run: Run, who: Who, answer: str = "") -> dict[str, Any]:
-    """What the judges say of `run`, as JSON; noted where it is one's own."""
+def check_run(challenge: Challenge, run: Run, who: Who, answer: str = "") -> VerdictJson:
+    """Check `run` and return the verdict as JSON. It is recorded as an attempt if `who` owns the run."""
     judgement = verdict(challenge, run, answer)
     if who.made(run):
-        begun = try_of(run)
-        note(challenge, run, who, answer, begun.assignment if begun and begun.challenge_id == challenge.pk else None, judgement)
+        earlier = attempt_of(run)
+        record_verdict(challenge, run, who, answer, earlier.assignment if earlier and earlier.challenge_id == challenge.pk else None,
+                       judgement)
     return verdict_json(judgement, parsed(challenge))
 
 
 def verdict(challenge: Challenge, run: Run, answer: str) -> Judgement:
-    """Whether `run` solves `challenge`; Mistake where it is not done, or `answer` is no bug of the system."""
+    """Whether `run` solves `challenge`. Raises Mistake if it has not finished, or if `answer` is not a planted bug of the system."""
     document, secret = parsed(challenge), secret_of(run)
     if secret and secret.attempt.challenge_id != challenge.pk:  # a student's own challenge would confirm guesses without counting them
         raise Mistake("run", N_("This run belongs to another challenge."), status=409)
@@ -50,31 +51,31 @@ def _judge(challenge: ChallengeDocument, run: Run, answer: str) -> Judgement:
     return judge(challenge, evidence_of(run, answer))
 
 
-def note(challenge: Challenge, run: Run, who: Who, answer: str, assignment: Assignment | None, judgement: Judgement) -> None:
-    """Remember the verdict. It counts as a try where something new was done, or said."""
-    made, _new = Try.objects.get_or_create(run=run, defaults={"challenge": challenge, "assignment": assignment, **who.marks()})
-    if made.challenge_id != challenge.pk:
+def record_verdict(challenge: Challenge, run: Run, who: Who, answer: str, assignment: Assignment | None, judgement: Judgement) -> None:
+    """Record the verdict. It counts as an attempt only if the actions or the answer are new."""
+    attempt, _new = Try.objects.get_or_create(run=run, defaults={"challenge": challenge, "assignment": assignment, **who.marks()})
+    if attempt.challenge_id != challenge.pk:
         return
-    new = not judgement.untouched and (made.met is None or answer != made.answer)
-    Try.objects.filter(pk=made.pk).update(answer=answer, met=judgement.met, count=F("count") + int(new))
+    new = not judgement.untouched and (attempt.met is None or answer != attempt.answer)
+    Try.objects.filter(pk=attempt.pk).update(answer=answer, met=judgement.met, count=F("count") + int(new))
 
 
-def count_of(challenge: Challenge, who: Who) -> int:
-    """How many tries this person needed so far."""
+def attempt_count(challenge: Challenge, who: Who) -> int:
+    """The number of attempts by `who` so far."""
     rows = mine(who, Try.objects.order_by()).filter(challenge=challenge)
     return rows.aggregate(total=Sum("count"))["total"] or 0
 
 
 def solved(who: Who) -> set[str]:
-    """The keys of the Challenges that this person has solved."""
+    """The keys of the challenges that `who` has solved."""
     return set(mine(who, Try.objects.order_by()).filter(met=True).values_list("challenge__key", flat=True))
 
 
-def option_of(run: Run, path: str, otherwise: Any) -> Any:
-    """What `run` has for the option at `path`, or `otherwise`."""
+def option_of(run: Run, path: str, default: object) -> object:
+    """The value of the option at `path` in `run`, or `default` if it is absent or hidden."""
     if path == "faulty" and secret_of(run):
-        return otherwise
+        return default
     try:
         return value_at(run.document["config"], path)
     except KeyError:
-        return otherwise
+        return default

@@ -1,9 +1,10 @@
-"""The folder of one's own systems, as this process knows it. Whoever begins something asks for `refresh` first: a page, a task."""
+"""This process's view of the folder of custom systems. Every request and task calls `refresh` first."""
 
+from collections.abc import Mapping
 from dataclasses import dataclass, field
 from pathlib import Path
 from threading import Lock
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from django.conf import settings
 
@@ -13,45 +14,44 @@ from simulator.engine.checked_node import NodeError
 from simulator.engine.hot_reload import clear_derived
 from simulator.runs import Phrase
 from simulator.runs.custom_systems import files
-from simulator.runs.custom_systems.found import Found
-from simulator.runs.custom_systems.load_errors import Slip, broken, raised, slip_of
+from simulator.runs.custom_systems.found import FolderContents
+from simulator.runs.custom_systems.load_errors import LoadError, distinct_errors, error_message, locate_error
 
 if TYPE_CHECKING:
     from simulator.scenarios.document import ScenarioDocument
 
-JSON = dict[str, Any]
 LOADED_AT_MOST = 3
 VERSION_AT_MOST = 8
-"""Characters of an engine's version in the database."""
+"""The length of the engine version column in the database."""
 
 
 @dataclass
 class Folder:
-    """What was loaded of the folder `path` when its files had that `stamp`.
+    """The folder `path` as loaded when its files had the hash `stamp`.
 
-    `found` has what can be used; of a module that is broken now, what it was before: pages can still show it. `codes`: see files.code.
-    `stored`: whether the database has its Scenarios.
+    `found` keeps the last working version of a broken module, so that pages can still show it. `codes` holds the hashes from `files.code`.
+    `stored` is true once the scenarios are in the database.
     """
 
     path: Path
     stamp: str = ""
-    found: Found = field(default_factory=Found)
+    found: FolderContents = field(default_factory=FolderContents)
     codes: dict[str, str] = field(default_factory=dict)
     scenarios: dict[str, "ScenarioDocument"] = field(default_factory=dict)
     stored: bool = False
 
 
 _known: list[Folder] = []
-_one_at_a_time = Lock()
+_lock = Lock()
 
 
 def refresh(path: Path | None = None) -> bool:
-    """Use the files of the folder as they are now; whether anything has changed. `path`: instead of the one in the settings."""
+    """Reload the folder if its files have changed, and return whether they have. `path` overrides the setting."""
     if path is None and not settings.DISTVIZ_SYSTEMS:
         return False
     folder = (path or Path(settings.DISTVIZ_SYSTEMS)).resolve()
-    with _one_at_a_time:
-        for attempt in range(LOADED_AT_MOST):  # again where a file was saved meanwhile: its code must be what its digits stand for
+    with _lock:
+        for attempt in range(LOADED_AT_MOST):  # retry if a file was saved during loading: the code must match its hash
             before = _known[0] if _known else Folder(folder)
             stamp = files.stamp(folder)
             if (before.path, before.stamp) == (folder, stamp):
@@ -60,76 +60,77 @@ def refresh(path: Path | None = None) -> bool:
     return True
 
 
-def _loaded(folder: Path, stamp: str, old: Found) -> Folder:
-    """Offer what the files hold now in the place of what was offered before."""
+def _loaded(folder: Path, stamp: str, old: FolderContents) -> Folder:
+    """Load the folder, and replace the previously registered systems and strategies."""
     from simulator.parts.balancing import hot_reload
-    from simulator.runs.custom_systems.loading import load  # with all systems, for which others do not wait
+    from simulator.runs.custom_systems.loading import load  # deferred, because it imports every system
     from simulator.runs.custom_systems.scenarios import scenarios_of
 
     found = load(folder, old)
-    found.systems |= {name: one for name, one in old.systems.items() if name in found.slips}
-    found.strategies |= {name: one for name, one in old.strategies.items() if name in found.slips}
+    found.systems |= {name: system for name, system in old.systems.items() if name in found.errors}
+    found.strategies |= {name: strategy for name, strategy in old.strategies.items() if name in found.errors}
     systems.exchange(old.systems, found.systems)
     if old.strategies or found.strategies:
         hot_reload.exchange(old.strategies, found.strategies)
     clear_derived()
-    made = Folder(folder, stamp, found, {name: files.code(folder, name) for name in files.modules(folder)})
-    made.scenarios, slips = scenarios_of(folder, found.systems)
-    found.slips |= slips
-    return made
+    loaded = Folder(folder, stamp, found, {name: files.code(folder, name) for name in files.modules(folder)})
+    loaded.scenarios, errors = scenarios_of(folder, found.systems)
+    found.errors |= errors
+    return loaded
 
 
 def current() -> Folder | None:
-    """The folder, as it was at the last `refresh`; None without one."""
+    """The folder as of the last `refresh`, or None if none is configured."""
     return _known[0] if _known else None
 
 
 def scenarios() -> dict[str, "ScenarioDocument"]:
-    """Its Scenarios, by key."""
+    """The folder's scenarios by key."""
     return _known[0].scenarios if _known else {}
 
 
-def slips() -> list[Slip]:
-    """All that is wrong in the folder."""
-    return list(broken(_known[0].found.slips)) if _known else []
+def slips() -> list[LoadError]:
+    """The folder's load errors."""
+    return list(distinct_errors(_known[0].found.errors)) if _known else []
 
 
 def file_of(name: str) -> Path | None:
-    """Where the system or the strategy called `name` lies in the folder; None for all others."""
+    """The file of the custom system or strategy `name`, or None if it is not in the folder."""
     return files.modules(_known[0].path).get(name) if _known and name in _known[0].codes else None
 
 
-def engine_of(document: JSON) -> str:
-    """What computes a Scenario now: the engine, and for a system or a strategy of the folder some digits that stand for its code."""
-    name = _own(document)
+def engine_of(document: Mapping[str, object]) -> str:
+    """The engine version for a scenario, with a source hash appended if it uses a custom system or strategy."""
+    name = _custom_module(document)
     return f"{ENGINE_VERSION}+{_known[0].codes[name]}"[:VERSION_AT_MOST] if name else ENGINE_VERSION
 
 
-def needs_sound(document: JSON) -> None:
-    """Mistake where the system or the strategy that a Scenario asks for cannot be used as its file is now."""
-    name = _own(document)
-    slip = _known[0].found.slips.get(name) if name else None
-    if slip is not None:
-        raise slip.mistake()
+def needs_sound(document: Mapping[str, object]) -> None:
+    """Raise Mistake if the scenario uses a custom system or strategy that failed to load."""
+    name = _custom_module(document)
+    problem = _known[0].found.errors.get(name) if name else None
+    if problem is not None:
+        raise problem.mistake()
 
 
-def folder_of(document: JSON) -> Path | None:
-    """The folder, where a Scenario runs code of it."""
-    return _known[0].path if _own(document) else None
+def folder_of(document: Mapping[str, object]) -> Path | None:
+    """The folder, if the scenario runs code from it."""
+    return _known[0].path if _custom_module(document) else None
 
 
-def blamed(error: BaseException) -> Phrase | None:
-    """What is to be said of an error that code of the folder raised, or of any custom node that breaks a rule; None of all others."""
-    slip = slip_of(error, _known[0].path, _known[0].found.sources) if _known else None
-    if slip is None and isinstance(error, NodeError):
-        return raised(error)
-    return slip.sentence() if slip else None
+def custom_error_message(error: BaseException) -> Phrase | None:
+    """A message for an error raised by custom code, or for a node that misuses the node API. None for all other errors."""
+    problem = locate_error(error, _known[0].path, _known[0].found.sources) if _known else None
+    if problem is None and isinstance(error, NodeError):
+        return error_message(error)
+    return problem.sentence() if problem else None
 
 
-def _own(document: JSON) -> str:
-    """The module of the folder that decides what a Scenario computes; "" where none does."""
+def _custom_module(document: Mapping[str, object]) -> str:
+    """The name of the custom module that the scenario uses, or ""."""
     if not _known:
         return ""
-    strategy = document.get("config", {}).get("strategy")
+    config = document.get("config")
+    strategy = config.get("strategy") if isinstance(config, dict) else None
     names = [document["system"], strategy.get("name") if isinstance(strategy, dict) else None]
-    return next((name for name in names if name in _known[0].codes), "")
+    return next((name for name in names if isinstance(name, str) and name in _known[0].codes), "")

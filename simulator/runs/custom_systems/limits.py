@@ -1,30 +1,33 @@
-"""Stops code of one's own that never ends, at the line where it is: a page or a worker would wait for it forever.
+"""A watchdog that interrupts infinite loops in custom code, which would block a request or a worker forever.
 
-What counts is the time that the processor spends on it: a machine that is busy with other things is no reason to stop anything.
+It measures CPU time, so a busy machine does not trigger it.
 """
 
 import signal
 import sys
 import time
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
 from threading import current_thread, main_thread
 from types import FrameType
-from typing import Any
+from typing import TYPE_CHECKING
 
-from simulator.runs.custom_systems.files import lies_in
+from simulator.runs.custom_systems.files import is_inside
+
+if TYPE_CHECKING:
+    from _typeshed import TraceFunction
 
 LOADING_S = 5.0
-SILENT_S = 15.0
-"""How long a simulation may compute without a sign of life before somebody looks whether code of the folder keeps it."""
+WATCHDOG_S = 15.0
+"""CPU time without a call of `alive` after which the watchdog checks whether custom code is running."""
 
-AGAIN_S = 1.0
-"""Code that caught what was to stop it is stopped again after so long."""
+REPEAT_S = 1.0
+"""The watchdog fires again at this interval if the code catches its exception."""
 
 
-class Endless(Exception):
-    """Code of the folder was stopped after so many `seconds`."""
+class WatchdogTimeout(Exception):
+    """Custom code was interrupted after `seconds` of CPU time."""
 
     def __init__(self, seconds: float) -> None:
         super().__init__(f"stopped after {seconds:g} s")
@@ -33,18 +36,18 @@ class Endless(Exception):
 
 @contextmanager
 def loading(folder: Path, seconds: float = LOADING_S) -> Iterator[None]:
-    """Raise Endless in a line of the folder that is reached after so many seconds."""
+    """Raise WatchdogTimeout in custom code that is still executing after `seconds`."""
     until, before = time.thread_time() + seconds, sys.gettrace()
 
-    def look(frame: FrameType, _event: str, _argument: Any) -> Callable[..., Any] | None:
-        if not lies_in(frame.f_code.co_filename, folder):
+    def trace(frame: FrameType, _event: str, _argument: object) -> "TraceFunction | None":
+        if not is_inside(frame.f_code.co_filename, folder):
             return None
         if time.thread_time() > until:
-            raise Endless(seconds)
-        frame.f_trace_opcodes = True  # a loop in one line has no other events
-        return look
+            raise WatchdogTimeout(seconds)
+        frame.f_trace_opcodes = True  # a one-line loop produces no other trace events
+        return trace
 
-    sys.settrace(look)
+    sys.settrace(trace)
     try:
         yield
     finally:
@@ -52,34 +55,34 @@ def loading(folder: Path, seconds: float = LOADING_S) -> Iterator[None]:
 
 
 @contextmanager
-def computing(folder: Path | None, seconds: float = SILENT_S) -> Iterator[None]:
-    """Raise Endless where code of the folder runs for so many seconds without a call of `alive`."""
+def computing(folder: Path | None, seconds: float = WATCHDOG_S) -> Iterator[None]:
+    """Raise WatchdogTimeout if custom code runs for `seconds` without a call of `alive`."""
     if folder is None or current_thread() is not main_thread():
         yield
         return
 
-    def ring(_number: int, frame: FrameType | None) -> None:
-        while frame is not None and not lies_in(frame.f_code.co_filename, folder):
+    def on_alarm(_number: int, frame: FrameType | None) -> None:
+        while frame is not None and not is_inside(frame.f_code.co_filename, folder):
             frame = frame.f_back
         if frame is not None:
-            raise Endless(seconds)
+            raise WatchdogTimeout(seconds)
         alive()
 
-    before = signal.signal(signal.SIGVTALRM, ring)
-    _patience[:] = [seconds]
+    before = signal.signal(signal.SIGVTALRM, on_alarm)
+    _timeout_s[:] = [seconds]
     try:
         alive()
         yield
     finally:
-        _patience.clear()
+        _timeout_s.clear()
         signal.setitimer(signal.ITIMER_VIRTUAL, 0)
         signal.signal(signal.SIGVTALRM, before)
 
 
 def alive() -> None:
-    """What is computed goes on: its time begins anew."""
-    if _patience:
-        signal.setitimer(signal.ITIMER_VIRTUAL, _patience[0], AGAIN_S)
+    """Reset the watchdog timer."""
+    if _timeout_s:
+        signal.setitimer(signal.ITIMER_VIRTUAL, _timeout_s[0], REPEAT_S)
 
 
-_patience: list[float] = []
+_timeout_s: list[float] = []

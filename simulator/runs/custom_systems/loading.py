@@ -1,4 +1,4 @@
-"""Imports the modules of a folder as they are now, tries what they register, and keeps whatever is wrong with them."""
+"""Imports the modules of a folder, validates what they register, and collects their errors."""
 
 import sys
 from collections.abc import Callable
@@ -8,7 +8,9 @@ from importlib.util import find_spec
 from pathlib import Path
 from re import fullmatch
 from types import CodeType
-from typing import Any
+from typing import TypeVar
+
+from pydantic import BaseModel
 
 from simulator.engine.actor import Node
 from simulator.engine.hot_reload import staging
@@ -18,12 +20,14 @@ from simulator.parts.balancing import hot_reload
 from simulator.parts.balancing.strategies import Strategy
 from simulator.runs import Mistake, Phrase
 from simulator.runs.custom_systems import files, limits
-from simulator.runs.custom_systems.found import Found
-from simulator.runs.custom_systems.load_errors import Slip, line_of, raised, slip_at, slip_of
+from simulator.runs.custom_systems.found import FolderContents
+from simulator.runs.custom_systems.load_errors import LoadError, error_at, error_message, line_of, locate_error
 from simulator.scenarios.checked import checked
 
+Entry = TypeVar("Entry", System, Strategy)
+
 NAME = r"[a-z][a-z0-9_]{0,39}"
-SAID = {
+MESSAGES = {
     "name": N_("A module name must start with a letter and contain only lower-case letters, digits and _, up to 40 characters."),
     "taken": N_("{name} is already the name of a Python module or an installed package. Rename the file."),
     "known": N_("{name} conflicts with a built-in name in distviz. Rename the file."),
@@ -31,32 +35,38 @@ SAID = {
 }
 
 
-def load(folder: Path, old: Found) -> Found:
-    """Import every module of `folder` anew, in the place of what is in `old`."""
-    found = Found()
-    _forget(folder)
-    _look_in(folder, found.sources)
+def load(folder: Path, old: FolderContents) -> FolderContents:
+    """Reimport every module of `folder`, replacing those in `old`."""
+    found = FolderContents()
+    _unload(folder)
+    _add_to_path(folder, found.sources)
     with staging() as systems, hot_reload.apart(old.strategies) as strategies:
         for name, file in files.modules(folder).items():
-            slip = _misnamed(folder, name, file) or _import(folder, name, found.sources)
-            if slip is None and name in systems and name in registered().keys() - old.systems.keys():
-                slip = slip_at(folder, file, 1, Phrase(SAID["known"], name=name), [])
-            if slip is not None:
-                found.slips[name] = slip
-    registers: list[tuple[dict[str, Any], dict[str, Any]]] = [(systems, found.systems), (strategies, found.strategies)]
-    for new, good in registers:
-        for name, one in new.items():
-            if name not in files.modules(folder):
-                continue  # of a part that others import: it is theirs to register
-            if name not in found.slips and (slip := _tried(folder, name, one, found.sources)):
-                found.slips[name] = slip
-            if name not in found.slips:
-                good[name] = one
+            problem = _misnamed(folder, name, file) or _import(folder, name, found.sources)
+            if problem is None and name in systems and name in registered().keys() - old.systems.keys():
+                problem = error_at(folder, file, 1, Phrase(MESSAGES["known"], name=name), [])
+            if problem is not None:
+                found.errors[name] = problem
+    found.systems = _valid(folder, systems, found)
+    found.strategies = _valid(folder, strategies, found)
     return found
 
 
-class _Fresh(SourceFileLoader):
-    """Compiles what the file says now: bytecode on disk is told apart by the second in which its file was saved."""
+def _valid(folder: Path, entries: dict[str, Entry], found: FolderContents) -> dict[str, Entry]:
+    """The registered entries that pass validation. The errors of the others are added to `found`."""
+    valid = {}
+    for name, entry in entries.items():
+        if name not in files.modules(folder):
+            continue  # registered by a helper module, which only its importers may register
+        if name not in found.errors and (problem := _validate(folder, name, entry, found.sources)):
+            found.errors[name] = problem
+        if name not in found.errors:
+            valid[name] = entry
+    return valid
+
+
+class _SourceOnlyLoader(SourceFileLoader):
+    """Always compiles from source. Cached bytecode is validated by a modification time with a resolution of one second."""
 
     sources: dict[str, list[str]]
 
@@ -70,72 +80,74 @@ class _Fresh(SourceFileLoader):
 _hooks: list[Callable[[str], FileFinder]] = []
 
 
-def _look_in(folder: Path, sources: dict[str, list[str]]) -> None:
-    """Have modules found in `folder`, after all others; also those that a handler imports when it runs."""
-    loader = type("Fresh", (_Fresh,), {"sources": sources})
+def _add_to_path(folder: Path, sources: dict[str, list[str]]) -> None:
+    """Append `folder` to the import path. It stays there for imports that handlers make at run time."""
+    loader = type("Fresh", (_SourceOnlyLoader,), {"sources": sources})
 
     def hook(path: str) -> FileFinder:
-        if not files.lies_in(path, folder):
+        if not files.is_inside(path, folder):
             raise ImportError(path)
         return FileFinder(path, (loader, SOURCE_SUFFIXES))
 
-    sys.path_hooks[:] = [hook, *(one for one in sys.path_hooks if one not in _hooks)]
+    sys.path_hooks[:] = [hook, *(path_hook for path_hook in sys.path_hooks if path_hook not in _hooks)]
     _hooks[:] = [hook]
     sys.path[:] = [path for path in sys.path if path != str(folder)] + [str(folder)]
-    for path in [path for path in sys.path_importer_cache if files.lies_in(path, folder)]:
+    for path in [path for path in sys.path_importer_cache if files.is_inside(path, folder)]:
         del sys.path_importer_cache[path]
     invalidate_caches()
 
 
-def _forget(folder: Path) -> None:
+def _unload(folder: Path) -> None:
     for name, module in list(sys.modules.items()):
-        if files.lies_in(getattr(module, "__file__", None) or "", folder):
+        if files.is_inside(getattr(module, "__file__", None) or "", folder):
             del sys.modules[name]
 
 
-def _misnamed(folder: Path, name: str, file: Path) -> Slip | None:
-    """What is wrong with the name of a module: Python must be able to import it, and find no other."""
+def _misnamed(folder: Path, name: str, file: Path) -> LoadError | None:
+    """An error if the module's name is invalid or is shadowed by another module."""
     if not fullmatch(NAME, name):
-        return slip_at(folder, file, 1, Phrase(SAID["name"]), [])
+        return error_at(folder, file, 1, Phrase(MESSAGES["name"]), [])
     spec = find_spec(name)
     if spec is None or spec.origin != str(file):
-        return slip_at(folder, file, 1, Phrase(SAID["taken"], name=name), [])
+        return error_at(folder, file, 1, Phrase(MESSAGES["taken"], name=name), [])
     return None
 
 
-def _import(folder: Path, name: str, sources: dict[str, list[str]]) -> Slip | None:
-    return _told(folder, name, sources, lambda: import_module(name))
+def _import(folder: Path, name: str, sources: dict[str, list[str]]) -> LoadError | None:
+    return _guarded(folder, name, sources, lambda: import_module(name))
 
 
-def _tried(folder: Path, name: str, one: System | Strategy, sources: dict[str, list[str]]) -> Slip | None:
-    """What is wrong with the Config of a system or a strategy, or with the nodes that it asks for."""
+def _validate(folder: Path, name: str, entry: System | Strategy, sources: dict[str, list[str]]) -> LoadError | None:
+    """An error if the default config of a system or strategy is invalid, or does not produce valid nodes."""
     file = files.modules(folder)[name]
     try:
-        return _told(folder, name, sources, lambda: _begin(one))
-    except Mistake as slip:
-        option = slip.field.rpartition(".")[2]
-        return slip_at(folder, file, line_of(file, option), slip.sentence if isinstance(slip.sentence, Phrase) else Phrase(slip.sentence))
+        return _guarded(folder, name, sources, lambda: _instantiate(entry))
+    except Mistake as problem:
+        option = problem.field.rpartition(".")[2]
+        return error_at(folder, file, line_of(file, option), problem.sentence if isinstance(problem.sentence, Phrase)
+                        else Phrase(problem.sentence))
 
 
-def _begin(one: System | Strategy) -> None:
-    """Make the usual Config as a form would, and ask for its nodes. Mistake where an option cannot be what it is."""
-    config: Any = one.config
+def _instantiate(entry: System | Strategy) -> None:
+    """Validate the default config as the form would, and build its cast of nodes. Raises Mistake for an invalid option."""
+    config: type[BaseModel] = entry.config
     config.model_json_schema()
     options = checked(config, config().model_dump(mode="json"), "config")
-    if isinstance(one, System) and one.cast is not None:
-        nodes = one.cast(options)
+    if isinstance(entry, System) and entry.cast is not None:
+        nodes = entry.cast(options)
         kinds = list(nodes.values()) if isinstance(nodes, dict) else []
         if not kinds or not all(isinstance(kind, type) and issubclass(kind, Node) for kind in kinds):
-            raise Mistake(f"config.{one.cast.__name__}", Phrase(SAID["cast"], example='{"node-0": Server}'))
+            raise Mistake(f"config.{entry.cast.__name__}", Phrase(MESSAGES["cast"], example='{"node-0": Server}'))
 
 
-def _told(folder: Path, name: str, sources: dict[str, list[str]], work: Callable[[], Any]) -> Slip | None:
-    """Do it; where code of the folder fails, say where."""
+def _guarded(folder: Path, name: str, sources: dict[str, list[str]], work: Callable[[], object]) -> LoadError | None:
+    """Call `work` under the watchdog, and convert an exception from custom code to a LoadError."""
     try:
         with limits.loading(folder):
             work()
     except Mistake:
         raise
-    except (Exception, SystemExit) as error:  # somebody's own code: whatever it raises is told to them
-        return slip_of(error, folder, sources, name) or slip_at(folder, files.modules(folder)[name], 1, raised(error), module=name)
+    except (Exception, SystemExit) as error:  # user code may raise anything
+        return locate_error(error, folder, sources, name) or error_at(folder, files.modules(folder)[name], 1, error_message(error),
+                                                                      module=name)
     return None

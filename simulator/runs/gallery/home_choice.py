@@ -1,8 +1,8 @@
-"""Which Scenarios stand on the home page, and in which order: as they come with the product, or as staff chose."""
+"""The featured scenarios on the home page and their order: the default, or a choice by staff."""
 
 import logging
 from collections.abc import Container
-from typing import Any, cast
+from typing import cast
 
 from simulator.engine.words import N_
 from simulator.runs import Forbidden, Mistake
@@ -12,49 +12,49 @@ from simulator.runs.models import Version
 from simulator.scenarios.checked import checked, loaded
 from simulator.scenarios.home import PLACES, Choice, Featured, Picture, home
 
-__all__ = ["Choice", "Picture", "choice", "choose", "featured", "understood", "usual"]
+__all__ = ["Choice", "Picture", "choice", "choose", "default_choice", "featured", "parse_choice"]
 log = logging.getLogger(__name__)
 
 
 def choice() -> Choice:
-    """The one in force."""
+    """The current choice."""
     newest = Version.objects.filter(scenario=None).first()
-    return understood(newest and newest.document)
+    return parse_choice(newest and newest.document)
 
 
-def understood(document: dict[str, Any] | None) -> Choice:
-    """A stored choice; the usual one where it is null, or of another version of the product."""
+def parse_choice(document: dict[str, object] | None) -> Choice:
+    """Parse a stored choice. Falls back to the default if it is null or is not valid in this version."""
     if document is None:
-        return usual()
+        return default_choice()
     try:
         return _parsed(document)
-    except Mistake as slip:
-        log.warning("a choice for the home page is not understood: %s", slip)
-        return usual()
+    except Mistake as error:
+        log.warning("the stored home page choice is invalid: %s", error)
+        return default_choice()
 
 
-def usual() -> Choice:
-    """What comes with the product."""
+def default_choice() -> Choice:
+    """The built-in choice."""
     return Choice(featured=home().featured)
 
 
-def choose(document: dict[str, Any] | None, who: Who) -> None:
-    """Put another choice in force; None is the usual one. Mistake names the field that is wrong."""
+def choose(document: dict[str, object] | None, who: Who) -> None:
+    """Store a new choice. None restores the default. Raises Mistake for an invalid field."""
     if who.role != "staff":
         raise Forbidden(N_("Only staff can change the home page."))
-    versions.keep(None if document is None else _parsed(document).model_dump(mode="json", by_alias=True), who)
+    versions.record(None if document is None else _parsed(document).model_dump(mode="json", by_alias=True), who)
 
 
-def featured(chosen: Choice, there: Container[str]) -> list[Featured]:
-    """Those that are `there`, in order. In place of each other one stands one of the usual."""
-    taken = {one.scenario for one in chosen.featured}
-    spare = (one for one in home().featured if one.scenario in there and one.scenario not in taken)
-    standing = [one if one.scenario in there else next(spare, None) for one in chosen.featured]
-    return [one for one in (*standing, *spare) if one is not None][:PLACES]
+def featured(chosen: Choice, available: Container[str]) -> list[Featured]:
+    """The chosen scenarios in order. Each one that is not `available` is replaced by a default one."""
+    taken = {entry.scenario for entry in chosen.featured}
+    spare = (entry for entry in home().featured if entry.scenario in available and entry.scenario not in taken)
+    entries = [entry if entry.scenario in available else next(spare, None) for entry in chosen.featured]
+    return [entry for entry in (*entries, *spare) if entry is not None][:PLACES]
 
 
-def _parsed(document: dict[str, Any]) -> Choice:
+def _parsed(document: dict[str, object]) -> Choice:
     chosen = cast(Choice, checked(Choice, loaded(document)))
-    if len({one.scenario for one in chosen.featured}) < len(chosen.featured):
+    if len({entry.scenario for entry in chosen.featured}) < len(chosen.featured):
         raise Mistake("featured", N_("A scenario can appear on the home page only once."))
     return chosen

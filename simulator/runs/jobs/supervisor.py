@@ -1,7 +1,7 @@
-"""A Celery pool process as the supervisor of its job process.
+"""A Celery pool process that supervises a job process.
 
-It computes nothing itself, so it can keep to the clock: it renews the job's lease, kills a job that was cancelled or that has become
-long without a slot, and records the end of one that reached a limit.
+It computes nothing itself, so its timers are reliable. It renews the job's lease, kills a job that was cancelled or runs long without a
+slot, and records the failure of a job that reached a limit.
 """
 
 import logging
@@ -25,7 +25,7 @@ from simulator.runs.jobs.notes import Lease, OnLimit, SlotWanted, Unsaved
 from simulator.runs.jobs.process import Died, JobProcess, OutOfMemory, OutOfTime
 from simulator.runs.jobs.slots import SHORT_S, Slot
 from simulator.runs.scheduling import task_queue
-from simulator.runs.scheduling.leased_work import Unwanted, lease
+from simulator.runs.scheduling.leased_work import WorkCancelled, lease
 
 RENEW_S = 0.5
 """How often the lease is renewed, which is also how a cancellation is noticed."""
@@ -67,7 +67,7 @@ def _task(function: Callable[..., None], *arguments: object) -> None:
 
 
 class Supervisor:
-    """The state of one job, as far as its notes tell."""
+    """The state of one job, as reported by its notifications."""
 
     def __init__(self, process: JobProcess) -> None:
         self._process, self._slot = process, Slot()
@@ -77,11 +77,11 @@ class Supervisor:
         self._held_since = self._renewed = 0.0
 
     def run(self, job: Job) -> None:
-        """Run `job` to its end, whichever that is. Reject has Celery deliver the task again, as after the death of a pool process."""
+        """Run `job` and handle every outcome. Reject makes Celery redeliver the task, as it does when a pool process dies."""
         try:
             self._follow(job)
-        except Unwanted:
-            log.info("a job was ended: its work was cancelled or handed to another task")
+        except WorkCancelled:
+            log.info("a job was killed: its work was cancelled or reassigned to another task")
         except Deferred:
             self._save()
             assert self._lease and self._lease.defer
@@ -119,7 +119,7 @@ class Supervisor:
                 self._unsaved = [*self._unsaved, save] if save else []
 
     def _save(self) -> None:
-        with suppress(Unwanted):
+        with suppress(WorkCancelled):
             for save in self._unsaved:
                 save()
 
@@ -129,12 +129,12 @@ class Supervisor:
             return
         self._renewed = now
         try:
-            wanted = self._lease.extend(lease())
-        except DatabaseError:  # it may be restarting; the job fails by itself if it stays away
+            renewed = self._lease.extend(lease())
+        except DatabaseError:  # it may be restarting; the job fails on its own if the outage lasts
             connections.close_all()
             return
-        if not wanted:
-            raise Unwanted
+        if not renewed:
+            raise WorkCancelled
         held_s = now - self._held_since
         if self._lease.defer and held_s > SHORT_S and not self._slot.take() and (held_s > 5 * SHORT_S or _others_queued()):
             raise Deferred

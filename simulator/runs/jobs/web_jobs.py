@@ -19,7 +19,7 @@ from simulator.runs.custom_systems import folder
 from simulator.runs.deduplication.single_flight import Together
 from simulator.runs.jobs import child, limits
 from simulator.runs.jobs.child import Job
-from simulator.runs.jobs.places import Busy, Claim, Places
+from simulator.runs.jobs.places import Busy, Claim, ProcessPool
 from simulator.runs.jobs.process import Died, JobProcess, OutOfMemory, OutOfTime
 
 T = TypeVar("T")
@@ -30,7 +30,7 @@ WAIT_S = 600
 
 
 class ClientGone(Mistake):
-    """The client has disconnected, so its job was ended. Nobody reads the response."""
+    """The client has disconnected, so its job was killed. The response is never read."""
 
     def __init__(self) -> None:
         super().__init__("", N_("The request was cancelled."), status=400)
@@ -53,7 +53,7 @@ class Client:
         try:
             yield
         finally:
-            with self._lock:  # it is about to serve somebody else
+            with self._lock:  # the process is about to serve another client
                 self._processes.remove(process)
 
     def leave(self) -> None:
@@ -69,7 +69,7 @@ class Client:
             raise ClientGone
 
 
-places = Places()
+places = ProcessPool()
 _client: ContextVar[Client | None] = ContextVar("client", default=None)
 
 
@@ -103,7 +103,7 @@ def call(function: Callable[..., T], *arguments: object, time_factor: int = 1) -
 
 
 def shared(results: Together[K, T], key: K, function: Callable[..., T], *arguments: object) -> T:
-    """`call`, once for all who ask for `key`. If the client whose job it is leaves, another one starts it again."""
+    """Single-flight `call`. If the client that started the job disconnects, another waiting client restarts it."""
     while True:
         try:
             return results.answer(key, lambda: call(function, *arguments))
@@ -114,7 +114,7 @@ def shared(results: Together[K, T], key: K, function: Callable[..., T], *argumen
 
 
 def stream(function: Callable[..., Iterator[T]], *arguments: object) -> Iterator[T]:
-    """The items of `function(*arguments)`, as `call` would return them. The job waits while nobody takes the next item."""
+    """Stream the items of `function(*arguments)` from a job. The job blocks until the next item is consumed."""
     client = current()
     if client is None:
         return function(*arguments)
@@ -124,7 +124,7 @@ def stream(function: Callable[..., Iterator[T]], *arguments: object) -> Iterator
 
 
 def _abandon(items: Generator[object, None, None]) -> None:
-    """Free the place of a download that was not read to its end. One that a thread is reading notices by itself."""
+    """Release the process of an unfinished download. If a thread is still reading it, that thread releases it."""
     with suppress(ValueError):
         items.close()
 
@@ -167,7 +167,7 @@ def _blaming() -> Iterator[None]:
     except (Mistake, MemoryError):
         raise
     except Exception as error:
-        sentence = folder.blamed(error)
+        sentence = folder.custom_error_message(error)
         if sentence is None:
             raise
         raise Mistake("", sentence, status=409) from None

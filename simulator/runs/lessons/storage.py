@@ -1,14 +1,14 @@
-"""Lessons in Redis, and nowhere else: none outlives its teacher by more than ten minutes.
+"""Lesson state, stored only in Redis. It expires ten minutes after the teacher's last update.
 
-A lesson has a code, short enough to be read out. Whoever begins it gets a key besides, and nobody leads it without. The key follows
-from the code and the person, so a lesson goes on after Redis has forgotten everything: its teacher says it anew every few seconds.
+A lesson has a code that is short enough to read out, and a key that is needed to lead it. The key is derived from the code and the
+teacher, who resends the state every few seconds, so a lesson survives the loss of all data in Redis.
 """
 
 import json
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass
 from functools import wraps
-from typing import Any, ParamSpec, TypeVar
+from typing import ParamSpec, TypeVar
 from uuid import NAMESPACE_URL, UUID, uuid5
 
 import redis
@@ -18,158 +18,158 @@ from simulator.engine.words import N_
 from simulator.runs import Mistake, Phrase
 from simulator.runs.access import Who, needs_create
 from simulator.runs.announce import announce, connection, failed, silent
-from simulator.runs.lessons.shown import Lead
+from simulator.runs.lessons.shown import Lead, StoredStage
 
 LETTERS = "23456789BCDFGHJKMNPQRTVWXZ"
-"""No vowels, so that codes make no words, and nothing that is taken for something else."""
+"""No vowels, so that codes do not spell words, and no easily confused characters."""
 
 CODE_LENGTH = 6
-KEPT_MS = 600_000
-"""A lesson ends by itself when its teacher has said nothing for so long."""
+TTL_MS = 600_000
+"""A lesson expires this long after the teacher's last update."""
 
 FOLLOWERS_AT_MOST = 500
 SEAT_S = 30
-"""A follower of whom nothing is heard for so long is counted no more."""
+"""A follower without a heartbeat for this long is no longer counted."""
 
 
 P = ParamSpec("P")
 T = TypeVar("T")
 
 
-def asks(function: Callable[P, T]) -> Callable[P, T]:
-    """A function that asks Redis: it fails at once where Redis was silent a moment ago, so that nobody waits for it again and again."""
+def fail_fast(function: Callable[P, T]) -> Callable[P, T]:
+    """Circuit breaker for a function that uses Redis: it fails immediately after a recent failure."""
     @wraps(function)
-    def asking(*arguments: P.args, **named: P.kwargs) -> T:
+    def guarded(*arguments: P.args, **named: P.kwargs) -> T:
         if silent():
-            raise redis.ConnectionError("Redis did not answer a moment ago")
+            raise redis.ConnectionError("Redis was unreachable a moment ago")
         try:
             return function(*arguments, **named)
         except redis.RedisError:
             failed()
             raise
 
-    return asking
+    return guarded
 
 
 @dataclass(frozen=True, slots=True)
 class Lesson:
-    """A lesson as Redis has it. `shown` is None once it is over; `age_ms`: how long ago the teacher said it."""
+    """A stored lesson. `shown` is None once it has ended. `age_ms` is the time since the teacher's last update."""
 
     number: int
     window: str
-    shown: dict[str, Any] | None
+    shown: StoredStage | None
     age_ms: int
 
 
-def spelled(code: str) -> str:
-    """A code as it is kept, however it was typed."""
+def normalized(code: str) -> str:
+    """The canonical form of a typed code."""
     return "".join(sign for sign in code.upper() if sign.isalnum())
 
 
 def topic(code: str) -> UUID:
-    """The name under which news of a lesson are announced, among those of Runs."""
+    """The id under which updates of a lesson are announced, on the same stream as those of runs."""
     return uuid5(NAMESPACE_URL, f"distviz:lesson:{code}")
 
 
-@asks
-def begin(said: Lead, who: Who) -> tuple[str, str]:
-    """A new lesson: its code and its key."""
+@fail_fast
+def begin(update: Lead, who: Who) -> tuple[str, str]:
+    """Start a lesson, and return its code and key."""
     needs_create(who)
     while True:
         code = get_random_string(CODE_LENGTH, LETTERS)
-        if connection().set(_name(code), _record(said), nx=True, px=KEPT_MS):
+        if connection().set(_name(code), _record(update), nx=True, px=TTL_MS):
             return code, key_of(code, who)
 
 
-@asks
-def lead(said: Lead, who: Who) -> int:
-    """Show what the teacher's stage shows now; how many follow."""
-    code = _led(said.lesson, said.key, who)
-    before = look(code)
+@fail_fast
+def lead(update: Lead, who: Who) -> int:
+    """Store the teacher's update, and return the number of followers."""
+    code = _authorized(update.lesson, update.key, who)
+    before = find(code)
     if before and before.shown is None:
         raise Mistake("lesson", N_("This lesson has ended."), status=409)
-    if before and before.window != said.window and not said.take:
+    if before and before.window != update.window and not update.take:
         raise Mistake("window", N_("You are now leading this lesson from another window."), status=409)
-    connection().set(_name(code), _record(said), px=KEPT_MS)
-    if before is None or before.number != said.number:
-        announce(topic(code), said.number, "lesson")
+    connection().set(_name(code), _record(update), px=TTL_MS)
+    if before is None or before.number != update.number:
+        announce(topic(code), update.number, "lesson")
     return followers(code)
 
 
-@asks
+@fail_fast
 def end(code: str, key: str, who: Who) -> None:
-    """End a lesson. That is remembered for a while: what its teacher said before may still be on its way."""
-    code = _led(code, key, who)
-    connection().set(_name(code), json.dumps({"number": 0, "window": "", "shown": None}), px=KEPT_MS)
+    """End a lesson. A tombstone remains for a while, because earlier updates may still be in flight."""
+    code = _authorized(code, key, who)
+    connection().set(_name(code), json.dumps({"number": 0, "window": "", "shown": None}), px=TTL_MS)
     announce(topic(code), 0, "lesson")
 
 
-@asks
-def look(code: str) -> Lesson | None:
-    """The lesson with this code; None where there is none, or it has been forgotten."""
-    with connection().pipeline() as together:
-        together.get(_name(code))
-        together.pttl(_name(code))
-        record, left_ms = together.execute()
-    return Lesson(**json.loads(record), age_ms=max(0, KEPT_MS - left_ms)) if record else None
+@fail_fast
+def find(code: str) -> Lesson | None:
+    """The lesson with this code, or None if it does not exist or has expired."""
+    with connection().pipeline() as pipeline:
+        pipeline.get(_name(code))
+        pipeline.pttl(_name(code))
+        record, left_ms = pipeline.execute()
+    return Lesson(**json.loads(record), age_ms=max(0, TTL_MS - left_ms)) if record else None
 
 
-def found(code: str) -> Lesson:
-    """The lesson with this code, which may be over; Mistake where there is none."""
-    lesson = look(code)
+def get(code: str) -> Lesson:
+    """The lesson with this code, which may have ended. Raises Mistake if there is none."""
+    lesson = find(code)
     if lesson is None:
         raise Mistake("lesson", N_("No lesson has this code. The lesson may have ended, or the code may be mistyped."), status=404)
     return lesson
 
 
-@asks
-def sit(code: str, seats: Iterable[str]) -> int:
-    """These followers are there, for the next half minute; how many there are."""
+@fail_fast
+def mark_present(code: str, seats: Iterable[str]) -> int:
+    """Mark these followers as present for SEAT_S, and return the number of followers."""
     now_s, _micros = connection().time()
-    with connection().pipeline() as together:
-        together.zadd(_seats(code), dict.fromkeys(seats, now_s + SEAT_S))
-        together.zremrangebyscore(_seats(code), "-inf", now_s)
-        together.expire(_seats(code), SEAT_S)
-        together.zcard(_seats(code))
-        return int(together.execute()[-1])
+    with connection().pipeline() as pipeline:
+        pipeline.zadd(_seats(code), dict.fromkeys(seats, now_s + SEAT_S))
+        pipeline.zremrangebyscore(_seats(code), "-inf", now_s)
+        pipeline.expire(_seats(code), SEAT_S)
+        pipeline.zcard(_seats(code))
+        return int(pipeline.execute()[-1])
 
 
 def join(code: str, seat: str) -> None:
-    """One more follower; Mistake where there is no room."""
-    if sit(code, [seat]) > FOLLOWERS_AT_MOST:
-        rise(code, seat)
+    """Add a follower. Raises Mistake if the lesson is full."""
+    if mark_present(code, [seat]) > FOLLOWERS_AT_MOST:
+        leave(code, seat)
         raise Mistake("seat", Phrase(N_("This lesson is full: the limit is {most} participants."), most=FOLLOWERS_AT_MOST), status=429)
 
 
-@asks
-def rise(code: str, seat: str) -> None:
-    """A follower has gone."""
+@fail_fast
+def leave(code: str, seat: str) -> None:
+    """Remove a follower."""
     connection().zrem(_seats(code), seat)
 
 
-@asks
+@fail_fast
 def followers(code: str) -> int:
-    """How many follow, on all web servers."""
+    """The number of followers on all web servers."""
     now_s, _micros = connection().time()
     return int(connection().zcount(_seats(code), now_s, "+inf"))
 
 
 def key_of(code: str, who: Who) -> str:
-    """What nobody but this person can show for this code."""
-    person = f"user {who.user.pk}" if who.signed_in else f"session {who.session_key}"
-    return salted_hmac("distviz.lesson", f"{code} {person}", algorithm="sha256").hexdigest()
+    """The key that authorises `who` to lead the lesson with this code."""
+    user = f"user {who.user.pk}" if who.signed_in else f"session {who.session_key}"
+    return salted_hmac("distviz.lesson", f"{code} {user}", algorithm="sha256").hexdigest()
 
 
-def _led(code: str, key: str, who: Who) -> str:
-    """The code, spelled as it is kept; Mistake where somebody else leads."""
-    code = spelled(code)
+def _authorized(code: str, key: str, who: Who) -> str:
+    """The canonical code. Raises Mistake if `key` does not authorise `who`."""
+    code = normalized(code)
     if not constant_time_compare(key, key_of(code, who)):
         raise Mistake("key", N_("Another user is leading this lesson."), status=403)
     return code
 
 
-def _record(said: Lead) -> str:
-    return json.dumps({"number": said.number, "window": said.window, "shown": said.shown.model_dump(mode="json")})
+def _record(update: Lead) -> str:
+    return json.dumps({"number": update.number, "window": update.window, "shown": update.shown.model_dump(mode="json")})
 
 
 def _name(code: str) -> str:

@@ -1,4 +1,4 @@
-"""One file that holds the whole database, and back."""
+"""Backup and restore of the whole database as one file."""
 
 import os
 import sqlite3
@@ -15,9 +15,9 @@ REPLACE = ("--clean", "--if-exists", "--no-owner", "--no-privileges", "--single-
 
 
 def back_up(path: Path) -> None:
-    """Write the database as it is at one moment; everybody may go on working. Only its owner can read the file."""
+    """Write a consistent snapshot while the service keeps running. The file is readable only by its owner."""
     if path.exists():
-        raise CommandError(f"{path} is there already.")
+        raise CommandError(f"{path} already exists.")
     draft = path.with_name(f"{path.name}.part")
     try:
         draft.unlink(missing_ok=True)  # left by a backup that was killed, perhaps with another mode
@@ -36,16 +36,16 @@ def back_up(path: Path) -> None:
 
 
 def restore(path: Path) -> None:
-    """Put what `path` holds in the place of all that the database holds."""
+    """Replace the content of the database with the backup at `path`."""
     if not path.is_file():
-        raise CommandError(f"There is no file {path}.")
+        raise CommandError(f"{path} does not exist or is not a file.")
     if connection.vendor == "sqlite":
         try:
             with closing(sqlite3.connect(f"{path.resolve().as_uri()}?mode=ro", uri=True)) as copy, closing(_live()) as live:
                 copy.execute("SELECT count(*) FROM django_migrations")
                 copy.backup(live)
         except sqlite3.DatabaseError as error:
-            raise CommandError(f"{path} is not a backup of this kind of database: {error}.") from error
+            raise CommandError(f"{path} is not a valid SQLite backup: {error}.") from error
     else:
         _postgres("pg_restore", *REPLACE, str(path))
     connections.close_all()
@@ -56,12 +56,12 @@ def _live() -> sqlite3.Connection:
 
 
 def _postgres(program: str, *arguments: str) -> None:
-    """Run one of PostgreSQL's own programs on the database of the settings."""
+    """Run a PostgreSQL client program against the configured database."""
     (_psql, *login, name), secrets = DatabaseClient.settings_to_cmd_args_env(connection.settings_dict, [])
-    order = [program, *login, f"--dbname={name}", *arguments]
+    command = [program, *login, f"--dbname={name}", *arguments]
     try:
-        done = subprocess.run(order, check=False, env=os.environ | (secrets or {}), stderr=subprocess.PIPE, text=True)
+        done = subprocess.run(command, check=False, env=os.environ | (secrets or {}), stderr=subprocess.PIPE, text=True)
     except FileNotFoundError:
-        raise CommandError(f"{program} is missing: install the client programs of PostgreSQL.") from None
+        raise CommandError(f"{program} was not found: install the PostgreSQL client tools.") from None
     if done.returncode:
         raise CommandError(f"{program}: {done.stderr.strip()}")

@@ -1,4 +1,4 @@
-"""The option --systems, which several commands have: a folder of one's own systems and strategies."""
+"""The shared option --systems: a folder of custom systems and strategies."""
 
 import sys
 from argparse import ArgumentParser
@@ -12,17 +12,17 @@ MANAGE = ".venv/bin/python manage.py"
 
 def add_systems(parser: ArgumentParser) -> None:
     """Let the command take --systems DIR."""
-    parser.add_argument("--systems", metavar="DIR", type=Path, help="a folder of systems and strategies of your own")
+    parser.add_argument("--systems", metavar="DIR", type=Path, help="folder of custom systems and strategies")
 
 
 def add_own_folder(parser: ArgumentParser) -> None:
     """Let a command that writes files take --systems DIR."""
     parser.add_argument("--systems", metavar="DIR", type=lambda text: Path(text).resolve(),
-                        help="write into a folder of your own, which is made if it is missing")
+                        help="write into this folder of custom systems, creating it if needed")
 
 
-def how(path: Path | None) -> tuple[str, str, str]:
-    """How commands are given here, what is added to them for a folder of one's own, and how everything is started with it."""
+def command_hints(path: Path | None) -> tuple[str, str, str]:
+    """For printed instructions: the program name, the --systems suffix, and the command that starts the server with that folder."""
     if path is None:
         return MANAGE, "", ""
     shown = path.relative_to(Path.cwd()) if path.is_relative_to(Path.cwd()) else path
@@ -31,15 +31,15 @@ def how(path: Path | None) -> tuple[str, str, str]:
     return "distviz" if installed else MANAGE, f" --systems {shown}", start
 
 
-def use_systems(path: Path | None, complaints: OutputWrapper) -> None:
-    """Offer what the folder holds, and say what is wrong with its files: others of them can be used all the same."""
+def use_systems(path: Path | None, stderr: OutputWrapper) -> None:
+    """Load the folder and print its errors. Files without errors remain usable."""
     if path is None:
         return
     if not path.is_dir():
-        raise CommandError(f"there is no folder {path}")
+        raise CommandError(f"the folder {path} does not exist")
     import_module("simulator.systems")  # first, so that the folder cannot take the name of a built-in one
     from simulator.runs.custom_systems import folder
 
     folder.refresh(path)
-    for slip in folder.slips():
-        complaints.write(slip.sentence())
+    for error in folder.slips():
+        stderr.write(error.sentence())

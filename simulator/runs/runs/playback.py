@@ -1,23 +1,40 @@
-"""Runs as one file that a browser plays without a server (static/distviz/player): zlib around msgpack.
-
-{"format", "engine_version", "scenario": key, "until_ns",
- "lanes": [{"title": {"en", "zh-hans"}, "system", "duration_ns", "window_ns", "sample_ns", "summary", "segments": [payload, ...]}]}
-A payload is a Segment as codec.py packs it; those from the first on are there, up to `until_ns`.
-"""
+"""A file format for playback without a server (static/distviz/player): zlib-compressed msgpack."""
 
 import zlib
-from typing import Any
+from typing import NotRequired, TypedDict
 
 import msgpack
 
 FORMAT = "distviz-playback/1"
 
 
-def pack(playback: dict[str, Any]) -> bytes:
-    """The file of a playback, as small as zlib makes it."""
+class PlaybackLane(TypedDict):
+    """One run. `title` has a text for each language, and each segment is a payload in the format of codec.py."""
+
+    title: dict[str, str]
+    system: str
+    duration_ns: int
+    window_ns: int
+    sample_ns: int
+    summary: dict[str, object]
+    segments: list[bytes]
+
+
+class Playback(TypedDict):
+    """The content of a file. `scenario` is a key. The lanes hold all segments up to `until_ns`."""
+
+    format: NotRequired[str]
+    engine_version: str
+    scenario: str
+    until_ns: int
+    lanes: list[PlaybackLane]
+
+
+def pack(playback: Playback) -> bytes:
+    """Serialise a playback at maximum compression."""
     return zlib.compress(msgpack.packb({"format": FORMAT, **playback}), 9)
 
 
-def unpack(content: bytes) -> dict[str, Any]:
-    """What `pack` was given, with its format."""
+def unpack(content: bytes) -> Playback:
+    """The inverse of `pack`. The result includes "format"."""
     return msgpack.unpackb(zlib.decompress(content))

@@ -1,19 +1,26 @@
-"""Begins a Run anew that an older engine computed a part of: what two engines compute does not fit together."""
+"""Restarts a run that an older engine partly computed. Segments from different engines are incompatible."""
 
-from typing import Any
+from typing import TypedDict
 
 from simulator.engine import ENGINE_VERSION
 from simulator.runs.custom_systems.folder import engine_of
 from simulator.runs.models import Run
 from simulator.runs.runs.segment_handover import hand_over
 
-JSON = dict[str, Any]
+
+class OlderResult(TypedDict):
+    """The value of `Run.older`."""
+
+    engine_version: str
+    digest: str | None
+    summary: dict[str, object] | None
+    config: dict[str, object] | None
 
 
 def renew(run: Run) -> None:
-    """Make `run`, which is unfinished, today's engine's, and forget what it has. The row is changed, not stored.
+    """Reset the unfinished `run` for the current engine. The row is modified but not saved.
 
-    Whoever shows a part of that keeps it.
+    Runs that share its segments keep them.
     """
     if run.first_segment:
         run.older = came_from(run.engine_version, today=engine_of(run.document))
@@ -21,14 +28,17 @@ def renew(run: Run) -> None:
     run.segments.all().delete()
     run.borrowed.all().delete()
     run.engine_version, run.lineage = engine_of(run.document), [[0, str(run.pk)]]
-    run.first_segment = run.segment_count = run.progress_ns = run.trace_bytes = 0
+    run.first_segment = run.segment_count = 0
+    run.progress_ns = run.trace_bytes = 0
 
 
 def came_from(
-        engine_version: str, digest: str | None = None, summary: JSON | None = None, config: JSON | None = None,
-        today: str = ENGINE_VERSION) -> JSON | None:
-    """Run.older of what comes from something that `engine_version` computed, where `today` another one would; of the very same Run,
-    with what came out."""
+        engine_version: str, digest: str | None = None, summary: dict[str, object] | None = None, config: dict[str, object] | None = None,
+        today: str = ENGINE_VERSION) -> OlderResult | None:
+    """The value of `Run.older` for a run derived from one computed by `engine_version`, or None if that equals `today`.
+
+    The old results are passed only when the same run is recomputed.
+    """
     if engine_version == today:
         return None
     return {"engine_version": engine_version, "digest": digest, "summary": summary, "config": config}

@@ -13,22 +13,22 @@ from simulator.web.accounts.models import Scope, Token
 
 
 class TokenAccess(TokenAuthentication):
-    """The user of a token, within the scope of the token."""
+    """Authenticates a bearer token and enforces its scope."""
 
     def authenticate(self, request: Request) -> tuple[AbstractBaseUser, Token] | None:
-        """(user, token); None where the request brings none."""
+        """Return (user, token), or None if the request has no token."""
         try:
             found = super().authenticate(request)
-        except (AuthenticationFailed, UnicodeDecodeError) as trouble:
+        except (AuthenticationFailed, UnicodeDecodeError) as error:
             raise Mistake("Authorization", N_("Invalid token: it has been revoked, has expired or is incomplete."),
-                          status=401) from trouble
+                          status=401) from error
         if found and request.method not in SAFE_METHODS and found[1].scope != Scope.WRITE:
             raise Forbidden(N_("This token is read-only. Create one with the write scope."))
         return found
 
 
 class TokenScheme(OpenApiAuthenticationExtension):
-    """The token, as OpenAPI writes it."""
+    """The OpenAPI security scheme for tokens."""
 
     target_class = "simulator.web.accounts.access.TokenAccess"
     name = "token"

@@ -1,14 +1,14 @@
-"""The admin's page for the home page: which Scenarios stand there with a question, the order of the others, and who chose them.
+"""The admin's editor for the home page: featured scenarios, the order of the others, and the version history.
 
 admin_home.html
-    versions    [{"id" ("" for the usual choice), "author", "created", "usual": whether it is that one,
-                 "titles": of the Scenarios, "now": whether it is in force}, ...]
+    versions    [{"id" ("" for the default), "author", "created", "usual": whether it is the default,
+                 "titles": of the scenarios, "now": whether it is current}, ...]
     page_data   {"who", "socket", "urls", "choice": {"featured", "order"}, "pictures": [name, ...], "moments": their file,
-                 "groups": [{"title", "lines": [{"key", "title", "about", "public"}, ...]}, ...], "put": key of one to be added | ""}
+                 "groups": [{"title", "lines": [{"key", "title", "about", "public"}, ...]}, ...], "put": a key to add | ""}
 """
 
 import json
-from typing import Any, get_args
+from typing import get_args
 
 from django.contrib import messages
 from django.core.exceptions import PermissionDenied
@@ -27,18 +27,18 @@ from simulator.web.pages import data_of
 from simulator.web.who import who_of
 
 DIGITS = 19
-"""A number with fewer is one that a database can look for."""
+"""A number with fewer digits fits a 64-bit primary key."""
 
 
 def view(request: HttpRequest) -> HttpResponse:
-    """The page; a POST has a new choice ("choice", JSON), or the earlier one to go back to ("version", empty for the usual one)."""
+    """Show the editor. A POST has a new "choice" as JSON, or a "version" to restore (empty for the default)."""
     if not request.user.has_perm("runs.change_scenario"):
         raise PermissionDenied
     if request.method == "POST":
         try:
-            home_choice.choose(_wanted(request), who_of(request))
-        except Mistake as slip:
-            messages.error(request, slip.say(_))
+            home_choice.choose(_posted_choice(request), who_of(request))
+        except Mistake as error:
+            messages.error(request, error.say(_))
         else:
             messages.success(request, _("The home page has been updated."))
         return HttpResponseRedirect(request.path)
@@ -51,36 +51,39 @@ def view(request: HttpRequest) -> HttpResponse:
     })
 
 
-def _wanted(request: HttpRequest) -> dict[str, Any] | None:
+def _posted_choice(request: HttpRequest) -> dict[str, object] | None:
     if "version" not in request.POST:
         try:
             return dict(json.loads(request.POST.get("choice", "")))
         except (ValueError, TypeError, RecursionError):
             raise Mistake("choice", _("This is not valid JSON.")) from None
-    wanted = request.POST["version"]
-    if not wanted:
+    version_id = request.POST["version"]
+    if not version_id:
         return None
-    return version_of(Version.objects.filter(scenario=None), wanted).document
+    return version_of(Version.objects.filter(scenario=None), version_id).document
 
 
-def version_of(rows: QuerySet[Version], wanted: str) -> Version:
-    """The one of `rows` that a form names; 404 where there is none."""
-    return get_object_or_404(rows, pk=int(wanted) if wanted.isdecimal() and len(wanted) < DIGITS else 0)
+def version_of(rows: QuerySet[Version], version_id: str) -> Version:
+    """The version with the posted id. Raises Http404 if it is not in `rows`."""
+    return get_object_or_404(rows, pk=int(version_id) if version_id.isdecimal() and len(version_id) < DIGITS else 0)
 
 
-def _groups(lines: list[catalogue.Line]) -> list[dict[str, Any]]:
-    """All Scenarios that can stand there, by system, in the order of the files."""
+def _groups(lines: list[catalogue.Line]) -> list[dict[str, object]]:
+    """All eligible scenarios, grouped by system, in file order."""
     lines = sorted(lines, key=lambda line: (not line.builtin, line.place))
     groups = [(system["title"], [line for line in lines if line.system == system["key"]]) for system in shown.systems()]
-    return [{"title": title, "lines": [{"key": line.key, "title": line.title, "about": line.about, "public": line.public} for line in some]}
-            for title, some in groups if some]
+    return [{"title": title,
+             "lines": [{"key": line.key, "title": line.title, "about": line.about, "public": line.public} for line in group]}
+            for title, group in groups if group]
 
 
-def _versions(titles: dict[str, str]) -> list[dict[str, Any]]:
-    """The newest first, and at the end the usual choice."""
+def _versions(titles: dict[str, str]) -> list[dict[str, object]]:
+    """The versions, newest first, followed by the default."""
     rows = Version.objects.filter(scenario=None).select_related("author")
-    made = [{"id": row.pk, "author": row.author and row.author.get_username(), "created": row.created, "usual": row.document is None,
-             "choice": home_choice.understood(row.document)} for row in rows]
-    made.append({"id": "", "author": None, "created": None, "usual": True, "choice": home_choice.usual()})
-    return [{**one, "now": not number, "titles": [titles.get(each.scenario, each.scenario) for each in one["choice"].featured]}
-            for number, one in enumerate(made)]
+    versions: list[dict[str, object]] = [
+        {"id": row.pk, "author": row.author and row.author.get_username(), "created": row.created, "usual": row.document is None}
+        for row in rows]
+    versions.append({"id": "", "author": None, "created": None, "usual": True})
+    choices = [*(home_choice.parse_choice(row.document) for row in rows), home_choice.default_choice()]
+    return [{**version, "now": not number, "titles": [titles.get(entry.scenario, entry.scenario) for entry in choice.featured]}
+            for number, (version, choice) in enumerate(zip(versions, choices, strict=True))]

@@ -1,12 +1,11 @@
-"""The admin's history of a Scenario: who left it how, and the way back.
+"""The admin's version history of a scenario.
 
 admin_versions.html
-    scenario    the Scenario
-    versions    [{"id", "author", "created", "now": whether it is in force}, ...], the newest first
-    page_data   {"who", "socket", "urls", "system": SYSTEM, "documents": of the versions, in their order}
+    scenario    the scenario
+    versions    [{"id", "author", "created", "now": whether it is current}, ...], newest first
+    page_data   {"who", "socket", "urls", "system": SYSTEM, "documents": of the versions, in the same order}
 """
 
-from typing import Any
 
 from django.contrib import messages
 from django.http import HttpRequest, HttpResponse, HttpResponseRedirect
@@ -23,14 +22,14 @@ from simulator.web.pages import data_of
 from simulator.web.who import who_of
 
 
-def view(request: HttpRequest, scenario: Scenario, context: dict[str, Any]) -> HttpResponse:
-    """The list; a POST has the "version" to go back to, as a whole."""
+def view(request: HttpRequest, scenario: Scenario, context: dict[str, object]) -> HttpResponse:
+    """List the versions. A POST restores the whole document of "version"."""
     if request.method == "POST":
         version = version_of(scenario.versions.all(), request.POST.get("version", ""))
         try:
             service.change_scenario(scenario, who_of(request), with_story(version.document), confirmed=True)
-        except Mistake as slip:
-            messages.error(request, slip.say(_))
+        except Mistake as error:
+            messages.error(request, error.say(_))
         else:
             messages.success(request, _("The scenario has been restored to that version."))
         return HttpResponseRedirect(reverse("admin:runs_scenario_change", args=[scenario.pk]))

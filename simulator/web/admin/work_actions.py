@@ -1,7 +1,6 @@
-"""What staff do in the admin with things that workers compute: stop them, and remove them with what is theirs."""
+"""Admin actions that cancel and delete runs, comparisons, hunts and experiments."""
 
 from collections.abc import Iterable
-from typing import Any
 
 from django.contrib import admin
 from django.urls import reverse
@@ -16,50 +15,50 @@ from simulator.web.admin.lists import titled
 Work = Run | Comparison | Hunt | Experiment
 
 
-def stop(thing: Work, who: Who) -> bool:
-    """Stop computing `thing`; whether there was anything to stop."""
-    runs = list(thing.runs.all()) if isinstance(thing, Comparison) else [thing]
-    going = [one for one in runs if one.unfinished]
-    for one in going:
-        if isinstance(one, Run):
-            service.cancel(one, who)
-        elif isinstance(one, Hunt):
-            service.cancel_hunt(one, who)
+def stop(item: Work, who: Who) -> bool:
+    """Cancel `item`, and return whether anything was unfinished."""
+    runs = list(item.runs.all()) if isinstance(item, Comparison) else [item]
+    unfinished = [run for run in runs if run.unfinished]
+    for work in unfinished:
+        if isinstance(work, Run):
+            service.cancel(work, who)
+        elif isinstance(work, Hunt):
+            service.cancel_hunt(work, who)
         else:
-            service.cancel_experiment(one, who)
-    return bool(going)
+            service.cancel_experiment(work, who)
+    return bool(unfinished)
 
 
-def remove(things: Iterable[Work], who: Who) -> list[Mistake]:
-    """Stop and forget all of `things`, branches before what they branch from; what could not be."""
-    slips = []
-    for thing in sorted(things, key=lambda one: one.created, reverse=True):
-        stop(thing, who)
+def remove(items: Iterable[Work], who: Who) -> list[Mistake]:
+    """Cancel and delete `items`, branches before their parents. Returns the errors."""
+    errors = []
+    for item in sorted(items, key=lambda work: work.created, reverse=True):
+        stop(item, who)
         try:
-            service.delete(thing, who, confirmed=True)
-        except Mistake as slip:
-            slips.append(slip)
-    return slips
+            service.delete(item, who, confirmed=True)
+        except Mistake as error:
+            errors.append(error)
+    return errors
 
 
-def going(things: Iterable[Owned], who: Who) -> list[Any]:
-    """The titles of `things`, each followed by what becomes of others when it goes."""
-    found: list[Any] = []
-    for thing in things:
-        sentence = service.of_deleting(thing, who)
-        found += [thing.name if isinstance(thing, Recording) else titled(thing), *([[sentence.say(_)]] if sentence else [])]
+def deletion_summary(items: Iterable[Owned], who: Who) -> list[str | list[str]]:
+    """The titles of `items`, each followed by the side effects of deleting it."""
+    found: list[str | list[str]] = []
+    for item in items:
+        sentence = service.deletion_warning(item, who)
+        found += [item.name if isinstance(item, Recording) else titled(item), *([[sentence.say(_)]] if sentence else [])]
     return found
 
 
-def in_the_way(things: Iterable[Any]) -> list[str]:
-    """Links to what must be removed in place of `things`: the Comparison whose lane one is."""
-    found = {thing.comparison_id: thing.comparison for thing in things if isinstance(thing, Run) and thing.comparison_id}
-    return [format_html("{}: {}", one._meta.verbose_name, linked(one)) for one in found.values()]
+def blocking_links(items: Iterable[Owned]) -> list[str]:
+    """Links to the comparisons that block the deletion: a lane can only be deleted with its comparison."""
+    found = {item.comparison_id: item.comparison for item in items if isinstance(item, Run) and item.comparison_id}
+    return [format_html("{}: {}", comparison._meta.verbose_name, linked(comparison)) for comparison in found.values()]
 
 
-def linked(thing: Work | Scenario | None) -> str:
-    """Its title, which leads to its page here; nothing where there is none."""
-    if thing is None:
+def linked(item: Work | Scenario | None) -> str:
+    """The title as a link to the admin page, or "-" for None."""
+    if item is None:
         return "-"
-    address = reverse(f"{admin.site.name}:{thing._meta.app_label}_{thing._meta.model_name}_change", args=[thing.pk])
-    return format_html('<a href="{}">{}</a>', address, titled(thing))
+    address = reverse(f"{admin.site.name}:{item._meta.app_label}_{item._meta.model_name}_change", args=[item.pk])
+    return format_html('<a href="{}">{}</a>', address, titled(item))

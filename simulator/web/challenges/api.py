@@ -1,7 +1,6 @@
-"""Challenges over REST: read, write, begin, judge; assignments, and what is handed in for them."""
+"""REST endpoints for challenges, assignments and submissions."""
 
 import csv
-from typing import Any
 from uuid import UUID
 
 from django.http import HttpResponse, JsonResponse
@@ -10,6 +9,7 @@ from drf_spectacular.types import OpenApiTypes
 from drf_spectacular.utils import OpenApiParameter
 from rest_framework.request import Request
 from rest_framework.response import Response
+from rest_framework.throttling import BaseThrottle
 
 from simulator.runs import Mistake, access, service
 from simulator.runs.models import Assignment, Challenge
@@ -24,15 +24,15 @@ from simulator.web.spreadsheet import cell
 
 
 class Played(Api):
-    """The base of what plays a solution here."""
+    """Base class of the views that simulate a challenge's solution."""
 
-    def get_throttles(self) -> list[Any]:
-        """That takes seconds."""
+    def get_throttles(self) -> list[BaseThrottle]:
+        """Add the heavy throttle to writes, which take seconds."""
         return [*super().get_throttles(), *([] if self.request.method in ("GET", "DELETE") else [Heavy()])]
 
 
 class Challenges(Played):
-    """All that may be listed to the asker."""
+    """The challenges visible to the caller."""
 
     @operation(
         N_("List challenges, sorted by key. Filter with `?system=`."), shapes.page_of(challenge_shapes.ChallengeShape), 400,
@@ -47,9 +47,9 @@ class Challenges(Played):
         N_("Create a custom challenge. It is rejected unless its solution passes."),
         challenge_shapes.ChallengeShape, 400, 409, 413, 415, status=201, body=challenge_shapes.NewChallenge)
     def post(self, request: Request) -> Response:
-        wanted = checked(challenge_shapes.NewChallenge, request)
-        made = service.save_challenge(wanted["document"], self.who, wanted.get("key"))
-        return Response(presentation.challenge(made, self.who), status=201)
+        body = checked(challenge_shapes.NewChallenge, request)
+        created = service.save_challenge(body["document"], self.who, body.get("key"))
+        return Response(presentation.challenge(created, self.who), status=201)
 
 
 class OneChallenge(Played):
@@ -74,41 +74,41 @@ class OneChallenge(Played):
 
 
 class ChallengeFile(Api):
-    """A challenge to take along."""
+    """The export of a challenge."""
 
     @operation(N_("Export the document with its solution, for import on another server. Author and staff only."), OpenApiTypes.OBJECT)
     def get(self, request: Request, key: str) -> JsonResponse:
         row = lookup.challenge(key, self.who)
-        answer = JsonResponse(service.export_challenge(row, self.who), json_dumps_params={"ensure_ascii": False, "indent": 1})
-        answer["Content-Disposition"] = f'attachment; filename="distviz-challenge-{row.key}.json"'
-        return answer
+        response = JsonResponse(service.export_challenge(row, self.who), json_dumps_params={"ensure_ascii": False, "indent": 1})
+        response["Content-Disposition"] = f'attachment; filename="distviz-challenge-{row.key}.json"'
+        return response
 
 
 class Beginning(Api):
-    """A run that is to solve it."""
+    """Starts an attempt."""
 
     @operation(N_("Start a run with the challenge's setup."), shapes.RunShape, 400, 413, 415, status=201, body=challenge_shapes.Begin)
     def post(self, request: Request, key: str) -> Response:
-        wanted = checked(challenge_shapes.Begin, request)
-        assignment = lookup.assignment(wanted["assignment"], self.who) if "assignment" in wanted else None
-        made = service.begin(lookup.challenge(key, self.who), self.who, wanted.get("options"), assignment)
-        return Response(shown.run(made, self.who), status=201)
+        body = checked(challenge_shapes.Begin, request)
+        assignment = lookup.assignment(body["assignment"], self.who) if "assignment" in body else None
+        created = service.start_attempt(lookup.challenge(key, self.who), self.who, body.get("options"), assignment)
+        return Response(shown.run(created, self.who), status=201)
 
 
 class Judge(Api):
-    """Whether a run solves it."""
+    """Checks whether a run solves the challenge."""
 
     @operation(
         N_("Check a finished run. Checking your own run counts as an attempt."),
         challenge_shapes.ChallengeVerdict, 400, 409, 415, body=challenge_shapes.Judging)
     def post(self, request: Request, key: str) -> Response:
-        wanted = checked(challenge_shapes.Judging, request)
-        run = lookup.run(wanted["run"], self.who)
-        return Response(service.judged(lookup.challenge(key, self.who), run, self.who, wanted["answer"]))
+        body = checked(challenge_shapes.Judging, request)
+        run = lookup.run(body["run"], self.who)
+        return Response(service.check_run(lookup.challenge(key, self.who), run, self.who, body["answer"]))
 
 
 class Assignments(Api):
-    """What one has given to classes."""
+    """The caller's assignments."""
 
     @operation(N_("List your assignments, newest first."), shapes.page_of(challenge_shapes.AssignmentShape), 400,
                operation_id="assignments_list", parameters=PAGING)
@@ -121,9 +121,9 @@ class Assignments(Api):
         N_("Assign challenges to a class. Anyone with the link can take part."),
         challenge_shapes.AssignmentShape, 400, 415, status=201, body=challenge_shapes.NewAssignment)
     def post(self, request: Request) -> Response:
-        wanted = checked(challenge_shapes.NewAssignment, request)
-        chosen = [lookup.challenge(key, self.who) for key in dict.fromkeys(wanted["challenges"])]
-        return Response(presentation.brief(service.give(wanted["title"], chosen, self.who, wanted["due"]), self.who), status=201)
+        body = checked(challenge_shapes.NewAssignment, request)
+        chosen = [lookup.challenge(key, self.who) for key in dict.fromkeys(body["challenges"])]
+        return Response(presentation.brief(service.create_assignment(body["title"], chosen, self.who, body["due"]), self.who), status=201)
 
 
 class OneAssignment(Api):
@@ -135,8 +135,8 @@ class OneAssignment(Api):
         brief = presentation.brief(row, self.who)
         rows = row.hand_ins.select_related("challenge")
         seen = rows if brief["mine"] else access.mine(self.who, rows)
-        keys = [one.key for one in row.challenges.all()]
-        return Response(brief | {"challenges": keys, "hand_ins": [presentation.hand_in(one) for one in seen]})
+        keys = [challenge.key for challenge in row.challenges.all()]
+        return Response({**brief, "challenges": keys, "hand_ins": [presentation.hand_in(submission) for submission in seen]})
 
     @operation(N_("Delete one of your assignments and all its submissions. The runs are kept."), None, status=204)
     def delete(self, request: Request, id: UUID) -> Response:
@@ -145,36 +145,37 @@ class OneAssignment(Api):
 
 
 class HandIns(Api):
-    """What students give to the teacher."""
+    """The submissions for an assignment."""
 
     @operation(
         N_("Submit one of your runs. The server checks it."),
         challenge_shapes.HandInShape, 400, 409, 415, status=201, body=challenge_shapes.NewHandIn, parameters=CONFIRM)
     def post(self, request: Request, id: UUID) -> Response:
-        wanted = checked(challenge_shapes.NewHandIn, request)
+        body = checked(challenge_shapes.NewHandIn, request)
         assignment = lookup.assignment(id, self.who)
-        challenge = assignment.challenges.filter(key=wanted["challenge"]).first()
+        challenge = assignment.challenges.filter(key=body["challenge"]).first()
         if challenge is None:
             raise Mistake("challenge", N_("This challenge is not part of the assignment."))
-        run = lookup.run(wanted["run"], self.who)
-        made = service.hand_in(assignment, challenge, run, self.who, wanted["name"], wanted["answer"], confirmed(request))
-        return Response(presentation.hand_in(made), status=201)
+        run = lookup.run(body["run"], self.who)
+        created = service.submit(assignment, challenge, run, self.who, body["name"], body["answer"], confirmed(request))
+        return Response(presentation.hand_in(created), status=201)
 
 
 class ResultsCSV(Api):
-    """The teacher's list."""
+    """The results of an assignment as CSV."""
 
     @operation(N_("Results, with one row per student and challenge. Teacher only."), OpenApiTypes.STR, media="text/csv")
     def get(self, request: Request, id: UUID) -> HttpResponse:
         row = lookup.assignment(id, self.who)
         students = presentation.students(row, self.who)
-        answer = HttpResponse("\ufeff", content_type="text/csv; charset=utf-8", headers={
+        response = HttpResponse("\ufeff", content_type="text/csv; charset=utf-8", headers={
             "Content-Disposition": f'attachment; filename="distviz-assignment-{row.pk}.csv"', "Cache-Control": "no-store"})
-        lines = csv.writer(answer)
+        lines = csv.writer(response)
         lines.writerow(["name", "account", "challenge", "solved", "handed_in", "late", "faults", "tries", "run", "same_run_as"])
         for student in students:
-            for key, one in sorted(student["hand_ins"].items()):
-                address = request.build_absolute_uri(one["url"]) if one["url"] else ""
-                lines.writerow(map(cell, [student["name"], student["account"], key, "yes" if one["met"] else "no", one["created"],
-                                          "yes" if one["late"] else "no", one["faults"], one["tries"], address, ", ".join(one["alike"])]))
-        return answer
+            for key, entry in sorted(student["hand_ins"].items()):
+                address = request.build_absolute_uri(entry["url"]) if entry["url"] else ""
+                lines.writerow(map(cell, [student["name"], student["account"], key, "yes" if entry["met"] else "no", entry["created"],
+                                          "yes" if entry["late"] else "no", entry["faults"], entry["tries"], address,
+                                          ", ".join(entry["alike"])]))
+        return response

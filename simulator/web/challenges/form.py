@@ -1,9 +1,9 @@
-"""What the forms of Challenges and Assignments hold."""
+"""Parsing of the challenge and assignment forms."""
 
 from datetime import datetime, timedelta
-from typing import Any
 from uuid import UUID
 
+from django.core.files.uploadedfile import UploadedFile
 from django.http import HttpRequest, QueryDict
 from django.utils import timezone
 from django.utils.translation import gettext_noop as N_
@@ -11,6 +11,7 @@ from rest_framework.exceptions import ParseError
 
 from simulator.runs import Mistake, service
 from simulator.runs.access import Who
+from simulator.runs.challenges.types import OptionJson
 from simulator.runs.models import Challenge, Run
 from simulator.web.api.parsers import parse
 
@@ -20,29 +21,28 @@ TEXTS = ("title", "text", "hints", "lesson")
 LINES = ("hints",)
 LEVELS = ("1", "2", "3")
 
-Option = dict[str, Any]
 
 
-def chosen(posted: QueryDict, options: list[Option]) -> dict[str, Any]:
-    """path -> value of each option that differs from what the challenge begins with."""
+def chosen(posted: QueryDict, options: list[OptionJson]) -> dict[str, object]:
+    """The options that differ from the challenge's initial values, by path."""
     found = {option["path"]: _typed(posted.get(option["path"], ""), option) for option in options}
     return {option["path"]: found[option["path"]] for option in options if found[option["path"]] != option["value"]}
 
 
-def keep(posted: QueryDict, options: list[Option]) -> None:
-    """Show the form again as it was sent."""
+def restore_posted(posted: QueryDict, options: list[OptionJson]) -> None:
+    """Fill the options with the posted values, to show the form again."""
     for option in options:
         option["value"] = posted.get(option["path"], option["value"])
 
 
-def begin_with(run: Run, options: list[Option]) -> None:
-    """Show the options of a run that is there."""
+def begin_with(run: Run, options: list[OptionJson]) -> None:
+    """Fill the options with the values of an existing run."""
     for option in options:
         option["value"] = service.option_of(run, option["path"], option["value"])
 
 
 def deadline(posted: QueryDict) -> datetime | None:
-    """When an assignment is due: the field holds the teacher's own time, and beside it how many minutes that is behind UTC."""
+    """The deadline of an assignment. The form sends the teacher's local time and its offset behind UTC in minutes."""
     text, behind = posted.get("due", ""), posted.get("behind_min", "0")
     if not text:
         return None
@@ -53,8 +53,8 @@ def deadline(posted: QueryDict) -> datetime | None:
         raise Mistake("due", N_("due must be a date and time, such as 2026-12-24 18:00.")) from None
 
 
-def made(request: HttpRequest, run: Run | None, who: Who) -> Challenge:
-    """The challenge that the form asks for: read from its file, or made of `run`."""
+def create_challenge(request: HttpRequest, run: Run | None, who: Who) -> Challenge:
+    """Create a challenge from the uploaded file, or from `run`."""
     file = request.FILES.get("file")
     if file is not None:
         return service.save_challenge(_read(file), who)
@@ -67,33 +67,33 @@ def made(request: HttpRequest, run: Run | None, who: Who) -> Challenge:
     return service.challenge_of(run, who, texts(posted), posted.getlist("goal"), posted.getlist("action"), int(faults))
 
 
-def texts(posted: QueryDict) -> dict[str, Any]:
-    """What a teacher writes of a challenge, as its document has it."""
+def texts(posted: QueryDict) -> dict[str, object]:
+    """The posted texts and level, in the format of a challenge document."""
     level = posted.get("level", "1")
-    return {name: _text(posted, name) for name in TEXTS} | {"level": int(level) if level in LEVELS else 1}
+    return {**{name: _text(posted, name) for name in TEXTS}, "level": int(level) if level in LEVELS else 1}
 
 
-def typed(document: dict[str, Any]) -> dict[str, str]:
-    """The fields of the form for `document`: what is written once stands under English."""
+def typed(document: dict[str, object]) -> dict[str, str]:
+    """The form fields for `document`. A text in a single language goes into the English field."""
     found = {"level": str(document.get("level", 1))}
     for name in TEXTS:
         value = document.get(name, "")
         for field, language in LANGUAGES:
-            rows = [_written(one, language) for one in (value if isinstance(value, list) else [value])]
+            rows = [_written(item, language) for item in (value if isinstance(value, list) else [value])]
             found[f"{name}_{field}"] = "\n".join(rows).strip()
     return found
 
 
 def uuid_of(text: str, field: str) -> UUID:
-    """`text` as the id that it should be."""
+    """Parse an id from a URL. Raises Mistake (404) if it is malformed."""
     try:
         return UUID(text)
     except ValueError:
         raise Mistake(field, N_("This URL is incomplete. Copy the whole link."), status=404) from None
 
 
-def _typed(text: str, option: Option) -> Any:
-    """What was typed, as the kind of value that the option has; the floor below says what is wrong with it."""
+def _typed(text: str, option: OptionJson) -> object:
+    """Convert posted text to the option's type. The layer below validates it."""
     for choice in option["choices"]:
         if str(choice["value"]) == text:
             return choice["value"]
@@ -104,12 +104,12 @@ def _typed(text: str, option: Option) -> Any:
     return int(number) if number.is_integer() else number
 
 
-def _written(text: Any, language: str) -> str:
+def _written(text: object, language: str) -> str:
     return str(text.get(language, "") if isinstance(text, dict) else text if language == "en" else "")
 
 
-def _text(posted: QueryDict, name: str) -> Any:
-    """A text in the languages in which it was written; hints are a line each."""
+def _text(posted: QueryDict, name: str) -> str | dict[str, str] | list[str] | list[dict[str, str]]:
+    """A text in the languages that were filled in. Hints are one per line."""
     found = {language: posted.get(f"{name}_{field}", "").strip() for field, language in LANGUAGES}
     written = {language: text for language, text in found.items() if text}
     if name not in LINES:
@@ -122,13 +122,13 @@ def _text(posted: QueryDict, name: str) -> Any:
     return [dict(zip(rows, lines, strict=True)) for lines in zip(*rows.values(), strict=True)]
 
 
-def _read(file: Any) -> dict[str, Any]:
+def _read(file: UploadedFile) -> dict[str, object]:
     if file.size > BYTES_AT_MOST:
         raise Mistake("file", N_("A challenge must be at most 512 kB."), status=413)
     try:
         read = parse(file.read())
-    except ParseError as trouble:
-        raise Mistake("file", str(trouble.detail)) from trouble
+    except ParseError as error:
+        raise Mistake("file", str(error.detail)) from error
     if not isinstance(read, dict):
         raise Mistake("file", N_("The file must contain one challenge as a JSON object."))
     return read

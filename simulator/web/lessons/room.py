@@ -1,10 +1,9 @@
-"""One lesson in one server process: it is read once for all who follow it here, and each is told the latest, at their own pace."""
+"""Fan-out of a lesson within one server process. It is read once, and each follower gets the latest state at its own pace."""
 
 import asyncio
 import logging
 import time
 from contextlib import suppress
-from typing import Any
 from uuid import uuid4
 from weakref import WeakKeyDictionary
 
@@ -14,82 +13,82 @@ from simulator.runs.lessons import storage
 from simulator.runs.lessons.storage import Lesson
 from simulator.runs.reader import subscribe
 
-LOOK_S = 5.0
-"""How often a lesson is read of which nothing is announced."""
+POLL_S = 5.0
+"""The polling interval when no update is announced."""
 
 AWAY_MS = 90_000
-"""A teacher of whom nothing is heard for so long is away. A browser gives a window that nobody sees one moment a minute."""
+"""The teacher counts as away after this long without an update. Browsers throttle hidden windows to one timer a minute."""
 
-FORGOTTEN_S = 20.0
-"""For so long a lesson may be missing: a Redis that lost everything hears of it again from its teacher."""
+MISSING_GRACE_S = 20.0
+"""The grace period for a missing lesson. After Redis loses its data, the teacher's next update restores it."""
 
 log = logging.getLogger(__name__)
 
 
 class Seat:
-    """One follower. It holds no news, but knows that there are some: whoever is slow gets the latest, never a row of them."""
+    """One follower. Updates are coalesced, so a slow follower gets the latest state and never a backlog."""
 
     def __init__(self, room: "Room"):
         self.id = str(uuid4())
         self.room = room
-        self.news = asyncio.Event()
-        self._told: tuple[str, int] | None = None
+        self.changed = asyncio.Event()
+        self._sent: tuple[str, int] | None = None
 
-    async def next(self) -> dict[str, Any]:
-        """What to tell this follower; waits until it differs from what was told last."""
-        while self._told == self.room.standing:
-            self.news.clear()
-            await self.news.wait()
-        self._told = self.room.standing
-        return self.room.told()
+    async def next(self) -> dict[str, object]:
+        """Wait until the state differs from the last one sent, and return the message."""
+        while self._sent == self.room.version:
+            self.changed.clear()
+            await self.changed.wait()
+        self._sent = self.room.version
+        return self.room.message()
 
     async def leave(self) -> None:
-        """Stand up; the last one closes the room."""
-        await self.room.let_go(self)
+        """Leave the room. The last follower closes it."""
+        await self.room.remove(self)
 
 
 class Room:
-    """See the module's text. `state`: "led", "away" (the teacher), "silent" (Redis) or "over"."""
+    """The local followers of one lesson. `state` is "led", "away" (the teacher), "silent" (Redis) or "over"."""
 
     def __init__(self, code: str):
         self.code = code
         self.seats: dict[str, Seat] = {}
         self.lesson: Lesson | None = None
         self.state = "led"
-        self._read = self._there = time.monotonic()
-        self._keeper: asyncio.Task[None] | None = None
+        self._read = self._last_seen = time.monotonic()
+        self._poller: asyncio.Task[None] | None = None
 
     @property
-    def standing(self) -> tuple[str, int]:
-        """Changes whenever followers are to be told something."""
+    def version(self) -> tuple[str, int]:
+        """Changes whenever followers need an update."""
         return self.state, self.lesson.number if self.lesson else 0
 
-    def told(self) -> dict[str, Any]:
-        """The message for followers; the clock in it is as old as `age_ms` says."""
+    def message(self) -> dict[str, object]:
+        """The message for followers. `age_ms` is the age of the clock reading in it."""
         shown = self.lesson and self.lesson.shown
         age_ms = self.lesson.age_ms + round(1000 * (time.monotonic() - self._read)) if self.lesson else 0
         return {"is": "lesson", "lesson": self.code, "state": self.state, "age_ms": age_ms, "shown": shown}
 
     async def take(self) -> Seat:
-        """A seat in it; Mistake where there is no such lesson, or all seats are taken."""
+        """Add a follower. Raises Mistake if the lesson does not exist or is full."""
         seat = Seat(self)
         self.seats[seat.id] = seat
         try:
-            if self._keeper is None or self.state != "led":
-                self._take_in(await asyncio.to_thread(storage.found, self.code))
+            if self._poller is None or self.state != "led":
+                self._update(await asyncio.to_thread(storage.get, self.code))
             await asyncio.to_thread(storage.join, self.code, seat.id)
         except BaseException:
             self._close_without(seat)
             raise
-        if self._keeper is None:
-            self._keeper = asyncio.create_task(self._keep(), name=f"lesson {self.code}")
+        if self._poller is None:
+            self._poller = asyncio.create_task(self._poll(), name=f"lesson {self.code}")
         return seat
 
-    async def let_go(self, seat: Seat) -> None:
-        """One follower less."""
+    async def remove(self, seat: Seat) -> None:
+        """Remove a follower."""
         self._close_without(seat)
-        with suppress(RedisError):  # it is counted no more after half a minute
-            await asyncio.to_thread(storage.rise, self.code, seat.id)
+        with suppress(RedisError):  # the entry expires after 30 s anyway
+            await asyncio.to_thread(storage.leave, self.code, seat.id)
 
     def _close_without(self, seat: Seat) -> None:
         self.seats.pop(seat.id, None)
@@ -97,35 +96,35 @@ class Room:
             return
         if _rooms().get(self.code) is self:
             del _rooms()[self.code]
-        if self._keeper:
-            self._keeper.cancel()
-            self._keeper = None
+        if self._poller:
+            self._poller.cancel()
+            self._poller = None
 
-    async def _keep(self) -> None:
-        """Read the lesson when there are news of it, and now and then without."""
+    async def _poll(self) -> None:
+        """Reload the lesson on every announcement, and periodically without one."""
         counted = time.monotonic()
         async with subscribe([storage.topic(self.code)]) as queue:
-            while True:  # the first look comes after subscribing, so that nothing falls between
+            while True:  # read after subscribing, so that no update is missed
                 try:
-                    self._take_in(await asyncio.to_thread(storage.look, self.code))
+                    self._update(await asyncio.to_thread(storage.find, self.code))
                     if time.monotonic() - counted >= storage.SEAT_S / 3:
-                        await asyncio.to_thread(storage.sit, self.code, list(self.seats))
+                        await asyncio.to_thread(storage.mark_present, self.code, list(self.seats))
                         counted = time.monotonic()
-                except RedisError as trouble:
+                except RedisError as error:
                     if self.state != "silent":
-                        log.warning("lesson %s is not heard: %s", self.code, trouble)
+                        log.warning("cannot read lesson %s: %s", self.code, error)
                     self.state = "silent"
                 for seat in self.seats.values():
-                    seat.news.set()
+                    seat.changed.set()
                 with suppress(TimeoutError):
-                    await asyncio.wait_for(queue.get(), LOOK_S)
+                    await asyncio.wait_for(queue.get(), POLL_S)
 
-    def _take_in(self, lesson: Lesson | None) -> None:
+    def _update(self, lesson: Lesson | None) -> None:
         now = time.monotonic()
         if lesson is None:
-            self.state = "silent" if now - self._there < FORGOTTEN_S else "over"
+            self.state = "silent" if now - self._last_seen < MISSING_GRACE_S else "over"
             return
-        self.lesson, self._read, self._there = lesson, now, now
+        self.lesson, self._read, self._last_seen = lesson, now, now
         self.state = "over" if lesson.shown is None else "away" if lesson.age_ms > AWAY_MS else "led"
 
 
@@ -137,6 +136,6 @@ def _rooms() -> dict[str, Room]:
 
 
 async def take_seat(code: str) -> Seat:
-    """A seat in the lesson with this code; Mistake or RedisError where there is none."""
-    code = storage.spelled(code)
+    """Join the lesson with this code. Raises Mistake or RedisError on failure."""
+    code = storage.normalized(code)
     return await _rooms().setdefault(code, Room(code)).take()

@@ -1,4 +1,4 @@
-"""Writes a run's document piece by piece: a recording may have twenty million rows."""
+"""Streams a run's document as JSON, because a recording may have twenty million rows."""
 
 import json
 from collections.abc import Iterator
@@ -16,7 +16,7 @@ ROWS_A_PIECE = 100
 
 
 def pieces(run: Run, who: Who) -> Iterator[str]:
-    """The JSON text of `service.export_document`. Any Mistake is raised before the first piece."""
+    """The JSON text of `service.export_document`. Errors are raised before the first piece."""
     yield from _object(service.document_parts(run, who), depth=1)
     yield "\n"
 

@@ -1,7 +1,6 @@
-"""A Run or a Comparison as one HTML file, over REST."""
+"""REST endpoints that export a run or a comparison as one HTML file."""
 
 from collections.abc import Sequence
-from typing import Any
 from uuid import UUID
 
 from django.http import HttpRequest, HttpResponse
@@ -9,6 +8,7 @@ from django.urls import reverse
 from django.utils.text import slugify
 from django.utils.translation import gettext_noop as N_
 from drf_spectacular.types import OpenApiTypes
+from rest_framework.throttling import BaseThrottle
 
 from simulator.runs import service
 from simulator.runs.models import Comparison, Run
@@ -25,39 +25,39 @@ NAME_AT_MOST = 60
 
 
 class HTMLFile(Api):
-    """The base of both files."""
+    """Base class of both exports."""
 
-    def get_throttles(self) -> Sequence[Any]:
-        """What is explained in it is computed again."""
+    def get_throttles(self) -> Sequence[BaseThrottle]:
+        """Add the heavy throttle, because the embedded explanations are recomputed."""
         return [*super().get_throttles(), Heavy()]
 
-    def file(self, thing: Run | Comparison, address: str) -> HttpResponse:
-        """The file as a download; `address`: of the same here. Whoever takes one out of here shares what is in it."""
-        service.needs_consent(service.of_sharing(thing, str(Visibility.UNLISTED)), confirmed(self.request))
-        reachable = thing.visibility != Visibility.PRIVATE and not on_loopback(self.request)
-        page = html_file.page(thing, self.request.build_absolute_uri(address) if reachable else "")
+    def file(self, item: Run | Comparison, address: str) -> HttpResponse:
+        """The file as a download. `address` is the item's path on this server. Exporting counts as sharing, so it may need confirmation."""
+        service.needs_consent(service.of_sharing(item, str(Visibility.UNLISTED)), confirmed(self.request))
+        reachable = item.visibility != Visibility.PRIVATE and not on_loopback(self.request)
+        page = html_file.page(item, self.request.build_absolute_uri(address) if reachable else "")
         answer = HttpResponse(page, content_type=f"{HTML}; charset=utf-8")
-        name = slugify(display.title_of(thing))[:NAME_AT_MOST] or thing.pk
-        engine = display.lanes_of(thing)[0].engine_version
+        name = slugify(display.title_of(item))[:NAME_AT_MOST] or item.pk
+        engine = display.lanes_of(item)[0].engine_version
         answer["Content-Disposition"] = f'attachment; filename="distviz-{name}-engine-{engine}.html"'
         answer["Distviz-Engine"] = answer["Distviz-Run-Engine"] = engine
         return answer
 
 
 class RunFile(HTMLFile):
-    """Of a Run."""
+    """A run as an HTML file."""
 
     @operation(N_("The run as one HTML file that plays without a server."), OpenApiTypes.STR, 409, 413, media=HTML, parameters=CONFIRM)
     def get(self, request: HttpRequest, id: UUID) -> HttpResponse:
-        """See above."""
+        """Download the file."""
         return self.file(lookup.run(id, self.who), reverse("run", args=[id]))
 
 
 class ComparisonFile(HTMLFile):
-    """Of a Comparison."""
+    """A comparison as an HTML file."""
 
     @operation(
         N_("The comparison as one HTML file that plays without a server."), OpenApiTypes.STR, 409, 413, media=HTML, parameters=CONFIRM)
     def get(self, request: HttpRequest, id: UUID) -> HttpResponse:
-        """See above."""
+        """Download the file."""
         return self.file(lookup.comparison(id, self.who), reverse("compare", args=[id]))

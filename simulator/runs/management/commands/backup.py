@@ -2,7 +2,6 @@
 
 from argparse import ArgumentParser
 from pathlib import Path
-from typing import Any
 
 from django.core.management.base import BaseCommand
 
@@ -10,15 +9,15 @@ from simulator.runs.management.backups import back_up
 
 
 class Command(BaseCommand):
-    """Nobody has to stop for it."""
+    """Online backup."""
 
-    help = "Write the whole database into one file, while everybody goes on working."
+    help = "Back up the database to one file. The services can keep running."
 
     def add_arguments(self, parser: ArgumentParser) -> None:
-        """Where to."""
-        parser.add_argument("file", type=Path, help="a new file")
+        """See --help."""
+        parser.add_argument("file", type=Path, help="the output file, which must not exist")
 
-    def handle(self, *args: Any, file: Path, **options: Any) -> None:
-        """Say how large it became."""
+    def handle(self, *args: object, file: Path, **options: object) -> None:
+        """Write the backup and print its size."""
         back_up(file)
         self.stdout.write(f"{file}: {file.stat().st_size / 1e6:.1f} MB")

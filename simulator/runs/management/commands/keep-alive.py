@@ -1,7 +1,8 @@
-"""Compares how long idle environments of functions are kept, on recorded calls. Needs no service or database."""
+"""Compares serverless keep-alive policies on recorded invocations. Needs no service or database."""
 
 import json
 from argparse import ArgumentParser
+from collections.abc import Mapping
 from pathlib import Path
 from typing import Any
 
@@ -11,21 +12,21 @@ from simulator.runs import Mistake
 
 
 class Command(BaseCommand):
-    """From a log of calls to a line for each policy."""
+    """Prints one line for each policy."""
 
-    help = ("Replay a log of calls of functions, such as the Azure Functions trace, and tell for each policy of keeping idle environments "
-            "how many calls started one, and how much memory the idle ones held.")
+    help = ("Replay a log of function invocations, such as the Azure Functions trace. For each keep-alive policy, report the number "
+            "of cold starts and the memory held by idle environments.")
     requires_system_checks = []
 
     def add_arguments(self, parser: ArgumentParser) -> None:
         """See --help."""
-        parser.add_argument("file", metavar="FILE", help="the log: CSV, JSON lines, access log; .gz")
-        parser.add_argument("--mapping", metavar="JSON", help='how to read it, e.g. {"key": "function"}; guessed if absent')
-        parser.add_argument("--start-ms", type=float, metavar="MS", help="how long an environment takes to start: 250")
-        parser.add_argument("--json", action="store_true", help="print the figures as JSON")
+        parser.add_argument("file", metavar="FILE", help="the log: CSV, JSON Lines or access log, optionally gzipped")
+        parser.add_argument("--mapping", metavar="JSON", help='the column mapping, e.g. {"key": "function"} (default: detected)')
+        parser.add_argument("--start-ms", type=float, metavar="MS", help="cold start time (default: 250)")
+        parser.add_argument("--json", action="store_true", help="print the results as JSON")
 
-    def handle(self, *args: Any, file: str, mapping: str | None = None, start_ms: float | None = None, **options: Any) -> None:
-        """Print the figures; CommandError with one sentence where something is wrong."""
+    def handle(self, *args: object, file: str, mapping: str | None = None, start_ms: float | None = None, **options: object) -> None:
+        """Print the results. Raises CommandError for invalid input."""
         from simulator.importers import logs  # not for --help: these load every system
         from simulator.importers.logs.keep_alive import compared
         from simulator.scenarios.checked import loaded
@@ -36,12 +37,12 @@ class Command(BaseCommand):
             found = compared(read, start_ms)
         except Mistake as mistake:
             raise CommandError(mistake.sentence) from None
-        except OSError as trouble:
-            raise CommandError(f"{trouble.filename}: {trouble.strerror}.") from None
+        except OSError as error:
+            raise CommandError(f"{error.filename}: {error.strerror}.") from None
         self.stdout.write(json.dumps(found, indent=1) if options["json"] else "\n".join(map(_line, found)))
 
 
-def _line(row: dict[str, Any]) -> str:
+def _line(row: Mapping[str, Any]) -> str:
     share = 100 * row["cold"] / max(1, row["calls"])
-    return (f"{row['title']}: {row['cold']:,} of {row['calls']:,} calls started an environment ({share:.1f} %), "
-            f"{row['idle_gb_s']:,.0f} GB s idle")
+    return (f"{row['title']}: {row['cold']:,} of {row['calls']:,} invocations were cold starts ({share:.1f} %), "
+            f"{row['idle_gb_s']:,.0f} GB-s of idle memory")

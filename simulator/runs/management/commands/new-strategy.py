@@ -1,31 +1,30 @@
-"""Writes a new balancing strategy that runs at once: one module, to be changed into a strategy of one's own."""
+"""Generates a runnable skeleton of a load-balancing strategy."""
 
 from pathlib import Path
-from typing import Any
 
 from django.core.management.base import BaseCommand, CommandParser
 
-from simulator.runs.management.options import add_own_folder, how
+from simulator.runs.management.options import add_own_folder, command_hints
 
 
 class Command(BaseCommand):
-    """From a name to a module."""
+    """Writes one module."""
 
-    help = "Write a new strategy of the load balancer. It runs at once."
+    help = "Generate a runnable skeleton of a load-balancing strategy."
     requires_system_checks: tuple[str, ...] = ()
 
     def add_arguments(self, parser: CommandParser) -> None:
         """See --help."""
-        parser.add_argument("name", metavar="NAME", help="how the module is called, e.g. shortest-expected-delay")
+        parser.add_argument("name", metavar="NAME", help="the module name, e.g. shortest-expected-delay")
         add_own_folder(parser)
 
-    def handle(self, *args: Any, name: str, systems: Path | None = None, **options: Any) -> None:
-        """Say what was written and what to try; CommandError with one sentence where the name will not do."""
+    def handle(self, *args: object, name: str, systems: Path | None = None, **options: object) -> None:
+        """Print the new file and the next steps. Raises CommandError for an invalid name."""
         from simulator.runs.management.skeletons import new_strategy  # not for --help: it loads every system
 
         key, files = new_strategy(name, systems)
         for file in files:
             self.stdout.write(f"wrote {file.relative_to(Path.cwd()) if file.is_relative_to(Path.cwd()) else file}")
-        program, more, start = how(systems)
+        program, more, start = command_hints(systems)
         self.stdout.write(f"run it:   {program} simulate one-slow-server --set strategy.name={key}{more}")
-        self.stdout.write(f"watch it: {start or 'make run (menus have it from the next start on, under Other)'}")
+        self.stdout.write(f"watch it: {start or 'make run (after a restart it is listed in the menus under Other)'}")

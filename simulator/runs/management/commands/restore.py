@@ -1,8 +1,7 @@
-"""Puts a backup in the place of the database."""
+"""Restores the database from a backup."""
 
 from argparse import ArgumentParser
 from pathlib import Path
-from typing import Any
 
 from django.core.management import call_command
 from django.core.management.base import BaseCommand, CommandError
@@ -11,16 +10,16 @@ from simulator.runs.management.backups import restore
 
 
 class Command(BaseCommand):
-    """What the database held is lost, so it asks."""
+    """Asks for confirmation, because the current content is lost."""
 
-    help = "Put a backup in the place of the database, and bring it up to date. Stop all other processes first."
+    help = "Replace the database with a backup, and migrate it. Stop all other distviz processes first."
 
     def add_arguments(self, parser: ArgumentParser) -> None:
-        """What, and whether to ask."""
-        parser.add_argument("file", type=Path, help="what `backup` wrote")
-        parser.add_argument("--yes", action="store_true", help="do not ask")
+        """See --help."""
+        parser.add_argument("file", type=Path, help="a file written by `backup`")
+        parser.add_argument("--yes", action="store_true", help="do not ask for confirmation")
 
-    def handle(self, *args: Any, file: Path, yes: bool, **options: Any) -> None:
+    def handle(self, *args: object, file: Path, yes: bool, **options: object) -> None:
         """Replace everything; a backup of an earlier release is migrated."""
         if not yes and not _confirmed():
             raise CommandError("Nothing was changed.")
@@ -30,7 +29,7 @@ class Command(BaseCommand):
 
 def _confirmed() -> bool:
     try:
-        answer = input("Everything that the database holds now will be lost. Go on? [y/N] ")
+        answer = input("All current data in the database will be lost. Continue? [y/N] ")
     except (EOFError, OSError, RuntimeError):  # standard input is at its end, unreadable or closed
-        raise CommandError("Nothing was changed: there is no terminal to confirm on. Add --yes to restore without being asked.") from None
+        raise CommandError("Nothing was changed: there is no terminal to confirm on. Add --yes to skip the confirmation.") from None
     return answer.strip().lower() in ("y", "yes")

@@ -1,4 +1,4 @@
-"""Writes what a new system or a new strategy begins with: files that run, from the templates in this folder."""
+"""Generates new systems and strategies from the templates in this folder."""
 
 import re
 from keyword import iskeyword
@@ -18,48 +18,48 @@ NAME_AT_MOST = 40
 
 
 def new_system(name: str, own: Path | None = None) -> tuple[str, list[Path]]:
-    """Write a system and its first scenario, here or into a folder of one's `own`; the scenario's key and the files.
+    """Write a system and its first scenario into the package, or into the folder `own`. Returns the scenario's key and the files.
 
-    CommandError where the name will not do.
+    Raises CommandError if the name is invalid or taken.
     """
-    key = checked(name)
+    key = module_name(name)
     scenario = f"{key.replace('_', '-')}-first"
     folder, module = own or ROOT / "scenarios" / "builtin" / key, (own or ROOT / "systems") / f"{key}.py"
     if key in registered() or (folder.exists() and not own) or module.exists() or scenario in builtin():
-        raise CommandError(f"There is a system or a scenario called {key} already: choose another name.")
+        raise CommandError(f"A system or scenario named {key} already exists: choose another name.")
     facts = {"key": key, "title": title_of(key)}
-    return scenario, [written(module, "system.py.txt", facts),
-                      written(folder / f"{scenario}.json", "scenario.json.txt", facts)]
+    return scenario, [write_template(module, "system.py.txt", facts),
+                      write_template(folder / f"{scenario}.json", "scenario.json.txt", facts)]
 
 
 def new_strategy(name: str, own: Path | None = None) -> tuple[str, list[Path]]:
-    """Write a strategy, here or into a folder of one's `own`; its key and the file. CommandError where the name will not do."""
-    key = checked(name)
+    """Write a strategy into the package, or into `own`. Returns its key and file. Raises CommandError for an unusable name."""
+    key = module_name(name)
     module = (own or ROOT / "parts/balancing/strategies") / f"{key}.py"
     if key in strategies() or module.exists():
-        raise CommandError(f"There is a strategy called {key} already: choose another name.")
+        raise CommandError(f"A strategy named {key} already exists: choose another name.")
     facts = {"key": key, "title": title_of(key), "name": "".join(part.capitalize() for part in key.split("_"))}
-    return key, [written(module, "strategy.py.txt", facts)]
+    return key, [write_template(module, "strategy.py.txt", facts)]
 
 
-def checked(name: str) -> str:
-    """`name` as modules are called, with _ for each hyphen; CommandError where that is no module's name."""
+def module_name(name: str) -> str:
+    """`name` as a module name, with hyphens replaced by underscores. Raises CommandError if it is invalid."""
     key = name.replace("-", "_")
     if not re.fullmatch(r"[a-z][a-z0-9]*(_[a-z0-9]+)*", key) or len(key) > NAME_AT_MOST:
-        raise CommandError(f"{name!r} cannot be the name of a module: take lower-case letters, digits and hyphens, "
-                           f"a letter first, {NAME_AT_MOST} at most.")
+        raise CommandError(f"{name!r} is not a valid module name: use lower-case letters, digits and hyphens, "
+                           f"starting with a letter, up to {NAME_AT_MOST} characters.")
     if iskeyword(key):
-        raise CommandError(f"{key} is a word of Python itself: choose another name.")
+        raise CommandError(f"{key} is a Python keyword: choose another name.")
     return key
 
 
 def title_of(key: str) -> str:
-    """What people read: "my_system" -> "My system"."""
+    """The display title: "my_system" -> "My system"."""
     return key.replace("_", " ").capitalize()
 
 
-def written(file: Path, template: str, facts: dict[str, str]) -> Path:
-    """Write a new file from a template; FileExistsError where there is one."""
+def write_template(file: Path, template: str, facts: dict[str, str]) -> Path:
+    """Write a new file from a template. Raises FileExistsError if it exists."""
     text = Template((TEMPLATES / template).read_text(encoding="utf-8")).substitute(facts)
     file.parent.mkdir(parents=True, exist_ok=True)
     with file.open("x", encoding="utf-8") as new:
